@@ -1,48 +1,118 @@
 /**
  * The page on a phone whose processor is six times slower (DevTools' throttling, which slows the page's thread and not its workers):
- * how long a lesson takes to open with empty caches (goal 3 s), frames a second in the laboratory (goal 30), and how long a tap waits for
- * the next picture (Event Timing, goal 100 ms). Baseline: the same page at full speed.
+ * how long a lesson takes to open (goal 3 s), frames a second in the laboratory (goal 30), and how long a tap waits for the next picture
+ * (Event Timing, goal 100 ms). During a first visit the caches are empty and the service worker stores every file. Later visits vary
+ * much, so there are several. Baselines: the same page at full speed, and a tap on a page that has only a button and a moving square.
  */
-import { devices, type Locator, type Page } from "@playwright/test";
+import { devices, type BrowserContext, type Locator, type Page } from "@playwright/test";
 import { openBuilt } from "./browser.ts";
 
-const SLOWDOWNS = [1, 6];
+const SLOWDOWN = 6;
+const LATER_VISITS = 5;
 /** In wall ms. */
-const WATCHES = 5_000;
+const WATCHES = 3_000;
+
+const FIGURES = {
+  opens: { name: "lesson opens, ms", most: 3_000 },
+  frames: { name: "frames a second", least: 30 },
+  next: { name: "tap on “Next”, ms", most: 100 },
+  pause: { name: "tap on “Pause”, ms", most: 100 },
+  node: { name: "tap on a node, ms", most: 100 },
+  menu: { name: "until its menu stands, ms" },
+} as const;
+
+type Visit = Record<keyof typeof FIGURES, number>;
+
+const BARE_PAGE = `<meta name="viewport" content="width=device-width">
+  <button onclick="this.textContent = 'Play'">Pause</button><canvas width="618" height="700" style="width: 100%"></canvas>
+  <script>
+    const brush = document.querySelector("canvas").getContext("2d");
+    requestAnimationFrame(function draw(time) {
+      brush.clearRect(0, 0, 618, 700);
+      brush.fillRect(time % 500, 10, 30, 30);
+      if (document.querySelector("button").textContent === "Pause") requestAnimationFrame(draw);
+    });
+  </script>`;
 
 const built = await openBuilt("weak-device");
 const browser = built.page.context().browser()!;
+const newPhone = () => browser.newContext({ ...devices["Pixel 7"], serviceWorkers: "allow" });
 
 for (const lesson of ["cap", "raft-election"]) {
-  for (const rate of SLOWDOWNS) {
-    const context = await browser.newContext({ ...devices["Pixel 7"], serviceWorkers: "allow" });
-    const page = await context.newPage();
-    const session = await context.newCDPSession(page);
-    await session.send("Emulation.setCPUThrottlingRate", { rate });
-    console.log(`${lesson}, ${rate === 1 ? "full speed" : `${rate} times slower`}`);
-    const goal = (value: number): number | null => (rate === 1 ? null : value);
-
-    row("lesson opens", await opens(page, lesson), "ms", goal(3_000));
-    const next = page.locator("main").getByRole("button", { name: /^Next/ });
-    row("tap on “Next”", await answers(page, next), "ms", goal(100));
-
-    await page.goto(`${built.address}#/${lesson}/laboratory`);
-    await page.waitForFunction(() => window.netsplit.state()?.scenario !== undefined);
-    await page.getByRole("region", { name: "Transport" }).waitFor();
-    await page.evaluate(async () => {
-      await window.netsplit.seek(10_000_000);
-      window.netsplit.play();
-    });
-    await page.waitForTimeout(2_000);
-    const frames = await framesIn(page);
-    row("laboratory", frames, "frames a second", goal(30), frames < 30);
-    const pause = page.getByRole("button", { name: /^(Pause|Play)\b/ }).first();
-    row("tap on “Pause”", await answers(page, pause), "ms", goal(100));
-    row("tap on a node", await answers(page, page.locator('[data-node="n2"]')), "ms", goal(100));
-    await context.close();
+  const phone = await newPhone();
+  const first = await visit(phone, lesson, SLOWDOWN);
+  const later: Visit[] = [];
+  while (later.length < LATER_VISITS) later.push(await visit(phone, lesson, SLOWDOWN));
+  const fast = await visit(phone, lesson, 1);
+  await phone.close();
+  console.log(`${lesson}, ${SLOWDOWN} times slower`);
+  printRow("", "full speed", "first visit", "later visits", "");
+  for (const [key, figure] of Object.entries(FIGURES)) {
+    const of = (one: Visit): number => Math.round(one[key as keyof Visit]);
+    const judged = [of(first), median(later.map(of))];
+    const goal =
+      "most" in figure
+        ? `goal ${figure.most}${Math.max(...judged) > figure.most ? "  MISSED" : ""}`
+        : "least" in figure
+          ? `goal ${figure.least}${Math.min(...judged) < figure.least ? "  MISSED" : ""}`
+          : "";
+    printRow(figure.name, String(of(fast)), String(of(first)), spread(later.map(of)), goal);
   }
 }
+const bare: number[] = [];
+while (bare.length < LATER_VISITS) {
+  const phone = await newPhone();
+  const page = await newTab(phone, SLOWDOWN);
+  await page.setContent(BARE_PAGE);
+  bare.push(await answers(page, page.getByRole("button")));
+  await phone.close();
+}
+console.log(`A tap on a bare page, ${SLOWDOWN} times slower: ${spread(bare)} ms`);
 await built.close();
+
+async function newTab(phone: BrowserContext, rate: number): Promise<Page> {
+  const page = await phone.newPage();
+  await (await phone.newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate });
+  return page;
+}
+
+/** Opens a lesson in a new tab, taps through to its laboratory, and leaves when every file is stored. */
+async function visit(phone: BrowserContext, lesson: string, rate: number): Promise<Visit> {
+  const page = await newTab(phone, rate);
+  const opened = await opens(page, lesson);
+  const next = await answers(page, page.locator("main").getByRole("button", { name: /^Next/ }));
+
+  await page.goto(`${built.address}#/${lesson}/laboratory`);
+  await page.waitForFunction(() => window.netsplit.state()?.scenario !== undefined);
+  await page.getByRole("region", { name: "Transport" }).waitFor();
+  await page.evaluate(async () => {
+    await window.netsplit.seek(10_000_000);
+    window.netsplit.play();
+  });
+  await page.waitForTimeout(2_000);
+  const frames = await framesIn(page);
+  const pause = await answers(page, page.getByRole("button", { name: /^Pause\b/ }).first());
+  const shown = await page.evaluateHandle(watchMenu);
+  const node = await answers(page, page.locator('[data-node="n2"]'));
+  const { menu } = await shown.jsonValue();
+
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.close();
+  return { opens: opened, next, frames, pause, node, menu };
+}
+
+/** In the page: notes the wall ms from the next touch until a menu has been drawn. */
+function watchMenu(): { menu: number } {
+  const seen = { menu: NaN };
+  let touched = NaN;
+  addEventListener("pointerdown", ({ timeStamp }) => (touched = timeStamp), true);
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector("[role=menu]")) return;
+    observer.disconnect();
+    requestAnimationFrame(() => setTimeout(() => (seen.menu = performance.now() - touched)));
+  }).observe(document.body, { childList: true, subtree: true });
+  return seen;
+}
 
 /** Wall ms from the request until the lesson's stage has been drawn with its nodes. */
 async function opens(page: Page, lesson: string): Promise<number> {
@@ -84,13 +154,17 @@ async function answers(page: Page, target: Locator): Promise<number> {
   return (await slowest.jsonValue()).duration;
 }
 
-function row(
-  name: string,
-  value: number,
-  unit: string,
-  goal: number | null,
-  missed = goal !== null && value > goal,
-): void {
-  const told = goal === null ? "baseline" : `goal ${goal}${missed ? "  MISSED" : ""}`;
-  console.log(`  ${name.padEnd(20)} ${value.toFixed(0).padStart(6)} ${unit}; ${told}`);
+function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[values.length >> 1]!;
+}
+
+/** The median, then the least and the most. */
+function spread(values: readonly number[]): string {
+  return `${median(values)} (${Math.min(...values)}–${Math.max(...values)})`;
+}
+
+function printRow(name: string, fast: string, first: string, later: string, goal: string): void {
+  console.log(
+    `  ${name.padEnd(26)}${fast.padStart(11)}${first.padStart(13)}${later.padStart(19)}  ${goal}`,
+  );
 }

@@ -1,13 +1,12 @@
 import { lazy } from "react";
 import { useLab, usePage } from "../panels/lab-context.ts";
+import { lazyAhead } from "../panels/parts/lazy-ahead.tsx";
 import { Failure, Part } from "../panels/parts/Part.tsx";
 
-/** The palette's code; asked for again it is there at once. */
-export const fetchPalette = async () => ({
-  default: (await import("../panels/palette/Palette.tsx")).Palette,
-});
+export const Palette = lazyAhead(
+  async () => (await import("../panels/palette/Palette.tsx")).Palette,
+);
 
-const Palette = lazy(fetchPalette);
 const LessonsDrawer = lazy(() =>
   import("../panels/header/LessonsDrawer.tsx").then((file) => ({ default: file.LessonsDrawer })),
 );

@@ -3,20 +3,18 @@ import { Explain } from "../panels/explain/Explain.tsx";
 import { usePage, useRecording } from "../panels/lab-context.ts";
 import { Toolbar } from "../panels/toolbar/Toolbar.tsx";
 import type { DrawerTab, PaneTab } from "../store/page.ts";
+import { lazyAhead } from "../panels/parts/lazy-ahead.tsx";
 import { Part } from "../panels/parts/Part.tsx";
 import styles from "./App.module.css";
+import { StageMenu } from "./MenuOnStage.tsx";
 
-/** The code of the pane's other tabs: not needed before something is chosen or broken, and then at once. */
+/** The code of the stage's menu and the pane's other tabs: not needed before something is chosen or broken, and then at once. */
 export const fetchInstruments = async (): Promise<void> => {
-  await Promise.allSettled([fetchInspect(), fetchVerdicts()]);
+  await Promise.allSettled([StageMenu.fetch(), Inspect.fetch(), Verdicts.fetch()]);
 };
 
-const fetchInspect = async () => ({
-  default: (await import("../panels/inspect/Inspect.tsx")).Inspect,
-});
-const fetchVerdicts = async () => ({
-  default: (await import("../panels/verdicts/Verdicts.tsx")).Verdicts,
-});
+const Inspect = lazyAhead(async () => (await import("../panels/inspect/Inspect.tsx")).Inspect);
+const Verdicts = lazyAhead(async () => (await import("../panels/verdicts/Verdicts.tsx")).Verdicts);
 
 const FindBadRun = lazy(() =>
   import("../panels/search/FindBadRun.tsx").then((file) => ({ default: file.FindBadRun })),
@@ -28,8 +26,6 @@ const Challenges = lazy(() =>
 const AttemptCard = lazy(() =>
   import("../panels/challenges/AttemptCard.tsx").then((file) => ({ default: file.AttemptCard })),
 );
-const Inspect = lazy(fetchInspect);
-const Verdicts = lazy(fetchVerdicts);
 const EventLog = lazy(() =>
   import("../panels/events/EventLog.tsx").then((file) => ({ default: file.EventLog })),
 );

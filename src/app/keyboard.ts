@@ -1,5 +1,5 @@
 import { crashOrRestart, cutOrHeal, holdOrRelease, overTcpIf } from "../store/scripts.ts";
-import { fetchPalette } from "./Overlays.tsx";
+import { Palette } from "./Overlays.tsx";
 import type { Lab } from "../store/lab.ts";
 
 /** The page's keys. Lessons may give their presets the letters that are left. */
@@ -31,7 +31,7 @@ export function listenToKeys(lab: Lab): void {
   watchClicks();
   window.addEventListener("keydown", (event) => {
     // Anyone who reaches for Ctrl K should not wait for the palette.
-    if (event.key === "Control" || event.key === "Meta") fetchPalette().catch(() => undefined);
+    if (event.key === "Control" || event.key === "Meta") Palette.fetch().catch(() => undefined);
     if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
       event.preventDefault();
       lab.setOverlay(lab.page.getState().overlay === "palette" ? null : "palette");

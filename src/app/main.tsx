@@ -16,6 +16,7 @@ import { watchMissingParts } from "./missing-parts.ts";
 import { putPageObject } from "./page-object.ts";
 import { returnFocus } from "./return-focus.ts";
 import { followSystem, isDark, isReduced, whenIdle } from "./system.ts";
+import { watchTaps } from "./watch-taps.ts";
 
 const lab = createLab({
   makeWorker: () =>
@@ -46,6 +47,7 @@ const lab = createLab({
 });
 
 watchMissingParts(lab);
+watchTaps(lab.taps);
 followSystem(lab);
 listenToKeys(lab);
 keepAddress(lab);

@@ -40,12 +40,15 @@ export function showStage(
   shown: Shown,
   handlers: StageHandlers,
 ): { readonly stage: Stage; readonly quit: () => void } {
-  const stage = mountStage(element, handlers);
+  const { taps } = lab;
+  const stage = mountStage(element, handlers, taps);
   const casting = new Casting();
-  const draw = (): void => {
-    const scene = sceneOf(lab, shown, casting);
+  let mounted = true;
+  const update = (): void => {
+    const scene = mounted && sceneOf(lab, shown, casting);
     if (scene) stage.update(scene);
   };
+  const draw = (): void => taps.after(update);
   draw();
   const listening = [
     shown.live.subscribe(draw),
@@ -57,6 +60,7 @@ export function showStage(
   return {
     stage,
     quit() {
+      mounted = false;
       for (const each of listening) each();
       playing();
       stage.destroy();

@@ -30,6 +30,11 @@ export function usePhase(): Phase {
   return useStore(useLab().playback.store, (state) => state.phase);
 }
 
+/** Whether the page is in one of these phases. Unlike `usePhase`, it draws the panel anew only when the answer changes. */
+export function useInPhase(...phases: readonly Phase[]): boolean {
+  return useStore(useLab().playback.store, ({ phase }) => phases.includes(phase));
+}
+
 /** What is known of the open recording; undefined while a simulation is open. */
 export function useRecording(): RecordingFacts | undefined {
   return usePage((page) => page.manifest?.recording);

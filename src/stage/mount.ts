@@ -10,7 +10,7 @@ import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
 import { Painter } from "./painter.ts";
 import type { Zoom } from "./picture.ts";
 import { Planner, type Plan } from "./plan.ts";
-import type { Scene, Stage, StageHandlers, Target } from "./scene.ts";
+import type { Scene, Stage, StageHandlers, Taps, Target } from "./scene.ts";
 import styles from "./stage.module.css";
 import type { Zooming } from "./zooming.ts";
 
@@ -26,8 +26,8 @@ const SMALLEST_TYPE = 10;
 const LEGIBLE = 0.025;
 
 /** Puts a stage into an element, which it fills. */
-export function mountStage(element: HTMLElement, handlers: StageHandlers): Stage {
-  return new MountedStage(element, handlers);
+export function mountStage(element: HTMLElement, handlers: StageHandlers, taps: Taps): Stage {
+  return new MountedStage(element, handlers, taps);
 }
 
 class MountedStage implements Stage, Held {
@@ -35,7 +35,7 @@ class MountedStage implements Stage, Held {
   scene: Scene | null = null;
   plan: Plan | null = null;
   private readonly hands = new Hands(this);
-  private readonly painter = new Painter(this.root, () => this.hands.shown);
+  private readonly painter: Painter;
   private readonly note = document.createElement("div");
   /** What the sign under the pointer means. */
   private readonly meaning = document.createElement("div");
@@ -58,7 +58,13 @@ class MountedStage implements Stage, Held {
   constructor(
     element: HTMLElement,
     readonly handlers: StageHandlers,
+    taps: Taps,
   ) {
+    this.painter = new Painter(
+      this.root,
+      () => this.hands.shown,
+      () => taps.answering,
+    );
     const { root, canvas, note, meaning, hands } = this;
     root.className = styles["stage"] ?? "";
     root.setAttribute("role", "group");
@@ -88,10 +94,7 @@ class MountedStage implements Stage, Held {
         this.explain(at);
         hands.hover(target, at);
       },
-      click: (at, touch, shift) => {
-        // A finger cannot point: it presses on what it asks about.
-        if (!this.explain(at) || this.under(at, false)) hands.click(at, touch, shift);
-      },
+      click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
       stroke: (points) => hands.sketch(points),
       drawn: (points, shift) => hands.drawn(points, shift),
       grip: (at, touch) => hands.take(at, touch),
@@ -169,6 +172,12 @@ class MountedStage implements Stage, Held {
     this.note.textContent = text;
     clearTimeout(this.hintDue);
     this.hintDue = setTimeout(() => (this.note.textContent = ""), HINT);
+  }
+
+  private click(at: Point, touch: boolean, shift: boolean): void {
+    if (this.stop.signal.aborted) return;
+    // A finger cannot point: it presses on what it asks about.
+    if (!this.explain(at) || this.under(at, false)) this.hands.click(at, touch, shift);
   }
 
   /** Says what the sign at a place means; answers whether there is one. */

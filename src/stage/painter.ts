@@ -49,10 +49,11 @@ export class Painter {
   /** What the last drawn frame shows. */
   private shown: Moment | null = null;
 
-  /** @param hand what of a hand is to be seen now. */
+  /** @param hand what of a hand is to be seen now. @param waits whether this frame of the display belongs to something else. */
   constructor(
     private readonly root: HTMLElement,
     private readonly hand: () => Pick<Moment, "stroke" | "grab" | "aim">,
+    private readonly waits: () => boolean,
   ) {}
 
   /** The messages, dying ones too, where the last drawn frame has them. */
@@ -183,6 +184,7 @@ export class Painter {
   private tick(): void {
     const { scene } = this;
     if (!scene || !this.plan) return this.rest();
+    if (this.waits()) return;
     const now = performance.now();
     this.pulses = this.pulses.filter((pulse) => now - pulse.began < PULSE);
     const ghosts = this.deaths.ghosts(scene, this.plan, now);
@@ -193,8 +195,11 @@ export class Painter {
       this.drawnPulses > 0 ||
       printOf(ghosts) !== this.drawnGhosts;
     const early = scene.reducedMotion && now - this.drawnAt < STEPS.pause;
+    const pixels = this.canvas.width;
     if (this.dirty || (changed && !early)) this.draw(now);
     const more =
+      // Chromium copies a resized canvas once more in the next frame. Let that be now, and not the frame that answers the next tap.
+      this.canvas.width !== pixels ||
       (scene.playing && moving) ||
       this.pulses.length > 0 ||
       ghosts.some((ghost) => ghost.fading) ||

@@ -90,3 +90,11 @@ export interface Stage {
   svg(): Promise<string>;
   destroy(): void;
 }
+
+/** How the stage lets the picture that answers a tap come first. */
+export interface Taps {
+  /** Whether a tap waits for its picture: nothing else is drawn then. */
+  readonly answering: boolean;
+  /** Does something at once, or when the tap has its picture. */
+  after(act: () => void): void;
+}

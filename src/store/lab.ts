@@ -15,6 +15,7 @@ import { createQueries, type Queries } from "./queries.ts";
 import type { Refusal } from "./refusal.ts";
 import type { Run } from "./run.ts";
 import { Simulation } from "./simulation.ts";
+import { Taps } from "./taps.ts";
 import { createTransport, type Transport } from "./transport.ts";
 
 /** What the page brings along from the browser. */
@@ -54,6 +55,7 @@ export interface Lab extends Controls, Transport, Lanes, Queries, Interventions,
   /** The run after every frame, for what draws. */
   readonly live: StoreApi<Run>;
   readonly playback: Playback;
+  readonly taps: Taps;
   readonly playing: boolean;
   /** The run that stands beside this one, while two are compared. */
   readonly companion: Companion | null;
@@ -76,7 +78,8 @@ export interface Lab extends Controls, Transport, Lanes, Queries, Interventions,
 
 export function createLab(around: Surroundings): Lab {
   const page = createStore<Page>(() => firstPage(around.dark, around.reducedMotion, around.tall));
-  const simulation = new Simulation(page, around.makeWorker, around.now);
+  const taps = new Taps((callback) => around.display.request(callback));
+  const simulation = new Simulation(page, around.makeWorker, around.now, taps);
   const { live, playback } = simulation;
   const controls = createControls(page);
   const transport = createTransport(simulation, page, controls);
@@ -101,6 +104,7 @@ export function createLab(around: Surroundings): Lab {
     speed: () => page.getState().speed,
     reducedMotion: () => page.getState().reducedMotion,
     end: () => transport.end,
+    waits: () => taps.answering,
     async advance(to) {
       await simulation.request({ do: "advance", to });
       transport.arrive();
@@ -136,6 +140,7 @@ export function createLab(around: Surroundings): Lab {
     page,
     live,
     playback,
+    taps,
     ...controls,
     ...transport,
     get end() {

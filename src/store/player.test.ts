@@ -16,6 +16,7 @@ function setUp(reducedMotion = false) {
       },
     },
     end: () => null,
+    waits: () => false,
     time: () => 0,
     speed: () => 2,
     reducedMotion: () => reducedMotion,

@@ -13,6 +13,8 @@ export interface PlayerInput {
   /** Where it stops by itself, in simulated µs; null for nowhere. */
   end(): number | null;
   reducedMotion(): boolean;
+  /** Whether this frame of the display belongs to something else. */
+  waits(): boolean;
   /** Asks the worker to play on to a time; settles when its frame is in. */
   advance(to: number): Promise<void>;
 }
@@ -41,7 +43,8 @@ export function createPlayer(input: PlayerInput): Player {
     before ??= wall;
     const step = input.reducedMotion() ? CALM_STEP : LONGEST_STEP;
     const passed = wall - before;
-    if (waiting || passed <= 0 || (input.reducedMotion() && passed < step)) return;
+    if (waiting || input.waits()) return;
+    if (passed <= 0 || (input.reducedMotion() && passed < step)) return;
     before = wall;
     waiting = true;
     const on = input.time() + Math.round(Math.min(passed, step) * 1_000 * input.speed());

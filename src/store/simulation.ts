@@ -9,6 +9,7 @@ import { openPort, type Port, type WorkerLike } from "./port.ts";
 import { refusalIn, type Refusal } from "./refusal.ts";
 import { emptyRun, fold, type Run } from "./run.ts";
 import { nearestSpeed } from "./speed.ts";
+import type { Taps } from "./taps.ts";
 
 /** Panels see the run this often while it plays, in wall ms. */
 const PANEL_INTERVAL = 200;
@@ -36,9 +37,10 @@ export class Simulation {
     private readonly page: StoreApi<Page>,
     private readonly makeWorker: () => WorkerLike,
     private readonly now: () => number,
+    private readonly taps: Taps,
   ) {
     this.#port = this.#connect();
-    this.playback.store.subscribe(() => this.#updatePanels());
+    this.playback.store.subscribe(() => taps.after(this.#updatePanels));
   }
 
   get playing(): boolean {
@@ -109,7 +111,8 @@ export class Simulation {
       this.live.setState(fold(this.live.getState(), reply.frame, this.now()), true);
       this.#checkAlarm(reply.frame);
       if (reply.frame.followed) for (const each of this.followers) each(reply.frame.followed);
-      if (!this.playing || this.now() - this.#shownAt >= PANEL_INTERVAL) this.#updatePanels();
+      if (!this.playing || this.now() - this.#shownAt >= PANEL_INTERVAL)
+        this.taps.after(this.#updatePanels);
     }
   }
 
@@ -119,12 +122,12 @@ export class Simulation {
     this.playback.send({ type: frame.alarm && !told ? "ALARM" : "CALM" });
   }
 
-  #updatePanels(): void {
+  readonly #updatePanels = (): void => {
     const shown = this.live.getState();
     if (this.page.getState().shown === shown) return;
     this.#shownAt = this.now();
     this.page.setState({ shown });
-  }
+  };
 }
 
 function afterOpening(

@@ -1,4 +1,4 @@
-import { lazy, useEffect, useRef } from "react";
+import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useLab, usePage } from "../../panels/lab-context.ts";
 import { ShownFigure } from "../../panels/scenes/figures/Figures.tsx";
@@ -8,17 +8,12 @@ import type { Lab } from "../../store/lab.ts";
 import { readingOf } from "../../store/reading.ts";
 import type { Target } from "../../store/target.ts";
 import styles from "../App.module.css";
+import { MenuOnStage } from "../MenuOnStage.tsx";
 import { showStage } from "../show-stage.ts";
-import { Failure, Part } from "../../panels/parts/Part.tsx";
-
-const StageMenu = lazy(() =>
-  import("../../panels/menu/StageMenu.tsx").then((file) => ({ default: file.StageMenu })),
-);
 
 /** The stage of a scene. A press on something looks inside it; in one's own turn it uses the turn's tool. */
 export function SceneStage() {
   const lab = useLab();
-  const menu = usePage((page) => page.menu !== null);
   // In one's own turn it stands beside the stage: there the whole stage is in use.
   const turn = useStore(readingOf(lab).state, (reading) => reading.turn !== null);
   // A figure stands in its place.
@@ -56,11 +51,7 @@ export function SceneStage() {
       <div ref={place} className={styles.stage} inert={hidden} />
       <ShownFigure />
       {!turn && <NodePeek acts />}
-      {menu && (
-        <Part failure={<Failure onClose={() => lab.closeMenu()} />}>
-          <StageMenu />
-        </Part>
-      )}
+      <MenuOnStage />
     </>
   );
 }

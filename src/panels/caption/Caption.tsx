@@ -11,10 +11,8 @@ import styles from "./Caption.module.css";
 export function Caption() {
   const lab = useLab();
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
-  const begun = useRun((run) => run.time > 0);
   const level = usePage((page) => page.level);
   const promise = usePage((page) => page.manifest?.recording?.what ?? page.card?.promise);
-  const phase = usePhase();
   // Where stage, caption and transport stand alone there is no log to answer in.
   const alone = usePage((page) => page.presenter || page.embed !== null);
   const sentence = caption?.[level] ?? "";
@@ -41,16 +39,23 @@ export function Caption() {
       ) : (
         <p className={styles.quiet}>
           {promise}
-          {phase === "paused" && !begun && (
-            <>
-              {" "}
-              Press <kbd>Space</kbd> or the round button to begin.
-            </>
-          )}
+          <HowToBegin />
         </p>
       )}
       <Announcer text={sentence} />
     </section>
+  );
+}
+
+function HowToBegin() {
+  const paused = usePhase() === "paused";
+  const begun = useRun((run) => run.time > 0);
+  if (!paused || begun) return null;
+  return (
+    <>
+      {" "}
+      Press <kbd>Space</kbd> or the round button to begin.
+    </>
   );
 }
 

@@ -1,6 +1,6 @@
 import { lazy } from "react";
 import { useStore } from "zustand";
-import { useLab, usePage, usePhase } from "../lab-context.ts";
+import { useInPhase, useLab, usePage } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Failure, Part } from "../parts/Part.tsx";
 import { seconds } from "../times.ts";
@@ -13,13 +13,13 @@ const LessonsList = lazy(() =>
 /** What stands in the stage's place while there is nothing to show on it, and the way on. */
 export function Cover() {
   const lab = useLab();
-  const phase = usePhase();
+  const failed = useInPhase("failed");
   const why = useStore(lab.playback.store, (state) => state.why);
   const lesson = usePage((page) => page.lesson);
   const progress = usePage((page) => page.progress);
   const card = usePage((page) => page.card);
   const drawn = usePage((page) => page.manifest !== null);
-  if (phase === "failed" && card === null) {
+  if (failed && card === null) {
     return (
       <div role="alert" data-solid="true" className={styles.cover}>
         <p>
@@ -35,7 +35,7 @@ export function Cover() {
       </div>
     );
   }
-  if (phase === "failed" && card) {
+  if (failed && card) {
     return (
       <div data-solid="true" className={styles.cover}>
         <Failure sentence={why ?? ""} />

@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import { useLab, usePage, usePhase } from "../lab-context.ts";
+import { useInPhase, useLab, usePage } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import styles from "./OverStage.module.css";
 
@@ -7,8 +7,8 @@ import styles from "./OverStage.module.css";
 export function Notice() {
   const lab = useLab();
   const notice = usePage((page) => page.notice);
-  const phase = usePhase();
-  if (notice === null || phase === "failed") return null;
+  const failed = useInPhase("failed");
+  if (notice === null || failed) return null;
   return (
     <div role="status" className={styles.notice}>
       <p>{notice}</p>

@@ -12,6 +12,7 @@ interface SceneCaptionProps {
 
 /** What has just happened, and the one button that leads on. */
 export function SceneCaption({ lecture }: SceneCaptionProps) {
+  const { taps } = useLab();
   const reading = useReading();
   const { lesson, scene, part, settled, answer, turn } = useStore(reading.state);
   const parts = lesson?.scenes[scene]?.parts;
@@ -20,6 +21,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const here = parts?.[part];
   const asks = here?.is === "question" && answer === null;
   const over = !parts;
+  const next = (): void => taps.after(() => void reading.next());
   return (
     <div className={styles.under}>
       {/* The stage and its caption stay as they are; who listens hears what is asked. */}
@@ -34,7 +36,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           type="button"
           className={styles.back}
           disabled={scene === 0 && part === 0}
-          onClick={() => void reading.back()}
+          onClick={() => taps.after(() => void reading.back())}
         >
           <ChevronLeft aria-hidden="true" />
           Back
@@ -49,11 +51,11 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
             From the beginning
           </button>
         ) : asks ? (
-          <button type="button" className={styles.back} onClick={() => void reading.next()}>
+          <button type="button" className={styles.back} onClick={next}>
             Show me
           </button>
         ) : (
-          <button type="button" className={styles.next} onClick={() => void reading.next()}>
+          <button type="button" className={styles.next} onClick={next}>
             Next <kbd aria-hidden="true">space</kbd>
           </button>
         )}

@@ -1,6 +1,6 @@
 import { Minus, Pause, Play, Plus, RotateCcw, StepBack, StepForward } from "lucide-react";
 import { speedText, SPEEDS } from "../../store/speed.ts";
-import { useLab, usePage, usePhase, useRecording } from "../lab-context.ts";
+import { useInPhase, useLab, usePage, useRecording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { LanesButton } from "../lanes/LanesButton.tsx";
 import { Clock } from "./Clock.tsx";
@@ -11,24 +11,12 @@ import styles from "./Transport.module.css";
 /** Play, pause, step, speed, and the time line. */
 export function Transport() {
   const lab = useLab();
-  const phase = usePhase();
   const recording = useRecording();
-  const playing = phase === "playing";
-  const ready = phase === "playing" || phase === "paused" || phase === "halted";
+  const ready = useInPhase("playing", "paused", "halted");
   return (
     <section data-part="transport" aria-label="Transport" className={styles.transport}>
       <div className={styles.controls}>
-        <button
-          type="button"
-          className={styles.play}
-          disabled={!ready}
-          aria-label={playing ? "Pause" : "Play"}
-          aria-keyshortcuts="Space"
-          title={playing ? "Pause (Space)" : "Play (Space)"}
-          onClick={() => lab.toggle()}
-        >
-          {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
-        </button>
+        <PlayButton ready={ready} />
         <Button
           look="plain"
           disabled={!ready}
@@ -68,6 +56,24 @@ export function Transport() {
         {!recording && <Seed />}
       </div>
     </section>
+  );
+}
+
+function PlayButton({ ready }: { readonly ready: boolean }) {
+  const lab = useLab();
+  const playing = useInPhase("playing");
+  return (
+    <button
+      type="button"
+      className={styles.play}
+      disabled={!ready}
+      aria-label={playing ? "Pause" : "Play"}
+      aria-keyshortcuts="Space"
+      title={playing ? "Pause (Space)" : "Play (Space)"}
+      onClick={() => lab.toggle()}
+    >
+      {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
+    </button>
   );
 }
 
