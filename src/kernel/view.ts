@@ -115,6 +115,8 @@ export interface Presenter {
    */
   readonly chance?: Readonly<Record<string, string>>;
   view(state: unknown, node: { readonly id: NodeId }): NodeView;
+  /** The view without the inspector's rows, which cost most of it: for the search, which looks at thousands of states a second. */
+  glance?(state: unknown): Omit<NodeView, "fields">;
   /** How a node of this kind shows while it is down, from what its disk still holds. */
   down(disk: Readonly<Record<string, unknown>>): Pick<NodeView, "cells" | "fields" | "badge">;
   message(message: Message): MessageView;

@@ -23,6 +23,12 @@ export interface Seedling {
   picks: number;
 }
 
+/** The worlds of one kind, at least one, and how many walks have started from them. */
+interface Kind {
+  readonly list: Seedling[];
+  picks: number;
+}
+
 /** Whether something may break soon in it. */
 export function isTense({ tension, missed }: Pick<Seedling, "tension" | "missed">): boolean {
   return tension !== "calm" || missed === "now";
@@ -35,12 +41,12 @@ const CHANCES = 4;
 /** How often walks start from each kind of world, in proportion: the product of these two. */
 const BY_TENSION: Readonly<Record<Tension, number>> = {
   calm: 1,
-  tense: 2,
+  tense: 3,
   rivals: 2,
   precarious: 4,
   alarming: 4,
 };
-const BY_MISSED: Readonly<Record<Missed, number>> = { never: 1, earlier: 1, now: 5 };
+const BY_MISSED: Readonly<Record<Missed, number>> = { never: 1, earlier: 1, now: 12 };
 
 /**
  * The situations that walks have come to, as abstract signatures, and a world for each of those met last. Walks that start
@@ -48,8 +54,8 @@ const BY_MISSED: Readonly<Record<Missed, number>> = { never: 1, earlier: 1, now:
  * fuzzers have it).
  */
 export class Corpus {
-  /** By their kind: their tension, and whether a rule was missed. No list is empty. */
-  private readonly seedlings = new Map<string, Seedling[]>();
+  /** By their tension, and whether a rule was missed. */
+  private readonly kinds = new Map<string, Kind>();
   private readonly met = new Map<number, number>();
 
   /** How many different situations have been met. */
@@ -66,46 +72,43 @@ export class Corpus {
 
   /** Whether there was room for it. @param world copies the world, which is only asked for when there is room for it. */
   keep(found: Omit<Seedling, "picks" | "world">, world: () => World, dice: Dice): boolean {
-    const kind = `${found.tension} ${found.missed}`;
-    const list = this.seedlings.get(kind) ?? [];
-    this.seedlings.set(kind, list);
+    const name = `${found.tension} ${found.missed}`;
+    const kind = this.kinds.get(name) ?? { list: [], picks: 0 };
+    this.kinds.set(name, kind);
+    const { list } = kind;
     const seedling = (): Seedling => ({ ...found, world: world(), picks: 0 });
     if (list.length < MOST) {
       list.push(seedling());
       return true;
     }
-    let place = dice.between(0, MOST - 1);
-    for (let i = 0; i < 8; i++) {
-      const other = dice.between(0, MOST - 1);
-      if (this.worn(list[other]!) > this.worn(list[place]!)) place = other;
-    }
+    const place = dice.best(MOST, 9, (i) => this.worn(list[i]!));
     if (list[place]!.picks < CHANCES && !dice.chance(0.1)) return false;
+    kind.picks -= list[place]!.picks;
     list[place] = seedling();
     return true;
   }
 
   /** The least worn of a few; null while there is none. */
   pick(dice: Dice): Seedling | null {
-    const all = dice.weighted([...this.seedlings.values()], weightOf);
-    if (!all) return null;
+    const kind = dice.weighted([...this.kinds.values()], weightOf);
+    if (!kind) return null;
+    const all = kind.list;
     // Under some settings a kind is common, under others rare: each setting has its share.
     const setting = dice.pick([...new Set(all.map((each) => each.setting))]);
     const list = all.filter((each) => each.setting === setting);
-    let best = dice.pick(list);
-    for (let i = 0; i < 3; i++) {
-      const other = dice.pick(list);
-      if (this.worn(other) < this.worn(best)) best = other;
-    }
+    const best = list[dice.best(list.length, 4, (i) => -this.worn(list[i]!))]!;
     best.picks++;
+    kind.picks++;
     return best;
   }
 
   /** One whose settings are worth another run: something was alarming under them, or a rule was missed. Null while there is none. */
   promising(dice: Dice): Seedling | null {
-    const some = dice.weighted([...this.seedlings.values()], (list) =>
-      list[0]!.missed === "now" || list[0]!.tension === "alarming" ? weightOf(list) : 0,
-    );
-    return some && dice.pick(some);
+    const some = dice.weighted([...this.kinds.values()], (kind) => {
+      const { missed, tension } = kind.list[0]!;
+      return missed === "now" || tension === "alarming" ? weightOf(kind) : 0;
+    });
+    return some && dice.pick(some.list);
   }
 
   private worn({ picks, signature }: Seedling): number {
@@ -114,8 +117,7 @@ export class Corpus {
 }
 
 /** A kind whose few worlds have been tried again and again counts for less. */
-function weightOf(list: readonly Seedling[]): number {
+function weightOf({ list, picks }: Kind): number {
   const { tension, missed } = list[0]!;
-  const picks = list.reduce((sum, each) => sum + each.picks, 0) / list.length;
-  return (BY_TENSION[tension] * BY_MISSED[missed]) / (1 + picks / (4 * CHANCES));
+  return (BY_TENSION[tension] * BY_MISSED[missed]) / (1 + picks / list.length / (4 * CHANCES));
 }

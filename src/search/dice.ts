@@ -28,6 +28,18 @@ export class Dice {
     return pick(this.draw(), items);
   }
 
+  /** Of so many draws of a number below `count`, the one with the highest score. */
+  best(count: number, draws: number, score: (number: number) => number): number {
+    let best = 0;
+    let highest = -Infinity;
+    for (let i = 0; i < draws; i++) {
+      const drawn = this.between(0, count - 1);
+      const own = score(drawn);
+      if (own > highest) [best, highest] = [drawn, own];
+    }
+    return best;
+  }
+
   /** One of the items, each as likely as its weight; null when all weights are zero. */
   weighted<T>(items: readonly T[], weight: (item: T) => number): T | null {
     let left = this.fraction() * items.reduce((sum, item) => sum + weight(item), 0);

@@ -16,6 +16,8 @@ export interface Hint {
   readonly knobs: Script["knobs"];
   /** For each intervention, in their order: how long after the one before it came, in simulated µs, and the moves that do such a thing. */
   readonly steps: readonly { readonly gap: Micros; readonly moves: readonly Move[] }[];
+  /** The kinds of operation that clients were asked for. */
+  readonly operations: readonly string[];
   /** How long after the last intervention the promise broke, in simulated µs. */
   readonly wait: Micros;
 }
@@ -24,7 +26,7 @@ const MOVES_FOR: Partial<Readonly<Record<Intervention["do"], readonly Move[]>>> 
   crash: ["crash", "reboot"],
   pause: ["pause"],
   cut: ["cut", "cut one way"],
-  partition: ["isolate", "isolate with company", "split", "split and ask"],
+  partition: ["isolate", "isolate with company", "split", "split and ask", "split by data"],
   drop: ["drop"],
   duplicate: ["duplicate"],
   delay: ["delay"],
@@ -62,6 +64,7 @@ export function hintsFor(
         const moves = MOVES_FOR[what.do];
         return moves ? { gap: at - (steps[i - 1]?.at ?? 0), moves } : [];
       }),
+      operations: steps.flatMap(({ what }) => (what.do === "client" ? what.operation.f : [])),
       wait: until - (steps.at(-1)?.at ?? 0),
     };
   });

@@ -2,12 +2,21 @@
 import type { Effect, Step } from "../kernel/behavior.ts";
 import type { Reaction } from "../kernel/engine.ts";
 import type { Settings } from "../kernel/settings.ts";
+import type { Dice } from "./dice.ts";
+import type { Play } from "./play.ts";
 
 /** Whether a rule that is off has been missed in a run: in its last step, or before. */
 export type Missed = "never" | "earlier" | "now";
 
+const wholes = new WeakMap<Settings, Settings | null>();
+
 /** The same settings with every rule on; null when none is off. */
-export function withAllRules({ knobs, rules }: Settings): Settings | null {
+export function withAllRules(settings: Settings): Settings | null {
+  if (!wholes.has(settings)) wholes.set(settings, switchedOn(settings));
+  return wholes.get(settings)!;
+}
+
+function switchedOn({ knobs, rules }: Settings): Settings | null {
   if (Object.values(rules).every((on) => on)) return null;
   return { knobs, rules: Object.fromEntries(Object.keys(rules).map((id) => [id, true])) };
 }
@@ -39,4 +48,27 @@ function kindOf({ type, params }: Effect): string {
       .map(([key, value]) => (typeof value === "object" ? key : `${key} ${JSON.stringify(value)}`))
       .join();
   return type === "note" ? params.note : type;
+}
+
+/** On one occasion so many nodes are asked in any case. Of the later ones, about as many for each time that the rule was missed. */
+const ASKS = 60;
+
+/** Asks nodes whether they miss a rule. That costs two steps, so it is seldom done on occasions on which the rule was never missed. */
+export class MissingRules {
+  private readonly answers = new Map<string, { asked: number; missed: number }>();
+
+  /** Whether a rule was missed in a walk's last step. @param occasion what has just happened, in a word. */
+  isMissed({ reaction, world }: Play, occasion: string, dice: Dice): boolean {
+    const whole = reaction && withAllRules(world.settings);
+    if (!whole) return false;
+    const key = `${occasion} ${reaction.stimulus.type}`;
+    let known = this.answers.get(key);
+    if (!known) this.answers.set(key, (known = { asked: 0, missed: 0 }));
+    if (!dice.chance(Math.max(1 / 8, (ASKS * (known.missed + 1)) / (known.asked + 1))))
+      return false;
+    known.asked++;
+    const missed = differsUnder(reaction, whole);
+    if (missed) known.missed++;
+    return missed;
+  }
 }

@@ -10,6 +10,7 @@ import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
 import type { Flight, NodeState, World } from "../kernel/world.ts";
 import type { Allowance } from "./allowance.ts";
 import type { Dice } from "./dice.ts";
+import { someHolders, type Holdings } from "./holders.ts";
 
 /** The kinds of move; each walk has its own weights for them. */
 export const MOVES = [
@@ -22,6 +23,7 @@ export const MOVES = [
   "isolate with company",
   "split",
   "split and ask",
+  "split by data",
   "drop",
   "duplicate",
   "delay",
@@ -49,19 +51,30 @@ export interface Action {
   readonly after?: { readonly delay: Micros; readonly what: Intervention };
 }
 
-/** Moves in one world. `focus` is the node that has just done something telling. */
+/** What a walk knows beyond the world. */
+export interface Aims {
+  /** The node that has just done something telling. */
+  readonly focus: NodeId | null;
+  /** Knobs that are the learner's own: no walk turns them. Null: none is, and what is promised may change, too. */
+  readonly fixed: Readonly<Record<string, unknown>> | null;
+  /** The kinds of operation that are mostly asked for; none: any. */
+  readonly operations: readonly string[];
+  holdings(): Holdings;
+}
+
+/** Moves in one world. */
 export class Moves {
   private readonly servers: readonly NodeState[];
   private readonly others: readonly NodeState[];
+  /** The key that the move is about; null: any. */
+  private key: string | null = null;
 
   constructor(
     private readonly scenario: Scenario,
     private readonly world: World,
     private readonly left: Allowance,
-    private readonly focus: NodeId | null,
     private readonly dice: Dice,
-    /** Knobs that are the learner's own: no walk turns them. Null: none is, and what is promised may change, too. */
-    private readonly fixed: Readonly<Record<string, unknown>> | null,
+    private readonly aims: Aims,
   ) {
     this.servers = world.nodes.filter((node) => node.spec.kind !== "client");
     this.others = world.nodes.filter((node) => node.spec.kind === "client");
@@ -89,6 +102,8 @@ export class Moves {
         return left.partitions > 0 ? this.split(0.75) : null;
       case "split and ask":
         return left.partitions > 0 ? this.split(1) : null;
+      case "split by data":
+        return left.partitions > 0 ? this.splitByData() : null;
       case "drop":
       case "duplicate":
         return left[kind === "drop" ? "drops" : "duplicates"] > 0 ? this.onMessage(kind) : null;
@@ -250,7 +265,7 @@ export class Moves {
     const { network, nodes, flights } = this.world;
     const open = [...network.directions()].filter(([a, b]) => !network.link(a, b)!.cut);
     if (open.length === 0) return null;
-    const near = open.filter(([a, b]) => [a, b].some((i) => nodes[i]!.spec.id === this.focus));
+    const near = open.filter(([a, b]) => [a, b].some((i) => nodes[i]!.spec.id === this.aims.focus));
     const used = near.filter(([a, b]) =>
       [...flights.values()].some((flight) => flight.from === a && flight.to === b),
     );
@@ -294,6 +309,19 @@ export class Moves {
     return one.length === 0 || other.length === 0 ? null : this.partition([one, other], asking);
   }
 
+  /** Those that hold something on one side, sometimes with one more, and the rest on the other. Where all hold the same: any two sides. */
+  private splitByData(): Action | null {
+    const { dice, aims } = this;
+    const holders = someHolders(aims.holdings(), aims.focus, dice);
+    if (holders === null) return this.split(0.75);
+    const ids = this.servers.map(({ spec }) => spec.id);
+    const rest = ids.filter((id) => !holders.nodes.includes(id));
+    const company = rest.length > 1 && dice.chance(0.3) ? dice.pick(rest) : null;
+    const one = ids.filter((id) => holders.nodes.includes(id) || id === company);
+    this.key = this.scenario.keys.find((key) => key === holders.column) ?? null;
+    return this.partition([one, rest.filter((id) => id !== company)]);
+  }
+
   /** Some of the servers, but not all; often neither one alone nor all but one. */
   private some(ids: readonly NodeId[]): NodeId[] {
     const least = ids.length > 3 && this.dice.chance(0.5) ? 2 : 1;
@@ -308,7 +336,7 @@ export class Moves {
 
   /** A side after one node or two have gone over: anybody but whom it is about. */
   private shifted(ids: readonly NodeId[], side: readonly NodeId[]): NodeId[] {
-    const others = ids.filter((id) => id !== this.focus);
+    const others = ids.filter((id) => id !== this.aims.focus);
     const movers = this.dice.chance(0.7)
       ? [this.dice.pick(others)]
       : [this.dice.pick(others), this.dice.pick(others)];
@@ -349,7 +377,7 @@ export class Moves {
     if (waiting.length === 0) return null;
     const { nodes } = this.world;
     const near = waiting.filter((flight) =>
-      [flight.from, flight.to].some((i) => nodes[i]!.spec.id === this.focus),
+      [flight.from, flight.to].some((i) => nodes[i]!.spec.id === this.aims.focus),
     );
     return this.dice.pick(near.length > 0 && this.dice.chance(0.8) ? near : waiting);
   }
@@ -395,7 +423,7 @@ export class Moves {
 
   /** A knob that may be turned while the run goes on. Where some are the learner's own, no other one may change what is promised. */
   private turn(): Action | null {
-    const { fixed } = this;
+    const { fixed } = this.aims;
     const { nodes, settings } = this.world;
     // A switch reaches a paused node at once, as no message would: what it did then would be nobody's fault.
     if (nodes.some((node) => node.status === "paused")) return null;
@@ -447,6 +475,8 @@ export class Moves {
   /** Operations that name no key concern the whole service: what they can break is rarer, and more. */
   private operation(): OperationSpec {
     const { operations } = this.scenario;
+    const wanted = operations.filter(({ f }) => this.aims.operations.includes(f));
+    if (wanted.length > 0 && this.dice.chance(0.8)) return this.dice.pick(wanted);
     const keyless = operations.filter((spec) => !spec.arguments.includes("key"));
     return this.dice.pick(keyless.length > 0 && this.dice.chance(0.75) ? keyless : operations);
   }
@@ -454,7 +484,7 @@ export class Moves {
   private asked(client: NodeState, spec: OperationSpec, about: string): Intervention {
     const operation: { -readonly [K in keyof Operation]: Operation[K] } = { f: spec.f };
     const keyed = spec.arguments.includes("key");
-    if (keyed) operation.key = this.dice.pick(this.scenario.keys);
+    if (keyed) operation.key = this.key ?? this.dice.pick(this.scenario.keys);
     if (spec.arguments.includes("value"))
       operation.value = keyed ? `s${this.world.lastEvent}` : about;
     return { do: "client", client: client.spec.id, operation };
@@ -478,7 +508,7 @@ export class Moves {
 
   /** Who has just done something telling, or who is in a mode that no other of its kind is in, or anybody. */
   private chosen(nodes: readonly NodeState[]): NodeState {
-    const focus = nodes.find((node) => node.spec.id === this.focus);
+    const focus = nodes.find((node) => node.spec.id === this.aims.focus);
     if (focus && this.dice.chance(0.75)) return focus;
     const singular = nodes.filter(
       (node) => node.status === "up" && !this.world.nodes.some((other) => alike(node, other)),

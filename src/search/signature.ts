@@ -7,6 +7,7 @@ import { fingerprint } from "../kernel/chance.ts";
 import type { Scenario } from "../kernel/scenario.ts";
 import type { Cell } from "../kernel/view.ts";
 import type { NodeState, World } from "../kernel/world.ts";
+import type { Holdings } from "./holders.ts";
 
 interface Look {
   /** It leads or wants to. */
@@ -72,6 +73,12 @@ export class Signatures {
     };
   }
 
+  /** What each server holds. */
+  holdings(world: World): Holdings {
+    const servers = world.nodes.filter(({ spec }) => spec.kind !== "client");
+    return new Map(servers.map((node) => [node.spec.id, this.look(node).cells]));
+  }
+
   private look(node: NodeState): Look {
     const presenter = this.scenario.presenters[node.spec.kind];
     const key = node.status === "crashed" ? node.disk : (node.state as object);
@@ -80,7 +87,7 @@ export class Signatures {
     const view =
       node.status === "crashed"
         ? presenter?.down(node.disk)
-        : presenter?.view(node.state, { id: node.spec.id });
+        : (presenter?.glance?.(node.state) ?? presenter?.view(node.state, { id: node.spec.id }));
     const crown = view !== undefined && "crown" in view && view.crown === true;
     const tone = view !== undefined && "tone" in view ? view.tone : "crashed";
     const claims = crown || tone === "leader" || tone === "candidate";

@@ -19,8 +19,11 @@ export class Situations {
   /** For each occasion: how often it has led to a look, and how often that to a tense situation that was kept. */
   private readonly yields = new Map<string, { looks: number; kept: number }>();
 
-  /** @param given how many interventions had been made before the search began. */
-  constructor(private readonly given: number) {}
+  /** @param given how many interventions had been made before the search began. @param most how many more a kept world may have taken. */
+  constructor(
+    private readonly given: number,
+    private readonly most = MOST_STEPS,
+  ) {}
 
   /**
    * Keeps the present situation of a walk, if few have been there. A look costs several steps, so an occasion that seldom shows anything new
@@ -30,7 +33,7 @@ export class Situations {
    */
   meet(play: Play, dice: Dice, occasion: string, missed: Missed): void {
     if (play.convicted !== null || play.broken !== null) return;
-    if (play.steps.length - this.given > MOST_STEPS) return;
+    if (play.steps.length - this.given > this.most) return;
     const key = missed === "now" ? `${occasion}, rule missed` : occasion;
     let known = this.yields.get(key);
     if (!known) this.yields.set(key, (known = { looks: 0, kept: 0 }));
@@ -40,11 +43,15 @@ export class Situations {
     if (this.keep(play, dice, missed)) known.kept++;
   }
 
+  /** The onlooker of a scenario, who remembers the states that it has seen. */
+  signaturesOf(scenario: Scenario): Signatures {
+    let signatures = this.signatures.get(scenario);
+    if (!signatures) this.signatures.set(scenario, (signatures = new Signatures(scenario)));
+    return signatures;
+  }
+
   private keep(play: Play, dice: Dice, missed: Missed): boolean {
-    let signatures = this.signatures.get(play.scenario);
-    if (!signatures)
-      this.signatures.set(play.scenario, (signatures = new Signatures(play.scenario)));
-    const glance = signatures.of(play.world);
+    const glance = this.signaturesOf(play.scenario).of(play.world);
     const signature = mix(glance.signature ^ fingerprint(`${glance.tension} ${missed}`));
     const { tension } = glance;
     const tense = isTense({ tension, missed });

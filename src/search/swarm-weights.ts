@@ -13,6 +13,8 @@ import { ODDS } from "./odds.ts";
 export interface SwarmWeights {
   /** How often it makes each kind of move, in proportion to the others. */
   readonly often: Readonly<Record<Move, number>>;
+  /** The kinds of operation that it mostly asks for; none: any. */
+  readonly operations: readonly string[];
   /** How likely it is to act when an event of a kind happens, at most once an instant. */
   readonly alert: Partial<Record<TraceEvent["kind"], number>>;
   /** How likely it is to act when a rule that is off has just been missed. */
@@ -39,7 +41,10 @@ export interface SwarmWeights {
 
 /** Kinds of move that go together; a walk has a few families in mind. Partitions undo more than anything else. */
 const FAMILIES: readonly { readonly often: number; readonly moves: readonly Move[] }[] = [
-  { often: 4, moves: ["isolate", "isolate with company", "split", "split and ask"] },
+  {
+    often: 4,
+    moves: ["isolate", "isolate with company", "split", "split and ask", "split by data"],
+  },
   { often: 2, moves: ["crash", "reboot"] },
   { often: 1, moves: ["cut", "cut one way"] },
   { often: 1, moves: ["pause"] },
@@ -101,6 +106,7 @@ function drawSwarmWeights(dice: Dice, scenario: Scenario): SwarmWeights {
   };
   return {
     often,
+    operations: [],
     alert,
     onMissingRule: dice.pick([0, 0.3, 0.8]),
     reaction: dice.pick([
@@ -127,16 +133,21 @@ function drawSwarmWeights(dice: Dice, scenario: Scenario): SwarmWeights {
 }
 
 /** For a walk that follows a hint: the kinds of move that have worked, not many more of them, and about as long a wait. */
-function forHint(weights: SwarmWeights, { steps, wait }: Hint, dice: Dice): SwarmWeights {
+function forHint(
+  weights: SwarmWeights,
+  { steps, operations, wait }: Hint,
+  dice: Dice,
+): SwarmWeights {
   // A record is as short as can be. What made it likely may be missing, so some walks keep their own moves too.
   const keeps = dice.chance(ODDS.keepsOwnMoves);
   const often = { ...weights.often };
   for (const move of MOVES) if (!keeps && !REPAIRS.includes(move)) often[move] = 0;
   for (const { moves } of steps) often[dice.pick(moves)] += dice.pick([1, 1, 3]);
-  const patience = Math.round((wait + SECOND / 4) * dice.pick([1, 1.3, 1.6, 2.5]));
+  const patience = Math.round((wait + SECOND / 4) * dice.pick([1, 1, 1.3, 1.3, 2]));
   return {
     ...weights,
     often,
+    operations,
     afterRepair: weights.afterRepair && patience,
     calm: Math.round(weights.calm / 2),
     moves: steps.length * dice.pick([1, 2, 3]) + (keeps ? 2 : 0),

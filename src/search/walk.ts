@@ -7,7 +7,7 @@ import type { World } from "../kernel/world.ts";
 import type { Allowance } from "./allowance.ts";
 import { leftOf } from "./budget.ts";
 import type { Dice } from "./dice.ts";
-import { differsUnder, withAllRules, type Missed } from "./missing-rule.ts";
+import type { Missed, MissingRules } from "./missing-rule.ts";
 import { MOVES, Moves, type Action, type Move } from "./moves.ts";
 import { ODDS } from "./odds.ts";
 import type { Play } from "./play.ts";
@@ -29,6 +29,7 @@ export interface Search {
   /** Knobs that no walk turns; null: any may be turned, whatever that does to what is promised. */
   readonly fixed: Readonly<Record<string, unknown>> | null;
   readonly situations: Situations;
+  readonly missingRules: MissingRules;
 }
 
 /** An action that waits for its time. */
@@ -99,7 +100,12 @@ export class Walk {
     const strike = (at: Micros, focus: NodeId | null, wanted?: Move): void => {
       const left = leftOf(search.allowance, play.steps.slice(search.given));
       const struck = focus ?? (dice.chance(ODDS.strikesAgain) ? lastStruck : null);
-      const options = new Moves(play.scenario, play.world, left, struck, dice, search.fixed);
+      const options = new Moves(play.scenario, play.world, left, dice, {
+        focus: struck,
+        fixed: search.fixed,
+        operations: weights.operations,
+        holdings: () => search.situations.signaturesOf(play.scenario).holdings(play.world),
+      });
       const kind = wanted ?? dice.weighted(MOVES, (move) => weights.often[move]);
       const action = kind && options.make(kind);
       if (action) {
@@ -156,16 +162,10 @@ export class Walk {
       if (alert !== undefined && alert > 0 && told === null && dice.chance(alert)) told = event;
     }
     if (occasion === null) return told;
-    const misses = this.missesRule();
+    const misses = this.search.missingRules.isMissed(play, occasion, dice);
     if (misses) this.missed = "earlier";
     this.search.situations.meet(play, dice, occasion, misses ? "now" : this.missed);
     return misses && dice.chance(weights.onMissingRule) ? play.events[0]! : told;
-  }
-
-  private missesRule(): boolean {
-    const { reaction, world } = this.play;
-    const whole = reaction && withAllRules(world.settings);
-    return whole ? differsUnder(reaction, whole) : false;
   }
 }
 

@@ -7,6 +7,7 @@ import { isTense, type Corpus, type Seedling } from "./corpus.ts";
 import { Dice } from "./dice.ts";
 import { drawKnobs } from "./draw-knobs.ts";
 import { hintsFor, type Hint } from "./hints.ts";
+import { MissingRules } from "./missing-rule.ts";
 import type { Move } from "./moves.ts";
 import { ODDS } from "./odds.ts";
 import { Play, startOf, type Conviction, type Start } from "./play.ts";
@@ -28,9 +29,17 @@ export interface Catch {
 const TRUSTS_HINTS = 500_000;
 
 /** What is tried first in a tense moment. */
-const FIRST = ["split", "split and ask", "split and ask", "request"] as const;
+const FIRST = ["split", "split and ask", "split and ask", "split by data", "request"] as const;
 /** What is tried first where a rule has just been missed: that it cannot be made up for. */
-const DECISIVE = ["reboot", "isolate", "isolate", "isolate with company", "split and ask"] as const;
+const DECISIVE = [
+  "reboot",
+  "isolate",
+  "isolate",
+  "isolate with company",
+  "split and ask",
+  "split by data",
+  "split by data",
+] as const;
 
 export class Walks {
   runs = 0;
@@ -61,11 +70,13 @@ export class Walks {
       allowance,
       fixed: hunting ? null : fixed,
       situations: new Situations(given),
+      missingRules: new MissingRules(),
     };
     const hints = request.unaided || hunting ? [] : hintsFor(scenario, request);
     this.hinted = hints.map((hint) => ({
       hint,
-      search: { ...this.search, situations: new Situations(given) },
+      // Worlds that took many more interventions than the record seldom lead anywhere.
+      search: { ...this.search, situations: new Situations(given, 2 * hint.steps.length + 6) },
     }));
   }
 

@@ -1,7 +1,7 @@
 /** How replicas, clients and their messages show. */
 import type { Message } from "../../kernel/behavior.ts";
 import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Cell, MessageView, NodeView } from "../../kernel/view.ts";
+import type { Cell, Field, MessageView, NodeView } from "../../kernel/view.ts";
 import { plural } from "../../text/plural.ts";
 import { clientLook, outcomeOf } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
@@ -116,20 +116,20 @@ function cellsOf({ stable, done, log }: Durable): Cell[] {
   return stable.seq === 0 ? entries : [checkpoint, ...entries];
 }
 
-function durableView(disk: Durable): Pick<NodeView, "badge" | "cells" | "fields"> {
-  const { view, service, executed, stable, prepared } = disk;
-  return {
-    badge: { text: `v${view}`, epoch: view, title: `view ${view}` },
-    cells: cellsOf(disk),
-    fields: onDisk({
-      view,
-      x: printValue(service.value),
-      executed,
-      "stable checkpoint": stable.seq,
-      "water marks": `${stable.seq + 1} to ${stable.seq + WINDOW}`,
-      certificates: Object.values(prepared).map(numbered).join(", ") || "none",
-    }),
-  };
+function durableView(disk: Durable): Pick<NodeView, "badge" | "cells"> {
+  const { view } = disk;
+  return { badge: { text: `v${view}`, epoch: view, title: `view ${view}` }, cells: cellsOf(disk) };
+}
+
+function durableFields({ view, service, executed, stable, prepared }: Durable): Field[] {
+  return onDisk({
+    view,
+    x: printValue(service.value),
+    executed,
+    "stable checkpoint": stable.seq,
+    "water marks": `${stable.seq + 1} to ${stable.seq + WINDOW}`,
+    certificates: Object.values(prepared).map(numbered).join(", ") || "none",
+  });
 }
 
 function captionOf(replica: Replica, mode: string): string | null {
@@ -155,14 +155,17 @@ export const presenters = {
     help,
     message,
     view(replica, mode) {
-      const { fields, ...shown } = durableView(replica);
       const caption = captionOf(replica, mode);
-      const waits = inMemory({
-        "waits for": replica.pending.map(digestOf).join(", ") || "nothing",
-      });
-      return { ...shown, ...(caption !== null && { caption }), fields: [...fields, ...waits] };
+      return { ...durableView(replica), ...(caption !== null && { caption }) };
     },
-    down: (disk) => durableView({ ...NEW_DISK, ...disk }),
+    fields: (replica) => [
+      ...durableFields(replica),
+      ...inMemory({ "waits for": replica.pending.map(digestOf).join(", ") || "nothing" }),
+    ],
+    down(kept) {
+      const disk = { ...NEW_DISK, ...kept };
+      return { ...durableView(disk), fields: durableFields(disk) };
+    },
   }),
   client: presenterOf<Client>({
     modes: { idle: clientLook, busy: clientLook },

@@ -97,9 +97,9 @@ const look: NodeLook<RaftContext, RaftDisk> = {
       badge: termBadge(server.currentTerm),
       ...(caption === null ? {} : { caption }),
       cells: cellsOf(server.log, server.commitIndex),
-      fields: [...durableFields(server), ...memoryFields(server, mode)],
     };
   },
+  fields: (server, mode) => [...durableFields(server), ...memoryFields(server, mode)],
   down({ currentTerm = 0, votedFor = null, log = EMPTY_LOG, snapshot = null }) {
     return {
       badge: termBadge(currentTerm),
@@ -211,8 +211,19 @@ function termBadge(term: number): Badge {
 /** How many entries are shown. */
 const SHOWN = 24;
 
+/** Most steps leave a log and its commit index as they were. */
+const shownOf = new WeakMap<Log<Command>, { commitIndex: number; cells: readonly Cell[] }>();
+
 /** The log's last entries, by term; in front of them what a snapshot stands for. */
-function cellsOf(log: Log<Command>, commitIndex: number): Cell[] {
+function cellsOf(log: Log<Command>, commitIndex: number): readonly Cell[] {
+  const known = shownOf.get(log);
+  if (known?.commitIndex === commitIndex) return known.cells;
+  const cells = makeCells(log, commitIndex);
+  shownOf.set(log, { commitIndex, cells });
+  return cells;
+}
+
+function makeCells(log: Log<Command>, commitIndex: number): Cell[] {
   const first = Math.max(0, log.entries.length - SHOWN);
   const cells = log.entries.slice(first).map((entry, i): Cell => {
     const index = log.baseIndex + first + i + 1;

@@ -11,21 +11,16 @@ export type Asking = Received<ClientMessage | Forward>;
 /** A request in one form, whether a client asks or another replica forwards. */
 export function requestOf(message: Asking): Request {
   const { from, op, key } = message;
-  const common = { op, key, replyTo: from };
   switch (message.type) {
     case "Read":
-      return { ...common, client: from, f: "read", value: null, context: {} };
-    case "Write":
-      return {
-        ...common,
-        client: from,
-        f: "write",
-        value: message.value,
-        context: message.context,
-      };
+      return { op, key, replyTo: from, client: from, f: "read", value: null, context: {} };
+    case "Write": {
+      const { value, context } = message;
+      return { op, key, replyTo: from, client: from, f: "write", value, context };
+    }
     case "Forward": {
       const { client, f, value, context } = message;
-      return { ...common, client, f, value, context };
+      return { op, key, replyTo: from, client, f, value, context };
     }
   }
 }

@@ -117,6 +117,8 @@ const refusing: ModeLook = {
 const serving: ModeLook = { ...idle, tone: "client" };
 const catchingUp: ModeLook = { ...idle, tone: "plain" };
 
+const phaseOf = (state: string): string => state.slice(state.lastIndexOf(".") + 1);
+
 /** What shows of each phase, under the replica and around it. */
 function phaseLook(
   phase: string,
@@ -173,8 +175,8 @@ export const replicaPresenter = presenterOf<ReplicaContext, ReplicaContext>({
   help,
   message,
   view(context, state) {
-    const { mode, current, queue, copies, hints } = context;
-    const phase = state.slice(state.lastIndexOf(".") + 1);
+    const { mode, copies, hints } = context;
+    const phase = phaseOf(state);
     const leads = mode === "CA" && primaryOf(context) === context.id;
     const { means: _, ...look } = phase === "refusing" ? refusing : leads ? leading : idle;
     return {
@@ -183,15 +185,19 @@ export const replicaPresenter = presenterOf<ReplicaContext, ReplicaContext>({
       ...phaseLook(phase, context),
       // Only AP acknowledges before others have it; hints of an earlier AP say nothing of what came since.
       cells: cellsOf(copies, mode === "AP" ? hints : {}),
-      fields: [
-        ...durableFields(context),
-        ...inMemory({ phase }, ...(current ? coordinationRows(current, mode) : [])),
-        ...inMemory({ waiting: queue.map(describeRequest).join(", ") || null }),
-        ...(mode === "CA"
-          ? inMemory({ view: context.view.join(" "), silent: context.silent.join(" ") || "nobody" })
-          : []),
-      ],
     };
+  },
+  fields(context, state) {
+    const { mode, current, queue } = context;
+    const phase = phaseOf(state);
+    return [
+      ...durableFields(context),
+      ...inMemory({ phase }, ...(current ? coordinationRows(current, mode) : [])),
+      ...inMemory({ waiting: queue.map(describeRequest).join(", ") || null }),
+      ...(mode === "CA"
+        ? inMemory({ view: context.view.join(" "), silent: context.silent.join(" ") || "nobody" })
+        : []),
+    ];
   },
   down: (disk) => ({
     cells: cellsOf(disk.copies ?? {}, disk.hints ?? {}),
