@@ -34,7 +34,8 @@ export default defineConfig(({ mode }) => ({
         mode === "bench"
           ? benchmarks()
           : { netsplit: "src/cli/main.ts", "search-worker": "src/cli/search-worker.ts" },
-      output: { entryFileNames: "[name].js" },
+      // All in one folder: a command finds its worker beside itself, whichever chunk it has come into.
+      output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
     },
   },
 }));

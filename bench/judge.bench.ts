@@ -75,7 +75,9 @@ function reportAll(name: string, rows: readonly Row[]): void {
 function inProcess(texts: readonly string[]): Row {
   const args = [fileURLToPath(import.meta.url), CHILD];
   const input = JSON.stringify(texts);
-  return JSON.parse(execFileSync(process.execPath, args, { input, encoding: "utf8" })) as Row;
+  // Node reads extra certificates before anything else, which takes longer than most verdicts.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+  return JSON.parse(execFileSync(process.execPath, args, { input, env, encoding: "utf8" })) as Row;
 }
 
 if (process.argv[2] === CHILD) {

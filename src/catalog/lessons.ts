@@ -38,10 +38,11 @@ function inOrder(cards: readonly LessonCard[]): readonly LessonCard[] {
     );
   const carries = ({ id }: LessonCard): number =>
     cards.filter(({ prerequisites }) => prerequisites.includes(id)).length;
-  return cards.toSorted(
-    (a, b) =>
-      depth(a, []) - depth(b, []) ||
-      carries(b) - carries(a) ||
-      a.title.localeCompare(b.title, "en"),
-  );
+  return cards
+    .map((card) => ({ card, deep: depth(card, []), carried: carries(card) }))
+    .sort(
+      (a, b) =>
+        a.deep - b.deep || b.carried - a.carried || a.card.title.localeCompare(b.card.title, "en"),
+    )
+    .map(({ card }) => card);
 }

@@ -3,6 +3,9 @@ export class UsageError extends Error {
   override readonly name = "UsageError";
 }
 
+/** Stands for standard output in place of a file's name. */
+export const STANDARD_OUTPUT = "-";
+
 export const HELP = `netsplit <command>
 
   list                         the lessons, with their rules and knobs

@@ -2,10 +2,7 @@ import { writeFileSync } from "node:fs";
 import { historyIn } from "../judge/run-operations.ts";
 import type { Run } from "../kernel/run.ts";
 import type { Flags } from "./flags.ts";
-import { UsageError } from "./usage.ts";
-
-/** Stands for standard output in place of a file's name. */
-export const STANDARD_OUTPUT = "-";
+import { STANDARD_OUTPUT, UsageError } from "./usage.ts";
 
 /**
  * Writes a run's client operations where `--history` wants them, as a JSON array with one operation a line, which `check` and the page read.
