@@ -4,15 +4,22 @@ import { emptyScript } from "../kernel/intervention.ts";
 import type { Scenario } from "../kernel/scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { neutralAllowance } from "../search/allowance.ts";
 import { Charge } from "../search/charge.ts";
+import { Dice } from "../search/dice.ts";
 import { foundRun } from "../search/found.ts";
 import { hintsFor } from "../search/hints.ts";
 import { differsUnder, withAllRules } from "../search/missing-rule.ts";
+import { MOVES, Moves } from "../search/moves.ts";
 import { Play } from "../search/play.ts";
 import { replay } from "../search/replay.ts";
+import type { Found, SearchRequest } from "../search/request.ts";
 import { search } from "../search/search.ts";
 import { shrink } from "../search/shrink.ts";
+import { Signatures } from "../search/signature.ts";
+import { scenario as oneServer } from "./client-server/scenario.ts";
 import { scenario as hashing } from "./consistent-hashing/scenario.ts";
+import { scenario as clocks } from "./lamport-clocks/scenario.ts";
 import { scenario as election } from "./raft-election/scenario.ts";
 import { scenario as reads } from "./raft-reads/scenario.ts";
 
@@ -20,6 +27,39 @@ const without = ({ id }: Scenario, rule: string) => ({
   ...emptyScript(id, 1),
   rules: { [rule]: false },
 });
+
+function find(scenario: Scenario, script: SearchRequest["script"], seed: number): Found {
+  const steps = search(scenario, {
+    script,
+    from: 0,
+    allowance: null,
+    target: null,
+    method: "walks",
+    seed,
+    runs: 1_500,
+    states: null,
+    worker: { index: 0, of: 1 },
+  });
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  if (step.value.found === null) throw new Error("no bad run was found");
+  return step.value.found;
+}
+
+/** Shrinks a bad run as if the search had chosen all its knobs, and tells which are left. Each shorter run must be a script that can be read back. */
+function knobsAfterShrinking(scenario: Scenario, rule: string, text: string) {
+  const { steps, ...start } = parseScript(text, vocabularyOf(scenario));
+  const charge = new Charge(scenario, without(scenario, rule), null);
+  const trial = { scenario, start, charge, fault: false, base: null, limit: 60_000_000 };
+  const first = replay(trial, steps);
+  if (first.conviction === null) throw new Error("the run does not break a promise");
+  const shrinking = shrink(trial, first, {}, (better) =>
+    expect(foundRun(scenario, better, 0)).not.toBe(null),
+  );
+  let step = shrinking.next();
+  while (!step.done) step = shrinking.next();
+  return step.value.start.knobs;
+}
 
 describe("hints", () => {
   test("tell the settings and the kinds of fault of a rule's record", () => {
@@ -31,6 +71,11 @@ describe("hints", () => {
     );
   });
 
+  test("tell what clients were asked for", () => {
+    const script = without(reads, "read-index");
+    expect(hintsFor(reads, { script, target: null })[0]!.operations).toEqual(["write"]);
+  });
+
   test("leave the learner's knobs alone, and are not given for another promise", () => {
     const script = { ...without(reads, "lease-bounds-drift"), knobs: { reads: "log" } };
     expect(hintsFor(reads, { script, target: null })[0]!.knobs).toEqual({ reads: "log" });
@@ -38,22 +83,10 @@ describe("hints", () => {
   });
 
   test("lead to a run of the search's own, not to the recorded one", () => {
-    const steps = search(election, {
-      script: without(election, "durable-vote"),
-      from: 0,
-      allowance: null,
-      target: null,
-      method: "walks",
-      seed: 4,
-      runs: 1_500,
-      states: null,
-      worker: { index: 0, of: 1 },
-    });
-    let step = steps.next();
-    while (!step.done) step = steps.next();
+    const found = find(election, without(election, "durable-vote"), 4);
     const seedOf = (text: string) => parseScript(text, vocabularyOf(election)).seed;
     const record = election.convictions!.find(({ off }) => off === "durable-vote")!;
-    expect(seedOf(step.value.found!.script)).not.toBe(seedOf(record.script.join("\n")));
+    expect(seedOf(found.script)).not.toBe(seedOf(record.script.join("\n")));
   });
 });
 
@@ -73,17 +106,36 @@ test("a rule is missed where it would have acted, and nowhere else", () => {
 
 test("a knob goes back only together with the requests that need it", () => {
   const record = hashing.convictions!.find(({ off }) => off === "handoff")!;
-  const vocabulary = vocabularyOf(hashing);
-  const recorded = parseScript(record.script.join("\n"), vocabulary);
-  const many = hashing.knobs.find(({ id }) => id === "keys")!.values.at(-1)!.value;
-  const text = `scenario ${hashing.id}\nseed ${recorded.seed}\nrule handoff off\nset keys ${many}\nat 0s client c1 read k80`;
-  const { steps, ...start } = parseScript(text, vocabulary);
-  const charge = new Charge(hashing, without(hashing, "handoff"), null);
-  const trial = { scenario: hashing, start, charge, fault: false, base: null, limit: 60_000_000 };
-  const first = replay(trial, steps);
-  if (first.conviction === null) throw new Error("the run does not break a promise");
-  const shrinking = shrink(trial, first, {}, (better) =>
-    expect(foundRun(hashing, better, 0)).not.toBe(null),
-  );
-  expect([...shrinking].length).toBeGreaterThan(0);
+  const { seed } = parseScript(record.script.join("\n"), vocabularyOf(hashing));
+  const keys = hashing.knobs.find(({ id }) => id === "keys")!.values.at(-1)!.value;
+  const text = `scenario ${hashing.id}\nseed ${seed}\nrule handoff off\nset keys ${keys}\nat 0s client c1 read k80`;
+  expect(knobsAfterShrinking(hashing, "handoff", text)).toEqual({ keys });
+});
+
+test("a knob that is not needed goes back, unless the lesson refuses the settings then", () => {
+  const rule = "merge-on-receive";
+  const text = `scenario ${clocks.id}\nrule ${rule} off\nset workload busy`;
+  const strict: Scenario = {
+    ...clocks,
+    validateSettings: ({ knobs }) => (knobs["workload"] === "busy" ? null : "too little work"),
+  };
+  expect(knobsAfterShrinking(clocks, rule, text)).toEqual({});
+  expect(knobsAfterShrinking(strict, rule, text)).toEqual({ workload: "busy" });
+});
+
+test("no move makes a partition with an empty side, also where there is only one server", () => {
+  const script = emptyScript(oneServer.id, 1);
+  const play = new Play(oneServer, script, new Charge(oneServer, script, null));
+  play.begin();
+  const { scenario, world } = play;
+  const holdings = () => new Signatures(scenario).holdings(world);
+  const aims = { focus: null, fixed: {}, operations: [], holdings };
+  const allowance = { ...neutralAllowance(scenario), partitions: 1, drifts: 2 };
+  for (let luck = 0; luck < 50; luck++) {
+    for (const move of MOVES) {
+      const action = new Moves(scenario, world, allowance, new Dice(luck), aims).make(move);
+      for (const what of [action?.what, action?.after?.what])
+        if (what?.do === "partition") expect(what.groups).not.toContainEqual([]);
+    }
+  }
 });
