@@ -41,7 +41,7 @@ const SPAN = 15 * SECOND;
 /** Whole worlds of the frontier are held in memory: more states than these are not explored unasked. */
 const MOST_STATES = 400_000;
 /** Verifying a run from its text costs a replay: while it is shrunk, that is done once in the work of so many. */
-const VERIFIES_EVERY = 8;
+const VERIFIES_EVERY = 32;
 
 class Searching {
   private readonly request: SearchRequest;
