@@ -26,13 +26,26 @@ const note = (what: string) => ({
   params: ({ context, event }: Args) => ({ note: `${what} ${context.count} ${event.type}` }),
 });
 const count = assign(({ context }) => ({ count: context["count"] + 1 }));
+const countToOdd = assign(({ context }) => ({ count: (context["count"] + 1) | 1 }));
 
-const transitions = (id: string, actions: readonly unknown[]) =>
+/** Where a chart's transitions may lead, and which of them may leave their own state and enter it again. */
+interface Shape {
+  targets(id: string): readonly string[];
+  reenters(id: string): boolean;
+}
+const NESTED: Shape = { targets: () => STATES, reenters: (id) => id !== "root" };
+/** The root's children are regions, and no transition leaves its own. */
+const PARALLEL: Shape = {
+  targets: (id) => STATES.filter((each) => each.length > 1 && each[0] === id[0]),
+  reenters: (id) => id !== "root" && id.length > 1,
+};
+
+const transitions = (shape: Shape, id: string, actions: readonly unknown[]) =>
   fc.array(
     fc.record({
-      target: fc.option(fc.constantFrom(...STATES.map((each) => `#${each}`)), { nil: undefined }),
-      reenter: id === "root" ? fc.constant(false) : fc.boolean(),
-      // An odd count enables nothing, so eventless transitions, which count, come to an end.
+      target: fc.constantFrom(undefined, ...shape.targets(id).map((each) => `#${each}`)),
+      reenter: shape.reenters(id) ? fc.boolean() : fc.constant(false),
+      // An odd count enables nothing, so eventless transitions, which make it odd, come to an end.
       guard: fc
         .constantFrom(2, 4, 6)
         .map((every) => (args: Args) => args.context.count % every === 0),
@@ -41,19 +54,19 @@ const transitions = (id: string, actions: readonly unknown[]) =>
     { maxLength: 2 },
   );
 
-function state(id: string): fc.Arbitrary<object> {
+function state(shape: Shape, id: string): fc.Arbitrary<object> {
   const children = CHILDREN[id] ?? [];
   return fc.record({
     id: fc.constant(id),
     initial: children.length > 0 ? fc.constantFrom(...children) : fc.constant(undefined),
-    states: fc.record(Object.fromEntries(children.map((child) => [child, state(child)]))),
+    states: fc.record(Object.fromEntries(children.map((child) => [child, state(shape, child)]))),
     entry: fc.constant(note(`enter ${id}`)),
     exit: fc.constant(note(`exit ${id}`)),
-    always: fc.oneof(fc.constant([]), fc.constant([]), transitions(id, [count])),
-    after: fc.record({ 5: transitions(id, []) }),
+    always: fc.oneof(fc.constant([]), fc.constant([]), transitions(shape, id, [countToOdd])),
+    after: fc.record({ 5: transitions(shape, id, []) }),
     on: fc.record({
-      X: transitions(id, [raise({ type: "Y" })]),
-      Y: transitions(id, [count, count]),
+      X: transitions(shape, id, [raise({ type: "Y" })]),
+      Y: transitions(shape, id, [count, count]),
       tick: fc.constant({ actions: count }),
     }),
   });
@@ -62,18 +75,32 @@ function state(id: string): fc.Arbitrary<object> {
 const machineOf = (config: object): AnyStateMachine =>
   createMachine({ ...config, context: { count: 0 } });
 
-test("exits, entries, timers, raised events and eventless transitions come in XState's order", () => {
-  const event = fc.oneof(fc.constantFrom("tick", "X", "Y"), fc.constantFrom(...EVENTS));
-  fc.assert(
-    fc.property(state("root"), fc.array(event, { minLength: 40 }), (config, events) => {
-      const machine = machineOf(config);
-      const node = checkedByXState(compile(machine)!, machine);
-      let step = node.boot(CLOCKS as Boot);
-      for (const type of events) step = node.react(step.state, { type, ...CLOCKS });
-    }),
-    { numRuns: 300 },
-  );
-});
+test.each([
+  ["nested states", state(NESTED, "root")],
+  [
+    "parallel regions",
+    state(PARALLEL, "root").map((root) => ({
+      ...root,
+      type: "parallel",
+      initial: undefined,
+      always: [],
+    })),
+  ],
+])(
+  "%s: exits, entries, timers, raised events and eventless transitions come in XState's order",
+  (_, chart) => {
+    const event = fc.oneof(fc.constantFrom("tick", "X", "Y"), fc.constantFrom(...EVENTS));
+    fc.assert(
+      fc.property(chart, fc.array(event, { minLength: 40 }), (config, events) => {
+        const machine = machineOf(config);
+        const node = checkedByXState(compile(machine)!, machine);
+        let step = node.boot(CLOCKS as Boot);
+        for (const type of events) step = node.react(step.state, { type, ...CLOCKS });
+      }),
+      { numRuns: 300 },
+    );
+  },
+);
 
 test("a step that changes nothing gives back the very same state", () => {
   const node = compile(machineOf({ on: { X: { actions: note("x") } } }))!;
@@ -82,7 +109,11 @@ test("a step that changes nothing gives back the very same state", () => {
 });
 
 test.each<[string, object]>([
-  ["parallel states", { type: "parallel", states: { a: {}, b: {} } }],
+  [
+    "parallel states below the root",
+    { initial: "a", states: { a: { type: "parallel", states: { b: {} } } } },
+  ],
+  ["transitions between regions", { type: "parallel", states: { a: { on: { X: "b" } }, b: {} } }],
   ["final states", { initial: "a", states: { a: { on: { X: "b" } }, b: { type: "final" } } }],
   ["wildcards", { on: { "*": { actions: count } } }],
   ["combined guards", { on: { X: { guard: not(() => true), actions: count } } }],

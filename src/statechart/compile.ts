@@ -2,19 +2,20 @@
  * Compiles an XState machine into direct transitions. XState works out at every step which transitions an event may take, and which
  * states they exit and enter (the SCXML algorithm). That depends on the chart alone, so here it is worked out once.
  *
- * Covered: nested states, guards, `always`, `after`, `reenter`, `raise`, `assign` by a function, plans and the kernel's effects.
+ * Covered: nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` by a function, plans and the kernel's effects.
  * XState is the oracle: the tests of every lesson give each stimulus to both, and compare states and effects.
  */
-import type {
-  AnyStateMachine,
-  AnyStateNode,
-  AnyTransitionDefinition,
-  EventObject,
-  StateValue,
-} from "xstate";
+import type { AnyStateMachine, AnyStateNode, EventObject, StateValue } from "xstate";
 import type { Effect, Step } from "../kernel/behavior.ts";
 import { Draft } from "./draft.ts";
-import { effects, timerLabel, type Plan, type Snapshot, type Stepper } from "./stepper.ts";
+import {
+  firstMicrostep,
+  microstepsFrom,
+  NotCovered,
+  valueOf,
+  type Microstep,
+} from "./microsteps.ts";
+import { effects, modeOf, timerLabel, type Plan, type Snapshot, type Stepper } from "./stepper.ts";
 
 /** A step in the making. Guards and actions get it in place of XState's `{ context, event }`. */
 interface Frame {
@@ -35,7 +36,7 @@ interface Transition {
   readonly target: Leaf;
 }
 
-/** An atomic state with all transitions that can be taken in it: its own first, then its ancestors'. */
+/** An atomic state, or one of each region, with all transitions that can be taken in it: its own first, then its ancestors'. */
 interface Leaf {
   readonly value: StateValue;
   readonly mode: string;
@@ -66,9 +67,7 @@ class Compiled implements Snapshot {
   }
 }
 
-class NotCovered extends Error {}
-
-/** Null when the chart uses what is not covered, such as parallel states. Its steps throw what guards and actions throw. */
+/** Null when the chart uses what is not covered, such as final states. Its steps throw what guards and actions throw. */
 export function compile(machine: AnyStateMachine): Stepper | null {
   let start: Transition;
   try {
@@ -124,71 +123,36 @@ function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
   }
 }
 
-/** A state and its ancestors, the innermost first, up to `until` and without it. */
-function upFrom(node: AnyStateNode | undefined, until?: AnyStateNode): AnyStateNode[] {
-  return node === undefined || node === until ? [] : [node, ...upFrom(node.parent, until)];
-}
-
-function initialLeaf(node: AnyStateNode): AnyStateNode {
-  return node.type === "compound" ? initialLeaf(node.initial.target[0]!) : node;
-}
-
-function valueOf([name, ...inner]: readonly string[]): StateValue {
-  if (name === undefined) return {};
-  return inner.length === 0 ? name : { [name]: valueOf(inner) };
-}
-
 /** The transition that starts the machine; all else is reached from its target. @throws NotCovered */
 function compileChart(machine: AnyStateMachine): Transition {
-  const leaves = new Map<AnyStateNode, Leaf>();
+  const leaves = new Map<string, Leaf>();
 
-  function leafOf(node: AnyStateNode): Leaf {
-    const known = leaves.get(node);
+  function leafOf(states: readonly AnyStateNode[]): Leaf {
+    const key = states.map(({ order }) => order).join();
+    const known = leaves.get(key);
     if (known) return known;
-    const { path } = node;
-    const leaf: Leaf = { value: valueOf(path), mode: path.join("."), on: new Map(), always: [] };
-    leaves.set(node, leaf);
-    for (const state of upFrom(node)) {
-      if (state.type !== "atomic" && state.type !== "compound") throw new NotCovered();
-      if (state.invoke.length + state.initial.actions.length > 0) throw new NotCovered();
-      for (const [type, candidates] of state.transitions) {
-        if (type.includes("*")) throw new NotCovered();
-        const compiled = candidates.map((each) => transitionFrom(node, each));
-        leaf.on.set(type, [...(leaf.on.get(type) ?? []), ...compiled]);
-      }
-      leaf.always.push(...(state.always ?? []).map((each) => transitionFrom(node, each)));
-    }
+    const value = valueOf(states);
+    const leaf: Leaf = { value, mode: modeOf(value), on: new Map(), always: [] };
+    leaves.set(key, leaf);
+    const { on, always } = microstepsFrom(machine.root, states);
+    for (const [type, candidates] of on) leaf.on.set(type, candidates.map(transitionOf));
+    leaf.always.push(...always.map(transitionOf));
     return leaf;
   }
 
-  function transitionFrom(node: AnyStateNode, definition: AnyTransitionDefinition): Transition {
-    const { source, reenter, actions, target: [target] = [] } = definition;
-    const guard = compileGuard(machine, definition.guard);
-    if (!target) return { guard, ...enter(node, node, actions) };
-    if (target === machine.root || (reenter && source === machine.root)) throw new NotCovered();
-    // The domain is the innermost state that the transition does not leave.
-    const domain =
-      !reenter && upFrom(target).includes(source)
-        ? source
-        : upFrom(target.parent).find((state) => upFrom(source.parent).includes(state));
-    const exits = upFrom(node, domain).flatMap(({ exit }) => exit);
-    return { guard, ...enter(initialLeaf(target), domain, [...exits, ...actions]) };
-  }
-
-  function enter(node: AnyStateNode, domain: AnyStateNode | undefined, first: readonly unknown[]) {
-    const entered = upFrom(node, domain).toReversed();
-    const actions = [...first, ...entered.flatMap(({ entry }) => entry)];
+  function transitionOf({ guards, actions, targets }: Microstep): Transition {
+    const tests = guards.map((guard) => compileGuard(machine, guard));
     return {
+      guard: tests.length > 1 ? (frame) => tests.every((test) => test(frame)) : (tests[0] ?? null),
       actions: actions.map((action) => compileAction(machine, action as Action)),
-      target: leafOf(node),
+      target: leafOf(targets),
     };
   }
 
-  return { guard: null, ...enter(initialLeaf(machine.root), undefined, []) };
+  return transitionOf(firstMicrostep(machine.root));
 }
 
-function compileGuard(machine: AnyStateMachine, guard: unknown): Transition["guard"] {
-  if (guard === undefined) return null;
+function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<boolean> {
   const test: unknown = typeof guard === "string" ? machine.implementations.guards[guard] : guard;
   // `and`, `or`, `not` and `stateIn` do their work in `check`.
   if (typeof test !== "function" || "check" in test) throw new NotCovered();

@@ -63,19 +63,20 @@ function stampedEvents({ events, node }: StepView): StampedEvent[] {
   let delivered: (TraceEvent & { kind: "deliver" }) | null = null;
   let sent = false;
   for (const event of events) {
-    const on = { node: node.spec.id, event: event.id };
+    const stamp = (own: Omit<StampedEvent, "node" | "event">): void =>
+      void found.push({ node: node.spec.id, event: event.id, ...own });
     if (event.kind === "deliver") delivered = event;
     else if (event.kind === "send" && !sent) {
       sent = true;
       const { at } = event.data.message as StoreMessage;
-      found.push({ ...on, at: at!, message: null, fresh: false });
+      stamp({ at: at!, message: null, fresh: false });
     } else if (event.kind === "note") {
       const { note, about = {} } = event.data;
-      if (note === "adopted") found.push({ ...on, at: clockIn(about), message: null, fresh: true });
+      if (note === "adopted") stamp({ at: clockIn(about), message: null, fresh: true });
       if (note !== "received" && note !== "read-the-clock") continue;
       const { at } = delivered!.data.message as StoreMessage;
       const message = at && { at, from: delivered!.peer!, sending: delivered!.cause };
-      found.push({ ...on, at: clockIn(about), message, fresh: false });
+      stamp({ at: clockIn(about), message, fresh: false });
     }
   }
   return found;

@@ -132,8 +132,10 @@ function step(before: MemberContext, now: Micros, change: (member: Member) => vo
 
 /** When the suspicion that ends first is over; null when nobody is suspected. */
 function nextDue({ members }: MemberContext): Micros | null {
-  const ends = Object.values(members).flatMap(({ until }) => (until === null ? [] : [until]));
-  return ends.length === 0 ? null : Math.min(...ends);
+  let first: Micros | null = null;
+  for (const { until } of Object.values(members))
+    if (until !== null && (first === null || until < first)) first = until;
+  return first;
 }
 
 /** What the last step wants done, in order. */

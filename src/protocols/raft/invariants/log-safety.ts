@@ -14,7 +14,16 @@ const { promise } = judging();
 
 /** Whether two servers mean the same command. Entries travel by reference, so that this is nearly always the first question. */
 function same(a: Command, b: Command): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b);
+  return a === b || textOf(a) === textOf(b);
+}
+
+/** Logs that a run starts with have equal entries of their own, which are compared at every step. */
+const texts = new WeakMap<Command, string>();
+
+function textOf(command: Command): string {
+  let text = texts.get(command);
+  if (text === undefined) texts.set(command, (text = JSON.stringify(command)));
+  return text;
 }
 
 /**
