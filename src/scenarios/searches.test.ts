@@ -131,11 +131,11 @@ test("no move makes a partition with an empty side, also where there is only one
   const holdings = () => new Signatures(scenario).holdings(world);
   const aims = { focus: null, fixed: {}, operations: [], holdings };
   const allowance = { ...neutralAllowance(scenario), partitions: 1, drifts: 2 };
-  for (let luck = 0; luck < 50; luck++) {
-    for (const move of MOVES) {
-      const action = new Moves(scenario, world, allowance, new Dice(luck), aims).make(move);
-      for (const what of [action?.what, action?.after?.what])
-        if (what?.do === "partition") expect(what.groups).not.toContainEqual([]);
-    }
-  }
+  const sides = Array.from({ length: 50 }, (_, luck) => new Dice(luck))
+    .flatMap((dice) =>
+      MOVES.map((move) => new Moves(scenario, world, allowance, dice, aims).make(move)),
+    )
+    .flatMap((action) => [action?.what, action?.after?.what])
+    .flatMap((what) => (what?.do === "partition" ? what.groups : []));
+  expect(sides).not.toContainEqual([]);
 });
