@@ -23,7 +23,7 @@ import { badUsage, readOptions } from "./usage.mjs";
 
 const SUFFIX = ".bench.ts";
 const FLAGS = ["--enable-source-maps", "--expose-gc"];
-const ROUNDS = 2;
+const ROUNDS = 3;
 const folder = join(ROOT, "bench");
 
 const { only, against } = readOptions(

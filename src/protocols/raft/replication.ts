@@ -168,16 +168,15 @@ export function appendCommand(context: RaftContext, command: Command): Patch {
 
 /** A leader learns how far a follower has come, and with it what is committed (§5.3, §5.4.2). */
 export function recordProgress(context: RaftContext, reply: Received<ProgressReply>): Patch {
-  const matchIndex = {
-    ...context.matchIndex,
-    [reply.from]: Math.max(context.matchIndex[reply.from] ?? 0, reply.index),
-  };
-  const nextIndex = {
-    ...context.nextIndex,
-    [reply.from]: Math.max(context.nextIndex[reply.from] ?? 1, reply.index + 1),
-  };
-  const next = { ...context, matchIndex };
-  return { matchIndex, nextIndex, ...commitTo(next, committable(next)) };
+  const matchIndex = raised(context.matchIndex, reply.from, reply.index);
+  const nextIndex = raised(context.nextIndex, reply.from, reply.index + 1);
+  const next = matchIndex === context.matchIndex ? context : { ...context, matchIndex };
+  return Object.assign({ matchIndex, nextIndex }, commitTo(next, committable(next)));
+}
+
+/** Indices in which a follower's is at least `index`. Most replies answer a heartbeat and raise nothing: then they are the very same. */
+function raised(indices: RaftContext["matchIndex"], follower: NodeId, index: number) {
+  return (indices[follower] ?? -1) >= index ? indices : { ...indices, [follower]: index };
 }
 
 /** The `prevLogIndex` of what a follower was last sent. */
