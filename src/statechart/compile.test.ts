@@ -108,7 +108,23 @@ test("a step that changes nothing gives back the very same state", () => {
   expect(node.react(before, { type: "X", ...CLOCKS }).state).toBe(before);
 });
 
+/** Parallel regions, each a ring of states with an event of its own. */
+function rings(regions: number, size: number): object {
+  const numbers = (count: number) => Array.from({ length: count }, (_, i) => i);
+  const ring = (event: string) => ({
+    initial: "s0",
+    states: Object.fromEntries(
+      numbers(size).map((i) => [`s${i}`, { on: { [event]: `s${(i + 1) % size}` } }]),
+    ),
+  });
+  const states = Object.fromEntries(numbers(regions).map((i) => [`r${i}`, ring(`E${i}`)]));
+  return { type: "parallel", states };
+}
+
 test.each<[string, object]>([
+  ["parallel charts without regions", rings(0, 0)],
+  ["many regions", rings(6, 2)],
+  ["regions with many combinations", rings(4, 5)],
   [
     "parallel states below the root",
     { initial: "a", states: { a: { type: "parallel", states: { b: {} } } } },

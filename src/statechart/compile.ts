@@ -67,6 +67,9 @@ class Compiled implements Snapshot {
   }
 }
 
+/** Parallel regions multiply their states. A chart with more combinations than these is left to XState. */
+const MOST_LEAVES = 200;
+
 /** Null when the chart uses what is not covered, such as final states. Its steps throw what guards and actions throw. */
 export function compile(machine: AnyStateMachine): Stepper | null {
   let start: Transition;
@@ -131,6 +134,7 @@ function compileChart(machine: AnyStateMachine): Transition {
     const key = states.map(({ order }) => order).join();
     const known = leaves.get(key);
     if (known) return known;
+    if (leaves.size >= MOST_LEAVES) throw new NotCovered();
     const value = valueOf(states);
     const leaf: Leaf = { value, mode: modeOf(value), on: new Map(), always: [] };
     leaves.set(key, leaf);

@@ -27,9 +27,13 @@ interface Part {
   readonly target: AnyStateNode;
 }
 
-/** The microstep that starts a chart. */
+/** The choices of parallel regions multiply: a chart with more regions than these is left to XState. */
+const MOST_REGIONS = 4;
+
+/** The microstep that starts a chart. @throws NotCovered */
 export function firstMicrostep(root: AnyStateNode): Microstep {
   const targets = (root.type === "parallel" ? Object.values(root.states) : [root]).map(initialLeaf);
+  if (targets.length === 0 || targets.length > MOST_REGIONS) throw new NotCovered();
   const entered = new Set(targets.flatMap((target) => upFrom(target).toReversed()));
   return { guards: [], actions: [...entered].flatMap(({ entry }) => entry), targets };
 }
