@@ -41,3 +41,16 @@ test("on its side, the answers stand beside the stage", async ({ page }) => {
   await page.goto("./#/quorum?scene=3.1q");
   await expect(new Reader(page).button("2 in 3.")).toBeInViewport();
 });
+
+test("a tap on “Next” does not follow the reader to another page", async ({ page }) => {
+  await page.goto("./#/cap");
+  const reader = new Reader(page);
+  await expect(page.locator("[data-node]").first()).toBeAttached();
+  await page.evaluate(() =>
+    addEventListener("click", () => (location.hash = "#/quorum/laboratory"), { once: true }),
+  );
+  await reader.button("Next").tap();
+  await expect(page.getByRole("region", { name: "Transport" })).toBeVisible();
+  await expect.poll(() => page.evaluate(() => window.netsplit.state()?.scenario)).toBe("quorum");
+  await expect(page).toHaveURL(/#\/quorum\/laboratory/);
+});

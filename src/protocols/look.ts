@@ -135,7 +135,7 @@ export interface NodeLook<C, D> {
   readonly help?: Readonly<Record<string, string>>;
   /** What is particular to this moment: badge, caption, cells, fields. */
   view(context: C, mode: string): Partial<NodeView>;
-  /** The inspector's rows, where they are too many to be made with every `view`: the search asks for that often, and never for these. */
+  /** Further rows of the inspector, where they are too many to be made with every `view`: the search asks for that often, and never for these. */
   fields?(context: C, mode: string): readonly Field[];
   /** What is left to see of it while it is down; nothing by default. */
   down?(disk: Partial<D>): Partial<ReturnType<Presenter["down"]>>;
@@ -154,7 +154,7 @@ export function presenterOf<C, D = Disk>(look: NodeLook<C, D>): Presenter {
       const mode = modeOf(value);
       const { means: _, ...shown } = lookOf(mode)!;
       const { fields = [], ...view } = look.view(context, mode);
-      const rows = look.fields?.(context, mode) ?? fields;
+      const rows = [...fields, ...(look.fields?.(context, mode) ?? [])];
       return { cells: [], fields: explained(rows), ...shown, ...view };
     },
     glance(state) {

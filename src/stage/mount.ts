@@ -1,5 +1,5 @@
 /**
- * The stage: a canvas that shows a scene and a layer of real buttons over it. `mountStage(element, handlers)` puts it
+ * The stage: a canvas that shows a scene and a layer of real buttons over it. `mountStage(element, handlers, taps)` puts it
  * into an element, `update(scene)` shows a scene, `destroy()` takes it away. It draws only when something changed.
  */
 import type { Box, Point } from "./geometry.ts";

@@ -43,7 +43,14 @@ export class Taps {
     clearTimeout(this.#due);
     const acts = this.#waiting ?? [];
     this.#waiting = null;
-    for (const act of acts) act();
+    for (const act of acts) {
+      try {
+        act();
+      } catch (error) {
+        // The others are not to blame: the stage and the panels must still catch up.
+        reportError(error);
+      }
+    }
   }
 
   #endIn(wallMs: number): void {

@@ -21,7 +21,12 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const here = parts?.[part];
   const asks = here?.is === "question" && answer === null;
   const over = !parts;
-  const next = (): void => taps.after(() => void reading.next());
+  const step = (way: "next" | "back") => (): void => {
+    const { hash } = location;
+    // The reader may have left by the time that the tap has its picture.
+    taps.after(() => location.hash === hash && void reading[way]());
+  };
+  const next = step("next");
   return (
     <div className={styles.under}>
       {/* The stage and its caption stay as they are; who listens hears what is asked. */}
@@ -36,7 +41,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           type="button"
           className={styles.back}
           disabled={scene === 0 && part === 0}
-          onClick={() => taps.after(() => void reading.back())}
+          onClick={step("back")}
         >
           <ChevronLeft aria-hidden="true" />
           Back
