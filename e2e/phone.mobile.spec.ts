@@ -76,3 +76,21 @@ test("a comparison shows both stages above the time line", async ({ page }) => {
   const caption = (await new Lab(page).caption.boundingBox())!;
   expect(stage.y + stage.height).toBeLessThanOrEqual(caption.y + 1);
 });
+
+test("a touched node is still lit when the finger lifts, and its menu follows", async ({
+  page,
+}) => {
+  await page.goto("./#/cap/laboratory");
+  const node = page.locator('[data-node="n2"]');
+  const first = await node.evaluateHandle((button) => {
+    const seen = { colour: "" };
+    const look = (): string => (seen.colour = getComputedStyle(button).backgroundColor);
+    addEventListener("pointerup", look, { once: true });
+    return seen;
+  });
+  await node.tap();
+  await expect(page.getByRole("menu", { name: "n2" })).toBeVisible();
+  const clear = "rgba(0, 0, 0, 0)";
+  await expect(node).toHaveCSS("background-color", clear);
+  expect(["", clear]).not.toContain((await first.jsonValue()).colour);
+});
