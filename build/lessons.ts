@@ -29,7 +29,7 @@ import type {
   Light,
   Move,
   Question,
-  Reader,
+  Level,
   SceneLesson,
   ScenePart,
   ScenePlace,
@@ -259,7 +259,7 @@ function lights(text: string, line: number): Light {
   };
 }
 
-const READERS: Readonly<Record<string, Reader>> = {
+const READERS: Readonly<Record<string, Level>> = {
   "Student:": "student",
   "Like I’m five:": "five",
   "Like I'm five:": "five",
@@ -268,8 +268,8 @@ const READERS: Readonly<Record<string, Reader>> = {
 
 /** The text of a beat for each reader. A paragraph that begins with `**Expert:**` and what follows it is for experts. */
 function textsOf(body: readonly Node[]): Beat["texts"] {
-  const found = new Map<Reader, Node[]>();
-  let reader: Reader = "student";
+  const found = new Map<Level, Node[]>();
+  let reader: Level = "student";
   for (const node of body) {
     const [first, next, ...more] = node.type === "paragraph" ? node.children! : [];
     const label = first?.type === "strong" ? READERS[textOf(first)] : undefined;

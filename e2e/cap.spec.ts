@@ -11,7 +11,7 @@ test.describe("the CAP lesson", () => {
   });
 
   test("it opens already running, with messages in flight", async ({ page }) => {
-    await page.goto("./#/cap/laboratory");
+    await page.goto("./#/cap/lab");
     await lab.ready("cap");
     await expect.poll(async () => (await lab.state()).playing).toBe(true);
     await expect.poll(async () => (await lab.state()).time).toBeGreaterThan(700_000);

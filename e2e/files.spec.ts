@@ -59,7 +59,7 @@ test("a trace that was exported here opens here again", async ({ page }) => {
   await page.getByRole("button", { name: /Trace as JSON lines/ }).click();
   const path = await (await exporting).path();
   const trace = await readFile(path, "utf8");
-  await page.goto("./#/cap/laboratory");
+  await page.goto("./#/cap/lab");
   await lab.ready("cap");
   await lab.drop("trace.jsonl", trace);
   await expect.poll(async () => (await lab.state()).time).toBe(5_500_000);
@@ -74,7 +74,7 @@ test("a mail with a link in it opens the link's run", async ({ page }) => {
   const { hash } = await lab.state();
   const link = await lab.copyLink();
   await page.keyboard.press("Escape");
-  await page.goto("./#/cap/laboratory");
+  await page.goto("./#/cap/lab");
   await lab.ready("cap");
   await lab.drop("mail.txt", `Dear class,\n\nsee <${link}> before Monday.\n`);
   await expect.poll(async () => (await lab.state()).time).toBe(5_250_000);
@@ -162,7 +162,7 @@ test("a file can be chosen from the share dialog, and the script saved there", a
   expect(await readFile(path, "utf8")).toMatch(/^scenario raft-election\n[^]*at 4s crash n1\n/);
 
   await page.keyboard.press("Escape");
-  await page.goto("./#/cap/laboratory");
+  await page.goto("./#/cap/lab");
   await lab.ready("cap");
   await lab.copyLink();
   const choosing = page.waitForEvent("filechooser");

@@ -286,7 +286,7 @@ test("nor have the glossary, the sheet and a word's explanation", async ({ page 
   await page.goto("./#/raft-election/sheet");
   await expect(page.getByRole("heading", { name: "Exam questions" })).toBeVisible();
   await scan("sheet");
-  await page.goto("./#/raft-election/laboratory");
+  await page.goto("./#/raft-election/lab");
   const word = page.getByRole("button", { name: "leader", exact: true });
   await word.focus();
   await page.keyboard.press("Enter");

@@ -25,7 +25,7 @@ test("two traitors are given their lies in a turn, and the laboratory shows what
   await lab.goTo(4);
   await expect(reader.caption).toHaveText("Done!");
 
-  await page.goto("./#/byzantine-generals/laboratory");
+  await page.goto("./#/byzantine-generals/lab");
   await page.evaluate(() => window.netsplit.do("lie g1>g2 report nothing"));
   await lab.node("g1").click();
   await expect(choice("g1 tells g2")).toHaveValue("nothing");

@@ -70,7 +70,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   site,
 }) => {
   const lab = new Lab(page, { offline: true });
-  await page.goto(`${site}#/raft-election/laboratory`);
+  await page.goto(`${site}#/raft-election/lab`);
   await lab.ready("raft-election");
   await lab.pause();
   await lab.goTo(6);
@@ -104,7 +104,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   await expect(lab.node("n1")).toBeAttached();
 
   // The other lesson and its text were never opened with a network.
-  await page.goto(`${site}#/cap/laboratory`);
+  await page.goto(`${site}#/cap/lab`);
   await lab.ready("cap");
   await lab.pause();
   await lab.goTo(0);
@@ -124,7 +124,7 @@ test("a new version is offered, never forced; the run survives it", async ({
   site,
 }) => {
   const lab = new Lab(page, { offline: true });
-  await page.goto(`${site}#/raft-election/laboratory`);
+  await page.goto(`${site}#/raft-election/lab`);
   await lab.ready("raft-election");
   await lab.pause();
   await kept(page);
@@ -173,7 +173,7 @@ test("a version that is taken in one window leaves the run in another alone", as
   site,
 }) => {
   const lab = new Lab(page, { offline: true });
-  await page.goto(`${site}#/raft-election/laboratory`);
+  await page.goto(`${site}#/raft-election/lab`);
   await lab.ready("raft-election");
   await kept(page);
   await lab.pause();
@@ -182,7 +182,7 @@ test("a version that is taken in one window leaves the run in another alone", as
   const before = await lab.state();
   host.released = "\n// the next version";
   const other = new Lab(await page.context().newPage(), { offline: true });
-  await other.page.goto(`${site}#/cap/laboratory`);
+  await other.page.goto(`${site}#/cap/lab`);
   await other.ready("cap");
   const loaded = other.page.waitForEvent("load");
   await other.page.getByRole("button", { name: "Reload" }).click();
@@ -193,7 +193,7 @@ test("a version that is taken in one window leaves the run in another alone", as
 
 test("installing is offered where the browser can, and only there", async ({ page, site }) => {
   const lab = new Lab(page, { offline: true });
-  await page.goto(`${site}#/cap/laboratory`);
+  await page.goto(`${site}#/cap/lab`);
   await lab.ready("cap");
   const button = page.getByRole("button", { name: /Install Netsplit/ });
   const asked = await page.evaluate(() => {

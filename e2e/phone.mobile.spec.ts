@@ -5,7 +5,7 @@ test("on a phone: the stage on top, the transport under the thumb, instruments a
   page,
 }) => {
   const lab = new Lab(page);
-  await page.goto("./#/raft-election/laboratory");
+  await page.goto("./#/raft-election/lab");
   await lab.ready("raft-election");
   await lab.pause();
   await lab.goTo(9);
@@ -26,7 +26,7 @@ test("on a phone: the stage on top, the transport under the thumb, instruments a
 
 test("by touch: choose a node, crash it, play", async ({ page }) => {
   const lab = new Lab(page);
-  await page.goto("./#/cap/laboratory");
+  await page.goto("./#/cap/lab");
   await lab.ready("cap");
   await lab.pause();
   await lab.goTo(2);
@@ -40,7 +40,7 @@ test("by touch: choose a node, crash it, play", async ({ page }) => {
 
 test("a partition drawn with a finger", async ({ page }) => {
   const lab = new Lab(page);
-  await page.goto("./#/cap/laboratory");
+  await page.goto("./#/cap/lab");
   await lab.ready("cap");
   await lab.pause();
   await lab.goTo(3);
@@ -68,7 +68,7 @@ test("a partition drawn with a finger", async ({ page }) => {
 
 test("a comparison shows both stages above the time line", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto("./#/cap/laboratory?beside=set:mode:AP&left=CP&right=AP&play=0");
+  await page.goto("./#/cap/lab?beside=set:mode:AP&left=CP&right=AP&play=0");
   const second = page.getByRole("region", { name: "AP", exact: true });
   await expect(second.locator("[data-node=n1]")).toBeInViewport();
   await expect(page.getByRole("slider", { name: "Time" })).toBeInViewport();
@@ -80,7 +80,7 @@ test("a comparison shows both stages above the time line", async ({ page }) => {
 test("a touched node is still lit when the finger lifts, and its menu follows", async ({
   page,
 }) => {
-  await page.goto("./#/cap/laboratory");
+  await page.goto("./#/cap/lab");
   const node = page.locator('[data-node="n2"]');
   const first = await node.evaluateHandle((button) => {
     const seen = { colour: "" };

@@ -47,10 +47,10 @@ test("a tap on “Next” does not follow the reader to another page", async ({ 
   const reader = new Reader(page);
   await expect(page.locator("[data-node]").first()).toBeAttached();
   await page.evaluate(() =>
-    addEventListener("click", () => (location.hash = "#/quorum/laboratory"), { once: true }),
+    addEventListener("click", () => (location.hash = "#/quorum/lab"), { once: true }),
   );
   await reader.button("Next").tap();
   await expect(page.getByRole("region", { name: "Transport" })).toBeVisible();
   await expect.poll(() => page.evaluate(() => window.netsplit.state()?.scenario)).toBe("quorum");
-  await expect(page).toHaveURL(/#\/quorum\/laboratory/);
+  await expect(page).toHaveURL(/#\/quorum\/lab/);
 });

@@ -51,7 +51,7 @@ test("page and terminal agree on the hash of the same script", async ({ page }) 
     ["cap", "at 5s partition n1 n2 | n3 n4 n5"],
     ["raft-election", "at 5s cut n1>n2; at 7s crash n3; at 9s restart n3"],
   ] as const) {
-    await page.goto(`./#/${lesson}/laboratory`);
+    await page.goto(`./#/${lesson}/lab`);
     await lab.ready(lesson);
     await lab.pause();
     await page.getByRole("textbox", { name: /seed/i }).fill("7");

@@ -5,7 +5,7 @@ import { SpacetimeView } from "./pages/spacetime.ts";
 test("on a phone the diagram is panned, pinched and tapped", async ({ page }) => {
   const lab = new Lab(page);
   const view = new SpacetimeView(page);
-  await page.goto("./#/raft-election/laboratory");
+  await page.goto("./#/raft-election/lab");
   await lab.ready("raft-election");
   await lab.pause();
   await lab.goTo(12);

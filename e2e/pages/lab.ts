@@ -33,7 +33,7 @@ export class Lab {
 
   /** Opens a lesson's laboratory and stops it at its start, so that what follows does not depend on how fast the machine is. */
   async open(lesson: string): Promise<void> {
-    await this.page.goto(`./#/${lesson}/laboratory`);
+    await this.page.goto(`./#/${lesson}/lab`);
     await this.ready(lesson);
     await this.pause();
     await this.goTo(0);

@@ -3,13 +3,12 @@ import { useLab, usePage } from "../panels/lab-context.ts";
 import { nextTheme, themeName } from "../panels/header/theme.ts";
 import { Check } from "../panels/judging/check/Check.tsx";
 import { Button } from "../panels/parts/Button.tsx";
-import { Segmented } from "../panels/parts/Segmented.tsx";
+import { LevelSwitch } from "../panels/explain/LevelSwitch.tsx";
 import styles from "./CheckPage.module.css";
 
 /** The page without a lesson: histories of people's own systems are judged. */
 export function CheckPage() {
   const lab = useLab();
-  const level = usePage((page) => page.level);
   const theme = usePage((page) => page.theme);
   return (
     <>
@@ -18,15 +17,7 @@ export function CheckPage() {
           <ArrowLeft aria-hidden="true" />
           Netsplit, the laboratory
         </a>
-        <Segmented
-          name="Explain"
-          choices={[
-            { value: "simple", label: "Simple" },
-            { value: "expert", label: "Expert" },
-          ]}
-          value={level}
-          onChange={(next) => lab.setLevel(next)}
-        />
+        <LevelSwitch />
         <Button
           look="plain"
           aria-label={`Colours: ${themeName(theme)}. Change`}

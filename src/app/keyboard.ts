@@ -1,6 +1,7 @@
 import { crashOrRestart, cutOrHeal, holdOrRelease, overTcpIf } from "../store/scripts.ts";
 import { Palette } from "./Overlays.tsx";
 import type { Lab } from "../store/lab.ts";
+import { LEVELS } from "../wire/level.ts";
 
 /** The page's keys. Lessons may give their presets the letters that are left. */
 const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
@@ -18,7 +19,8 @@ const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
   },
   h: (lab) => void lab.tryTo("heal"),
   g: (lab) => void lab.tryTo(holdOrRelease(lab.live.getState())),
-  e: (lab) => lab.setLevel(lab.page.getState().level === "simple" ? "expert" : "simple"),
+  e: (lab) =>
+    lab.setLevel(LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!),
   f: present,
   b: (lab) => lab.findBadRun(),
   Escape: back,
@@ -55,8 +57,6 @@ export function listenToKeys(lab: Lab): void {
     // There is no run to act on beside the laboratory.
     const { place } = lab.page.getState();
     if (place.is !== "lesson" && !EVERYWHERE.has(key)) return;
-    // Scenes have three readers to choose from, and keys of their own.
-    if (place.is === "scenes" && key === "e") return;
     const act = KEYS[key] ?? presetOf(lab, key);
     if (!act) return;
     // Escape first closes what the browser itself has opened: a popover, full screen.

@@ -2,6 +2,7 @@ import type { Lab } from "../store/lab.ts";
 import { asSentence, withLine } from "../store/refusal.ts";
 import type { ClientOperation } from "../wire/sentences.ts";
 import type { SearchOptions, SearchResult } from "./search-for-page.ts";
+import { wordingFor } from "../wire/level.ts";
 
 /** The page's state as plain data. */
 export interface PageState {
@@ -114,7 +115,7 @@ export function putPageObject(lab: Lab, opened: Promise<unknown>): void {
         if (event === "frame") send(stateOf(lab));
         else if (run.alarm) {
           const { kind, event: at } = run.alarm;
-          send({ kind, event: at, sentence: run.alarm[lab.page.getState().level] });
+          send({ kind, event: at, sentence: run.alarm[wordingFor(lab.page.getState().level)] });
         }
       });
     },

@@ -7,7 +7,6 @@ export type {
   LessonScene,
   Light,
   Question,
-  Reader,
   SceneLesson,
   ScenePart,
   Turn,

@@ -1,9 +1,6 @@
 /** The long texts for experts: each is a chunk of its own, fetched when it is read. */
 import type { ComponentType, ElementType } from "react";
 
-/** At which of the two levels the laboratory speaks. */
-export type Level = "simple" | "expert";
-
 /** A compiled text. `components` says how its elements are drawn, and supplies those it names itself. */
 export interface LessonText {
   readonly default: ComponentType<{

@@ -4,6 +4,7 @@ import type { Topic } from "./lies.ts";
 import type { Meter, Monitor } from "./monitor.ts";
 import type { Recorded } from "./recorded.ts";
 import type { Knob, Rule, Settings } from "./settings.ts";
+import type { LabGuide } from "./teaching/lab-guide.ts";
 import type { Conviction } from "./teaching/record.ts";
 import type { Micros } from "./time.ts";
 import type { Choices } from "./variant.ts";
@@ -170,6 +171,8 @@ export interface Scenario {
   readonly layout: Readonly<Record<NodeId, Place>>;
   readonly legend: readonly LegendEntry[];
   readonly presets: readonly Preset[];
+  /** The lab's first screen and explanations. Every lesson has one; recordings don't. */
+  readonly lab?: LabGuide;
   /** Simulated seconds a wall second, to begin with. */
   readonly pace: number;
   /** How long after the last fault the system has to be well again, in simulated µs. */

@@ -4,6 +4,7 @@ import type { Lab } from "../store/lab.ts";
 import type { Page } from "../store/page.ts";
 import type { Phase } from "../store/playback.ts";
 import type { Run } from "../store/run.ts";
+import { wordingFor, type Wording } from "../wire/level.ts";
 import type { RecordingFacts } from "../wire/manifest.ts";
 
 /** The laboratory that the panels around here show. */
@@ -38,4 +39,9 @@ export function useInPhase(...phases: readonly Phase[]): boolean {
 /** What is known of the open recording; undefined while a simulation is open. */
 export function useRecording(): RecordingFacts | undefined {
   return usePage((page) => page.manifest?.recording);
+}
+
+/** Returns which of a sentence's two wordings the reader's level calls for. */
+export function useWording(): Wording {
+  return usePage((page) => wordingFor(page.level));
 }

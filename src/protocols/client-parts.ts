@@ -11,9 +11,23 @@ export interface ThinkTime {
   readonly thinkHigh: Micros;
 }
 
-/** A delay: one such pause, drawn evenly. */
-export function thinkTime({ config }: { readonly config: ThinkTime }, luck: Luck): Micros {
-  return between(luck, config.thinkLow, config.thinkHigh);
+/** How the `workload` setting scales a client's pauses. */
+const PAUSE_FACTORS: Readonly<Record<string, number>> = { light: 3, busy: 0.25 };
+
+/** Scales a pause between two requests by the `workload` setting. Both times are in local µs. */
+export function atWorkload(pause: Micros, workload = "on"): Micros {
+  return Math.round(pause * (PAUSE_FACTORS[workload] ?? 1));
+}
+
+/** A delay: the pause before a client's next request, drawn uniformly and scaled by the `workload` setting. */
+export function thinkTime(
+  {
+    config,
+    knobs,
+  }: { readonly config: ThinkTime; readonly knobs?: Readonly<Record<string, string>> },
+  luck: Luck,
+): Micros {
+  return atWorkload(between(luck, config.thinkLow, config.thinkHigh), knobs?.["workload"]);
 }
 
 /** What became of an operation. */

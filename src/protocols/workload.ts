@@ -4,6 +4,7 @@ import { drawAgain, happens, pick, type Luck } from "../kernel/chance.ts";
 import type { LinkConditions } from "../kernel/conditions.ts";
 import type { NodeSpec, OperationSpec } from "../kernel/scenario.ts";
 import type { Knob } from "../kernel/settings.ts";
+import type { LabGuide, Traffic } from "../kernel/teaching/lab-guide.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** Reads and writes of these keys. */
@@ -34,13 +35,26 @@ export const dataOperations: readonly OperationSpec[] = [
 
 export const workloadKnob: Knob = {
   id: "workload",
-  label: "Workload",
-  help: "Whether the clients think of operations by themselves.",
+  label: "Automatic requests",
+  help: "How often clients send requests on their own.",
   values: [
-    { value: "on", label: "on" },
-    { value: "off", label: "off" },
+    { value: "on", label: "Normal" },
+    { value: "off", label: "Off" },
+    { value: "light", label: "Light" },
+    { value: "busy", label: "Heavy" },
   ],
 };
+
+/** The lab's traffic slider for lessons that use {@link workloadKnob}. */
+export const workloadTraffic: Traffic = {
+  knob: "workload",
+  values: ["off", "light", "on", "busy"],
+};
+
+/** What clicks on a key-value client send: a write of this key, then a read. */
+export function writeThenRead(key: string): NonNullable<LabGuide["requests"]> {
+  return { "*": [`write ${key} {value}`, `read ${key}`] };
+}
 
 /** The labels of the timers of `defineClient`. */
 export const clientTimers: readonly string[] = ["thinkTime", "attempt", "patience", "retryDelay"];

@@ -9,8 +9,9 @@ export const GLOSSARY = "glossary";
 const SHEET = "sheet";
 /** The long text about a lesson, for experts: `#/cap/reference`, and one of its sections: `#/cap/reference/the-model`. */
 const REFERENCE = "reference";
-/** The laboratory of a lesson that otherwise opens with its scenes: `#/quorum/laboratory`. */
-const LABORATORY = "laboratory";
+/** A lesson's lab: `#/quorum/lab`. Older links say `#/quorum/laboratory`. */
+const LAB = "lab";
+const LAB_SUFFIX = /\/lab(oratory)?$/;
 /** A lesson's recording of a real system: `#/raft-election/recordings/etcd-leader-cut`. */
 const RECORDINGS = "recordings";
 
@@ -72,7 +73,7 @@ export function readAddress(hash: string): Address {
   const [path = "", query = ""] = hash.replace(/^#?\/?/, "").split("?", 2);
   const words = new URLSearchParams(query);
   const [own = "", recording = null] = path.replace(/\/+$/, "").split(`/${RECORDINGS}/`, 2);
-  const [lesson = "", laboratory] = own.split(`/${LABORATORY}`, 2);
+  const lesson = own.replace(LAB_SUFFIX, "");
   const challenge = words.get("challenge");
   const [, without = null] = /^without-(.+)$/.exec(challenge ?? "") ?? [];
   // The challenges of earlier versions have become turns of the lesson's scenes: their links lead there.
@@ -82,7 +83,7 @@ export function readAddress(hash: string): Address {
   const play = words.get("play");
   return {
     lesson: lesson === "" ? null : lesson,
-    laboratory: laboratory === "",
+    laboratory: lesson !== own,
     recording,
     scene: words.get("scene"),
     run: gone ? null : words.get("run"),
@@ -110,7 +111,7 @@ export function linkToTerm(term: string): string {
 
 /** The laboratory of a lesson, whatever it opens with. */
 export function linkToLaboratory(lesson: string): string {
-  return `#/${lesson}/${LABORATORY}`;
+  return `#/${lesson}/${LAB}`;
 }
 
 export function linkToRecording(lesson: string, name: string): string {

@@ -1,5 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
-import type { Level } from "../catalog/texts.ts";
+import type { Level } from "../wire/level.ts";
 import type { Consistency } from "../wire/judging.ts";
 import type { Menu, Overlay, Page, PaneTab, Theme } from "./page.ts";
 import { remember } from "./preferences.ts";
@@ -45,7 +45,7 @@ export function createControls(page: StoreApi<Page>) {
     },
 
     setLevel(level: Level): void {
-      remember("level", level);
+      remember("reader", level);
       page.setState({ level });
     },
 

@@ -102,7 +102,7 @@ export function createOpening({
     address = routed;
     page.setState({ embed: target.embed ? { theme: target.theme ?? "auto" } : null });
     if (present && !target.embed) page.setState({ presenter: true });
-    if (level) page.setState({ level: level === "five" ? "simple" : "expert" });
+    if (level) page.setState({ level });
     const refusal = await openTarget(target);
     if (address !== routed) return refusal;
     // The pace of the last beat is too slow for a whole run.

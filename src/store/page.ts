@@ -1,7 +1,7 @@
 import type { LessonCard } from "../catalog/card.ts";
 import type { LessonScene, Light } from "../catalog/lesson-scenes.ts";
-import type { Level } from "../catalog/texts.ts";
 import type { Consistency } from "../wire/judging.ts";
+import { LEVELS, type Level } from "../wire/level.ts";
 import type { Progress, TroubleLevel } from "../wire/sentences.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import type { Place } from "./address.ts";
@@ -156,7 +156,7 @@ export function firstPage(dark: boolean, reducedMotion: boolean, tall: boolean):
     seed: 1,
     opened: 0,
     shown: emptyRun(),
-    level: remembered("level", ["simple", "expert"], "simple"),
+    level: remembered("reader", LEVELS, "student"),
     theme,
     dark: theme === "auto" ? dark : theme === "dark",
     reducedMotion,

@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readAddress } from "./address.ts";
 import type { Beside } from "./comparison.ts";
-import { LONGEST_CAPTION, MOST_CAPTIONS, READERS } from "./presentation.ts";
+import { LONGEST_CAPTION, MOST_CAPTIONS } from "./presentation.ts";
+import { LEVELS } from "../wire/level.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 
 test("a link carries a presentation, whatever its captions say", () => {
@@ -16,7 +17,7 @@ test("a link carries a presentation, whatever its captions say", () => {
   );
   const presentation = fc.record({
     present: fc.boolean(),
-    level: fc.option(fc.constantFrom(...READERS)),
+    level: fc.option(fc.constantFrom(...LEVELS)),
     playList: fc.boolean(),
     compared: fc.option(fc.record({ beside, left: text, right: text })),
     captions: fc.dictionary(fc.constantFrom("2.3", "6000000"), text),

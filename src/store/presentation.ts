@@ -2,7 +2,7 @@
  * How a link says that its run or scene is presented: `&present=1&level=expert&beside=set:mode:AP&left=CP&right=AP&caption.2.1=Why?`.
  * Links come from strangers: what is not understood is left out, and all texts are bounded.
  */
-import type { Reader } from "../catalog/lesson-scenes.ts";
+import { LEVELS, type Level } from "../wire/level.ts";
 import type { Beside, Compared } from "./comparison.ts";
 
 /** A lecturer's own captions, by where they stand: a beat such as `2.3`, or a simulated time in µs. */
@@ -11,14 +11,13 @@ export type Captions = Readonly<Record<string, string>>;
 export interface Presentation {
   readonly present: boolean;
   /** Null: as the reader has chosen. */
-  readonly level: Reader | null;
+  readonly level: Level | null;
   /** Only the beats of the lecture's play list are shown. */
   readonly playList: boolean;
   readonly compared: Compared | null;
   readonly captions: Captions;
 }
 
-export const READERS: readonly Reader[] = ["five", "student", "expert"];
 /** In characters: what fits on two lines of a wall. */
 export const LONGEST_CAPTION = 140;
 export const MOST_CAPTIONS = 60;
@@ -34,7 +33,7 @@ export function readPresentation(hash: string): Presentation {
   });
   return {
     present: words.get("present") === "1",
-    level: READERS.find((level) => level === words.get("level")) ?? null,
+    level: LEVELS.find((level) => level === words.get("level")) ?? null,
     playList: words.get("playlist") === "1",
     compared: beside && { beside, left: label("left"), right: label("right") },
     captions: Object.fromEntries(captions.slice(0, MOST_CAPTIONS)),

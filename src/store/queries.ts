@@ -58,7 +58,7 @@ export function createQueries(simulation: Simulation, page: StoreApi<Page>) {
       return withPresentation(linkTo(manifest.scenario, packed), {
         compared,
         ...(ahead && { present, captions }),
-        ...(ahead && present && { level: level === "simple" ? "five" : "expert" }),
+        ...(ahead && present && { level }),
       });
     },
 

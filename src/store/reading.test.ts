@@ -146,7 +146,7 @@ test("the way back from another lesson's laboratory leads to the beat that was l
   expect(page().lesson).toBe("split-brain");
   await lab.open({ laboratory: true });
   expect(page().lesson).toBe("primary-backup");
-  expect(lab.address).toBe("#/primary-backup/laboratory");
+  expect(lab.address).toBe("#/primary-backup/lab");
   await lab.seek(9 * S);
   expect(wayToScenes(page().lesson, page().left)).toBe("#/split-brain?scene=1.2");
   await enter("1.2");

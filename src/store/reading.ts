@@ -3,7 +3,6 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import {
   scenesOf,
   type LessonScene,
-  type Reader,
   type SceneLesson,
   type ScenePart,
 } from "../catalog/lesson-scenes.ts";
@@ -11,8 +10,7 @@ import type { Standing } from "../wire/frame.ts";
 import { stopsOf, stretchesOf, type Stretch } from "../wire/stops.ts";
 import { linkToScene } from "./address.ts";
 import type { Lab } from "./lab.ts";
-import { remember, remembered } from "./preferences.ts";
-import { READERS, readPresentation, withPresentation, type Captions } from "./presentation.ts";
+import { readPresentation, withPresentation, type Captions } from "./presentation.ts";
 import { progress } from "./progress.ts";
 import { asSentence } from "./refusal.ts";
 import { beatAt, placeText, positionOf, stepFrom, type Position } from "./scene-places.ts";
@@ -30,7 +28,6 @@ export interface ReadingState extends Position {
   readonly settled: boolean;
   /** The answer chosen for the question that stands here; `shown`: it was asked for, not chosen. */
   readonly answer: { readonly option: number; readonly shown: boolean } | null;
-  readonly reader: Reader;
   /** A presentation shows only the beats of the lecture's play list. */
   readonly playList: boolean;
   /** A lecturer's own, which stand in place of the lesson's while it is presented. */
@@ -79,7 +76,6 @@ export class Reading {
     turn: null,
     playList: false,
     captions: {},
-    reader: remembered("reader", READERS, "student"),
   }));
   #open: OpenRun | null = null;
   /** Counts what is played: what was begun before the latest one stops by itself. */
@@ -104,12 +100,11 @@ export class Reading {
     const lesson = await fetch();
     const known = this.state.getState().id === id;
     const { left } = this.lab.page.getState();
-    this.lab.page.setState({ left: null });
+    this.lab.page.setState({ left: null, ...(level && { level }) });
     // What a lecturer has prepared outlasts a visit to the laboratory.
     this.state.setState({
       id,
       lesson,
-      ...(level && { reader: level }),
       ...((present || !known) && { playList, captions }),
     });
     // Anyone who comes back from the laboratory finds the beat as it was.
@@ -120,12 +115,12 @@ export class Reading {
 
   /** The hash of where the reader is. A lecturer's also says how it is presented. */
   link(audience: "lecturer" | "class"): string {
-    const { id, lesson, scene, part, reader, playList, captions } = this.state.getState();
+    const { id, lesson, scene, part, playList, captions } = this.state.getState();
     if (id === null || !lesson) return this.lab.address;
     const hash = linkToScene(id, scene + part === 0 ? null : placeText(lesson, { scene, part }));
     if (audience === "class") return hash;
-    const present = this.lab.page.getState().presenter;
-    return withPresentation(hash, { present, playList, captions, level: present ? reader : null });
+    const { presenter: present, level } = this.lab.page.getState();
+    return withPresentation(hash, { present, playList, captions, level: present ? level : null });
   }
 
   /** The beat whose caption is shown, as `2.3`. */
@@ -215,11 +210,6 @@ export class Reading {
     this.state.setState({
       answer: { option: here.answers.findIndex(({ right }) => right), shown: true },
     });
-  }
-
-  setReader(reader: Reader): void {
-    remember("reader", reader);
-    this.state.setState({ reader });
   }
 
   /** Back from whatever was done by hand: the scene stands as it stood. */

@@ -15,6 +15,7 @@ import { asSentence, capitalized, errorText } from "./refusal.ts";
 import type { Run } from "./run.ts";
 import { SearchPool } from "./search-pool.ts";
 import { freshScript } from "./scripts.ts";
+import { wordingFor } from "../wire/level.ts";
 
 /** What is to be searched, as the learner has chosen it. Numbers are kept as they are written. */
 export interface SearchChoices {
@@ -351,7 +352,7 @@ export class BadRunSearch {
     if (shortening && best && found.interventions >= best.interventions) return false;
     this.state.setState({ found });
     if (this.#watchers === 0)
-      this.lab.toast(`A bad run was found. ${found[this.lab.page.getState().level]}`);
+      this.lab.toast(`A bad run was found. ${found[wordingFor(this.lab.page.getState().level)]}`);
     return true;
   }
 

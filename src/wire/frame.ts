@@ -79,6 +79,8 @@ export interface NodeFrame {
   readonly timers: readonly TimerFrame[];
   /** What an onlooker has remarked of its last operation, in a word: `stale`. */
   readonly remark: string | null;
+  /** When each of its unanswered requests began, in simulated µs. Omitted if there are none. */
+  readonly waitingSince?: readonly Micros[];
   /** How long it takes for each thing that it handles, in simulated µs; 0 when it is well. */
   readonly slow: Micros;
   /** How it betrays; null while it is honest. */
@@ -230,6 +232,10 @@ export interface TraceRow {
   readonly mode?: { readonly from: string; readonly to: string };
   /** For returns. */
   readonly outcome?: Outcome;
+  /** For returns: when the request began. */
+  readonly began?: Micros;
+  /** For notes and remarks: the note's name or the remark's word. */
+  readonly name?: string;
   /** For verdicts. */
   readonly verdict?: Finding["verdict"];
   /** For interventions: the word with which the line begins. */

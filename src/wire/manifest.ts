@@ -3,9 +3,11 @@ import type { TopicCard } from "../kernel/lies.ts";
 import type { RecordingFacts } from "../kernel/recorded.ts";
 import type { Place, OperationSpec } from "../kernel/scenario.ts";
 import type { Knob, Rule } from "../kernel/settings.ts";
+import type { LabGuide } from "../kernel/teaching/lab-guide.ts";
 import type { SearchRecord } from "../kernel/teaching/record.ts";
 import type { Chart, LegendEntry } from "../kernel/view.ts";
 
+export type { LabGuide, LeveledText, Traffic } from "../kernel/teaching/lab-guide.ts";
 export type { SearchRecord } from "../kernel/teaching/record.ts";
 export type { Chart, ChartState } from "../kernel/view.ts";
 
@@ -44,6 +46,8 @@ export interface Manifest {
   }[];
   readonly legend: readonly LegendEntry[];
   readonly presets: readonly PresetCard[];
+  /** The lab's first screen and explanations. Recordings have none. */
+  readonly lab?: LabGuide;
   readonly promises: readonly PromiseCard[];
   /** The statechart of each kind of node, read from the machine that runs. */
   readonly charts: Readonly<Record<string, Chart>>;

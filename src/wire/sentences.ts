@@ -12,13 +12,15 @@ export type { Follow } from "../kernel/teaching/attempt.ts";
 export type Request =
   /**
    * Opens a script from its text (a whole script, as links carry it), with these changes, and goes to its end where it
-   * has one; `from: "start"` leaves the end out. Answers `opened`.
+   * has one; `from: "start"` leaves the end out. `withTraffic` then starts traffic for the lab, and if the run stays silent even
+   * so, opens the lesson's default run instead. Answers `opened`.
    */
   | {
       readonly do: "open";
       readonly script: string;
       readonly from?: "start";
       readonly changes?: ScriptChanges;
+      readonly withTraffic?: true;
     }
   /** Plays on to a time, or less far when that would take too long; stops at an alarm. Answers `frame`. */
   | { readonly do: "advance"; readonly to: Micros }

@@ -32,6 +32,8 @@ const MOST_ROWS = 60_000;
 const CAPTION_REACH = 4_000;
 /** An answer that went well is not told within so long of anything else, in simulated µs. */
 const STORY_TIME = 2_000_000;
+/** Readings are refreshed this often even if no meter has changed, because old samples leave their windows. In simulated µs. */
+const READING_INTERVAL = 200_000;
 /** Networks with more directions than this tell only those that hands have changed. */
 const MOST_DIRECTIONS = 400;
 
@@ -58,6 +60,7 @@ export class Frames {
   private connections: World["connections"] | null = null;
   private settings: unknown = null;
   private meters: readonly unknown[] = [];
+  private readAt = 0;
   private findings: readonly unknown[] = [];
   private lanes = "";
   private lane: Lane | null = null;
@@ -170,6 +173,7 @@ export class Frames {
       timers,
       clock: node.clock,
       remark: node.remark === null ? null : node.remark,
+      ...(node.calls.length > 0 && { waitingSince: node.calls.map(({ began }) => began) }),
       slow: node.slow,
       traitor: node.traitor,
       ...(node.lies.length > 0 && { lies: node.lies }),
@@ -286,12 +290,16 @@ export class Frames {
   }
 
   private measured(world: World, whole: boolean): Pick<Frame, "readings" | "figures"> {
-    if (!whole && this.meters.every((memory, i) => memory === world.meters[i]))
+    const changed = whole || this.meters.some((memory, i) => memory !== world.meters[i]);
+    if (!changed && world.time - this.readAt < READING_INTERVAL)
       return { readings: null, figures: null };
-    this.meters = world.meters.slice();
+    this.readAt = world.time;
     const { meters } = this.run.scenario;
+    const readings = meters.flatMap((meter, i) => [...meter.read(world.meters[i], world)]);
+    if (!changed) return { readings, figures: null };
+    this.meters = world.meters.slice();
     return {
-      readings: meters.flatMap((meter, i) => [...meter.read(world.meters[i], world)]),
+      readings,
       figures: Object.fromEntries(
         meters.flatMap((meter, i) =>
           meter.figure ? [[meter.id, meter.figure(world.meters[i], world)] as const] : [],

@@ -1,7 +1,7 @@
 /** Answers the page's requests with the run that it holds. Knows nothing of workers, so that tests can ask it directly. */
 import type { Alarm } from "../kernel/journal.ts";
 import { UndoHistory } from "../kernel/undo-history.ts";
-import type { Script, TimedIntervention } from "../kernel/intervention.ts";
+import { emptyScript, type Script, type TimedIntervention } from "../kernel/intervention.ts";
 import type { Plot } from "../kernel/monitor.ts";
 import { UNCHANGEABLE } from "../kernel/recorded.ts";
 import { ActionError, Run } from "../kernel/run.ts";
@@ -20,6 +20,7 @@ import { changed, withoutEnd } from "./change-script.ts";
 import { Frames } from "./frames.ts";
 import { exportTrace } from "./export.ts";
 import { manifestOf } from "./manifest.ts";
+import { continues, startTraffic } from "./start-traffic.ts";
 
 /** Where scenarios come from. */
 export interface Library {
@@ -46,6 +47,8 @@ const CHANGES: ReadonlySet<Request["do"]> = new Set([
   "undo",
   "redo",
 ]);
+
+const RUN_HAS_ENDED = "The lesson’s run had finished, so the lab started a new one.";
 
 interface Session extends Pick<Read, "print"> {
   readonly run: Run;
@@ -120,7 +123,7 @@ export class Host {
     return this.read(twin, {});
   }
 
-  private async open({ script: given, from, changes }: Opened): Promise<Reply> {
+  private async open({ script: given, from, changes, withTraffic }: Opened): Promise<Reply> {
     const { scenario, script: read, print } = await this.read(given, changes);
     const script = from === "start" ? withoutEnd(read) : read;
     const run = new Run(scenario, script);
@@ -132,6 +135,15 @@ export class Host {
     const vocabulary = vocabularyOf(run.scenario);
     const arrived = script.until === undefined || (await this.seek(run, script.until));
     const stopped = `Stopped at ${tellTime(run.time)}, before the end of this run.`;
+    const notice = from === "start" ? null : arrived ? differs(script, scenario, run) : stopped;
+    if (withTraffic) {
+      startTraffic(run);
+      if (script.until !== undefined && !continues(scenario, run)) {
+        const fresh = printScript(emptyScript(scenario.id, script.seed));
+        const reply = await this.open({ do: "open", script: fresh, withTraffic });
+        return reply.is === "opened" ? { ...reply, notice: RUN_HAS_ENDED } : reply;
+      }
+    }
     const undoHistory = new UndoHistory(run);
     const frames = new Frames(run, undoHistory);
     this.session = {
@@ -152,7 +164,7 @@ export class Host {
       start: print({ ...withoutEnd(script), steps: [] }),
       seed: script.seed,
       until: script.until ?? null,
-      notice: from === "start" ? null : arrived ? differs(script, scenario, run) : stopped,
+      notice,
     };
   }
 

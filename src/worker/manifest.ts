@@ -48,6 +48,7 @@ export function manifestOf(scenario: Scenario): Manifest {
       ...(preset.key === undefined ? {} : { key: preset.key }),
       ...("opens" in preset ? { opens: preset.opens } : {}),
     })),
+    ...(scenario.lab && { lab: scenario.lab }),
     promises: scenario.monitors.map(({ id, title, simple, source }) => ({
       id,
       title,

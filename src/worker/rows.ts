@@ -27,6 +27,8 @@ type Told = Pick<TraceRow, "label" | "simple" | "expert" | "weight"> &
       | "of"
       | "mode"
       | "outcome"
+      | "began"
+      | "name"
       | "verdict"
       | "intervention"
     >
@@ -213,11 +215,16 @@ export class Rows {
           `${node} asks: ${describeOperation(event.data.operation)}.`,
         );
       case "return":
-        return { ...this.describeReturn(event), outcome: event.data.outcome };
+        return {
+          ...this.describeReturn(event),
+          outcome: event.data.outcome,
+          began: event.data.began,
+        };
       case "note": {
         const label = event.data.note.replaceAll("-", " ");
         const told = this.narrate(event);
-        return told ? { ...told, label: told.label ?? label } : plain(label, `${node}: ${label}.`);
+        const described = told ?? plain(label, `${node}: ${label}.`);
+        return { ...described, label: described.label ?? label, name: event.data.note };
       }
       case "intervention": {
         const text = clipped(printIntervention(event.data.what));
@@ -246,6 +253,7 @@ export class Rows {
       case "remark":
         return {
           label: event.data.word,
+          name: event.data.word,
           simple: event.data.simple,
           expert: event.data.expert,
           weight: "event",

@@ -1,6 +1,6 @@
 import { useStore } from "zustand";
 import { Caption } from "../../panels/caption/Caption.tsx";
-import { useLab, usePage } from "../../panels/lab-context.ts";
+import { useLab, usePage, useWording } from "../../panels/lab-context.ts";
 import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../wire/frame.ts";
 import styles from "./Presenter.module.css";
@@ -23,15 +23,15 @@ function reasonToStop({ rows, time, event }: Run, compared: boolean): TraceRow |
 export function StopCaption() {
   const lab = useLab();
   const compared = usePage((page) => page.compared);
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const own = usePage((page) => page.captions[page.shown.time]);
   const left = usePage((page) => reasonToStop(page.shown, compared !== null));
   const right = useStore((lab.companion ?? lab).live, (run) => compared && reasonToStop(run, true));
   const reasons = [
     ...(left ? [{ row: left, side: compared?.left }] : []),
-    ...(right && right[level] !== left?.[level] ? [{ row: right, side: compared?.right }] : []),
+    ...(right && right[wording] !== left?.[wording] ? [{ row: right, side: compared?.right }] : []),
   ];
-  const both = right?.[level] === left?.[level];
+  const both = right?.[wording] === left?.[wording];
   const violation = reasons.find(({ row }) => isViolation(row));
   const first = reasons.find(({ row }) => isTurn(row)) ?? reasons[0];
   const reason = violation ?? (own === undefined ? first : undefined);
@@ -42,7 +42,7 @@ export function StopCaption() {
       {reason && (
         <p role={violation ? "alert" : "status"}>
           {reason.side !== undefined && !both && <strong>{reason.side}: </strong>}
-          {reason.row[level]}
+          {reason.row[wording]}
         </p>
       )}
     </section>

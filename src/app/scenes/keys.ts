@@ -1,16 +1,10 @@
 /** The keys of a lesson's scenes: space, arrows and a clicker lead on; digits answer. */
-import type { Reader } from "../../catalog/lesson-scenes.ts";
 import type { Lab } from "../../store/lab.ts";
 import type { Reading } from "../../store/reading.ts";
 import { isOperated, isTyping } from "../keyboard.ts";
 
 const NEXT: ReadonlySet<string> = new Set([" ", "PageDown", "ArrowRight"]);
 const BACK: ReadonlySet<string> = new Set(["PageUp", "ArrowLeft"]);
-const AFTER: Readonly<Record<Reader, Reader>> = {
-  five: "student",
-  student: "expert",
-  expert: "five",
-};
 
 /** Returns what ends it. */
 export function listenToSceneKeys(lab: Lab, reading: Reading): () => void {
@@ -33,7 +27,6 @@ export function listenToSceneKeys(lab: Lab, reading: Reading): () => void {
       if (trying && key.startsWith("Arrow")) return;
       const acts: Readonly<Record<string, () => void>> = {
         a: () => void reading.again(),
-        e: () => reading.setReader(AFTER[reading.state.getState().reader]),
         f: () => lab.page.setState({ presenter: true, selected: null }),
         ...(settled && { t: () => void reading.takeTurn() }),
         ...(trying && { " ": () => void reading.toggleTurn() }),

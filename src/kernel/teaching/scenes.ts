@@ -18,8 +18,8 @@ export const FIGURES = [
   "clocks",
 ] as const;
 
-/** For whom the text beside the stage is written. The caption under the stage is the same for all. */
-export type Reader = "five" | "student" | "expert";
+/** The explanation level. One choice applies to the whole site. */
+export type Level = "five" | "student" | "expert";
 
 /** A piece of text that the build has turned into HTML. */
 export type Html = string;
@@ -89,7 +89,7 @@ export interface Beat {
   readonly figures: readonly string[] | null;
   /** What stands in the stage's place here, where it is not what the scene shows; null: the stage. */
   readonly shows?: string | null;
-  readonly texts: Readonly<Partial<Record<Reader, Html>>>;
+  readonly texts: Readonly<Partial<Record<Level, Html>>>;
 }
 
 export type Move =

@@ -1,7 +1,7 @@
 import { firstFrom } from "../../store/rows.ts";
 import type { Run } from "../../store/run.ts";
 import type { Caption as CaptionFrame, TraceRow } from "../../wire/frame.ts";
-import { useLab, usePage, usePhase, useRun } from "../lab-context.ts";
+import { useLab, usePage, usePhase, useRun, useWording } from "../lab-context.ts";
 
 import { seconds } from "../times.ts";
 import { Announcer } from "./Announcer.tsx";
@@ -11,11 +11,11 @@ import styles from "./Caption.module.css";
 export function Caption() {
   const lab = useLab();
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const promise = usePage((page) => page.manifest?.recording?.what ?? page.card?.promise);
   // Where stage, caption and transport stand alone there is no log to answer in.
   const alone = usePage((page) => page.presenter || page.embed !== null);
-  const sentence = caption?.[level] ?? "";
+  const sentence = caption?.[wording] ?? "";
   return (
     <section data-part="caption" aria-label="What happens" className={styles.caption}>
       {caption ? (

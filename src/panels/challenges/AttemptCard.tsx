@@ -1,7 +1,7 @@
 import { Lightbulb, Link, Play, RotateCcw, SearchCode, Star, Trophy, X } from "lucide-react";
 import { useState } from "react";
 import { plural } from "../../text/plural.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { challengeText } from "./challenge-text.ts";
 import styles from "./Challenges.module.css";
@@ -15,7 +15,7 @@ import { useChallenges } from "./use-challenges.ts";
 export function AttemptCard() {
   const lab = useLab();
   const challenges = useChallenges();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const manifest = usePage((page) => page.manifest);
   const attempt = usePage((page) => page.attempt);
   const phone = usePage((page) => page.sheet !== null);
@@ -63,7 +63,7 @@ export function AttemptCard() {
               {star ? <Star aria-hidden="true" /> : <Trophy aria-hidden="true" />}
               <strong>{verdict}</strong>
             </p>
-            <p>{text.done[level]}</p>
+            <p>{text.done[wording]}</p>
           </>
         ) : (
           <>
@@ -132,7 +132,7 @@ export function AttemptCard() {
         </span>
       </div>
       <p aria-live="polite" className="hidden">
-        {met ? `${verdict} ${text.done[level]}` : (trouble ?? "")}
+        {met ? `${verdict} ${text.done[wording]}` : (trouble ?? "")}
       </p>
     </section>
   );

@@ -1,5 +1,5 @@
 import { plural } from "../../text/plural.ts";
-import { useLab, usePage, useRun, useRecording } from "../lab-context.ts";
+import { useLab, useRun, useRecording, useWording } from "../lab-context.ts";
 import { seconds } from "../times.ts";
 import styles from "./Events.module.css";
 
@@ -9,7 +9,7 @@ const LONGEST = 200;
 /** Everything that led to an event, back to the beginning; every line leads to its moment. */
 export function CauseChain({ event }: { readonly event: number }) {
   const lab = useLab();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const rows = useRun((run) => run.rows);
   const recording = useRecording();
   const chain = rows.chain(event);
@@ -22,7 +22,7 @@ export function CauseChain({ event }: { readonly event: number }) {
             <span className={styles.time}>{seconds(row.time)}</span>
             <span>
               {at > 0 && <em>because </em>}
-              {row[level] || `${row.node ?? ""} ${row.label}`}
+              {row[wording] || `${row.node ?? ""} ${row.label}`}
             </span>
           </button>
         </li>

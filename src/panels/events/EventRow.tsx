@@ -1,6 +1,6 @@
 import { memo } from "react";
 import type { TraceRow } from "../../wire/frame.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, useWording } from "../lab-context.ts";
 import { Mark } from "../parts/Mark.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Events.module.css";
@@ -21,7 +21,7 @@ interface EventRowProps {
 export const EventRow = memo(function EventRow(props: EventRowProps) {
   const { row } = props;
   const lab = useLab();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   return (
     <div
       className={styles.row}
@@ -44,7 +44,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         <span className={styles.mark}>
           {row.tone && <Mark tone={row.tone} glyph={row.glyph} />}
         </span>
-        <span className={styles.sentence}>{row[level] || row.label}</span>
+        <span className={styles.sentence}>{row[wording] || row.label}</span>
       </button>
       <button
         type="button"

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { glossary, type Term } from "../../catalog/glossary/glossary.ts";
 import { linkToTerm } from "../../store/address.ts";
-import { usePage } from "../lab-context.ts";
+import { useWording } from "../lab-context.ts";
 import styles from "./TermLink.module.css";
 
 /** How long a pointer must rest before the meaning shows, and may be away before it goes, in wall ms. */
@@ -13,7 +13,7 @@ const LEAVE = 180;
  * same, and from there a link leads to the glossary. Escape closes it.
  */
 export function TermLink({ id, children }: { readonly id: string; readonly children?: ReactNode }) {
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const [term, setTerm] = useState<Term | null>(null);
   const [open, setOpen] = useState(false);
   const bubbleId = useId();
@@ -106,7 +106,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
         {term && (
           <>
             <strong>{term.term}</strong>
-            <span>{term[level]}</span>
+            <span>{term[wording]}</span>
             <a href={linkToTerm(term.id)}>In the glossary</a>
           </>
         )}

@@ -8,6 +8,7 @@ import { Mark } from "../parts/Mark.tsx";
 import { systemOf } from "../recording/words.ts";
 import styles from "./Export.module.css";
 import { pngFile, svgFile } from "./svg-file.ts";
+import { wordingFor } from "../../wire/level.ts";
 
 /** @throws Error with a sentence */
 export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
@@ -59,7 +60,7 @@ function captionNow(lab: Lab): string {
   const { place, captions, level, card, manifest } = lab.page.getState();
   if (place.is === "scenes") return readingOf(lab).caption;
   const run = lab.live.getState();
-  const caption = captions[run.time] ?? captionOf(run)?.[level];
+  const caption = captions[run.time] ?? captionOf(run)?.[wordingFor(level)];
   const recording = manifest?.recording;
   return recording
     ? `${caption ?? recording.what} (Recorded: ${systemOf(recording)})`

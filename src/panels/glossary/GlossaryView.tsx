@@ -3,7 +3,7 @@ import { glossary, type Glossary, type Term } from "../../catalog/glossary/gloss
 import { lessons } from "../../catalog/lessons.ts";
 import { termsOfLessons } from "../../catalog/term-uses.ts";
 import { linkTo, linkToTerm } from "../../store/address.ts";
-import { usePage } from "../lab-context.ts";
+import { useWording } from "../lab-context.ts";
 
 import styles from "./GlossaryView.module.css";
 
@@ -87,7 +87,7 @@ interface EntryProps {
 }
 
 function Entry({ term, words, named }: EntryProps) {
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
     if (!named) return;
@@ -110,7 +110,7 @@ function Entry({ term, words, named }: EntryProps) {
         <a href={linkToTerm(term.id)}>{term.term}</a>
         {term.also && <small> {`also: ${term.also.join(", ")}`}</small>}
       </h3>
-      <p>{term[level]}</p>
+      <p>{term[wording]}</p>
       <p className={styles.small}>
         {related.length > 0 && (
           <>

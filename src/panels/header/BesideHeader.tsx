@@ -2,7 +2,7 @@ import { Moon, Sun, Contrast } from "lucide-react";
 import { CHECK, GLOSSARY, linkTo } from "../../store/address.ts";
 import { useLab, usePage } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
-import { Segmented } from "../parts/Segmented.tsx";
+import { LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./BesideHeader.module.css";
 import { Logo } from "./Logo.tsx";
 import { nextTheme, themeName } from "./theme.ts";
@@ -12,7 +12,6 @@ const THEME_ICON = { auto: Contrast, light: Sun, dark: Moon } as const;
 /** The line above the pages beside the laboratory: where one can go from here. */
 export function BesideHeader() {
   const lab = useLab();
-  const level = usePage((page) => page.level);
   const theme = usePage((page) => page.theme);
   const place = usePage((page) => page.place);
   const Theme = THEME_ICON[theme];
@@ -39,17 +38,7 @@ export function BesideHeader() {
         ))}
       </nav>
       <div className={styles.actions}>
-        {place.is === "glossary" && (
-          <Segmented
-            name="Explain"
-            choices={[
-              { value: "simple", label: "Simple" },
-              { value: "expert", label: "Expert" },
-            ]}
-            value={level}
-            onChange={(next) => lab.setLevel(next)}
-          />
-        )}
+        {place.is === "glossary" && <LevelSwitch />}
         <Button
           look="plain"
           aria-label={`Colours: ${themeName(theme)}. Change`}

@@ -1,5 +1,5 @@
 import { CauseChain } from "../events/CauseChain.tsx";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Inspect.module.css";
@@ -7,7 +7,7 @@ import styles from "./Inspect.module.css";
 /** One moment of the trace: its sentence, and everything that led to it. */
 export function EventInspector({ id }: { readonly id: number }) {
   const lab = useLab();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const row = useRun((run) => run.rows.find(id));
   if (!row) return <p className={styles.quiet}>This event belongs to another future.</p>;
   return (
@@ -17,7 +17,7 @@ export function EventInspector({ id }: { readonly id: number }) {
         <span className={styles.badge}>{seconds(row.time)}</span>
       </header>
       <p>
-        {row[level]} {row.source !== undefined && <small>{row.source}</small>}
+        {row[wording]} {row.source !== undefined && <small>{row.source}</small>}
       </p>
       <div className={styles.buttons}>
         <Button small onClick={() => void lab.visit(id)}>

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { actsOn } from "../../store/acts.ts";
 import { isInReach, type FlightFrame, type TraceRow } from "../../wire/frame.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Mark } from "../parts/Mark.tsx";
 import { brief, seconds, written } from "../times.ts";
@@ -121,7 +121,7 @@ function shareOf({ progress, since, arrives, waits }: FlightFrame, time: number)
 function Gone({ id }: { readonly id: number }) {
   const lab = useLab();
   const rows = usePage((page) => page.shown.rows);
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const about: TraceRow[] = rows.all.filter((row) => row.message === id);
   const last = about.at(-1);
   if (!last) return <p className={styles.quiet}>{`Message m${id} is not on its way now.`}</p>;
@@ -136,7 +136,7 @@ function Gone({ id }: { readonly id: number }) {
           <li key={row.id}>
             <button type="button" onClick={() => void lab.visit(row.id)}>
               <span className={styles.number}>{seconds(row.time)}</span>
-              {row[level] || row.label}
+              {row[wording] || row.label}
             </button>
           </li>
         ))}

@@ -1,4 +1,4 @@
-import { usePage } from "../lab-context.ts";
+import { useWording } from "../lab-context.ts";
 import type { Operation, Standpoint } from "../../wire/judging.ts";
 import { provenBy, SIGN, wordFor } from "./answers.ts";
 import styles from "./Answer.module.css";
@@ -15,7 +15,7 @@ interface AnswerProps {
 
 /** What one consistency means, whether the history has it, and what proves that it has not. */
 export function Answer({ of, lattice, operations, running, onShow }: AnswerProps) {
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const Sign = SIGN[of.answer];
   const proof = of.verdict === null && of.answer === "no" ? provenBy(lattice, of) : null;
   const verdict = of.verdict ?? proof?.verdict ?? null;
@@ -27,7 +27,7 @@ export function Answer({ of, lattice, operations, running, onShow }: AnswerProps
         <span>{wordFor(of.answer, of.consistency, running)}</span>
       </h3>
       <p>
-        {of[level]} <small>{of.source}</small>
+        {of[wording]} <small>{of.source}</small>
       </p>
       {of.answer === "yes" && of.verdict === null && (
         <p className={styles.quiet}>It follows from something stronger that holds.</p>
@@ -35,10 +35,10 @@ export function Answer({ of, lattice, operations, running, onShow }: AnswerProps
       {proof && (
         <p className={styles.quiet}>{`It would imply “${proof.title}”, and that is broken:`}</p>
       )}
-      {verdict !== null && verdict[level] !== "" && (
+      {verdict !== null && verdict[wording] !== "" && (
         <p className={styles.finding} data-answer={verdict.answer}>
-          {verdict[level]}
-          {verdict.anomaly !== undefined && level === "expert" && (
+          {verdict[wording]}
+          {verdict.anomaly !== undefined && wording === "expert" && (
             <small> {`Anomaly: ${verdict.anomaly}.`}</small>
           )}
         </p>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import type { Consistency } from "../../wire/judging.ts";
-import { useLab, usePage, useRun, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
 import { chosenOf, proofOf, wordFor } from "./answers.ts";
 import styles from "./HistoryView.module.css";
 import { OperationBars } from "./OperationBars.tsx";
@@ -12,7 +12,7 @@ import { useRunJudge } from "./use-run-judge.ts";
 export function HistoryView() {
   const lab = useLab();
   const { standing, failed } = useRunJudge();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const question = usePage((page) => page.question);
   const time = useRun((run) => run.time);
   const recording = useRecording();
@@ -53,7 +53,7 @@ export function HistoryView() {
               </select>
             </label>
             <p className={styles.sentence} data-answer={chosen.answer}>
-              {verdict === null || verdict[level] === "" ? KEPT[chosen.answer] : verdict[level]}
+              {verdict === null || verdict[wording] === "" ? KEPT[chosen.answer] : verdict[wording]}
             </p>
           </>
         ) : (

@@ -1,5 +1,5 @@
 import { OctagonAlert, TriangleAlert } from "lucide-react";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { accusedBy, brokenPromise } from "./accused.ts";
 import styles from "./OverStage.module.css";
@@ -9,7 +9,7 @@ export function AlarmBanner() {
   const lab = useLab();
   const alarm = useRun((run) => run.alarm);
   const run = usePage((page) => page.shown);
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const promises = usePage((page) => page.manifest?.promises) ?? [];
   const alone = usePage((page) => page.embed !== null);
   if (!alarm) return null;
@@ -24,9 +24,9 @@ export function AlarmBanner() {
       : `Promise broken: ${title}.`
     : "A machine failed.";
   // The log's line says which promise it was; here the heading does.
-  const sentence = alarm[level].startsWith(`${head} `)
-    ? alarm[level].slice(head.length + 1)
-    : alarm[level];
+  const sentence = alarm[wording].startsWith(`${head} `)
+    ? alarm[wording].slice(head.length + 1)
+    : alarm[wording];
   return (
     <section role="alert" aria-label="The run has stopped" className={styles.banner}>
       <Icon aria-hidden="true" />

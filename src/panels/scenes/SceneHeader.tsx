@@ -1,26 +1,20 @@
 import { ChevronDown } from "lucide-react";
 import { useId } from "react";
 import { useStore } from "zustand";
-import type { Reader } from "../../catalog/lesson-scenes.ts";
 import { doneIn, progress } from "../../store/progress.ts";
 import { Logo } from "../header/Logo.tsx";
 import { useLab, usePage } from "../lab-context.ts";
-import { Segmented } from "../parts/Segmented.tsx";
+import { LEVEL_LABELS, LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./SceneHeader.module.css";
 import { useReading } from "./use-reading.ts";
-
-const READERS: readonly { readonly value: Reader; readonly label: string }[] = [
-  { value: "five", label: "Like I’m five" },
-  { value: "student", label: "Student" },
-  { value: "expert", label: "Expert" },
-];
 
 /** Where one is in the lesson, for whom it speaks, and the way to all tools. On a phone the choices are a small menu. */
 export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
   const lab = useLab();
   const reading = useReading();
   const menu = useId();
-  const { lesson, reader } = useStore(reading.state);
+  const { lesson } = useStore(reading.state);
+  const level = usePage((page) => page.level);
   const title = usePage((page) => page.card?.title);
   const close = (): void => {
     const element = document.getElementById(menu);
@@ -34,31 +28,16 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
       <h1>{lesson?.title ?? title}</h1>
       <SceneBars />
       <button type="button" popoverTarget={menu} className={styles.menu}>
-        {READERS.find(({ value }) => value === reader)!.label}
+        {LEVEL_LABELS[level]}
         <ChevronDown aria-hidden="true" />
       </button>
       <div id={menu} popover="auto" className={styles.choices}>
-        <Segmented
-          name="The text is for"
-          choices={READERS}
-          value={reader}
-          onChange={(next) => {
-            reading.setReader(next);
-            close();
-          }}
-        />
+        <LevelSwitch onChange={close} />
         <button type="button" aria-keyshortcuts="F" className={styles.desk} onClick={onPresent}>
           Present
         </button>
-        <button
-          type="button"
-          onClick={() => {
-            // Its sentences know two levels.
-            lab.setLevel(reader === "five" ? "simple" : "expert");
-            void lab.open({ laboratory: true });
-          }}
-        >
-          Laboratory
+        <button type="button" onClick={() => void lab.open({ laboratory: true })}>
+          Lab
         </button>
       </div>
     </header>

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import type { Beat, Question, Reader } from "../../catalog/lesson-scenes.ts";
+import type { Beat, Question } from "../../catalog/lesson-scenes.ts";
 import { linkToReference } from "../../store/address.ts";
 import { EndOfLesson } from "./EndOfLesson.tsx";
 import { Figures } from "./figures/Figures.tsx";
@@ -10,6 +10,8 @@ import { Text } from "./Text.tsx";
 import { TurnCard } from "./TurnCard.tsx";
 import { useFit } from "./use-fit.ts";
 import { useReading } from "./use-reading.ts";
+import type { Level } from "../../wire/level.ts";
+import { usePage } from "../lab-context.ts";
 
 interface ScenePaneProps {
   /** Before a class: questions, and beside them pictures, tables and formulas alone. */
@@ -19,7 +21,8 @@ interface ScenePaneProps {
 /** What it means: the text for this reader, the question, one's own turn. */
 export function ScenePane({ brief }: ScenePaneProps) {
   const reading = useReading();
-  const { id, lesson, scene, part, reader, turn, settled } = useStore(reading.state);
+  const { id, lesson, scene, part, turn, settled } = useStore(reading.state);
+  const level = usePage((page) => page.level);
   const pane = useRef<HTMLElement>(null);
   useEffect(() => {
     pane.current?.scrollTo(0, 0);
@@ -60,7 +63,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
           </p>
           <h2>{whole.title}</h2>
           <div className={styles.meaning} aria-busy={!settled}>
-            <BeatText texts={here.texts} reader={reader} />
+            <BeatText texts={here.texts} level={level} />
           </div>
         </>
       )}
@@ -70,7 +73,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
       )}
       {turn && <NodePeek acts={false} />}
       {turn && <Figures />}
-      {reader === "expert" && !brief && id !== null && (
+      {level === "expert" && !brief && id !== null && (
         <p className={styles.reference}>
           <a href={linkToReference(id)}>Reference for experts</a>
         </p>
@@ -80,12 +83,12 @@ export function ScenePane({ brief }: ScenePaneProps) {
 }
 
 /** What is written for experts goes beyond what students read, and stands below it. */
-function BeatText({ texts, reader }: { readonly texts: Beat["texts"]; readonly reader: Reader }) {
+function BeatText({ texts, level }: { readonly texts: Beat["texts"]; readonly level: Level }) {
   const { student = "", five = student, expert } = texts;
   return (
     <>
-      <Text html={reader === "five" ? five : student} />
-      {reader === "expert" && expert !== undefined && (
+      <Text html={level === "five" ? five : student} />
+      {level === "expert" && expert !== undefined && (
         <div className={styles.beyond}>
           <Text html={expert} />
         </div>

@@ -7,7 +7,7 @@ import { MAX_LINK, pack } from "../../store/link.ts";
 import type { Searching } from "../../store/searching.ts";
 import type { StoryStep, Told } from "../../wire/searching.ts";
 import { save } from "../files/save.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Search.module.css";
@@ -23,7 +23,7 @@ interface FoundRunProps {
 export function FoundRun({ found, searching }: FoundRunProps) {
   const lab = useLab();
   const search = useSearch();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   usePage((page) => page.opened);
   const time = useRun((run) => run.time);
   const [status, setStatus] = useState("");
@@ -40,7 +40,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
         <OctagonAlert aria-hidden="true" />
         {found.promised ? "Promise broken" : "Not promised, and not kept"}: {found.title}
       </h3>
-      <p className={styles.verdict}>{found[level]}</p>
+      <p className={styles.verdict}>{found[wording]}</p>
       <p className={styles.quiet}>
         {[
           interventions === 0
@@ -113,7 +113,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
           <Step
             key={step.event}
             step={step}
-            sentence={step[level]}
+            sentence={step[wording]}
             current={i === now}
             onShow={() => {
               lab.showStage();

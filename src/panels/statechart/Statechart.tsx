@@ -1,7 +1,7 @@
 import { lazy, useMemo, useState } from "react";
 import { nodeOf } from "../../store/echo.ts";
 import type { NodeFrame } from "../../wire/frame.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Dialog } from "../parts/Dialog.tsx";
 import { brief, seconds } from "../times.ts";
@@ -104,7 +104,7 @@ function LastTransition({ node }: { readonly node: string }) {
   const lab = useLab();
   const rows = usePage((page) => page.shown.rows);
   const event = useRun((run) => run.event);
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const last = useMemo(
     () =>
       rows.all.findLast((row) => row.id <= event && row.kind === "mode" && row.node === node) ??
@@ -114,7 +114,7 @@ function LastTransition({ node }: { readonly node: string }) {
   if (!last) return null;
   return (
     <button type="button" className={styles.last} onClick={() => void lab.visit(last.id)}>
-      {`last change at ${seconds(last.time)}: ${last[level] || last.label}`}
+      {`last change at ${seconds(last.time)}: ${last[wording] || last.label}`}
     </button>
   );
 }

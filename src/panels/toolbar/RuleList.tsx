@@ -1,4 +1,4 @@
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Switch } from "../parts/Switch.tsx";
 import styles from "./RuleList.module.css";
@@ -7,7 +7,7 @@ import styles from "./RuleList.module.css";
 export function RuleList({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const rules = usePage((page) => page.manifest?.rules) ?? [];
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const settings = useRun((run) => run.settings.rules);
   return (
     <ul className={styles.rules}>
@@ -32,7 +32,7 @@ export function RuleList({ onDone }: { readonly onDone: () => void }) {
           >
             Find out why
           </Button>
-          <p>{rule[level]}</p>
+          <p>{rule[wording]}</p>
           <p className={styles.source}>{rule.source}</p>
           {rule.known !== undefined && (
             <p className={styles.known}>

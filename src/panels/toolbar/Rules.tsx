@@ -1,6 +1,6 @@
 import { ChevronDown, Telescope } from "lucide-react";
 import { lazy } from "react";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Hint } from "../parts/Hint.tsx";
 import { Switch } from "../parts/Switch.tsx";
@@ -18,7 +18,7 @@ const RuleList = lazy(() => import("./RuleList.tsx").then((file) => ({ default: 
 export function Rules({ roomy }: { readonly roomy: boolean }) {
   const lab = useLab();
   const rules = usePage((page) => page.manifest?.rules) ?? [];
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const settings = useRun((run) => run.settings.rules);
   const find = (
     <Button
@@ -86,7 +86,7 @@ export function Rules({ roomy }: { readonly roomy: boolean }) {
           key={rule.id}
           text={
             <>
-              <p>{rule[level]}</p>
+              <p>{rule[wording]}</p>
               <p>{rule.source}</p>
             </>
           }

@@ -2,7 +2,7 @@ import { Check, CircleHelp, X } from "lucide-react";
 import { lazy } from "react";
 import type { VerdictFrame } from "../../wire/frame.ts";
 import type { PromiseCard } from "../../wire/manifest.ts";
-import { useLab, usePage, useRun, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { Button } from "../parts/Button.tsx";
 import { seconds } from "../times.ts";
@@ -60,6 +60,7 @@ interface VerdictProps {
 
 function Verdict({ promise, verdict }: VerdictProps) {
   const lab = useLab();
+  const wording = useWording();
   const level = usePage((page) => page.level);
   const rows = usePage((page) => page.shown.rows);
   const finding = verdict?.finding ?? { verdict: "unknown" as const };
@@ -83,7 +84,7 @@ function Verdict({ promise, verdict }: VerdictProps) {
             : "Under the present settings the system does not promise this."}
         </p>
       )}
-      {finding[level] !== undefined && <p className={styles.finding}>{finding[level]}</p>}
+      {finding[wording] !== undefined && <p className={styles.finding}>{finding[wording]}</p>}
       {events.length > 0 && (
         <div role="group" aria-label="What proves it" className={styles.evidence}>
           {events.map((event) => {
@@ -92,7 +93,7 @@ function Verdict({ promise, verdict }: VerdictProps) {
               <Button
                 key={event}
                 small
-                title={row?.[level] ?? "Show this event"}
+                title={row?.[wording] ?? "Show this event"}
                 onClick={() => void lab.visit(event)}
               >
                 {row ? `Show ${row.label} · ${seconds(row.time)}` : `Show event ${event}`}

@@ -1,6 +1,6 @@
 import { use } from "react";
 import type { Explanation, StoryStep, TellableCause } from "../../wire/searching.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Why.module.css";
@@ -16,7 +16,7 @@ interface WhyProps {
 /** Why a promise broke: its cause by name, the two things that break it, and the same run without the cause. */
 export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps) {
   const lab = useLab();
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const [main, ...others] = causes;
   const watch = async ({ script }: TellableCause): Promise<void> => {
     const from = Math.max(0, (facts[0]?.at ?? 0) - BEFORE);
@@ -29,7 +29,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
     <div className={styles.why}>
       <p className={styles.cause}>
         {main
-          ? main[level]
+          ? main[wording]
           : "This run breaks the promise whichever single thing is left out: several causes together."}
       </p>
       {facts.length > 0 && (
@@ -38,7 +38,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
             <li key={fact.event}>
               <button type="button" onClick={() => onShow(fact)}>
                 <time>{seconds(fact.at, 2)}</time>
-                <span>{fact[level]}</span>
+                <span>{fact[wording]}</span>
               </button>
             </li>
           ))}
@@ -53,7 +53,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
       )}
       {others.length > 0 && (
         <p className={styles.others}>
-          {`It would also have held without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((each) => each[level]).join(" ")}`}
+          {`It would also have held without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((each) => each[wording]).join(" ")}`}
         </p>
       )}
     </div>

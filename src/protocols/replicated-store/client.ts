@@ -10,6 +10,7 @@ import type { Micros } from "../../kernel/time.ts";
 import { compareTags, type Tag } from "../../structures/siblings.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
 import {
+  atWorkload,
   enqueue,
   idleState,
   lastOp,
@@ -52,8 +53,8 @@ interface LastAnswer extends Completed {
 
 export interface StoreClientContext extends ClosedLoop<LastAnswer> {
   readonly config: StoreClientConfig;
-  /** Whether it thinks of operations by itself: the knob `workload`. */
-  readonly working: boolean;
+  /** The `workload` setting, with `on` and `off` stored as booleans because the hashes of shared runs cover this field. */
+  readonly working: boolean | string;
   readonly target: NodeId;
   /** Replicas that did not answer, until when it avoids them (monotonic local time). */
   readonly avoided: Readonly<Record<NodeId, Micros>>;
@@ -75,19 +76,23 @@ function goesBack({ operation, met }: StoreClientContext, { result }: Reply): bo
   return result.tag === null || compareTags(result.tag, newest) < 0;
 }
 
+function workloadIn({ knobs: { workload = "on" } }: Settings): StoreClientContext["working"] {
+  return workload === "on" || (workload !== "off" && workload);
+}
+
 const answers = ({ op }: StoreClientContext, reply: Reply) => reply.op === op;
 
 const kit = program<StoreClientContext, typeof notes, ClientMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ working }) => working,
+    working: ({ working }) => working !== false,
     "answers this": answers,
     "goes back in time": (client, reply: Reply) =>
       answers(client, reply) && goesBack(client, reply),
   },
   delays: {
     firstThought: ({ config }) => config.firstThought,
-    thinkTime,
+    thinkTime: (client, luck) => atWorkload(thinkTime(client, luck), String(client.working)),
     patience: ({ config }) => config.patience,
     resendInterval: ({ config }) => config.resend,
   },
@@ -153,7 +158,7 @@ const clientNode = kit.machine({
     const config = input.config as StoreClientConfig;
     return {
       config,
-      working: input.settings.knobs["workload"] !== "off",
+      working: workloadIn(input.settings),
       op: lastOp(input),
       operation: null,
       target: config.near[0]!,
@@ -168,7 +173,7 @@ const clientNode = kit.machine({
   on: {
     settings: {
       actions: change((_, { settings }: { readonly settings: Settings }) => ({
-        working: settings.knobs["workload"] !== "off",
+        working: workloadIn(settings),
       })),
     },
   },

@@ -23,6 +23,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const times: StoreTimes = {
   patience: 1_500 * MILLISECOND,
@@ -174,6 +175,7 @@ export const scenario = lesson({
   layout,
   legend: view.storeLegend,
   presets,
+  lab,
   recovery: 12 * SECOND,
   convictions,
 });

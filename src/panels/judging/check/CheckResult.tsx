@@ -4,7 +4,7 @@ import { numeral } from "../../../text/plural.ts";
 import type { Checking } from "../../../store/checking.ts";
 import type { Consistency, Operation, Quote, Reading } from "../../../wire/judging.ts";
 import { save } from "../../files/save.ts";
-import { usePage } from "../../lab-context.ts";
+import { useWording } from "../../lab-context.ts";
 import { Button } from "../../parts/Button.tsx";
 import { Answer } from "../Answer.tsx";
 import { chosenOf, proofOf, SIGN } from "../answers.ts";
@@ -28,7 +28,7 @@ const HEAD = { yes: "Yes", no: "No", unknown: "Not known" } as const;
 
 /** The verdict and what proves it: in a sentence, as lines of the file, as bars, and beside all that could be asked. */
 export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
-  const level = usePage((page) => page.level);
+  const wording = useWording();
   const { result, lattice } = checking;
   const [asked, ask] = useState<Consistency | null>(null);
   const [shown, setShown] = useState<number | null>(null);
@@ -64,11 +64,11 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
           </span>
         </h2>
         <p className={styles.sentence}>
-          {verdict[level] === ""
+          {verdict[wording] === ""
             ? verdict.witness
               ? "One order explains every answer; the numbers on the bars are it."
               : "Every answer can be explained."
-            : verdict[verdict.cycle ? "simple" : level]}
+            : verdict[verdict.cycle ? "simple" : wording]}
         </p>
       </div>
       {suggestion && (

@@ -5,7 +5,7 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "mode",
-    label: "Keeps",
+    label: "Mode",
     help: "What the store keeps when it cannot keep everything.",
     values: [
       {
@@ -44,17 +44,17 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "silence",
-    label: "When somebody is silent (CA)",
+    label: "If a replica is unreachable (CA)",
     help: "A crash and a cut look the same from afar. What a CA store does about it.",
     values: [
       {
         value: "stop",
-        label: "stop",
+        label: "Stop serving",
         help: "The whole store refuses until everybody answers again.",
       },
       {
         value: "carry-on",
-        label: "carry on",
+        label: "Keep serving",
         help: "A silent node is taken for dead. After a partition both sides carry on: split brain.",
       },
     ],

@@ -1,0 +1,100 @@
+/** Lists the faults that are in effect at the playhead, in words. */
+import type { RunSnapshot } from "./activity.ts";
+import type { NodeFrame } from "./frame.ts";
+import type { Wording } from "./level.ts";
+
+export interface ActiveFault {
+  readonly type: "crash" | "network" | "other";
+  /** A clause without a period that can serve as a headline: `n3 is down`. */
+  readonly summary: string;
+  /** A full sentence, where the summary leaves something out. */
+  readonly detail?: string;
+}
+
+/** A longer list names only its first few nodes. */
+const MAX_NAMES = 5;
+
+/** Joins names with the serial comma: `n1, n2, and n3`. */
+export function listNames(names: readonly string[]): string {
+  const shown =
+    names.length > MAX_NAMES ? [...names.slice(0, 3), `${names.length - 3} others`] : names;
+  if (shown.length < 3) return shown.join(" and ");
+  return `${shown.slice(0, -1).join(", ")}, and ${shown.at(-1)}`;
+}
+
+/** Returns the active faults, the most drastic first. */
+export function activeFaults(run: RunSnapshot, wording: Wording): readonly ActiveFault[] {
+  const simple = wording === "simple";
+  const nodesThatAre = (
+    type: ActiveFault["type"],
+    state: string,
+    test: (node: NodeFrame) => boolean,
+  ): ActiveFault[] => {
+    const ids = [...run.nodes.values()].filter(test).map(({ id }) => id);
+    const summary = `${listNames(ids)} ${ids.length === 1 ? "is" : "are"} ${state}`;
+    return ids.length === 0 ? [] : [{ type, summary }];
+  };
+  return [
+    ...partition(run, simple),
+    ...nodesThatAre("crash", simple ? "asleep" : "down", ({ status }) => status === "crashed"),
+    ...cutLinks(run, simple),
+    ...nodesThatAre("crash", simple ? "frozen" : "paused", ({ status }) => status === "paused"),
+    ...nodesThatAre("other", simple ? "cheating" : "Byzantine", ({ traitor }) => traitor !== null),
+    ...nodesThatAre("other", "slow", ({ slow }) => slow > 0),
+    ...nodesThatAre(
+      "other",
+      simple ? "looking at the wrong time" : "on an inaccurate clock",
+      ({ clock }) => clock.rate !== 1_000_000 || clock.local !== clock.since,
+    ),
+    ...degradedLinks(run, simple),
+  ];
+}
+
+function partition({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
+  if (!network.partition) return [];
+  const sides = network.partition.map(listNames);
+  const summary = simple ? "The network is split" : "The network is partitioned";
+  const detail =
+    sides.length === 2
+      ? `${sides[0]} can’t ${simple ? "talk to" : "reach"} ${sides[1]}.`
+      : `The network is split into ${sides.length} groups that can’t reach each other.`;
+  return [{ type: "network", summary, detail }];
+}
+
+/** Describes the cuts that the partition doesn't account for. */
+function cutLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
+  const side = new Map(network.partition?.flatMap((ids, i) => ids.map((id) => [id, i] as const)));
+  const cuts = network.cut.filter(
+    ({ from, to }) => !side.has(from) || !side.has(to) || side.get(from) === side.get(to),
+  );
+  const links = new Set(cuts.map(({ from, to }) => [from, to].toSorted().join()));
+  const [first] = cuts;
+  if (!first) return [];
+  const link = simple ? "line" : "link";
+  const summary =
+    links.size > 1
+      ? `${links.size} ${link}s are cut`
+      : cuts.length === 1
+        ? `${first.to} can’t hear ${first.from}`
+        : `The ${link} between ${first.from} and ${first.to} is cut`;
+  return [{ type: "network", summary }];
+}
+
+function degradedLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
+  const changed = network.conditions.flatMap(({ usual, ...now }) =>
+    usual ? [{ usual, now }] : [],
+  );
+  const conditions = [
+    [network.holdAll || network.held.length > 0, "Messages wait until you deliver them"],
+    [network.holdTimers, "Timers wait until you fire them"],
+    [
+      changed.some(({ now, usual }) => now.loss > usual.loss),
+      simple ? "Some messages get lost" : "The network is dropping some messages",
+    ],
+    [
+      changed.some(({ now, usual }) => now.duplication > usual.duplication),
+      "Some messages arrive twice",
+    ],
+  ] as const;
+  return conditions.flatMap(([holds, summary]) => (holds ? [{ type: "other", summary }] : []));
+}

@@ -1,0 +1,12 @@
+/** The request that a click on a client sends. */
+import { actionsSoFar, type RunSnapshot } from "./activity.ts";
+import type { LabGuide } from "./manifest.ts";
+
+/** Returns the client's next request as a script writes it (`write x v1`), or null if the lab has no requests for it. */
+export function nextRequest(run: RunSnapshot, guide: LabGuide, client: string): string | null {
+  const requests = guide.requests?.[client] ?? guide.requests?.["*"];
+  if (!requests) return null;
+  const sent = actionsSoFar(run).filter((action) => action.do === "client");
+  const own = sent.filter(({ text }) => text.startsWith(`client ${client} `));
+  return requests[own.length % requests.length]!.replace("{value}", `v${sent.length + 1}`);
+}

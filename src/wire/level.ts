@@ -1,0 +1,20 @@
+/** The three explanation levels, and how they map to texts that come in two wordings. */
+import type { LeveledText } from "../kernel/teaching/lab-guide.ts";
+import type { Level } from "../kernel/teaching/scenes.ts";
+
+export type { Level } from "../kernel/teaching/scenes.ts";
+
+export const LEVELS: readonly Level[] = ["five", "student", "expert"];
+
+/** Log messages, checks, rules, and glossary entries are written in a child's words and in technical terms. */
+export type Wording = "simple" | "expert";
+
+/** Returns the wording for a level. Students and experts both read the technical one, and only experts see sources. */
+export function wordingFor(level: Level): Wording {
+  return level === "five" ? "simple" : "expert";
+}
+
+/** Returns the text for a level. */
+export function textFor(level: Level, { five, student, expert = student }: LeveledText): string {
+  return { five, student, expert }[level];
+}

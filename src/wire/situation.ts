@@ -1,0 +1,231 @@
+/**
+ * What the explanation pane says about the present moment. The faults and their effects are measured from the run, and the
+ * lesson's guide supplies the mechanism behind them.
+ */
+import type { FaultExplanation, LabGuide } from "../kernel/teaching/lab-guide.ts";
+import { plural } from "../text/plural.ts";
+import { activeFaults, listNames, type ActiveFault } from "./active-faults.ts";
+import {
+  actionsSoFar,
+  messagesIn,
+  requestsIn,
+  rowsIn,
+  type Period,
+  type RequestActivity,
+  type RunSnapshot,
+} from "./activity.ts";
+import { textFor, wordingFor, type Level, type Wording } from "./level.ts";
+import type { Manifest } from "./manifest.ts";
+
+export interface Situation {
+  /** `waiting`: something has just changed, and no request or message has shown its effect yet. */
+  readonly outcome: "working" | "degraded" | "failing" | "waiting" | "idle";
+  readonly headline: string;
+  /** The active faults and what was measured, as full sentences. */
+  readonly facts: readonly string[];
+  /** The mechanism behind the facts. It may mark glossary terms. */
+  readonly why: string | null;
+}
+
+type Lesson = Pick<Manifest, "nodes" | "rules">;
+type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
+
+/** The stretch of the run that the text describes, and the words that introduce it. */
+interface Scope extends Period {
+  readonly intro: string;
+  /** Whether it starts at the user's last change. Otherwise it's the metrics' window. */
+  readonly followsChange: boolean;
+}
+
+/** Actions that use the system without changing the conditions it runs under. */
+const ROUTINE_ACTIONS: ReadonlySet<string> = new Set(["client", "fire", "deliver"]);
+/** After this long without any message or request, the text says that nothing is happening. In simulated µs. */
+const QUIET_AFTER = 2_000_000;
+
+/** Describes the run at the playhead for a reader at this level. */
+export function describeSituation(
+  run: RunSnapshot,
+  lesson: Lesson,
+  guide: LabGuide,
+  level: Level,
+): Situation {
+  const wording = wordingFor(level);
+  const faults = activeFaults(run, wording);
+  const scope = scopeOf(run, guide);
+  const effect =
+    anomaly(run, scope, wording) ??
+    effectOnRequests(run, guide, scope, faults, wording) ??
+    effectOnMessages(run, guide, scope, faults);
+  const headline = effect.headline ?? faults[0]?.summary ?? "No faults right now";
+  const conditions = faults.flatMap(
+    ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
+  );
+  const rulesOff = lesson.rules
+    .filter(({ id }) => run.settings.rules[id] === false)
+    .map(({ label }) => `The rule “${label}” is off.`);
+  const explanation = guide.explanations.find((entry) => applies(entry, run, lesson, faults));
+  return {
+    outcome: effect.outcome,
+    headline,
+    facts: [...conditions, ...rulesOff, ...effect.facts],
+    why: explanation ? textFor(level, explanation.text) : null,
+  };
+}
+
+/** Returns the first suggestion that the user hasn't followed yet, or null if there is none left. */
+export function nextSuggestion(run: RunSnapshot, guide: LabGuide, level: Level): string | null {
+  const done = [
+    ...actionsSoFar(run).map(({ text }) => text),
+    ...Object.entries(run.settings.knobs).map(([knob, value]) => `set ${knob} ${value}`),
+    ...Object.entries(run.settings.rules).flatMap(([rule, on]) => (on ? [] : `rule ${rule} off`)),
+  ];
+  const next = guide.suggestions.find(
+    (suggestion) => !done.some((line) => `${line} `.startsWith(`${suggestion.done} `)),
+  );
+  return next ? textFor(level, next.text) : null;
+}
+
+function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
+  const change = actionsSoFar(run).findLast((action) => !ROUTINE_ACTIONS.has(action.do));
+  if (change && run.time - change.at < window)
+    return { from: change.at, to: run.time, intro: "Since the last change", followsChange: true };
+  const intro = run.time < window ? "So far" : `In the last ${window / 1_000_000} seconds`;
+  return { from: run.time - window, to: run.time, intro, followsChange: false };
+}
+
+/** Reports a guarantee that was just violated. */
+function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | null {
+  const row = rowsIn(run, "notable", scope).findLast(({ kind }) => kind === "verdict");
+  if (row?.verdict !== "violated") return null;
+  const expected = !run.verdicts.some(
+    ({ finding, promised }) => promised && finding.verdict === "violated",
+  );
+  const headlines = expected
+    ? { simple: "Uh-oh, something got mixed up", expert: "An anomaly that this mode allows" }
+    : { simple: "A promise was broken", expert: "A guarantee was violated" };
+  return {
+    outcome: expected ? "degraded" : "failing",
+    headline: headlines[wording],
+    facts: [row[wording]],
+  };
+}
+
+/** Reports how clients are doing, or returns null if no request has finished or gotten stuck. */
+function effectOnRequests(
+  run: RunSnapshot,
+  guide: LabGuide,
+  scope: Scope,
+  faults: readonly ActiveFault[],
+  wording: Wording,
+): Effect | null {
+  const { failed, stuck, ...requests } = requestsIn(run, scope, guide.stuckAfter);
+  // A request that was already under way at the change doesn't prove that the system still works.
+  const succeeded = requests.succeeded.filter(
+    ({ began }) => !scope.followsChange || began! >= scope.from,
+  );
+  const total = succeeded.length + failed.length + stuck.length;
+  if (total === 0) return null;
+  const count = `${scope.intro}, ${succeeded.length} of ${plural(total, "{n} request", "{n} requests")} ${wording === "simple" ? "worked" : "succeeded"}.`;
+  if (succeeded.length === total) return allSucceeded(run, guide, scope, faults, wording, count);
+
+  const longest = stuck.toSorted((a, b) => a.began - b.began)[0];
+  const evidence =
+    failed.at(-1)?.[wording] ??
+    `${longest!.client} has been waiting for ${((run.time - longest!.began) / 1_000_000).toFixed(1)} seconds.`;
+  const facts = [count, evidence];
+  // Some systems turn down a request now and then without any fault: a transaction aborts, or a rate limit applies.
+  if (faults.length === 0 && total - succeeded.length <= Math.max(1, total / 2))
+    return { outcome: "degraded", facts };
+  const unserved = unservedClients({ succeeded, failed, stuck });
+  if (unserved.length === 0)
+    return { outcome: "degraded", headline: "Some requests didn’t get through", facts };
+  const state = failed.some(({ node }) => unserved.includes(node!))
+    ? `${unserved.length === 1 ? "isn’t" : "aren’t"} being served`
+    : `${unserved.length === 1 ? "is" : "are"} stuck waiting`;
+  return { outcome: "failing", headline: `${listNames(unserved)} ${state}`, facts };
+}
+
+/** Returns the clients with failed or stuck requests and no success to show since those began. */
+function unservedClients({ succeeded, failed, stuck }: RequestActivity): readonly string[] {
+  const lastSuccess = new Map(succeeded.map(({ node, time }) => [node!, time]));
+  const unsuccessful = [
+    ...failed.map((row) => ({ client: row.node!, began: row.began! })),
+    ...stuck,
+  ];
+  const clients = unsuccessful
+    .filter(({ client, began }) => (lastSuccess.get(client) ?? -1) <= began)
+    .map(({ client }) => client);
+  return [...new Set(clients)].toSorted();
+}
+
+function allSucceeded(
+  run: RunSnapshot,
+  guide: LabGuide,
+  scope: Scope,
+  faults: readonly ActiveFault[],
+  wording: Wording,
+  count: string,
+): Effect {
+  const badEvents = guide.metrics.flatMap((metric) =>
+    metric.type === "count" && metric.bad ? metric.events : [],
+  );
+  const remark = rowsIn(run, "notable", scope).findLast(
+    ({ kind, name = "" }) => kind === "remark" && badEvents.includes(name),
+  );
+  if (remark) {
+    const headline =
+      wording === "simple"
+        ? "It answers, but it’s mixed up"
+        : "Answering, but not always correctly";
+    return { outcome: "degraded", headline, facts: [count, remark[wording]] };
+  }
+  return {
+    outcome: "working",
+    ...(faults.length > 0 && { headline: "Still working" }),
+    facts: [count],
+  };
+}
+
+/** Reports what the network did, for labs without clients and for the time until a request finishes. */
+function effectOnMessages(
+  run: RunSnapshot,
+  guide: LabGuide,
+  scope: Scope,
+  faults: readonly ActiveFault[],
+): Effect {
+  const { delivered, lost, stalled } = messagesIn(run, scope);
+  const noRequest = guide.requests ? ["No request has finished in that time."] : [];
+  if (lost + stalled > 0) {
+    const problems = [
+      ...(lost > 0 ? [plural(lost, "{n} message was lost", "{n} messages were lost")] : []),
+      ...(stalled > 0 ? [plural(stalled, "{n} message got stuck", "{n} messages got stuck")] : []),
+    ];
+    const count = `${scope.intro}, ${listNames([...problems, `${delivered} arrived`])}.`;
+    return { outcome: "degraded", facts: [count, ...noRequest] };
+  }
+  const justChanged = scope.followsChange && scope.to - scope.from < QUIET_AFTER;
+  if (delivered > 0) {
+    const arrived = plural(delivered, "{n} message has arrived", "{n} messages have arrived");
+    const count = `${scope.intro}, ${arrived} and none ${faults.length > 0 ? "has run into the fault" : "has been lost"}.`;
+    return { outcome: justChanged ? "waiting" : "working", facts: [count, ...noRequest] };
+  }
+  if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };
+  return { outcome: "idle", facts: [`${scope.intro}, no messages have been exchanged.`] };
+}
+
+function applies(
+  { settings = {}, fault, down }: FaultExplanation,
+  run: RunSnapshot,
+  lesson: Lesson,
+  faults: readonly ActiveFault[],
+): boolean {
+  const { knobs, rules } = run.settings;
+  const valueOf = (id: string): string => knobs[id] ?? (rules[id] === false ? "off" : "on");
+  const isDown = (id: string): boolean => run.nodes.get(id)?.status !== "up";
+  return (
+    Object.entries(settings).every(([id, value]) => valueOf(id) === value) &&
+    (fault === undefined ||
+      (fault === "none" ? faults.length === 0 : faults.some(({ type }) => type === fault))) &&
+    (down === undefined || lesson.nodes.some(({ id, kind }) => kind === down && isDown(id)))
+  );
+}

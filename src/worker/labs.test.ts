@@ -1,0 +1,151 @@
+/** What must be true of every lab: it opens alive, reacts to faults, and its guide matches its scenario. */
+import { describe, expect, test } from "vitest";
+import type { SceneLesson } from "../kernel/teaching/scenes.ts";
+import { stretchesOf } from "../kernel/teaching/stops.ts";
+import { parseActions } from "../kernel/script.ts";
+import { SECOND } from "../kernel/time.ts";
+import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { rowsIn } from "../wire/activity.ts";
+import { nextRequest } from "../wire/click-request.ts";
+import { nextSuggestion } from "../wire/situation.ts";
+import { loadScenario, scenarioIds } from "./scenarios.ts";
+import { LabSession } from "./testing/lab-session.ts";
+
+const lessonFiles = import.meta.glob<SceneLesson>("/src/scenarios/*/lesson.md", {
+  import: "default",
+});
+
+/** The lab has this long to show that something is happening, in simulated µs. */
+const RESPONSE_TIME = 3 * SECOND;
+
+const clientsOf = ({ manifest }: LabSession): string[] =>
+  manifest.nodes.filter(({ kind }) => kind === "client").map(({ id }) => id);
+
+const serversOf = ({ manifest }: LabSession): string[] =>
+  manifest.nodes.filter(({ kind }) => kind !== "client").map(({ id }) => id);
+
+/** Counts the requests made since a time or, in a lab without clients, the messages sent. */
+function activitySince(session: LabSession, from: number): number {
+  const wanted = clientsOf(session).length > 0 ? "call" : "send";
+  const rows = rowsIn(session.run, "all", { from, to: session.run.time });
+  return rows.filter(({ kind }) => kind === wanted).length;
+}
+
+describe.each(scenarioIds)("the %s lab", (id) => {
+  const open = async (script?: string): Promise<LabSession> =>
+    LabSession.open((await loadScenario(id))!, script);
+
+  test("has a guide that names only what its scenario has", async () => {
+    const session = await open();
+    const { guide, manifest, run } = session;
+    const scenario = (await loadScenario(id))!;
+    const valuesOf = (name: string): string[] =>
+      manifest.knobs.find((knob) => knob.id === name)?.values.map(({ value }) => value) ??
+      (manifest.rules.some((rule) => rule.id === name) ? ["on", "off"] : []);
+    const { mainSetting, traffic, metrics, explanations, suggestions } = guide;
+    const main = "knob" in mainSetting ? mainSetting.knob : mainSetting.rule;
+    expect(valuesOf(main).length).toBeGreaterThan(1);
+    expect(main).not.toBe(traffic?.knob);
+    expect(guide.requests !== undefined).toBe(clientsOf(session).length > 0);
+    if (guide.requests) expect([traffic, guide.stuckAfter]).not.toContain(undefined);
+    if (traffic) expect(traffic.values.toSorted()).toEqual(valuesOf(traffic.knob).toSorted());
+    expect(metrics.length).toBeLessThanOrEqual(2);
+    for (const metric of metrics)
+      if (metric.type === "gauge")
+        expect(run.readings.map((reading) => reading.id)).toContain(metric.reading);
+    for (const { settings = {}, down } of explanations) {
+      for (const [name, value] of Object.entries(settings)) expect(valuesOf(name)).toContain(value);
+      if (down !== undefined) expect(manifest.nodes.map(({ kind }) => kind)).toContain(down);
+    }
+    expect(Object.keys(explanations.at(-1)!)).toEqual(["text"]);
+    for (const line of guide.start ?? []) parseActions(line, vocabularyOf(scenario), 0);
+    for (const { done } of suggestions) {
+      const [verb = "", name = "", value] = done.split(" ");
+      expect(manifest.verbs).toContain(verb);
+      if (verb === "set" || verb === "rule") expect(valuesOf(name)).toContain(value);
+    }
+    expect(nextSuggestion(run, guide, "student")).toBe(suggestions[0]!.text.student);
+  });
+
+  test("opens alive, and reports no outage while there is no fault", async () => {
+    const session = await open();
+    await session.play(1.5 * SECOND);
+    expect(activitySince(session, 0)).toBeGreaterThan(0);
+    for (let second = 0; second < 30; second++) {
+      await session.play(SECOND);
+      const { outcome, headline } = session.situation();
+      expect(outcome, `${session.run.time} µs: ${headline}`).not.toBe("failing");
+    }
+  });
+
+  test("is alive when it's entered from any scene", async () => {
+    const lesson = await lessonFiles[`/src/scenarios/${id}/lesson.md`]!();
+    for (const [i, scene] of lesson.scenes.entries()) {
+      const { script } = stretchesOf(scene).at(-1)!;
+      const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;
+      const session = await LabSession.open(scenario, script);
+      const { time } = session.run;
+      const isWaiting = (): boolean =>
+        [...session.run.nodes.values()].some(({ waitingSince }) => waitingSince);
+      const isAlive = (): boolean => activitySince(session, time) > 0 || isWaiting();
+      expect(await session.timeUntil(isAlive, 5 * SECOND), `scene ${i + 1}`).toBeLessThan(Infinity);
+    }
+  });
+
+  test("sends a request for every click on a client, and more requests at more traffic", async () => {
+    const { guide } = await open();
+    for (const client of clientsOf(await open())) {
+      const { requests } = guide;
+      const session = await open();
+      for (const _ of requests![client] ?? requests!["*"]!) {
+        await session.act(`client ${client} ${nextRequest(session.run, guide, client)}`);
+        await session.play(SECOND);
+      }
+    }
+    const counts: number[] = [];
+    for (const value of guide.traffic?.values ?? []) {
+      const session = await open(`scenario ${id}\nseed 1\n`);
+      if (session.run.settings.knobs[guide.traffic!.knob] !== value)
+        await session.act(`set ${guide.traffic!.knob} ${value}`);
+      await session.play(30 * SECOND);
+      counts.push(activitySince(session, 0));
+    }
+    // Neighboring values can be too close to tell apart in one short run.
+    for (const [i, count] of counts.entries())
+      if (i > 0) expect(count, counts.join(", ")).toBeGreaterThan(counts[Math.max(0, i - 2)]!);
+  });
+
+  test("names a crash or a cut immediately, and shows its effect within three seconds", async () => {
+    const first = await open();
+    const { links } = first.manifest;
+    const [a, b] = links === "all" ? serversOf(first) : [links[0]!.from, links[0]!.to];
+    const faults = [
+      ...serversOf(first)
+        .slice(0, 3)
+        .map((node) => `crash ${node}`),
+      `cut ${a}-${b}`,
+    ];
+    for (const fault of faults) {
+      const session = await open();
+      await session.play(2 * SECOND);
+      await session.act(fault);
+      const { headline, facts } = session.situation();
+      expect([headline, ...facts].join(" "), fault).toMatch(/ is (down|cut)|can’t hear/);
+      const hasEffect = (): boolean => session.situation().outcome !== "waiting";
+      expect(await session.timeUntil(hasEffect, RESPONSE_TIME), fault).toBeLessThan(Infinity);
+    }
+  });
+
+  test("stops looking healthy when every server is down", async () => {
+    const session = await open();
+    await session.play(6 * SECOND);
+    await session.act(
+      serversOf(session)
+        .map((node) => `crash ${node}`)
+        .join("; "),
+    );
+    await session.play(session.guide.window + (session.guide.stuckAfter ?? 0));
+    expect(session.metrics[0]!.tone).not.toBe("good");
+    expect(session.situation().outcome).not.toBe("working");
+  });
+});

@@ -1,0 +1,45 @@
+/** Makes sure that something is happening when the lab opens. Everything it does is an ordinary line in the run's script. */
+import { ActionError, Run } from "../kernel/run.ts";
+import type { Scenario } from "../kernel/scenario.ts";
+import { parseActions, ScriptError } from "../kernel/script.ts";
+import { SECOND } from "../kernel/time.ts";
+import { vocabularyOf } from "../kernel/vocabulary.ts";
+
+/** A run that stays silent for this long has nothing left to show, in simulated µs. */
+const MAX_SILENCE = 5 * SECOND;
+
+/** At the playhead, releases whatever a scene held back, turns traffic on if it's off, and runs the guide's start lines. */
+export function startTraffic(run: Run): void {
+  const { lab, knobs } = run.scenario;
+  if (!lab) return;
+  const { network, holdTimers, settings } = run.world;
+  const lines: string[] = [];
+  const isHeld = ([from, to]: readonly [number, number]): boolean => network.link(from, to)!.held;
+  if (network.holdAll || [...network.touched()].some(isHeld)) lines.push("release all");
+  if (holdTimers) lines.push("release timers");
+  if (lab.traffic) {
+    const { knob, values, gate } = lab.traffic;
+    const normal = knobs.find(({ id }) => id === knob)!.values[0]!.value;
+    if (gate !== undefined && settings.knobs[gate] === "off") lines.push(`set ${gate} on`);
+    if (gate === undefined && settings.knobs[knob] === values[0])
+      lines.push(`set ${knob} ${normal}`);
+  }
+  for (const line of [...lines, ...(lab.start ?? [])]) {
+    try {
+      for (const action of parseActions(line, vocabularyOf(run.scenario), run.time))
+        run.act(action);
+    } catch (error) {
+      // The line names a node that is down, or that doesn't exist under these settings.
+      if (!(error instanceof ActionError || error instanceof ScriptError)) throw error;
+    }
+  }
+}
+
+/** Plays a copy of the run a few seconds past the playhead, and returns whether any node sends a message or makes a request. */
+export function continues(scenario: Scenario, run: Run): boolean {
+  const copy = new Run(scenario, run.scriptOf(run.lane.id));
+  copy.seek(run.time);
+  const count = ({ world }: Run): number => world.counters.sent + world.counters.calls;
+  copy.seek(run.time + MAX_SILENCE, () => count(copy) > count(run));
+  return count(copy) > count(run);
+}
