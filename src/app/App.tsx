@@ -109,9 +109,9 @@ function Layout() {
   return (
     <div className={styles.app}>
       <a className="hidden" href="#stage" onClick={skipToStage}>
-        Skip to the stage
+        Skip to the canvas
       </a>
-      <Header />
+      <Header phone={phone} />
       <Part key={String(phone)}>{phone ? <PhoneLayout /> : <DeskLayout />}</Part>
       <Overlays />
       <DropTarget />
@@ -150,13 +150,13 @@ function useAddress(): void {
 }
 
 function titleOf({ place, card }: Page): string | null {
-  if (place.is === "check") return "Check a history";
+  if (place.is === "check") return "Consistency checker";
   if (place.is === "glossary") return "Glossary";
   if (place.is === "sheet") {
-    return `Sheet: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
+    return `Teaching notes: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
   }
   if (place.is === "reference") {
-    return `Reference: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
+    return `Deep dive: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
   }
   return place.is === "lesson" || place.is === "scenes" ? (card?.title ?? null) : null;
 }

@@ -15,8 +15,8 @@ export function CompanionView({ companion }: { readonly companion: Companion }) 
     const refuse = (): void =>
       lab.toast(
         lab.page.getState().manifest?.recording
-          ? "To act on this run, choose “Experiment with the simulation”."
-          : "This run follows the one on the left: act there.",
+          ? "To act on this run, choose “Open in the lab.”"
+          : "This run follows the other one. Make your changes there.",
       );
     const { quit } = showStage(
       element,
@@ -26,7 +26,7 @@ export function CompanionView({ companion }: { readonly companion: Companion }) 
         act: refuse,
         select: (target) => lab.select(inBoth(target)),
         point: (target) => lab.point(inBoth(target)),
-        pause: () => lab.pause(),
+        hold: () => lab.hold(),
         menu: refuse,
       },
     );

@@ -1,3 +1,6 @@
+import { GestureHint } from "../panels/lab/GestureHint.tsx";
+import { MainSetting } from "../panels/lab/MainSetting.tsx";
+import { MetricCards } from "../panels/lab/MetricCards.tsx";
 import { useInPhase, usePage, useRecording } from "../panels/lab-context.ts";
 import { AlarmBanner } from "../panels/over-stage/AlarmBanner.tsx";
 import { Cover } from "../panels/over-stage/Cover.tsx";
@@ -6,30 +9,72 @@ import { Readings } from "../panels/over-stage/Readings.tsx";
 import { Toaster } from "../panels/over-stage/Toaster.tsx";
 import { RecordingTag } from "../panels/recording/RecordingTag.tsx";
 import { InHand } from "../panels/toolbar/InHand.tsx";
+import { MANY_LINKS } from "../stage/pairs.ts";
 import styles from "./App.module.css";
 import { MenuOnStage } from "./MenuOnStage.tsx";
 import { StageView } from "./StageView.tsx";
+import { PHONE, useMedia } from "./use-media.ts";
 
-/** The stage with what lies over it. */
+/** The room that {@link LabOverlay} takes at the canvas's edges, in CSS pixels. */
+const INSETS = { desk: { top: 72, bottom: 52 }, phone: { top: 76, bottom: 30 } };
+
+/** The canvas and everything that lies over it. */
 export function StageBox({ legend = true }: { readonly legend?: boolean }) {
   const loading = useInPhase("loading");
   const recording = useRecording();
-  // A presentation tells of a violation in its caption, and has the numbers of two runs under their stages.
+  const phone = useMedia(PHONE);
+  // A presentation reports a violation in its caption, and shows the metrics of two runs under their canvases.
   const presenter = usePage((page) => page.presenter);
   const compared = usePage((page) => page.compared !== null);
+  const embedded = usePage((page) => page.embed !== null);
+  const moreTools = usePage((page) => page.moreTools);
+  const isLab = !presenter && !compared && !embedded && !recording;
+  const insets = isLab ? INSETS[phone ? "phone" : "desk"] : undefined;
   return (
     <>
       {!presenter && <AlarmBanner />}
-      <div id="stage" aria-busy={loading} tabIndex={-1} className={styles.stageBox}>
-        {!(presenter && compared) && <Readings />}
+      <div
+        id="stage"
+        aria-busy={loading}
+        tabIndex={-1}
+        className={styles.stageBox}
+        style={{ "--inset-bottom": `${insets?.bottom ?? 0}px` } as React.CSSProperties}
+      >
+        {!isLab && !(presenter && compared) && <Readings />}
         {recording && <RecordingTag recording={recording} />}
-        <StageView />
+        {isLab && <LabOverlay phone={phone} />}
+        <StageView insets={insets} />
         <InHand />
-        {legend && <Legend />}
+        {!isLab && legend && <Legend />}
         <Cover />
         <Toaster />
         <MenuOnStage />
       </div>
+      {isLab && moreTools && !phone && (
+        <div className={styles.allMetrics}>
+          <Readings inLine />
+        </div>
+      )}
     </>
+  );
+}
+
+/** The main setting and the headline metrics along the top of the canvas, and the hint and the legend along the bottom. */
+function LabOverlay({ phone }: { readonly phone: boolean }) {
+  const touch = useMedia("(pointer: coarse)");
+  const links = usePage((page) => page.manifest?.links);
+  if (links === undefined) return null;
+  return (
+    <div className={styles.overlay}>
+      <div className={styles.overlayTop}>
+        <MainSetting narrow={phone} />
+        <MetricCards />
+      </div>
+      <div className={styles.overlayBottom}>
+        {/* The manifest lists each link once per direction. */}
+        <GestureHint touch={touch} showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS} />
+        {!phone && <Legend />}
+      </div>
+    </div>
   );
 }

@@ -1,12 +1,22 @@
 import { useEffect, useRef } from "react";
-import { useLab } from "../panels/lab-context.ts";
+import { useLab, usePage } from "../panels/lab-context.ts";
+import type { Insets } from "../stage/scene.ts";
+import { clickAction } from "../store/clicks.ts";
+import { recordGesture } from "../store/gestures-used.ts";
+import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
 import { showStage } from "./show-stage.ts";
-import { PHONE } from "./use-media.ts";
 
-/** Where the stage is mounted. The store sends it every frame; React only made its place. */
-export function StageView() {
+/**
+ * Mounts the canvas. The store sends it every frame, so React only provides its element.
+ *
+ * @param insets room to keep free of nodes. Pass a constant, because a new object remounts the canvas.
+ */
+export function StageView({ insets }: { readonly insets?: Insets | undefined }) {
   const lab = useLab();
+  const hasInspector = usePage(
+    ({ place, presenter, embed }) => place.is === "lesson" && !presenter && embed === null,
+  );
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = place.current;
@@ -14,21 +24,18 @@ export function StageView() {
     const { stage, quit } = showStage(
       element,
       lab,
-      { live: lab.live, manifest: () => lab.page.getState().manifest },
+      { live: lab.live, manifest: () => lab.page.getState().manifest, insets },
       {
-        act: (text) => void lab.tryTo(text),
-        select(target) {
-          lab.select(target);
-          // A phone has no inspector beside its stage: a tap on a node shows what can be done with it.
-          if (target?.is !== "node" || !matchMedia(PHONE).matches || lab.page.getState().embed)
-            return;
-          const box = element
-            .querySelector(`[data-node="${CSS.escape(target.id)}"]`)
-            ?.getBoundingClientRect();
-          if (box) lab.openMenu(target, { x: box.x, y: box.bottom });
+        act: (line) =>
+          void lab.tryTo(line).then((done) => done && hasInspector && recordGesture(line)),
+        clickAction(target) {
+          const { manifest, overTcp } = lab.page.getState();
+          return manifest && clickAction(target, lab.live.getState(), manifest, overTcp);
         },
+        select: (target) => (target && hasInspector ? lab.inspect(target) : lab.select(target)),
+        ...(hasInspector && { inspect: (target: Target) => lab.inspect(target) }),
         point: (target) => lab.point(target),
-        pause: () => lab.pause(),
+        hold: () => lab.hold(),
         menu: (target, at) => lab.openMenu(target, at),
       },
     );
@@ -37,6 +44,6 @@ export function StageView() {
       withdraw();
       quit();
     };
-  }, [lab]);
+  }, [lab, insets, hasInspector]);
   return <div ref={place} className={styles.stage} />;
 }

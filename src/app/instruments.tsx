@@ -1,18 +1,23 @@
 import { lazy } from "react";
-import { Explain } from "../panels/explain/Explain.tsx";
-import { usePage, useRecording } from "../panels/lab-context.ts";
-import { Toolbar } from "../panels/toolbar/Toolbar.tsx";
-import type { DrawerTab, PaneTab } from "../store/page.ts";
+import { usePage } from "../panels/lab-context.ts";
+import type { DrawerTab, Panel } from "../store/page.ts";
 import { lazyAhead } from "../panels/parts/lazy-ahead.tsx";
 import { Part } from "../panels/parts/Part.tsx";
 import styles from "./App.module.css";
 import { StageMenu } from "./MenuOnStage.tsx";
 
-/** The code of the stage's menu and the pane's other tabs: not needed before something is chosen or broken, and then at once. */
+/** Prefetches the context menu and the most used panels, so that they open without a delay. */
 export const fetchInstruments = async (): Promise<void> => {
-  await Promise.allSettled([StageMenu.fetch(), Inspect.fetch(), Verdicts.fetch()]);
+  await Promise.allSettled([StageMenu, ToolColumn, Faults, Inspect].map((part) => part.fetch()));
 };
 
+export const ToolColumn = lazyAhead(async () => (await import("./ToolColumn.tsx")).ToolColumn);
+const Faults = lazyAhead(
+  async () => (await import("../panels/toolbar/FaultsPanel.tsx")).FaultsPanel,
+);
+const Settings = lazyAhead(
+  async () => (await import("../panels/toolbar/SettingsPanel.tsx")).SettingsPanel,
+);
 const Inspect = lazyAhead(async () => (await import("../panels/inspect/Inspect.tsx")).Inspect);
 const Verdicts = lazyAhead(async () => (await import("../panels/verdicts/Verdicts.tsx")).Verdicts);
 
@@ -54,17 +59,16 @@ const Dashboard = lazy(() =>
   import("../panels/plots/Dashboard.tsx").then((file) => ({ default: file.Dashboard })),
 );
 
-/** What a tab of the pane shows. */
-export function PanePart({ tab }: { readonly tab: PaneTab }) {
-  const recording = useRecording();
-  if (tab === "explain") return <Explain />;
-  if (recording && (tab === "challenges" || tab === "search")) return <Toolbar />;
+/** The contents of a panel, which load when it's first opened. */
+export function PanelPart({ panel }: { readonly panel: Panel }) {
   return (
-    <Part key={tab}>
-      {tab === "challenges" && <Challenges />}
-      {tab === "inspect" && <Inspect />}
-      {tab === "verdicts" && <Verdicts />}
-      {tab === "search" && <FindBadRun />}
+    <Part key={panel}>
+      {panel === "faults" && <Faults />}
+      {panel === "settings" && <Settings />}
+      {panel === "inspect" && <Inspect />}
+      {panel === "verdicts" && <Verdicts />}
+      {panel === "challenges" && <Challenges />}
+      {panel === "search" && <FindBadRun />}
     </Part>
   );
 }
@@ -91,7 +95,7 @@ export function DrawerPart({ tab }: { readonly tab: DrawerTab }) {
     );
   }
   return (
-    <Part key={tab} fallback={<p className={styles.wait}>Fetching the drawing tools…</p>}>
+    <Part key={tab} fallback={<p className={styles.wait}>Loading…</p>}>
       {tab === "spacetime" && <Spacetime />}
       {tab === "history" && <HistoryView />}
       {tab === "dashboard" && <Dashboard />}

@@ -1,6 +1,7 @@
 import { crashOrRestart, cutOrHeal, holdOrRelease, overTcpIf } from "../store/scripts.ts";
 import { Palette } from "./Overlays.tsx";
 import type { Lab } from "../store/lab.ts";
+import type { Target } from "../store/target.ts";
 import { LEVELS } from "../wire/level.ts";
 
 /** The page's keys. Lessons may give their presets the letters that are left. */
@@ -13,11 +14,8 @@ const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
   "?": (lab) => lab.setOverlay("keys"),
   c: crash,
   x: cut,
-  p: (lab) => {
-    if (lab.page.getState().tool === "partition") lab.setOverlay("partition");
-    else lab.setTool("partition");
-  },
-  h: (lab) => void lab.tryTo("heal"),
+  p: (lab) => lab.setOverlay("partition"),
+  h: (lab) => void lab.healAll(),
   g: (lab) => void lab.tryTo(holdOrRelease(lab.live.getState())),
   e: (lab) =>
     lab.setLevel(LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!),
@@ -85,19 +83,25 @@ function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
   return preset ? () => void lab.preset(preset.id) : null;
 }
 
-function crash(lab: Lab): void {
-  const { selected } = lab.page.getState();
+/** Returns the node or link that a key applies to: the one that's hovered or has keyboard focus, or else the selected one. */
+function keyTarget(lab: Lab): Target | null {
+  const { pointed, selected } = lab.page.getState();
   const focused =
     document.activeElement === clicked ? null : document.activeElement?.getAttribute("data-node");
-  const node = focused ?? (selected?.is === "node" ? selected.id : null);
-  if (node === null) lab.toast("Choose a node first, then press C.");
-  else void lab.tryTo(crashOrRestart(lab.live.getState(), node));
+  return focused ? { is: "node", id: focused } : (pointed ?? selected);
+}
+
+function crash(lab: Lab): void {
+  const target = keyTarget(lab);
+  if (target?.is === "node") void lab.tryTo(crashOrRestart(lab.live.getState(), target.id));
+  else lab.toast("Click a node to crash it, or point at one and press C.");
 }
 
 function cut(lab: Lab): void {
-  const { selected, overTcp } = lab.page.getState();
-  if (selected?.is !== "link") return lab.setTool("cut");
-  void lab.tryTo(overTcpIf(overTcp, cutOrHeal(lab.live.getState(), selected.from, selected.to)));
+  const { tool, overTcp } = lab.page.getState();
+  const target = keyTarget(lab);
+  if (target?.is !== "link") return lab.setTool(tool === "cut" ? "point" : "cut");
+  void lab.tryTo(overTcpIf(overTcp, cutOrHeal(lab.live.getState(), target.from, target.to)));
 }
 
 /** A frame of another page is no lecture hall: its own page is presented. */
@@ -117,9 +121,10 @@ function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
 
 /** One step out of whatever one is in, but never out of a presentation: clickers send Escape, too. */
 function back(lab: Lab): void {
-  const { tool, selected } = lab.page.getState();
-  if (tool !== "point") lab.setTool("point");
-  else if (selected) lab.select(null);
+  const { tool, selected, moreTools } = lab.page.getState();
+  if (tool !== "point") return lab.setTool("point");
+  if (selected) lab.select(null);
+  if (!moreTools) lab.setPanel(null);
 }
 
 /** Letters belong to the field they are typed into. */
@@ -127,7 +132,7 @@ export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.isContentEditable || target.matches("textarea, select")) return true;
   return (
-    target instanceof HTMLInputElement && target.type !== "radio" && target.type !== "checkbox"
+    target instanceof HTMLInputElement && !["radio", "checkbox", "range"].includes(target.type)
   );
 }
 

@@ -2,7 +2,7 @@ import type { StoreApi } from "zustand/vanilla";
 import { accusedBy } from "../panels/over-stage/accused.ts";
 import { mountStage } from "../stage/mount.ts";
 import type { Lit } from "../stage/light.ts";
-import type { Scene, Stage, StageHandlers } from "../stage/scene.ts";
+import type { Insets, Scene, Stage, StageHandlers } from "../stage/scene.ts";
 import { onStage } from "../store/echo.ts";
 import type { Lab } from "../store/lab.ts";
 import type { Staged } from "../store/page.ts";
@@ -15,6 +15,8 @@ import { Casting } from "./staged.ts";
 export interface Shown {
   readonly live: StoreApi<Run>;
   manifest(): Manifest | null;
+  /** Room to keep free of nodes, for what lies over the canvas. */
+  readonly insets?: Insets | undefined;
 }
 
 /** The parts of the page's state that a stage shows. */
@@ -80,6 +82,7 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
   const since = staged?.since ?? null;
   // An event that is chosen elsewhere is lit here too, but what hands act on stays what they chose here.
   const lit = page.pointed ?? (page.selected?.is === "event" ? page.selected : null);
+  const actsDirectly = !taught && shown.live === lab.live && !manifest.recording;
   return {
     manifest,
     nodes: run.nodes,
@@ -95,7 +98,8 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
     selected: page.selected,
     pointed: shown.live === lab.live ? onStage(run, lit) : lit,
     accused: staged ? NONE : accusedBy(run),
-    tool: page.tool,
+    tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
+    embedded: page.embed !== null,
     divide: page.divide,
     overTcp: page.overTcp,
     speed: page.speed,
@@ -104,6 +108,7 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
     reducedMotion: page.reducedMotion,
     presenter: page.presenter || staged !== null,
     projected: page.presenter,
+    ...(shown.insets && { insets: shown.insets }),
     ...(staged ? { insets: page.presenter ? PROJECTED_INSETS : SCENE_INSETS, exact: true } : {}),
   };
 }

@@ -1,194 +1,187 @@
-/** Mouse, pen and finger: what they do with each tool. Nothing here knows what a cut, a partition or a message is. */
+/** Turns mouse, pen, and touch input into clicks, strokes, and drags. It doesn't know what a cut or a partition is. */
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
 import type { Target, Tool } from "./scene.ts";
 
-/** What gestures need to know, and whom they tell. */
+/** What gestures need to know about the canvas, and the callbacks that they report to. */
 export interface Hand {
   tool(): Tool;
-  zoomed(): boolean;
-  /** The place on the unzoomed stage. */
+  /** Whether one finger scrolls the surrounding page instead of drawing. */
+  scrolls(): boolean;
+  /** Converts an event's position to unzoomed canvas coordinates. */
   place(event: MouseEvent): Point;
+  /** What a click at this point would act on. */
   under(at: Point, touch: boolean): Target | null;
   hover(target: Target | null, at: Point | null): void;
   click(at: Point, touch: boolean, shift: boolean): void;
-  /** The line as it grows; null when it is finished or given up. */
+  /** Whether a drag from this point draws a line. */
+  draws(at: Point): boolean;
+  /** The line as it grows, or null when it's finished or abandoned. */
   stroke(points: readonly Point[] | null): void;
   drawn(points: readonly Point[], shift: boolean): void;
-  /** A press with the point tool: whether there is something that can be taken and dragged. */
+  /** Called on a press. Returns whether there is a message here that a drag would move. */
   grip(at: Point, touch: boolean): boolean;
-  /** What was taken is dragged; `copy`: a key that doubles is held. */
+  /** The message is being dragged. `copy` is true while the duplicate key is down. */
   drag(at: Point, copy: boolean): void;
-  /** What was dragged is let go here; null: it goes back. */
+  /** The message is released at this point, or put back if it's null. */
   release(at: Point | null, copy: boolean): void;
-  /** A right click or a long press; in client coordinates too. Whether there is a menu for what lies here. */
+  /** A right click or a long press, also in client coordinates. Returns whether a menu opened. */
   menu(at: Point, touch: boolean, client: Point): boolean;
 }
 
 export interface Gestures {
-  /** To be called when the tool or the zoom changes: a finger may scroll the page or not. */
+  /** Updates the cursor and the touch behavior after the tool or the zoom has changed. */
   adapt(): void;
   destroy(): void;
 }
 
-/** A press that moves no farther is a click. */
-const STILL = { mouse: 5, touch: 12 };
-/** A finger that rests so long opens a menu, in wall ms. */
-const LONG = 550;
+interface Press {
+  readonly id: number;
+  readonly touch: boolean;
+  /** Where it began, in canvas coordinates and in client coordinates. */
+  readonly at: Point;
+  readonly client: Point;
+  /** Whether it began on a message. */
+  readonly gripped: boolean;
+  /** The line so far, if a drag from here draws one. */
+  readonly line: Point[] | null;
+  /** How far the pointer has been from where it began, in client pixels. */
+  reach: number;
+}
 
+/** A press becomes a drag once it moves this far, in client pixels. */
+const DRAG_THRESHOLD = { mouse: 5, touch: 12 };
+/** A shorter stroke is a click that slipped, so it must not partition the network. In client pixels. */
+const MIN_STROKE = 24;
+/** A finger that rests this long opens the menu, in wall ms. */
+const LONG_PRESS = 550;
+/** Either key duplicates, because Alt moves windows on some systems and Ctrl opens menus on others. */
+const COPY_KEYS: ReadonlySet<string> = new Set(["Alt", "Control"]);
+
+const clientPoint = ({ clientX, clientY }: MouseEvent): Point => ({ x: clientX, y: clientY });
+const copies = ({ altKey, ctrlKey }: MouseEvent): boolean => altKey || ctrlKey;
+const isDrag = ({ reach, touch }: Press): boolean =>
+  reach > DRAG_THRESHOLD[touch ? "touch" : "mouse"];
+
+/** Listens for gestures on the canvas's root element until `destroy` is called. */
 export function listen(surface: HTMLElement, hand: Hand): Gestures {
-  let press: { readonly id: number; readonly from: Point; readonly touch: boolean } | null = null;
-  let moved = false;
-  let line: Point[] | null = null;
-  let held = false;
+  let press: Press | null = null;
   let last: Point = { x: 0, y: 0 };
-  let resting: ReturnType<typeof setTimeout> | undefined;
+  let longPress: ReturnType<typeof setTimeout> | undefined;
   const stop = new AbortController();
   const { signal } = stop;
 
-  const drop = (): void => {
+  /** Ends the press. A dragged message is released at `at`, or put back. */
+  const finish = (at: Point | null = null, copy = false): void => {
+    const ended = press;
     press = null;
-    clearTimeout(resting);
-    if (line) hand.stroke(null);
-    line = null;
-    if (held) hand.release(null, false);
-    held = false;
-    surface.style.cursor = cursor(hand, null);
+    clearTimeout(longPress);
+    if (ended?.line) hand.stroke(null);
+    if (ended?.gripped) hand.release(at, copy);
+    surface.style.cursor = cursor(hand.tool(), null);
   };
-  // Client coordinates: whether a press stays in place must not depend on the zoom.
-  const screen = (event: PointerEvent): Point => ({ x: event.clientX, y: event.clientY });
 
   const down = (event: PointerEvent): void => {
-    if (event.button !== 0) return;
-    if (press) {
-      // A second finger means pinching, not drawing.
-      drop();
-      return;
-    }
-    press = { id: event.pointerId, from: screen(event), touch: event.pointerType !== "mouse" };
-    moved = false;
-    if (hand.tool() === "point") {
-      const at = hand.place(event);
-      const client = screen(event);
-      held = hand.grip(at, press.touch);
-      if (held) surface.setPointerCapture(event.pointerId);
-      if (held) surface.style.cursor = "grabbing";
-      if (press.touch) {
-        resting = setTimeout(() => {
-          if (press && !moved && hand.menu(at, true, client)) drop();
-        }, LONG);
-      }
-      return;
-    }
-    line = [hand.place(event)];
-    surface.setPointerCapture(event.pointerId);
-    // No text selection and no focus stolen from the keyboard's place while drawing.
-    event.preventDefault();
+    // A second finger starts a pinch or a pan.
+    if (press || !event.isPrimary) return finish();
+    // Ctrl-click is a right click on a Mac.
+    if (event.button !== 0 || (event.ctrlKey && /Mac/.test(navigator.userAgent))) return;
+    const touch = event.pointerType !== "mouse";
+    const [at, client] = [hand.place(event), clientPoint(event)];
+    const gripped = hand.grip(at, touch);
+    const line = !gripped && hand.draws(at) ? [at] : null;
+    press = { id: event.pointerId, touch, at, client, gripped, line, reach: 0 };
+    if (gripped || line) surface.setPointerCapture(event.pointerId);
+    if (touch) longPress = setTimeout(() => hand.menu(at, true, client) && finish(), LONG_PRESS);
   };
 
   const move = (event: PointerEvent): void => {
-    const touch = event.pointerType !== "mouse";
-    if (press?.id === event.pointerId) {
-      const far = distance(screen(event), press.from);
-      if (far > (press.touch ? STILL.touch : STILL.mouse)) moved = true;
-      if (moved) clearTimeout(resting);
-      if (held && moved) {
-        last = hand.place(event);
-        hand.drag(last, copies(event));
-      }
-      if (line) {
-        const all = event.getCoalescedEvents();
-        for (const one of all.length > 0 ? all : [event]) {
-          const p = hand.place(one);
-          const last = line.at(-1);
-          if (!last || distance(p, last) >= 2) line.push(p);
-        }
-        if (moved) hand.stroke(line);
-      }
-      return;
-    }
-    if (touch || event.buttons !== 0) return;
+    if (press?.id === event.pointerId) return follow(press, event);
+    if (event.pointerType !== "mouse" || event.buttons !== 0) return;
     const at = hand.place(event);
     const target = hand.tool() === "partition" ? null : hand.under(at, false);
     hand.hover(target, at);
-    surface.style.cursor = cursor(hand, target);
+    surface.style.cursor = cursor(hand.tool(), target);
+  };
+
+  const follow = (current: Press, event: PointerEvent): void => {
+    const { line, gripped } = current;
+    current.reach = Math.max(current.reach, distance(clientPoint(event), current.client));
+    if (line) {
+      // Older Safari doesn't coalesce events.
+      const events = event.getCoalescedEvents?.() ?? [];
+      for (const point of (events.length > 0 ? events : [event]).map((one) => hand.place(one)))
+        if (distance(point, line.at(-1)!) >= 2) line.push(point);
+    }
+    if (!isDrag(current)) return;
+    clearTimeout(longPress);
+    if (line && current.reach >= MIN_STROKE) hand.stroke(line);
+    if (!gripped) return;
+    surface.style.cursor = "grabbing";
+    last = hand.place(event);
+    hand.drag(last, copies(event));
   };
 
   const up = (event: PointerEvent): void => {
     if (press?.id !== event.pointerId) return;
-    const { touch } = press;
-    const points = line;
-    const dragged = held;
-    clearTimeout(resting);
-    press = null;
-    line = null;
-    held = false;
-    surface.style.cursor = cursor(hand, null);
-    if (dragged) hand.release(moved ? hand.place(event) : null, copies(event));
-    if (points) hand.stroke(null);
-    if (!moved) hand.click(hand.place(event), touch, event.shiftKey);
-    else if (points && points.length > 1) hand.drawn(points, event.shiftKey);
+    const { at, touch, line, gripped, reach } = press;
+    const dragged = gripped && isDrag(press);
+    finish(dragged ? hand.place(event) : null, copies(event));
+    if (dragged) return;
+    if (reach < MIN_STROKE) hand.click(at, touch, event.shiftKey);
+    else if (line) hand.drawn(line, event.shiftKey);
+  };
+
+  const key = (event: KeyboardEvent): void => {
+    if (!press) return;
+    if (press.gripped && isDrag(press) && COPY_KEYS.has(event.key))
+      hand.drag(last, event.type === "keydown");
+    if (event.key !== "Escape") return;
+    event.stopPropagation();
+    finish();
   };
 
   surface.addEventListener("pointerdown", down, { signal });
   surface.addEventListener("pointermove", move, { signal });
   surface.addEventListener("pointerup", up, { signal });
-  surface.addEventListener("pointercancel", drop, { signal });
+  surface.addEventListener("pointercancel", () => finish(), { signal });
   surface.addEventListener("pointerleave", () => hand.hover(null, null), { signal });
-  // A finger that takes something must not scroll the page; one that doesn't may.
-  surface.addEventListener("touchstart", (event) => held && event.preventDefault(), {
+  // A press that isn't captured can end outside the canvas.
+  window.addEventListener("pointerup", () => press && finish(), { signal });
+  // A finger on a message must not scroll the page.
+  surface.addEventListener("touchstart", (event) => press?.gripped && event.preventDefault(), {
     signal,
     passive: false,
   });
   surface.addEventListener(
     "contextmenu",
     (event) => {
-      // A long press of a finger has its own time here, on every system the same; a key has its own way.
-      const byMouse = event.button === 2;
-      if (!byMouse || hand.menu(hand.place(event), false, { x: event.clientX, y: event.clientY }))
+      // Long presses use the timer above, and the Menu key is handled by the focused button.
+      const byMouse = event.button === 2 || event.ctrlKey;
+      if (!byMouse || hand.menu(hand.place(event), false, clientPoint(event)))
         event.preventDefault();
     },
     { signal },
   );
-  window.addEventListener(
-    "keydown",
-    (event) => {
-      if (held && moved && COPY.has(event.key)) hand.drag(last, true);
-      if (event.key !== "Escape" || (!line && !held)) return;
-      event.stopPropagation();
-      drop();
-    },
-    { signal, capture: true },
-  );
-  window.addEventListener(
-    "keyup",
-    (event) => {
-      if (held && moved && COPY.has(event.key)) hand.drag(last, false);
-    },
-    { signal, capture: true },
-  );
+  window.addEventListener("keydown", key, { signal, capture: true });
+  window.addEventListener("keyup", key, { signal, capture: true });
 
   const adapt = (): void => {
-    const drawing = hand.tool() !== "point";
-    if (!drawing && line) drop();
-    // With the point tool one finger scrolls the page, unless there is something to pan here.
-    surface.style.touchAction = drawing || hand.zoomed() ? "none" : "pan-x pan-y";
-    surface.style.cursor = cursor(hand, null);
+    surface.style.touchAction = hand.scrolls() ? "pan-x pan-y" : "none";
+    surface.style.cursor = cursor(hand.tool(), null);
   };
   adapt();
-  return { adapt, destroy: () => stop.abort() };
+  return {
+    adapt,
+    destroy() {
+      finish();
+      stop.abort();
+    },
+  };
 }
 
-/** Either key doubles: Alt moves windows on some systems, Ctrl opens menus on others. */
-const COPY: ReadonlySet<string> = new Set(["Alt", "Control"]);
-
-function copies(event: MouseEvent): boolean {
-  return event.altKey || event.ctrlKey;
-}
-
-function cursor(hand: Hand, target: Target | null): string {
-  if (hand.tool() !== "point") return "crosshair";
-  if (target?.is === "message") return "grab";
-  if (target) return "pointer";
-  return hand.zoomed() ? "grab" : "default";
+function cursor(tool: Tool, target: Target | null): string {
+  if (tool === "cut" || tool === "partition") return "crosshair";
+  if (target) return target.is === "message" ? "grab" : "pointer";
+  return tool === "direct" ? "crosshair" : "default";
 }

@@ -126,7 +126,7 @@ export function drawAim(ctx: Brush, palette: Palette, r: number, { course, way }
 
 /** What the knife would do, in a few words. */
 export function aimText({ course: { pair }, way }: Aim, verb: string): string {
-  if (way === "both") return `${verb} both ways`;
+  if (way === "both") return `${verb} link`;
   const direction = way === "there" ? `${pair.a}→${pair.b}` : `${pair.b}→${pair.a}`;
   return `${verb} ${direction}`;
 }

@@ -32,6 +32,8 @@ export interface Handle {
   /** Radians. */
   readonly angle: number;
   readonly pressed: boolean;
+  /** What activating it does, if that's more than selecting it: `crash n1`. */
+  readonly action?: string | null;
 }
 
 /** More pairs than this have handles only when they belong to the selected node. */
@@ -124,11 +126,14 @@ function clearOf(course: Course, marks: readonly Mark[]): number {
   );
 }
 
-/** `Message m7, Vote 3, from n1 to n2, waiting for a hand`. */
+/** `Message m7, Vote 3, from n1 to n2, waiting for its receiver`. */
 function messageName({ id, label, from, to, waits }: Mark): string {
   const name = `Message m${id}, ${label}, from ${from} to ${to}`;
   if (waits === null) return name;
-  return [name, waits === "hand" ? "waiting for a hand" : "waiting for its receiver"].join(", ");
+  return [
+    name,
+    waits === "hand" ? "waiting for you to deliver it" : "waiting for its receiver",
+  ].join(", ");
 }
 
 /** `Node n1, leader, term 3`; `Node n5, down`. */
@@ -268,7 +273,7 @@ export class Handles {
     button.dataset["order"] = String(ORDER[handle.target.is]);
     place(button, handle);
     button.setAttribute("aria-label", handle.name);
-    button.setAttribute("aria-pressed", String(handle.pressed));
+    describe(button, handle);
     this.shown.set(key, { button, handle });
     // Nodes are read before links and messages, whenever they appear; links lie under nodes all the same.
     const order = ORDER[handle.target.is];
@@ -369,8 +374,8 @@ function inOrder(here: Shown, all: readonly Shown[], heading: Point): Shown | un
 function change(shown: Shown, handle: Handle): void {
   const { button, handle: before } = shown;
   if (before.name !== handle.name) button.setAttribute("aria-label", handle.name);
-  if (before.pressed !== handle.pressed)
-    button.setAttribute("aria-pressed", String(handle.pressed));
+  if (before.pressed !== handle.pressed || before.action !== handle.action)
+    describe(button, handle);
   if (
     before.at.x !== handle.at.x ||
     before.at.y !== handle.at.y ||
@@ -380,6 +385,13 @@ function change(shown: Shown, handle: Handle): void {
   )
     place(button, handle);
   shown.handle = handle;
+}
+
+/** A button either acts, and then says what it does, or selects, and then says whether it's selected. */
+function describe(button: HTMLElement, { action, pressed }: Handle): void {
+  button.removeAttribute(action ? "aria-pressed" : "aria-description");
+  if (action) button.setAttribute("aria-description", `Press to ${action}`);
+  else button.setAttribute("aria-pressed", String(pressed));
 }
 
 function place(button: HTMLElement, { at, width, height, angle }: Handle): void {

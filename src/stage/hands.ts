@@ -4,7 +4,6 @@ import { aimAt, sameAim, type Aim } from "./aim.ts";
 import { cutOrHeal, partitionBy, underKnife } from "./gesture-lines.ts";
 import type { Box, Point } from "./geometry.ts";
 import { gripOf, intentOf, type Grip, type Intent } from "./grab.ts";
-import { FINGER, MOUSE, nearestCourse } from "./hits.ts";
 import { progressAt } from "./messages.ts";
 import { nameOf } from "./pairs.ts";
 import type { Moment, Stroke } from "./picture.ts";
@@ -19,7 +18,8 @@ export interface Held {
   readonly scene: Scene | null;
   readonly plan: Plan | null;
   box(): Box;
-  under(at: Point, touch: boolean): Target | null;
+  /** What lies at this point, messages included unless `skipMessages` is set. */
+  under(at: Point, touch: boolean, skipMessages?: boolean): Target | null;
   point(target: Target | null): void;
   /** A sentence at the stage's edge; an empty one takes it away. */
   hint(text: string): void;
@@ -46,6 +46,8 @@ export class Hands {
   private grip: Grip | null = null;
   private intent: Intent | null = null;
   private aim: Aim | null = null;
+  /** Lets the run continue after a held message is released. */
+  private resume: (() => void) | null = null;
   /** Where the last key put a message, in per cent of its way, and how the message was then. */
   private nudged: { readonly flight: FlightFrame; readonly to: number } | null = null;
 
@@ -80,47 +82,74 @@ export class Hands {
     this.stage.redraw();
   }
 
+  /** Returns what a click here acts on. With the `direct` tool, a click on a passing message counts as a click on its link. */
+  clickTarget(at: Point, touch: boolean): Target | null {
+    const { scene, plan } = this.stage;
+    const target = this.stage.under(at, touch, scene?.tool === "cut");
+    if (scene?.tool !== "direct" || target?.is !== "message" || !plan) return target;
+    const flight = scene.flights.get(target.id);
+    if (flight?.waits === "hand") return target;
+    const pair = flight && courseBetween(plan, flight.from, flight.to)?.pair;
+    const link: Target | null = pair ? { is: "link", from: pair.a, to: pair.b } : null;
+    return this.stage.under(at, touch, true) ?? link;
+  }
+
   click(at: Point, touch: boolean, shift: boolean): void {
     const { scene, plan } = this.stage;
     if (!scene || !plan) return;
-    if (scene.tool === "partition") {
-      this.stage.hint("Draw a line between the nodes, or a ring around some of them.");
-      return;
-    }
-    const target = this.stage.under(at, touch);
-    if (scene.tool === "cut" && target?.is === "link") {
-      const course = nearestCourse(at, plan.shown, (touch ? FINGER : MOUSE).link);
-      if (course) this.cut(aimAt(course, at, shift));
-      return;
-    }
-    this.stage.handlers.select(target);
+    if (scene.tool === "partition")
+      return this.stage.hint("Drag between nodes, or circle a group.");
+    const target = this.clickTarget(at, touch);
+    const course = courseOfTarget(plan, target);
+    if (course && (scene.tool === "cut" || (scene.tool === "direct" && shift)))
+      this.cut(aimAt(course, at, shift));
+    else this.act(target);
   }
 
-  /** A handle used by keyboard or screen reader. */
+  /** A node, link, or message button was activated by a keyboard or a screen reader. */
   activate(target: Target, shift: boolean): void {
-    const course = this.stage.plan ? courseOfTarget(this.stage.plan, target) : undefined;
-    if (course && this.stage.scene?.tool === "cut")
+    const { scene, plan } = this.stage;
+    const course = plan ? courseOfTarget(plan, target) : undefined;
+    if (course && (scene?.tool === "cut" || (scene?.tool === "direct" && shift)))
       this.cut({ course, way: shift ? "there" : "both" });
-    else this.stage.handlers.select(target);
+    else this.act(target);
+  }
+
+  private act(target: Target | null): void {
+    const { scene, handlers } = this.stage;
+    const action = target && scene?.tool === "direct" ? handlers.clickAction?.(target) : null;
+    if (action) handlers.act(action.line);
+    else handlers.select(target);
   }
 
   menu(at: Point, touch: boolean, client: Point): boolean {
-    const target = this.stage.under(at, touch);
+    const held: Target | null = this.grip && { is: "message", id: this.grip.flight.id };
+    const target = held ?? this.stage.under(at, touch, touch);
     if (!target) return false;
+    // The run stays paused, or the message would arrive while its menu is open.
+    if (target.is === "message" && !held) this.stage.handlers.hold();
+    this.resume = null;
     this.stage.handlers.menu(target, client);
     return true;
   }
 
+  draws(at: Point): boolean {
+    const tool = this.stage.scene?.tool ?? "point";
+    if (tool !== "direct") return tool !== "point";
+    return this.stage.under(at, false, true)?.is !== "node";
+  }
+
   take(at: Point, touch: boolean): boolean {
     const { scene, plan } = this.stage;
-    if (!scene || !plan) return false;
+    if (!scene || !plan || scene.tool === "cut" || scene.tool === "partition") return false;
     this.stage.catchUp();
-    const target = this.stage.under(at, touch);
+    // While messages are moving, a finger's wide reach would catch one at the start of most strokes.
+    const target = this.stage.under(at, touch && !scene.playing);
     if (target?.is !== "message") return false;
     const flight = scene.flights.get(target.id);
     const course = flight && courseBetween(plan, flight.from, flight.to);
     if (!flight || !course || !isInReach(flight)) return false;
-    if (scene.playing) this.stage.handlers.pause();
+    this.resume = this.stage.handlers.hold();
     this.grip = gripOf(flight, course, at, scene.time, plan.layout);
     return true;
   }
@@ -130,7 +159,9 @@ export class Hands {
     const { plan, scene } = this.stage;
     if (!grip || !plan || !scene) return;
     if (!this.intent) {
-      this.stage.hint("Along its way: sooner or later. Off its way: drop. On ×2: duplicate.");
+      this.stage.hint(
+        "Slide it along the link to delay it, pull it off to drop it, or drag it to ×2.",
+      );
     }
     this.intent = this.intended(grip, at, copy, plan, scene);
     // Tests read here what the hand would do: on the canvas it is only a picture.
@@ -144,6 +175,8 @@ export class Hands {
     const intent = grip && at && plan && scene && this.intended(grip, at, copy, plan, scene);
     this.letGo();
     if (intent && intent.action !== null) this.stage.handlers.act(intent.action);
+    this.resume?.();
+    this.resume = null;
   }
 
   /** The keys of a message's handle: what a hand can do to it, without dragging. Whether the key means anything. */
@@ -179,11 +212,11 @@ export class Hands {
     const { scene, plan } = this.stage;
     if (!scene || !plan) return;
     if (scene.tool === "cut") this.slash(points, plan, scene.overTcp ? "stall" : "cut");
-    if (scene.tool === "partition") {
+    else {
       const within = shift || scene.divide ? scene.network.partition : null;
       const action = partitionBy(points, plan, this.stage.box(), within, scene.overTcp);
       if (action === null)
-        this.stage.hint("Every node is on one side of that line: draw it between them.");
+        this.stage.hint("All the nodes are on one side of that line. Draw it between them.");
       else this.stage.handlers.act(action);
     }
   }
@@ -219,8 +252,8 @@ export class Hands {
   private slash(points: readonly Point[], plan: Plan, verb: "cut" | "stall"): void {
     const crossed = underKnife(points, plan);
     if (crossed.length > KNIFE)
-      this.stage.hint(`That crosses ${crossed.length} links: draw a partition instead.`);
-    else if (crossed.length === 0) this.stage.hint("The knife crossed no whole link.");
+      this.stage.hint(`That crosses ${crossed.length} links. Draw a partition instead.`);
+    else if (crossed.length === 0) this.stage.hint("That line didn’t cross a working link.");
     else for (const { pair } of crossed) this.stage.handlers.act(`${verb} ${nameOf(pair)}`);
   }
 }

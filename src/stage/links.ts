@@ -319,9 +319,9 @@ export function conditionsText(network: NetworkFrame, from: string, to: string):
   const describe = (one: NetworkFrame["conditions"][number] | undefined): string | null => {
     if (!one) return null;
     const parts = [one.latency.replace("..", "–")];
-    if (one.loss > 0) parts.push(`loses ${percent(one.loss)}`);
-    if (one.duplication > 0) parts.push(`doubles ${percent(one.duplication)}`);
-    if (one.order === "fifo") parts.push("in order");
+    if (one.loss > 0) parts.push(`${percent(one.loss)} loss`);
+    if (one.duplication > 0) parts.push(`${percent(one.duplication)} duplicated`);
+    if (one.order === "fifo") parts.push("FIFO");
     return parts.join(", ");
   };
   const find = (a: string, b: string): NetworkFrame["conditions"][number] | undefined =>
@@ -333,5 +333,5 @@ export function conditionsText(network: NetworkFrame, from: string, to: string):
 }
 
 function percent(share: number): string {
-  return `${Math.round(share * 100)} %`;
+  return `${Math.round(share * 100)}%`;
 }

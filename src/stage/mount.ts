@@ -9,9 +9,11 @@ import { Hands, type Held } from "./hands.ts";
 import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
 import { Painter } from "./painter.ts";
 import type { Zoom } from "./picture.ts";
-import { Planner, type Plan } from "./plan.ts";
+import { headingOn, nearestOn, pointOn } from "./pairs.ts";
+import { courseOfTarget, Planner, type Plan } from "./plan.ts";
 import type { Scene, Stage, StageHandlers, Taps, Target } from "./scene.ts";
 import styles from "./stage.module.css";
+import { Tooltip, type Anchor } from "./tooltip.ts";
 import type { Zooming } from "./zooming.ts";
 
 /** Handles follow a running scene at this distance, in ms. */
@@ -19,7 +21,10 @@ const HANDLES = 130;
 /** So long a hint is to be read, in ms. */
 const HINT = 4_000;
 
-const KEYS = "Arrows move. Shift ↓ switches between nodes, links and messages.";
+const KEYS =
+  "Arrow keys move. Shift+↓ switches between nodes, links, and messages. The Menu key lists actions.";
+
+const UP: Point = { x: 0, y: -1 };
 
 /** The smallest letters that the stage draws, in px, and what the last row of a hall can read, as a share of the screen's height. */
 const SMALLEST_TYPE = 10;
@@ -39,6 +44,8 @@ class MountedStage implements Stage, Held {
   private readonly note = document.createElement("div");
   /** What the sign under the pointer means. */
   private readonly meaning = document.createElement("div");
+  private readonly tooltip: Tooltip;
+  private readonly resetView = document.createElement("button");
   private readonly handles: Handles;
   private readonly gestures: Gestures;
   private readonly planner = new Planner();
@@ -68,7 +75,7 @@ class MountedStage implements Stage, Held {
     const { root, canvas, note, meaning, hands } = this;
     root.className = styles["stage"] ?? "";
     root.setAttribute("role", "group");
-    root.setAttribute("aria-label", "Stage");
+    root.setAttribute("aria-label", "Canvas");
     root.setAttribute("aria-description", KEYS);
     root.addEventListener("keyup", ({ key }) => key === "Tab" && this.hint(KEYS));
     canvas.className = styles["canvas"] ?? "";
@@ -83,17 +90,33 @@ class MountedStage implements Stage, Held {
       key: (target, event) => hands.messageKey(target, event),
       menu: (target, at) => this.handlers.menu(target, at),
     });
-    root.append(canvas, this.handles.layer, note, meaning);
+    this.tooltip = new Tooltip((target) => {
+      const action = this.describeClick(target);
+      return action && `Click to ${action}`;
+    }, handlers.inspect?.bind(handlers));
+    const { resetView } = this;
+    resetView.type = "button";
+    resetView.className = styles["resetView"] ?? "";
+    resetView.textContent = "Reset view";
+    resetView.hidden = true;
+    resetView.addEventListener("pointerdown", (event) => event.stopPropagation());
+    resetView.addEventListener("click", () => this.zooming?.reset());
+    root.append(canvas, this.handles.layer, note, meaning, this.tooltip.element, resetView);
+    root.addEventListener("pointerdown", () => this.tooltip.hide());
     element.append(root);
     this.gestures = listen(root, {
       tool: () => this.scene?.tool ?? "point",
-      zoomed: () => this.zoom.k > this.magnified,
+      scrolls: () =>
+        this.zoom.k === this.magnified &&
+        (this.scene?.embedded === true || (this.scene?.tool ?? "point") === "point"),
       place: (event) => this.placeOf(event.clientX, event.clientY),
-      under: (at, touch) => this.under(at, touch),
+      under: (at, touch) => hands.clickTarget(at, touch),
       hover: (target, at) => {
-        this.explain(at);
+        if (this.explain(at) || !at) this.tooltip.hide();
+        else this.tooltip.hover(this.toRoot(at), target, this.anchorOf(target, at));
         hands.hover(target, at);
       },
+      draws: (at) => hands.draws(at),
       click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
       stroke: (points) => hands.sketch(points),
       drawn: (points, shift) => hands.drawn(points, shift),
@@ -121,7 +144,8 @@ class MountedStage implements Stage, Held {
     this.hands.update(scene, before);
     if (before?.time !== scene.time) this.explain(null);
     if (before?.tool !== scene.tool) {
-      this.root.classList.toggle(styles["drawing"] ?? "drawing", scene.tool !== "point");
+      const drawsOnly = scene.tool === "cut" || scene.tool === "partition";
+      this.root.classList.toggle(styles["drawing"] ?? "drawing", drawsOnly);
       this.gestures.adapt();
     }
     if (before && before.manifest !== scene.manifest) this.zooming?.reset();
@@ -141,6 +165,7 @@ class MountedStage implements Stage, Held {
     this.painter.destroy();
     clearTimeout(this.handlesDue);
     clearTimeout(this.hintDue);
+    this.tooltip.hide();
     this.observer.disconnect();
     this.gestures.destroy();
     this.stop.abort();
@@ -154,12 +179,11 @@ class MountedStage implements Stage, Held {
     return { x: 0, y: 0, width: this.width / this.magnified, height: this.height / this.magnified };
   }
 
-  under(at: Point, touch: boolean): Target | null {
-    const { plan, scene } = this;
-    if (!plan || !scene) return null;
+  under(at: Point, touch: boolean, skipMessages = false): Target | null {
+    const { plan } = this;
+    if (!plan) return null;
     const reach = touch ? FINGER : MOUSE;
-    // A knife is after links: messages on them are in its way.
-    const specks = scene.tool === "cut" ? [] : this.painter.specks;
+    const specks = skipMessages ? [] : this.painter.specks;
     return hit(at, { layout: plan.layout, specks, courses: plan.shown }, reach);
   }
 
@@ -177,13 +201,40 @@ class MountedStage implements Stage, Held {
   private click(at: Point, touch: boolean, shift: boolean): void {
     if (this.stop.signal.aborted) return;
     // A finger cannot point: it presses on what it asks about.
-    if (!this.explain(at) || this.under(at, false)) this.hands.click(at, touch, shift);
+    const onNode = this.under(at, false, true)?.is === "node";
+    if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
+      this.hands.click(at, touch, shift);
+  }
+
+  /** Returns what a click on the target does (`crash n1`), or null if it only selects. */
+  private describeClick(target: Target): string | null {
+    if (this.scene?.tool !== "direct") return null;
+    return this.handlers.clickAction?.(target)?.description ?? null;
+  }
+
+  /** The tooltip sits above a node, and beside the point of a link that's nearest to the pointer. */
+  private anchorOf(target: Target | null, pointer: Point): Anchor | null {
+    const { plan, zoom } = this;
+    const spot = target?.is === "node" ? plan?.layout.spots.get(target.id) : undefined;
+    if (spot) return { at: this.toRoot(spot), gap: spot.ring * zoom.k + 4, direction: UP };
+    const course = plan && courseOfTarget(plan, target);
+    if (!course) return null;
+    const { t } = nearestOn(course, pointer);
+    const { x, y } = headingOn(course, t);
+    const direction = x > 0 ? { x: y, y: -x } : { x: -y, y: x };
+    return { at: this.toRoot(pointOn(course, t)), gap: MOUSE.link + 2, direction };
+  }
+
+  private toRoot({ x, y }: Point): Point {
+    const { zoom } = this;
+    return { x: x * zoom.k + zoom.x, y: y * zoom.k + zoom.y };
   }
 
   /** Says what the sign at a place means; answers whether there is one. */
   private explain(at: Point | null): boolean {
     const { meaning, width, zoom } = this;
-    const sign = at && this.scene?.tool === "point" ? this.painter.signAt(at) : null;
+    const explains = this.scene?.tool === "point" || this.scene?.tool === "direct";
+    const sign = at && explains ? this.painter.signAt(at) : null;
     meaning.textContent = sign?.means ?? "";
     if (!sign) return false;
     const middle = (sign.x + sign.width / 2) * zoom.k + zoom.x;
@@ -243,19 +294,13 @@ class MountedStage implements Stage, Held {
   private listenToZoom(): void {
     void import("./zooming.ts").then(({ Zooming }) => {
       if (this.stop.signal.aborted) return;
-      this.zooming = new Zooming(this.root, {
-        free: (clientX, clientY, touch) =>
-          this.zoom.k > this.magnified &&
-          this.scene?.tool === "point" &&
-          !this.under(this.placeOf(clientX, clientY), touch),
-        zoomed: (to) => this.zoomTo(to),
-      });
+      this.zooming = new Zooming(this.root, (to) => this.zoomTo(to));
       this.zooming.resize(this.width, this.height);
     });
     this.root.addEventListener(
       "dblclick",
-      () => {
-        if (this.scene?.tool === "point") this.zooming?.reset();
+      ({ clientX, clientY }) => {
+        if (!this.under(this.placeOf(clientX, clientY), false)) this.zooming?.reset();
       },
       { signal: this.stop.signal },
     );
@@ -264,7 +309,11 @@ class MountedStage implements Stage, Held {
   private zoomTo({ k: byHand, x, y }: Zoom): void {
     const k = byHand * this.magnified;
     this.zoom = { k, x, y };
-    this.handles.layer.style.transform = k === 1 ? "" : `translate(${x}px, ${y}px) scale(${k})`;
+    const isMoved = byHand !== 1 || x !== 0 || y !== 0;
+    this.handles.layer.style.transform =
+      isMoved || k !== 1 ? `translate(${x}px, ${y}px) scale(${k})` : "";
+    this.resetView.hidden = !isMoved;
+    this.tooltip.hide();
     this.gestures.adapt();
     this.painter.zoomTo(this.zoom);
   }
@@ -286,6 +335,12 @@ class MountedStage implements Stage, Held {
     this.handlesAt = performance.now();
     // The picture may be a frame behind: handles of messages stand where the next one shows them.
     const marks = scene.playing ? [] : this.painter.marksAt(scene.time);
-    this.handles.update(handlesOf(scene, this.plan, marks));
+    this.handles.update(
+      handlesOf(scene, this.plan, marks).map((handle) => ({
+        ...handle,
+        action: this.describeClick(handle.target),
+      })),
+    );
+    this.tooltip.refresh();
   }
 }

@@ -483,10 +483,10 @@ function tagsOf({ scene, plan, marks, ghosts, grab, aim, time }: Moment): Tag[] 
 
 /** Why a message was lost, in a word or two. */
 const DEATHS: Readonly<Record<string, string>> = {
-  lost: "lost on the way",
+  lost: "lost",
   cut: "link cut",
-  crashed: "receiver down",
-  hand: "taken by hand",
+  crashed: "recipient down",
+  hand: "dropped by you",
   timeout: "connection timed out",
   reset: "connection ended",
 };

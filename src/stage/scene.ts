@@ -11,8 +11,11 @@ export type Target =
   | { readonly is: "message"; readonly id: number }
   | { readonly is: "event"; readonly id: number };
 
-/** What the pointer does on the stage. */
-export type Tool = "point" | "cut" | "partition";
+/**
+ * What the pointer does on the canvas. With `direct`, a click acts on a node or a link and a stroke partitions the network. With
+ * `point`, a click only selects. With `cut` and `partition`, a stroke can start anywhere.
+ */
+export type Tool = "direct" | "point" | "cut" | "partition";
 
 /** A message that was lost, shown dying where it was lost for a short wall time. */
 export interface Fallen {
@@ -46,6 +49,8 @@ export interface Scene {
   /** Nodes that a violation names. */
   readonly accused: readonly string[];
   readonly tool: Tool;
+  /** The canvas sits in someone else's page, which one finger must still be able to scroll. */
+  readonly embedded?: boolean;
   /** A partition's line divides the groups that there are instead of being the only one. */
   readonly divide: boolean;
   /** The knife and a partition's line stall links instead of cutting them. */
@@ -76,8 +81,12 @@ export interface StageHandlers {
   act(text: string): void;
   select(target: Target | null): void;
   point(target: Target | null): void;
-  /** A hand takes hold of a message: the run waits for it. */
-  pause(): void;
+  /** With the `direct` tool: what a click on the target does, or null if it only selects. */
+  clickAction?(target: Target): { readonly description: string; readonly line: string } | null;
+  /** Opens the inspector. Without it, the hover tooltip has no button. */
+  inspect?(target: Target): void;
+  /** Stops the run while the user holds a message. Returns a function to call when the message is released. */
+  hold(): () => void;
   /** A menu of what can be done is asked for, at a place in client coordinates. */
   menu(target: Target, at: Point): void;
 }

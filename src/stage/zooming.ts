@@ -1,40 +1,53 @@
-/**
- * Zoom and pan by wheel, pinch and drag. It comes after the stage has been drawn (`import()`), since nobody zooms into a
- * stage that is not there yet, and its library is heavy.
- */
+/** Zooms and pans with the wheel, two fingers, or the middle button. It's loaded after the first frame, because d3-zoom is large. */
 import { select, zoom, zoomIdentity, type ZoomTransform } from "d3";
 import type { Zoom } from "./picture.ts";
 
-interface ZoomUses {
-  /** Whether a hand may drag the picture from here: empty ground of a picture that is zoomed. */
-  free(clientX: number, clientY: number, touch: boolean): boolean;
-  zoomed(to: Zoom): void;
-}
+/** The picture can be panned past its edges by this fraction of the canvas. */
+const OVERSCROLL = 0.4;
+const MIDDLE_BUTTON = 1;
 
 export class Zooming {
   private readonly zoomer = zoom<HTMLElement, unknown>();
+  private readonly stop = new AbortController();
+  private transform = zoomIdentity;
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly uses: ZoomUses,
+    onZoom: (to: Zoom) => void,
   ) {
     this.zoomer
       .scaleExtent([1, 5])
-      // A pinch comes as many small turns of the wheel, a notch of a real wheel as one great one.
+      // A pinch on a touchpad arrives as many small wheel events, and a notch of a mouse wheel as one large one.
       .wheelDelta(
         (event: WheelEvent) => -event.deltaY * (Math.abs(event.deltaY) < 30 ? 0.01 : 0.003),
       )
-      .filter((event: Event) => this.may(event))
-      .on("zoom", (event: { transform: ZoomTransform }) => this.uses.zoomed(event.transform));
+      .filter(startsZoom)
+      .on("zoom", ({ transform }: { transform: ZoomTransform }) => {
+        this.transform = transform;
+        onZoom(transform);
+      });
     select(root).call(this.zoomer).on("dblclick.zoom", null);
+    const { signal } = this.stop;
+    root.addEventListener("wheel", (event) => this.panByWheel(event), { signal, passive: false });
+    // Otherwise the middle button starts the browser's autoscroll.
+    root.addEventListener(
+      "mousedown",
+      (event) => event.button === MIDDLE_BUTTON && event.preventDefault(),
+      { signal, capture: true },
+    );
   }
 
   resize(width: number, height: number): void {
-    const all: [[number, number], [number, number]] = [
-      [0, 0],
-      [width, height],
-    ];
-    this.zoomer.extent(all).translateExtent(all);
+    const [dx, dy] = [width * OVERSCROLL, height * OVERSCROLL];
+    this.zoomer
+      .extent([
+        [0, 0],
+        [width, height],
+      ])
+      .translateExtent([
+        [-dx, -dy],
+        [width + dx, height + dy],
+      ]);
   }
 
   reset(): void {
@@ -42,18 +55,22 @@ export class Zooming {
   }
 
   destroy(): void {
+    this.stop.abort();
     select(this.root).on(".zoom", null);
   }
 
-  /** The wheel belongs to the page unless Ctrl is held (which pinching a touchpad does), one finger to the tools. */
-  private may(event: Event): boolean {
-    if (event instanceof WheelEvent) return event.ctrlKey || event.metaKey;
-    if (event instanceof MouseEvent)
-      return event.button === 0 && this.uses.free(event.clientX, event.clientY, false);
-    if (!("touches" in event)) return false;
-    const { touches } = event as TouchEvent;
-    const first = touches[0];
-    if (touches.length !== 1 || !first) return touches.length > 1;
-    return this.uses.free(first.clientX, first.clientY, true);
+  /** Two fingers on a touchpad arrive as wheel events. They pan a zoomed picture, and otherwise scroll the page. */
+  private panByWheel(event: WheelEvent): void {
+    const { k } = this.transform;
+    if (event.ctrlKey || event.metaKey || k === 1) return;
+    event.preventDefault();
+    this.zoomer.translateBy(select(this.root), -event.deltaX / k, -event.deltaY / k);
   }
+}
+
+/** The left button and a single finger are left for drawing. A pinch on a touchpad holds Ctrl. */
+function startsZoom(event: Event): boolean {
+  if (event instanceof WheelEvent) return event.ctrlKey || event.metaKey;
+  if (event instanceof MouseEvent) return event.button === MIDDLE_BUTTON;
+  return "touches" in event && (event as TouchEvent).touches.length > 1;
 }

@@ -1,7 +1,7 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { Level } from "../wire/level.ts";
 import type { Consistency } from "../wire/judging.ts";
-import type { Menu, Overlay, Page, PaneTab, Theme } from "./page.ts";
+import type { DrawerTab, Menu, Overlay, Page, Panel, Theme } from "./page.ts";
 import { remember } from "./preferences.ts";
 import type { Target, Tool } from "./target.ts";
 
@@ -13,18 +13,42 @@ export function createControls(page: StoreApi<Page>) {
 
   const select = (target: Target | null): void => {
     page.setState({ selected: target });
-    if (target && target.is !== "event") page.setState({ pane: "inspect" });
+    if (target && target.is !== "event" && page.getState().moreTools)
+      page.setState({ panel: "inspect" });
+  };
+
+  /** Opens a panel beside the canvas or, on a phone, in a sheet. */
+  const openPanel = (panel: Panel): void => {
+    page.setState({ panel, sheet: panel });
+  };
+
+  /** Opens one of the drawer's views, and “More tools” around it. */
+  const openView = (drawer: DrawerTab): void => {
+    page.setState({ drawer, drawerOpen: true, moreTools: true, sheet: "views" });
   };
 
   return {
     select,
+    openPanel,
+    openView,
+
+    /** Selects something and opens the inspector on it. */
+    inspect(target: Target): void {
+      select(target);
+      openPanel("inspect");
+    },
+
+    setMoreTools(open: boolean): void {
+      remember("tools", open ? "open" : "closed");
+      page.setState({ moreTools: open, ...(!open && { panel: null }) });
+    },
 
     point(target: Target | null): void {
       page.setState({ pointed: target });
     },
 
     setTool(tool: Tool): void {
-      page.setState({ tool, divide: false });
+      page.setState({ tool });
     },
 
     setOverTcp(overTcp: boolean): void {
@@ -54,8 +78,9 @@ export function createControls(page: StoreApi<Page>) {
       page.setState({ theme });
     },
 
-    setPane(pane: PaneTab): void {
-      page.setState({ pane });
+    /** Chooses the panel beside the canvas without opening a sheet on a phone. */
+    setPanel(panel: Panel | null): void {
+      page.setState({ panel });
     },
 
     setDrawerOpen(open: boolean): void {
@@ -80,7 +105,8 @@ export function createControls(page: StoreApi<Page>) {
     /** Unfolds an event's chain of causes in the log. */
     askWhy(event: number): void {
       select({ is: "event", id: event });
-      page.setState({ drawer: "events", drawerOpen: true, why: event, sheet: "events" });
+      page.setState({ why: event });
+      openView("events");
     },
 
     /** What the lattice and the bars speak of from now on. */
@@ -90,13 +116,15 @@ export function createControls(page: StoreApi<Page>) {
 
     /** Shows the clients' operations and what they prove. */
     showProof(question: Consistency): void {
-      page.setState({ question, drawer: "history", drawerOpen: true, sheet: "events" });
+      page.setState({ question });
+      openView("history");
     },
 
     /** Opens the search for a run that breaks a promise. A frame in another page has no room for it. */
     findBadRun(): void {
       if (page.getState().embed !== null) return;
-      page.setState({ pane: "search", sheet: "search", presenter: false, overlay: null });
+      page.setState({ presenter: false, overlay: null });
+      openPanel("search");
     },
 
     /** Shows a sentence that goes away by itself. */

@@ -6,7 +6,7 @@ import type { Opening } from "./opening.ts";
 import type { Page } from "./page.ts";
 import type { Queries } from "./queries.ts";
 import { asSentence, refusalIn, withoutLine, type Refusal } from "./refusal.ts";
-import { freshScript } from "./scripts.ts";
+import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 
 export type Interventions = ReturnType<typeof createInterventions>;
@@ -27,16 +27,13 @@ export function createInterventions(
    * way back leads.
    */
   const startNewRun = async (script: string, name: string): Promise<Refusal | null> => {
-    const touched = simulation.live.getState().lanes.some((lane) => lane.interventions.length > 0);
-    const before = await link().catch(() => undefined);
+    const { replacedRuns } = page.getState();
+    const [before, current] = await Promise.all([link().catch(() => undefined), record()]);
     const refusal = await open({ script, before });
     // Nobody wrote the lines of this script.
     if (refusal) return { why: withoutLine(refusal), line: 0 };
-    const left =
-      touched && page.getState().embed === null
-        ? " What you did stays with the run before: the browser’s way back leads there."
-        : "";
-    toast(`A new run: ${name}.${left}`);
+    page.setState({ replacedRuns: [...replacedRuns, { change: name, script: current.text }] });
+    toast(`Started a new run (${name}). Undo takes you back.`);
     return null;
   };
 
@@ -51,7 +48,7 @@ export function createInterventions(
     const names = manifest.knobs
       .filter(({ id }) => id in chosen)
       .map(({ id, label, values }) => {
-        return `${label} ${values.find(({ value }) => value === chosen[id])?.label ?? chosen[id]}`;
+        return `${label}: ${values.find(({ value }) => value === chosen[id])?.label ?? chosen[id]}`;
       });
     const script = freshScript(manifest.scenario, seed, manifest, { ...settings, knobs });
     return startNewRun(script, names.join(", "));
@@ -78,6 +75,23 @@ export function createInterventions(
   return {
     act,
     tryTo,
+
+    /** Heals every link, and restarts or resumes every node that's down. */
+    async healAll(): Promise<void> {
+      const lines = healAll(simulation.live.getState());
+      if (lines === null) toast("Nothing is crashed or cut.");
+      else await tryTo(lines);
+    },
+
+    /** Returns to the run that the current one replaced. */
+    async restoreReplacedRun(): Promise<void> {
+      const { replacedRuns } = page.getState();
+      const last = replacedRuns.at(-1);
+      if (!last || !succeeded(await open({ script: last.script, plays: simulation.playing })))
+        return;
+      page.setState({ replacedRuns: replacedRuns.slice(0, -1) });
+      toast(`Undone: ${last.change}`);
+    },
 
     async preset(id: string): Promise<void> {
       const { manifest, seed } = page.getState();

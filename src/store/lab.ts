@@ -149,6 +149,10 @@ export function createLab(around: Surroundings): Lab {
     ...lanes,
     ...queries,
     ...interventions,
+    undo: () =>
+      live.getState().undo.undo === null && page.getState().replacedRuns.length > 0
+        ? interventions.restoreReplacedRun()
+        : lanes.undo(),
     open: (what) => opening.open(what),
     replaceAddress: (hash) => opening.replaceAddress(hash),
     get address() {

@@ -32,6 +32,8 @@ export interface OpenableScript {
   readonly changes?: ScriptChanges;
   /** The run belongs to a lesson's scene: the address stays, and nothing plays by itself. */
   readonly quiet?: true;
+  /** It plays on from its end, where it would otherwise wait. */
+  readonly plays?: boolean;
   /** Replaces the address that the browser's way back leads to. */
   readonly before?: string | undefined;
 }
@@ -105,8 +107,8 @@ export function createOpening({
     if (level) page.setState({ level });
     const refusal = await openTarget(target);
     if (address !== routed) return refusal;
-    // The pace of the last beat is too slow for a whole run.
-    if (before.place.is === "scenes") page.setState({ speed: ownSpeed() });
+    // The pace of the last beat is too slow for a whole run, and an exercise's tool stays behind.
+    if (before.place.is === "scenes") page.setState({ speed: ownSpeed(), tool: "point" });
     const twinned = target.recording !== null && page.getState().manifest?.recording?.differences;
     if (!refusal && !target.embed)
       page.setState({
@@ -141,6 +143,8 @@ export function createOpening({
     const named = lesson ?? FIRST;
     if (recording !== null)
       return openShared(named, `scenario ${named}\nrecording ${recording}\n`, playIfSeen);
+    // A link with a seed names a particular run, so nothing is added to it.
+    if (run === null && seed === null && !embed) return openLab(named);
     if (run === null) return openLesson(named, seed ?? 1);
     try {
       const refusal = await openShared(named, await unpack(run));
@@ -172,13 +176,37 @@ export function createOpening({
     lesson: string,
     seed = 1,
     script = freshScript(lesson, seed, null, null),
+    withTraffic = false,
   ): Promise<Refusal | null> {
-    const refusal = await load(lesson, script, playIfSeen);
+    const refusal = await load(lesson, script, playIfSeen, withTraffic);
     if (refusal) {
       const why = withLine(refusal);
       simulation.playback.send({ type: "REFUSED", why });
       page.setState({ notice: why });
     }
+    return refusal;
+  }
+
+  /** Opens a lab with traffic running, on a scene's run or else from the lesson's start. */
+  function openLab(lesson: string, script?: string): Promise<Refusal | null> {
+    return openLesson(lesson, 1, script, true);
+  }
+
+  /** Leaves the scenes for the lab, which continues the scene's run from the playhead without the rest of the scene's script. */
+  async function continueInLab(): Promise<Refusal | null> {
+    const { lesson, manifest, staged } = page.getState();
+    // While a scene is still loading, the open run belongs to something else.
+    const own = (staged && manifest?.scenario) ?? lesson!;
+    const hash = linkToLaboratory(own);
+    const left = { is: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
+    const turn = ++latest;
+    address = asRouted(hash);
+    page.setState({ ...laboratoryOf(own), left, presenter: false, selected: null, tool: "point" });
+    showAddress(hash);
+    const reply = await simulation.request({ do: "record" });
+    if (turn !== latest) return null;
+    const refusal = await openLab(own, staged && reply.is === "recording" ? reply.text : undefined);
+    if (address === asRouted(hash)) page.setState({ left, speed: ownSpeed(), overTcp: false });
     return refusal;
   }
 
@@ -196,6 +224,7 @@ export function createOpening({
     lesson: string,
     script: string,
     opened?: () => void,
+    withTraffic = false,
   ): Promise<Refusal | null> {
     const turn = ++latest;
     simulation.playback.send({ type: "OPEN" });
@@ -209,7 +238,11 @@ export function createOpening({
     });
     if (page.getState().manifest?.scenario !== lesson)
       page.setState({ manifest: null, selected: null, pointed: null, tool: "point" });
-    const refusal = await simulation.attempt({ do: "open", script });
+    const refusal = await simulation.attempt({
+      do: "open",
+      script,
+      ...(withTraffic && { withTraffic }),
+    });
     if (turn !== latest) return null;
     if (!refusal) opened?.();
     return refusal;
@@ -221,6 +254,7 @@ export function createOpening({
     changes,
     before,
     quiet,
+    plays = false,
   }: OpenableScript): Promise<Refusal | null> {
     const { playing } = simulation;
     const turn = ++latest;
@@ -252,7 +286,7 @@ export function createOpening({
     }
     // A presentation waits for the first click.
     const { reducedMotion, presenter } = page.getState();
-    if (reply.until === null && !reducedMotion && !presenter) play();
+    if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
     return null;
   }
 
@@ -269,21 +303,7 @@ export function createOpening({
     async open(what) {
       if ("address" in what) return openAddress(what.address);
       if ("script" in what) return openScript(what);
-      if ("laboratory" in what) {
-        const { lesson, manifest } = page.getState();
-        const own = manifest?.scenario ?? lesson!;
-        const hash = linkToLaboratory(own);
-        const left = {
-          is: "scenes",
-          lesson: lesson!,
-          at: readAddress(address ?? "").scene,
-        } as const;
-        address = asRouted(hash);
-        const speed = ownSpeed();
-        page.setState({ ...laboratoryOf(own), left, speed, presenter: false, selected: null });
-        showAddress(hash);
-        return null;
-      }
+      if ("laboratory" in what) return continueInLab();
       if ("lesson" in what) return openLesson(what.lesson, what.seed);
       const { lesson, manifest } = page.getState();
       if (lesson === null) return null;

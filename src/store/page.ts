@@ -13,7 +13,8 @@ import type { Captions } from "./presentation.ts";
 import type { Target, Tool } from "./target.ts";
 
 export type Theme = "auto" | "light" | "dark";
-export type PaneTab = "explain" | "challenges" | "inspect" | "verdicts" | "search";
+/** The panels under “More tools”. */
+export type Panel = "faults" | "settings" | "inspect" | "verdicts" | "challenges" | "search";
 export type DrawerTab =
   | "dashboard"
   | "spacetime"
@@ -35,16 +36,15 @@ export type Overlay =
   | "join"
   | "prepare"
   | "why";
-/** The phone's instruments. */
-export type Sheet =
-  | "explain"
-  | "challenges"
-  | "inspect"
-  | "verdicts"
-  | "events"
-  | "controls"
-  | "hold"
-  | "search";
+/** What a phone shows in a sheet: a panel, the drawer's views, or the pending messages. */
+export type Sheet = Panel | "views" | "hold";
+
+/** A run that a change of scenario or of a start-time setting replaced. Undo returns to it. */
+export interface ReplacedRun {
+  /** The change that replaced it. */
+  readonly change: string;
+  readonly script: string;
+}
 
 /** A menu beside what it is about. */
 export interface Menu {
@@ -118,7 +118,12 @@ export interface Page {
   readonly compared: Compared | null;
   /** How much random trouble there is. */
   readonly trouble: TroubleLevel;
-  readonly pane: PaneTab;
+  /** Whether the lab shows all of its tools, or only its first screen. */
+  readonly moreTools: boolean;
+  /** The panel beside the canvas. If this is null, the first panel shows while “More tools” is open, and none otherwise. */
+  readonly panel: Panel | null;
+  /** Oldest first. */
+  readonly replacedRuns: readonly ReplacedRun[];
   /** The attempt to break a promise by hand that is under way: its card stands under the stage. */
   readonly attempt: ChallengeAttempt | null;
   readonly drawer: DrawerTab;
@@ -175,7 +180,9 @@ export function firstPage(dark: boolean, reducedMotion: boolean, tall: boolean):
     embed: null,
     trouble: 0,
     compared: null,
-    pane: "explain",
+    moreTools: remembered("tools", ["open", "closed"], "closed") === "open",
+    panel: null,
+    replacedRuns: [],
     attempt: null,
     drawer: "dashboard",
     drawerOpen: remembered("drawer", ["open", "closed"], tall ? "open" : "closed") === "open",

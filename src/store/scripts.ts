@@ -90,18 +90,23 @@ export function clockOffset({ clock }: NodeFrame, time: number): number {
   return local + Math.round(((time - since) * rate) / 1_000_000) - time;
 }
 
+/** Returns the lines that heal every link and bring back every crashed or paused node, or null if there are none. */
+export function healAll({ network, nodes }: Run): string | null {
+  const lines = network.cut.length > 0 || network.partition ? ["heal"] : [];
+  for (const { id, status } of nodes.values())
+    if (status !== "up") lines.push(`${status === "crashed" ? "restart" : "resume"} ${id}`);
+  return lines.length === 0 ? null : lines.join("; ");
+}
+
 /** The lines that undo every fault there is, and only those; null where all is well. */
 export function makeWell(run: Run): string | null {
   const { network, nodes, time } = run;
-  const lines: string[] = [];
-  if (network.cut.length > 0 || network.partition) lines.push("heal");
+  const lines = healAll(run)?.split("; ") ?? [];
   if (network.holdAll || network.held.length > 0) lines.push("release all");
   if (network.holdTimers) lines.push("release timers");
   lines.push(...network.conditions.flatMap((one) => resetLines(one) ?? []));
   for (const node of nodes.values()) {
-    const { id, status, slow, traitor, clock } = node;
-    if (status === "crashed") lines.push(`restart ${id}`);
-    if (status === "paused") lines.push(`resume ${id}`);
+    const { id, slow, traitor, clock } = node;
     if (slow > 0) lines.push(`slow ${id} 0ms`);
     if (traitor !== null) lines.push(`traitor ${id} honest`);
     if (clock.rate !== 1_000_000) lines.push(`drift ${id} 1`);

@@ -57,7 +57,7 @@ function laboratory(cores: number) {
   const page = createStore<Page>(() => ({
     ...firstPage(true, false, true),
     opened: 1,
-    pane: "search",
+    panel: "search",
     manifest: {
       scenario: "cap",
       knobs: [],

@@ -149,13 +149,20 @@ function afterOpening(
     card: lessonOf(lesson),
     why: null,
     captions: {},
+    replacedRuns: [],
     // What was pointed at may not be there any more.
     ...(sameNodes ? {} : { selected: null, pointed: null }),
     ...(otherLesson
-      ? { speed: nearestSpeed(manifest.pace), tool: "point", overTcp: false, left: null }
+      ? {
+          speed: nearestSpeed(manifest.pace),
+          tool: "point",
+          divide: false,
+          overTcp: false,
+          left: null,
+        }
       : {}),
-    ...(manifest.recording && { pane: "explain", drawer: "spacetime", attempt: null }),
+    ...(manifest.recording && { panel: null, drawer: "spacetime", attempt: null }),
     // A trace of another program is opened for its diagram.
-    ...(manifest.recording && !lessonOf(lesson) && { drawerOpen: true }),
+    ...(manifest.recording && !lessonOf(lesson) && { drawerOpen: true, moreTools: true }),
   };
 }

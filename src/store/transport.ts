@@ -95,6 +95,13 @@ export function createTransport(
       done(true);
     },
 
+    /** Pauses the run. Returns a function that resumes it if it was playing. */
+    hold(): () => void {
+      const wasPlaying = simulation.playing;
+      if (wasPlaying) pause();
+      return () => wasPlaying && play();
+    },
+
     toggle(): void {
       if (simulation.playing) pause();
       else playback.send({ type: "TOGGLE" });

@@ -74,7 +74,7 @@ export function PresenterLayout() {
             >
               <X aria-hidden="true" />
             </Button>
-            <Explain />
+            <Explain caption={false} />
           </aside>
         )}
       </div>

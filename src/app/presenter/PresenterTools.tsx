@@ -1,5 +1,11 @@
 import { useEffect, useRef, type ReactNode } from "react";
-import { Toolbar } from "../../panels/toolbar/Toolbar.tsx";
+import { LabActions } from "../../panels/lab/LabActions.tsx";
+import { MainSetting } from "../../panels/lab/MainSetting.tsx";
+import { useRecording } from "../../panels/lab-context.ts";
+import { FaultsPanel } from "../../panels/toolbar/FaultsPanel.tsx";
+import { Flyout } from "../../panels/toolbar/Flyout.tsx";
+import { SettingsPanel } from "../../panels/toolbar/SettingsPanel.tsx";
+import { RunBar } from "../RunBar.tsx";
 import styles from "./Presenter.module.css";
 
 /** Tools that nobody has used for so long go away by themselves, in ms. */
@@ -13,6 +19,7 @@ interface Props {
 
 /** Everything that hands can do, above the stage while it is used. */
 export function PresenterTools({ children, onUnused }: Props) {
+  const recording = useRecording();
   const bar = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = bar.current;
@@ -36,7 +43,20 @@ export function PresenterTools({ children, onUnused }: Props) {
   }, [onUnused]);
   return (
     <div ref={bar} role="region" aria-label="Presenter's tools" className={styles.tools}>
-      <Toolbar />
+      {recording ? (
+        <RunBar />
+      ) : (
+        <div role="group" aria-label="Controls" className={styles.controls}>
+          <MainSetting />
+          <LabActions redo />
+          <Flyout name="Faults" button={{}} face="Inject faults">
+            {(close) => <FaultsPanel onDone={close} />}
+          </Flyout>
+          <Flyout name="Settings" button={{}} face="Settings">
+            {() => <SettingsPanel />}
+          </Flyout>
+        </div>
+      )}
       <div role="group" aria-label="Presentation" className={styles.acts}>
         {children}
       </div>

@@ -35,7 +35,11 @@ export function SceneStage() {
         act: (text) => void lab.tryTo(text),
         select: (target) => press(lab, target, pressed),
         point: (target) => lab.point(target),
-        pause: () => lab.pause(),
+        // A paused beat or exercise continues only when the reader says so.
+        hold() {
+          lab.pause();
+          return () => undefined;
+        },
         menu: (target, at) => lab.openMenu(target, at),
       },
     );

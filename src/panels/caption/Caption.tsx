@@ -11,6 +11,7 @@ import styles from "./Caption.module.css";
 export function Caption() {
   const lab = useLab();
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
+  const level = usePage((page) => page.level);
   const wording = useWording();
   const promise = usePage((page) => page.manifest?.recording?.what ?? page.card?.promise);
   // Where stage, caption and transport stand alone there is no log to answer in.
@@ -23,22 +24,24 @@ export function Caption() {
           <button
             type="button"
             className={styles.time}
-            title="Go to this moment"
+            title="Jump to event"
             onClick={() => void lab.visit(caption.event)}
           >
             {seconds(caption.time)}
           </button>
           <Sentence text={sentence} />
-          {caption.source !== undefined && <span className={styles.source}>{caption.source}</span>}
+          {level === "expert" && caption.source !== undefined && (
+            <span className={styles.source}>{caption.source}</span>
+          )}
           {!alone && (
             <button type="button" className={styles.why} onClick={() => lab.askWhy(caption.event)}>
-              why?
+              Why?
             </button>
           )}
         </p>
       ) : (
         <p className={styles.quiet}>
-          {promise}
+          {alone && promise}
           <HowToBegin />
         </p>
       )}
@@ -54,7 +57,7 @@ function HowToBegin() {
   return (
     <>
       {" "}
-      Press <kbd>Space</kbd> or the round button to begin.
+      Press <kbd>Space</kbd> or click Play to begin.
     </>
   );
 }

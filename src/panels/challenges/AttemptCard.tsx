@@ -50,7 +50,7 @@ export function AttemptCard() {
           aria-label="Leave the challenge"
           onClick={() => {
             challenges.leave();
-            lab.setPane("challenges");
+            lab.setPanel("challenges");
           }}
         >
           <X aria-hidden="true" />

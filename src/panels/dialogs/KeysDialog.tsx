@@ -7,56 +7,63 @@ import styles from "./Dialogs.module.css";
 type Keys = readonly (readonly [keys: string, does: string])[];
 
 const PRESENTING: Keys = [
-  ["F", "Present, or leave the presentation"],
+  ["F", "Start or exit the presentation"],
   ["F5", "Present in full screen"],
-  ["B  .", "Presenting: black; any key brings the picture back"],
-  ["Shift R", "Presenting: read the explanation"],
+  ["B  .", "Presenting: blank screen, until you press any key"],
+  ["Shift R", "Presenting: show the explanation"],
   ["Shift L", "Presenting: spotlight"],
-  ["Shift Q", "Presenting: a QR code for the class"],
-  ["Shift N", "Presenting: your own caption, and the link"],
+  ["Shift Q", "Presenting: show a QR code for the class"],
+  ["Shift N", "Presenting: edit the caption"],
 ];
 
 const KEYS: Keys = [
+  ["Click", "Crash or restart a node, send a client’s request, or cut or heal a link"],
+  ["Shift Click", "Cut one direction of a link"],
+  ["Drag", "Partition the network, or move a message"],
+  ["Shift Drag", "Add another partition"],
+  ["Right-click", "Show all actions for a node, link, or message"],
+  ["Ctrl Wheel", "Zoom. Pan with the middle button or two fingers."],
   ["Space", "Play or pause"],
-  [",  .", "One event back or on"],
+  [",  .", "Step back or forward"],
   ["[  ]", "Slower or faster"],
-  ["←  →", "On the time line: a tenth of a second"],
-  ["C", "Crash or restart the node that has the focus, or the chosen one"],
-  ["X", "Cut tool; cuts or heals the chosen link"],
-  ["P", "Partition tool; again: choose the sides from a list"],
+  ["←  →", "On the timeline: move a tenth of a second"],
+  ["Enter", "On the canvas: the same as a click"],
+  ["Menu", "On the canvas: the same as a right click"],
+  ["Shift ↑ ↓", "On the canvas: switch between nodes, links, and messages"],
+  ["C", "Crash or restart the focused, hovered, or selected node"],
+  ["X", "Cut or heal the focused, hovered, or selected link. Otherwise, cut several links."],
+  ["P", "Pick the nodes of a partition from a list"],
   ["H", "Heal all"],
-  ["G", "Hold everything, to deliver by hand; again: let go"],
-  ["Ctrl Z", "Undo what hands did last"],
-  ["Ctrl Y", "Do it again"],
-  ["Shift ↑ ↓", "On the stage: between nodes, links and messages"],
-  ["Menu", "On the stage: what can be done to what has the focus"],
-  ["Shift ← →", "On a message: a tenth of its way back or on"],
-  ["D  Del  2", "On a message: deliver, drop, double it"],
-  ["← → ↑ ↓", "In the space–time diagram: along a line, to the next one"],
-  ["+ − 0 W", "There: less time, more, all of it; why did this happen?"],
-  ["B", "Find a bad run"],
-  ["E", "Like I’m five, or expert"],
+  ["G", "Turn manual delivery on or off"],
+  ["Ctrl Z", "Undo"],
+  ["Ctrl Y", "Redo"],
+  ["Shift ← →", "On a message: move it back or forward"],
+  ["D  Del  2", "On a message: deliver, drop, or duplicate it"],
+  ["← → ↑ ↓", "In the space-time diagram: move between events"],
+  ["+ − 0 W", "In the diagram: zoom in, zoom out, zoom to fit, or show the cause"],
+  ["B", "Find a counterexample"],
+  ["E", "Change the explanation level"],
   ...PRESENTING,
-  ["PgDn  PgUp", "Presenting: play to the next stop, or back; again: skip there"],
-  ["Shift T", "Presenting: the tools"],
-  ["Ctrl K", "Search, or run any line"],
-  ["Esc", "Back to pointing; choose nothing"],
-  ["?", "These keys"],
+  ["PgDn  PgUp", "Presenting: play to the next or previous stop. Press again to skip there."],
+  ["Shift T", "Presenting: show the tools"],
+  ["Ctrl K", "Search or run a command"],
+  ["Esc", "Clear the selection"],
+  ["?", "Show these shortcuts"],
 ];
 
-/** Those of a lesson's scenes. */
+/** The keys in a lesson's scenes. */
 const SCENE_KEYS: Keys = [
   ["Space  →", "Next"],
   ["←", "Back"],
-  ["PgDn  PgUp", "The same, as clickers send them"],
-  ["A", "Again, slower"],
-  ["T", "Take your turn; there Space plays and pauses"],
-  ["Shift ↑ ↓", "On the stage: between nodes, links and messages"],
+  ["PgDn  PgUp", "Next or back, with a clicker"],
+  ["A", "Replay slowly"],
+  ["T", "Start the exercise, where Space plays and pauses"],
+  ["Shift ↑ ↓", "On the canvas: switch between nodes, links, and messages"],
   ["1  2  3", "Answer a question"],
-  ["E", "Like I’m five, student, or expert"],
+  ["E", "Change the explanation level"],
   ...PRESENTING,
-  ["Ctrl K", "Search, or run any line"],
-  ["?", "These keys"],
+  ["Ctrl K", "Search or run a command"],
+  ["?", "Show these shortcuts"],
 ];
 
 /** Every key of the page, and the lesson's own. */
@@ -68,9 +75,9 @@ export function KeysDialog() {
     key === undefined ? [] : [[key.toUpperCase(), label] as const],
   );
   return (
-    <Dialog title="Keys" onClose={() => lab.setOverlay(null)}>
+    <Dialog title="Keyboard shortcuts" onClose={() => lab.setOverlay(null)}>
       {/* The list may be longer than the window: the arrows scroll it. */}
-      <ScrollRegion label="All keys" className={styles.scroll}>
+      <ScrollRegion label="All shortcuts" className={styles.scroll}>
         {!taught && <AnnouncementRate />}
         <dl className={styles.keys}>
           {(taught ? SCENE_KEYS : [...KEYS, ...own]).map(([keys, does]) => (

@@ -3,25 +3,21 @@ import { useStore } from "zustand";
 import { lessons } from "../../catalog/lessons.ts";
 import { linkTo, linkToSheet } from "../../store/address.ts";
 import { progress } from "../../store/progress.ts";
-import { ToScenes } from "../header/ToScenes.tsx";
 import { lessonAfter } from "../home/next-lesson.ts";
 import { useLab } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import styles from "./AfterText.module.css";
 
-/** The ways on from the end of a text: back to the scenes, a rule to break, the next lesson. */
+/** The ways on from the end of a text: a rule to break, the next lesson. */
 export function AfterText({ lesson }: { readonly lesson: string }) {
   const lab = useLab();
   const done = useStore(progress.list);
   const next = lessonAfter(lessons, done, lesson);
   return (
-    <nav aria-label="After this text" className={styles.after}>
-      <h2>And now?</h2>
+    <nav aria-label="What’s next" className={styles.after}>
+      <h2>What’s next?</h2>
       <div className={styles.acts}>
-        <ToScenes />
-        <Button onClick={() => lab.page.setState({ pane: "challenges", sheet: "challenges" })}>
-          Break it
-        </Button>
+        <Button onClick={() => lab.openPanel("challenges")}>Break it</Button>
       </div>
       {next && (
         <a href={linkTo(next.id, null)} className={styles.next}>
@@ -35,7 +31,7 @@ export function AfterText({ lesson }: { readonly lesson: string }) {
       )}
       <p>
         <a href="#/">All lessons</a>
-        <a href={linkToSheet(lesson)}>Teacher’s sheet</a>
+        <a href={linkToSheet(lesson)}>Teaching notes</a>
       </p>
     </nav>
   );

@@ -1,71 +1,99 @@
-import { createElement, lazy, use, useEffect, useRef } from "react";
-import { referenceOf, type LessonText } from "../../catalog/texts.ts";
-import { linkToReference } from "../../store/address.ts";
+import { lazy, useEffect, useRef } from "react";
+import { textFor } from "../../wire/level.ts";
+import type { LabGuide } from "../../wire/manifest.ts";
+import { nextSuggestion } from "../../wire/situation.ts";
+import { Caption } from "../caption/Caption.tsx";
 import { usePage, useRecording } from "../lab-context.ts";
-import styles from "./Explain.module.css";
-import { ScrollRegion } from "../parts/ScrollRegion.tsx";
+import { Legend } from "../over-stage/Legend.tsx";
 import { Part } from "../parts/Part.tsx";
+import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import { About, OnRealSystem } from "../recording/lazy.ts";
-import { textParts } from "./text-parts.tsx";
+import { Guarantees } from "./Guarantees.tsx";
+import { GuideText } from "./GuideText.tsx";
+import { LevelSwitch } from "./LevelSwitch.tsx";
+import styles from "./Pane.module.css";
+import { RightNow } from "./RightNow.tsx";
 
+const ReferenceArticle = lazy(() =>
+  import("./ReferenceArticle.tsx").then((file) => ({ default: file.ReferenceArticle })),
+);
 const AfterText = lazy(() =>
   import("./AfterText.tsx").then((file) => ({ default: file.AfterText })),
 );
 
-/** What is left to read in the laboratory of a lesson: the long reference for experts. */
-export function Explain() {
+interface ExplainProps {
+  /** Whether the pane shows the legend, because the canvas has no room for it. */
+  readonly legend?: boolean;
+  /** Whether it shows the latest event. A presentation has its own caption for that. */
+  readonly caption?: boolean;
+}
+
+/** The lab's explanation pane: what is happening and why, which guarantees hold, what this system is, and what to try next. */
+export function Explain({ legend = false, caption = true }: ExplainProps) {
   const lesson = usePage((page) => page.lesson);
+  const guide = usePage((page) => page.manifest?.lab);
+  const level = usePage((page) => page.level);
+  const showsLinks = usePage((page) => page.level === "expert" || page.moreTools);
+  const recording = useRecording();
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(() => {
     scroller.current?.scrollTo({ top: 0 });
   }, [lesson]);
-  const recording = useRecording();
-  if (recording)
-    return (
-      <Part>
-        <About recording={recording} />
-      </Part>
-    );
-  const text = lesson === null ? null : fetchText(lesson);
   return (
-    <ScrollRegion ref={scroller} label="Explanation" className={styles.explain}>
-      {lesson !== null && text && (
+    <div className={styles.pane}>
+      <div className={styles.level}>
+        <LevelSwitch wide />
+      </div>
+      {recording ? (
         <>
-          <p className={styles.page}>
-            <a href={linkToReference(lesson)}>Read this on a page of its own</a>
-          </p>
-          <Part failure={null}>
-            <OnRealSystem lesson={lesson} />
+          {caption && <Caption />}
+          <Part>
+            <About recording={recording} />
           </Part>
-          <article className={styles.text}>
-            <Part key={lesson} fallback={<p className={styles.wait}>Turning to the page…</p>}>
-              <Text fetched={text} />
-            </Part>
-
-            <Part>
-              <AfterText lesson={lesson} />
-            </Part>
-          </article>
         </>
+      ) : (
+        <ScrollRegion ref={scroller} label="Explanation" className={styles.body}>
+          {guide && lesson !== null && (
+            <>
+              <section aria-label="This system" className={styles.about}>
+                <h2>This system</h2>
+                <GuideText text={textFor(level, guide.about)} />
+                {legend && <Legend />}
+              </section>
+              <RightNow guide={guide}>{caption && <Caption />}</RightNow>
+              <Guarantees />
+              <TryThis guide={guide} />
+              <div className={styles.further}>
+                {level === "expert" && (
+                  <Part>
+                    <ReferenceArticle lesson={lesson} />
+                  </Part>
+                )}
+                {showsLinks && (
+                  <Part failure={null}>
+                    <OnRealSystem lesson={lesson} />
+                    <AfterText lesson={lesson} />
+                  </Part>
+                )}
+              </div>
+            </>
+          )}
+        </ScrollRegion>
       )}
-    </ScrollRegion>
+    </div>
   );
 }
 
-function Text({ fetched }: { readonly fetched: Promise<LessonText> }) {
-  const text = use(fetched);
-  return <>{createElement(text.default, { components: textParts })}</>;
-}
-
-const fetched = new Map<string, Promise<LessonText>>();
-
-/** One promise for one text, so that it is fetched once; a failed one is asked for again next time. */
-function fetchText(lesson: string): Promise<LessonText> | null {
-  const known = fetched.get(lesson);
-  if (known) return known;
-  const text = referenceOf(lesson)?.();
-  if (!text) return null;
-  text.catch(() => fetched.delete(lesson));
-  fetched.set(lesson, text);
-  return text;
+function TryThis({ guide }: { readonly guide: LabGuide }) {
+  const suggestion = usePage((page) => nextSuggestion(page.shown, guide, page.level));
+  const isChallenge = usePage((page) => page.attempt !== null);
+  if (isChallenge) return null;
+  return (
+    <section aria-label="Try this" className={styles.tryThis}>
+      <h2>Try this</h2>
+      <GuideText
+        text={suggestion ?? "Open “More tools” and turn on chaos mode. What breaks first?"}
+      />
+    </section>
+  );
 }

@@ -1,104 +1,111 @@
-import { ChevronRight, Contrast, MonitorDown, Link2, Moon, Search, Sun } from "lucide-react";
-import { nextTheme, themeName } from "./theme.ts";
+import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
+import { wayToScenes } from "../../store/address.ts";
 import { useLab, usePage, useRecording } from "../lab-context.ts";
 import { install } from "../offline/install.ts";
 import { Button } from "../parts/Button.tsx";
 import styles from "./Header.module.css";
 import { Logo } from "./Logo.tsx";
-import { ToScenes } from "./ToScenes.tsx";
+import { nextTheme, themeName } from "./theme.ts";
 
 const THEME_ICON = { auto: Contrast, light: Sun, dark: Moon } as const;
 
-/** How this computer calls the key for commands. */
+/** What this computer calls the command key. */
 const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl";
 
-/** The line above everything: where one is, and what works everywhere. */
-export function Header() {
+/** The lab's header. On a phone, the site-wide buttons move under “More tools”. */
+export function Header({ phone }: { readonly phone: boolean }) {
   const lab = useLab();
-  const card = usePage((page) => page.card);
   const recording = useRecording();
-  const theme = usePage((page) => page.theme);
-  const installable = usePage((page) => page.installable);
-  const Theme = THEME_ICON[theme];
+  const title = usePage((page) => page.card?.title) ?? (recording && "Your recording");
+  const lesson = usePage((page) => wayToScenes(page.lesson, page.left));
+  const moreTools = usePage((page) => page.moreTools);
   return (
     <header className={styles.header}>
-      <a className={styles.logo} href="#/" aria-label="Netsplit, to all lessons">
+      <a className={styles.logo} href="#/" aria-label="Netsplit home" title="All lessons">
         <Logo />
-        <span>Netsplit</span>
       </a>
-      <nav aria-label="Where you are" className={styles.crumbs}>
-        <Button
-          look="plain"
-          aria-haspopup="dialog"
-          className={styles.lessons ?? ""}
-          onClick={() => lab.setOverlay("lessons")}
-        >
-          Lessons
-        </Button>
-        {card && (
-          <>
-            <ChevronRight aria-hidden="true" className={styles.chapter} />
-            <span className={styles.chapter}>{card.chapter}</span>
-            <ChevronRight aria-hidden="true" />
-            <h1 className={styles.title}>{card.title}</h1>
-          </>
-        )}
-        {!card && recording && (
-          <>
-            <ChevronRight aria-hidden="true" />
-            <h1 className={styles.title}>Your recording</h1>
-          </>
-        )}
-      </nav>
+      {title !== undefined && <h1 className={styles.title}>{title}</h1>}
+      {lesson !== null && (
+        <nav aria-label="Lesson or lab" className={styles.modes}>
+          <a href={lesson} title="Back to lesson">
+            Lesson
+          </a>
+          <span aria-current="page">{recording ? "Recording" : "Lab"}</span>
+        </nav>
+      )}
       <div className={styles.actions}>
-        <ToScenes />
-        <Button
-          look="plain"
-          aria-haspopup="dialog"
-          aria-label="Search or run…"
-          onClick={() => lab.setOverlay("palette")}
-        >
-          <Search aria-hidden="true" className={styles.phone} />
-          <span className={styles.word}>Search or run…</span>
-          <kbd className={styles.word}>{MODIFIER} K</kbd>
-        </Button>
-        <Button
-          look="plain"
-          aria-haspopup="dialog"
-          aria-label="Copy link"
-          onClick={() => lab.setOverlay("share")}
-        >
-          <Link2 aria-hidden="true" className={styles.phone} />
-          <span className={styles.word}>Copy link</span>
-        </Button>
-        <Button
-          look="plain"
-          className={styles.desk ?? ""}
-          shortcut="F"
-          onClick={() => lab.page.setState({ presenter: true })}
-        >
-          Present
-        </Button>
-        {installable && (
+        {!phone && moreTools && <SiteButtons />}
+        {!phone && (
           <Button
             look="plain"
-            className={styles.desk ?? ""}
-            aria-label="Install Netsplit on this computer"
-            title="Install Netsplit on this computer: it then opens without a network too"
-            onClick={() => void install(lab)}
+            aria-keyshortcuts="F"
+            title="Present (F)"
+            onClick={() => lab.page.setState({ presenter: true })}
           >
-            <MonitorDown aria-hidden="true" />
+            Present
           </Button>
         )}
         <Button
           look="plain"
-          aria-label={`Colours: ${themeName(theme)}. Change`}
-          title={`Colours: ${themeName(theme)}`}
-          onClick={() => lab.setTheme(nextTheme(theme))}
+          aria-haspopup="dialog"
+          aria-label="Share"
+          onClick={() => lab.setOverlay("share")}
         >
-          <Theme aria-hidden="true" />
+          {phone ? <Link2 aria-hidden="true" /> : "Share"}
         </Button>
+        {!phone && <ThemeButton />}
       </div>
     </header>
+  );
+}
+
+/** The lesson list, the command palette, and the offer to install the app. */
+export function SiteButtons() {
+  const lab = useLab();
+  const installable = usePage((page) => page.installable);
+  return (
+    <>
+      <Button look="plain" aria-haspopup="dialog" onClick={() => lab.setOverlay("lessons")}>
+        Lessons
+      </Button>
+      <Button
+        look="plain"
+        aria-haspopup="dialog"
+        aria-label="Search or run a command…"
+        onClick={() => lab.setOverlay("palette")}
+      >
+        <Search aria-hidden="true" />
+        <span className={styles.wide}>Search or run a command…</span>
+        <kbd className={styles.wide}>{MODIFIER} K</kbd>
+      </Button>
+      {installable && (
+        <Button
+          look="plain"
+          aria-label="Install app"
+          title="Install app, so that it also opens offline"
+          onClick={() => void install(lab)}
+        >
+          <MonitorDown aria-hidden="true" />
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** Cycles through the system theme, light, and dark. */
+export function ThemeButton() {
+  const lab = useLab();
+  const theme = usePage((page) => page.theme);
+  const Icon = THEME_ICON[theme];
+  const label = `Theme: ${themeName(theme)}`;
+  return (
+    <Button
+      look="plain"
+      aria-label={label}
+      title={label}
+      onClick={() => lab.setTheme(nextTheme(theme))}
+    >
+      <Icon aria-hidden="true" />
+    </Button>
   );
 }

@@ -1,3 +1,4 @@
+import { ScanSearch } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { actsOn } from "../../store/acts.ts";
 import type { Menu } from "../../store/page.ts";
@@ -17,6 +18,8 @@ function Open({ target, at }: Menu) {
   const lab = useLab();
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
+  const inLesson = usePage((page) => page.place.is === "scenes");
+  const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
   const list = useRef<HTMLDivElement>(null);
   // The tap that opens the menu ends in a click, which must not choose what has come to lie under the finger.
   const pressed = useRef(false);
@@ -93,18 +96,21 @@ function Open({ target, at }: Menu) {
           </button>
         );
       })}
-      <button
-        type="button"
-        role="menuitem"
-        tabIndex={-1}
-        onClick={() => {
-          lab.closeMenu();
-          lab.select(target);
-          lab.page.setState({ sheet: "inspect" });
-        }}
-      >
-        Look inside…
-      </button>
+      {canInspect && (
+        <button
+          type="button"
+          role="menuitem"
+          tabIndex={-1}
+          onClick={() => {
+            lab.closeMenu();
+            if (inLesson) lab.select(target);
+            else lab.inspect(target);
+          }}
+        >
+          <ScanSearch aria-hidden="true" />
+          Inspect
+        </button>
+      )}
     </div>
   );
 }

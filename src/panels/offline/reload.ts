@@ -8,10 +8,10 @@ const PATIENCE = 5_000;
 export async function reloadIntoRun(lab: Lab): Promise<void> {
   // A simulation that answers no more must not keep the page from being loaded again.
   const link = await lab.link("lecturer").catch(() => null);
-  const { place, embed, pane, drawer, sheet } = lab.page.getState();
+  const { place, embed, moreTools, panel, drawer, sheet } = lab.page.getState();
   const framed = embed ? `&embed=1&theme=${embed.theme}` : "";
   const hash = link !== null && place.is === "lesson" ? link + framed : location.hash;
-  history.replaceState({ panels: { pane, drawer, sheet } }, "", hash);
+  history.replaceState({ panels: { moreTools, panel, drawer, sheet } }, "", hash);
   await dismissServiceWorker();
   location.reload();
 }

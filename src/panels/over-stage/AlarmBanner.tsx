@@ -20,9 +20,9 @@ export function AlarmBanner() {
   const Icon = violation ? OctagonAlert : TriangleAlert;
   const head = violation
     ? title === undefined
-      ? "Promise broken."
-      : `Promise broken: ${title}.`
-    : "A machine failed.";
+      ? "Guarantee violated."
+      : `Guarantee violated: ${title}.`
+    : "A node’s program threw an error.";
   // The log's line says which promise it was; here the heading does.
   const sentence = alarm[wording].startsWith(`${head} `)
     ? alarm[wording].slice(head.length + 1)
@@ -48,14 +48,14 @@ export function AlarmBanner() {
         )}
         {!alone && broken?.id === "linearizable" && (
           <Button small onClick={() => lab.showProof("linearizable")}>
-            Show the proof
+            Show evidence
           </Button>
         )}
         <Button small onClick={() => void lab.step(-1)}>
-          Step back before it
+          Rewind
         </Button>
         <Button small onClick={() => lab.play()}>
-          Go on
+          Continue
         </Button>
       </div>
     </section>

@@ -54,7 +54,7 @@ export function Cover() {
   if (drawn) return null;
   return (
     <div role="status" className={styles.cover}>
-      <p>Setting the stage…</p>
+      <p>Loading…</p>
     </div>
   );
 }

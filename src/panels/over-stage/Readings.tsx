@@ -6,25 +6,31 @@ import styles from "./OverStage.module.css";
 const IN_THE_CORNER = 3;
 
 /** The numbers worth watching of the run on the stage. */
-export function Readings() {
-  return <ReadingsOf readings={useRun((run) => run.readings)} />;
+export function Readings({ inLine = false }: { readonly inLine?: boolean }) {
+  return <ReadingsOf readings={useRun((run) => run.readings)} inLine={inLine} />;
 }
 
 /** A few in the corner of the stage, many in a line above it. */
-export function ReadingsOf({ readings: all }: { readonly readings: Run["readings"] }) {
+export function ReadingsOf({
+  readings: all,
+  inLine = false,
+}: {
+  readonly readings: Run["readings"];
+  readonly inLine?: boolean;
+}) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
-  const many = large || all.length > IN_THE_CORNER;
+  const many = inLine || large || all.length > IN_THE_CORNER;
   // In a line that wraps, what is not measured yet only takes room.
   const readings = many ? all.filter((reading) => reading.value !== null) : all;
   return (
-    <dl aria-label="Readings" className={many ? styles.line : styles.readings}>
+    <dl aria-label="Metrics" className={many ? styles.line : styles.readings}>
       {readings.map((reading) => (
         <div key={reading.id}>
           <dt>{reading.label}</dt>
           <dd data-tone={reading.tone}>
             {reading.value === null ? "–" : shortNumber(reading.value)}
-            {reading.value !== null && reading.unit !== "" && <span> {reading.unit}</span>}
+            {reading.value !== null && reading.unit !== "" && <span>{unitText(reading.unit)}</span>}
           </dd>
         </div>
       ))}
@@ -35,4 +41,9 @@ export function ReadingsOf({ readings: all }: { readonly readings: Run["readings
 /** As many decimals as the meter gives, at most two. */
 export function shortNumber(value: number): string {
   return String(Number(value.toFixed(2)));
+}
+
+/** Returns a unit as it follows a number: `60%`, but `60 ms`. */
+export function unitText(unit: string): string {
+  return unit === "%" || unit === "" ? unit : ` ${unit}`;
 }

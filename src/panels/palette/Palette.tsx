@@ -14,7 +14,7 @@ export function Palette() {
   const settings = useRun((now) => now.settings);
   const close = (): void => lab.setOverlay(null);
   const commands = found(
-    [...commandsOf(lab, manifest, run, settings, selected), ...panelCommands()],
+    [...commandsOf(lab, manifest, run, settings, selected), ...panelCommands(lab)],
     words,
   );
   const groups = [...new Set(commands.map((each) => each.group))];
@@ -25,7 +25,7 @@ export function Palette() {
     command.run();
   };
   const runLine = line !== "" && (
-    <Command.Group heading="Run this line">
+    <Command.Group heading="Run command">
       <Command.Item
         value={`run ${line}`}
         onSelect={() => {
@@ -39,13 +39,13 @@ export function Palette() {
     </Command.Group>
   );
   return (
-    <Dialog title="Search or run" from="top" onClose={close}>
-      <Command label="Search or run" loop shouldFilter={false} className={styles.palette}>
+    <Dialog title="Search or run a command" from="top" onClose={close}>
+      <Command label="Search or run a command" loop shouldFilter={false} className={styles.palette}>
         <Command.Input
           data-first
           value={words}
           onValueChange={(search) => lab.page.setState({ search })}
-          placeholder="Search, or write a line such as crash n1"
+          placeholder="Search, or type a command such as crash n1"
         />
         <Command.List className={styles.list}>
           {asLine && runLine}

@@ -5,6 +5,7 @@ import type { Lab } from "../../store/lab.ts";
 import type { Run } from "../../store/run.ts";
 import { actsOn } from "../../store/acts.ts";
 import { holdOrRelease, isHolding, makeWell } from "../../store/scripts.ts";
+import { inDisplayOrder } from "../../store/setting-order.ts";
 import { splitsOf } from "../../store/splits.ts";
 import type { Target } from "../../store/target.ts";
 import type { Manifest } from "../../wire/manifest.ts";
@@ -12,6 +13,8 @@ import { EXPORTS, exportNow } from "../export/exports.ts";
 import { chooseFile } from "../files/open-file.ts";
 import { saveScript } from "../files/save.ts";
 import { install } from "../offline/install.ts";
+import { panelsFor } from "../panel-list.ts";
+import { viewsFor } from "../view-list.ts";
 import { levels } from "../toolbar/levels.ts";
 
 /** One thing that the palette offers. */
@@ -62,7 +65,7 @@ function runCommands(
   return [
     ...(manifest?.presets ?? []).map((preset) => ({
       id: `preset ${preset.id}`,
-      group: preset.opens ? "Set-ups" : "Ready-made troubles",
+      group: preset.opens ? "Scenarios" : "Presets",
       label: preset.label,
       ...(preset.key === undefined ? {} : { aside: preset.key.toUpperCase() }),
       keywords: [preset.help],
@@ -70,13 +73,20 @@ function runCommands(
     })),
     ...chosenCommands(lab, manifest, run, selected),
     ...nodeCommands(lab, manifest, run),
-    act(lab, "Faults", "heal", "Heal all"),
+    {
+      id: "heal all",
+      group: "Faults",
+      label: "Heal all",
+      aside: "H",
+      keywords: ["restart"],
+      run: () => void lab.healAll(),
+    },
     {
       ...act(
         lab,
         "Faults",
         holdOrRelease(run),
-        isHolding(run) ? "Release everything" : "Hold everything, to deliver by hand",
+        isHolding(run) ? "Resume automatic delivery" : "Manual delivery",
       ),
       aside: "G",
     },
@@ -108,7 +118,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
       {
         id: "laboratory",
         group: "Learn",
-        label: "To the laboratory, with this run",
+        label: "Open this run in the lab",
         keywords: ["tools experiment"],
         run: () => void lab.open({ laboratory: true }),
       },
@@ -117,7 +127,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
     {
       id: "scenes",
       group: "Learn",
-      label: "To the scenes",
+      label: "Back to lesson",
       keywords: ["learn lesson tour guide"],
       run: () => {
         location.hash = scenes;
@@ -126,9 +136,9 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
     {
       id: "challenges",
       group: "Learn",
-      label: "Break it: beat the search’s record…",
+      label: "Challenges: break it yourself…",
       keywords: ["learn challenge exercise rule"],
-      run: () => lab.page.setState({ pane: "challenges", sheet: "challenges" }),
+      run: () => lab.openPanel("challenges"),
     },
   ];
 }
@@ -140,15 +150,15 @@ function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCo
     {
       id: "find a bad run",
       group: "Runs",
-      label: "Find a bad run…",
+      label: "Find a counterexample…",
       aside: "B",
-      keywords: ["search violation why break promise counterexample"],
+      keywords: ["search violation why break guarantee failing run"],
       run: () => lab.findBadRun(),
     },
     ...manifest.rules.map((rule) => ({
       id: `why ${rule.id}`,
       group: "Runs",
-      label: `Find out why: ${rule.label}`,
+      label: `See what breaks: ${rule.label}`,
       aside: `rule ${rule.id} off`,
       keywords: ["search violation rule", rule.id],
       run: () => void lab.findOutWhy(rule.id),
@@ -173,7 +183,7 @@ function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
           {
             id: "futures",
             group: "Runs",
-            label: `The ${run.lanes.length} futures of this run…`,
+            label: `Branches (${run.lanes.length})…`,
             keywords: ["lanes branches fork name delete return"],
             run: () => lab.setOverlay("lanes"),
           },
@@ -184,7 +194,7 @@ function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
 function exportCommands(lab: Lab): readonly PaletteCommand[] {
   return EXPORTS.map((each) => ({
     id: `export ${each.id}`,
-    group: "Take elsewhere",
+    group: "Export",
     label: `Save: ${each.label}`,
     keywords: ["export download", each.help],
     run: () => exportNow(lab, each),
@@ -217,7 +227,7 @@ function chosenCommands(
     event: () => "",
   }[selected.is]();
   return actsOn(selected, run, manifest).map(({ label, line, help }) => ({
-    ...act(lab, `Do to ${name}`, line, label),
+    ...act(lab, `Actions for ${name}`, line, label),
     keywords: [name, help ?? ""],
   }));
 }
@@ -227,7 +237,7 @@ function wellCommand(lab: Lab, run: Run): readonly PaletteCommand[] {
   if (lines === null) return [];
   return [
     {
-      ...act(lab, "Faults", lines, "Make all well"),
+      ...act(lab, "Faults", lines, "Clear all faults"),
       aside: "",
       keywords: ["heal restart"],
     },
@@ -244,7 +254,7 @@ function splitCommands(
   const centre = selected?.is === "node" ? selected.id : null;
   return splitsOf(manifest, run, centre, null).map(({ id, label, help, script }) => ({
     id: `split ${id}`,
-    group: "Split the network",
+    group: "Partition presets",
     label,
     keywords: [help, "partition split"],
     run: () => void lab.tryTo(script),
@@ -257,9 +267,9 @@ function troubleCommands(lab: Lab): readonly PaletteCommand[] {
     .filter(({ level }) => level !== now)
     .map(({ level, label }) => ({
       id: `trouble ${level}`,
-      group: "Random trouble",
-      label: `Random trouble: ${label}`,
-      keywords: ["chaos chance"],
+      group: "Chaos mode",
+      label: `Chaos mode: ${label}`,
+      keywords: ["random faults"],
       run: () => void lab.setTrouble(level),
     }));
 }
@@ -279,7 +289,7 @@ function undoCommands(lab: Lab, { undo }: Run): readonly PaletteCommand[] {
       : [command("undo", `Undo: ${undo.undo}`, "Ctrl Z", () => void lab.undo())]),
     ...(undo.redo === null
       ? []
-      : [command("redo", `Do again: ${undo.redo}`, "Ctrl Y", () => void lab.redo())]),
+      : [command("redo", `Redo: ${undo.redo}`, "Ctrl Y", () => void lab.redo())]),
   ];
 }
 
@@ -301,11 +311,11 @@ function settingCommands(
   const rules = (manifest?.rules ?? []).map((rule) => {
     const on = settings.rules[rule.id] !== false;
     const line = `rule ${rule.id} ${on ? "off" : "on"}`;
-    const label = on ? `Switch off: ${rule.label}` : `Switch on: ${rule.label}`;
-    return act(lab, "Rules", line, label);
+    const label = on ? `Turn off ${rule.label}` : `Turn on ${rule.label}`;
+    return act(lab, "Protocol rules", line, label);
   });
   const knobs = (manifest?.knobs ?? []).flatMap((knob) =>
-    knob.values
+    inDisplayOrder(knob.values)
       .filter((each) => each.value !== settings.knobs[knob.id])
       .map((each) =>
         act(lab, "Settings", `set ${knob.id} ${each.value}`, `${knob.label}: ${each.label}`),
@@ -322,31 +332,48 @@ function sheetCommand(
   const { card } = lab.page.getState();
   if (!card) return [];
   return [
-    page("sheet", "Teacher’s sheet of this lesson", "", () => {
+    page("sheet", "Teaching notes", "", () => {
       location.hash = linkToSheet(card.id);
     }),
   ];
 }
 
-/** Every tab on the page: choosing one opens it and takes the focus there. */
-export function panelCommands(): readonly PaletteCommand[] {
-  return [...document.querySelectorAll<HTMLElement>("[role=tab]")].map((tab) => ({
-    id: `panel ${tab.id}`,
+/** The lab's panels and views, whether or not “More tools” is open. Choosing one opens it and moves focus to its tab. */
+export function panelCommands(lab: Lab): readonly PaletteCommand[] {
+  const { manifest, place, embed } = lab.page.getState();
+  if (!manifest || place.is !== "lesson" || embed !== null) return [];
+  const command = (id: string, label: string, open: () => void): PaletteCommand => ({
+    id: `panel ${id}`,
     group: "Panels",
-    label: `Go to ${tab.innerText.split("\n")[0]}`,
-    keywords: [],
+    label: `Go to ${label}`,
+    keywords: ["more tools", ...(id === "settings" ? ["seed rules"] : [])],
     run() {
-      tab.click();
-      // After the palette has closed and given the focus back.
-      requestAnimationFrame(() => tab.focus());
+      lab.page.setState({ presenter: false, moreTools: true });
+      open();
+      focusTab(id);
     },
-  }));
+  });
+  return [
+    ...panelsFor(manifest.recording !== undefined).map(({ id, label }) =>
+      command(id, label, () => lab.openPanel(id)),
+    ),
+    ...viewsFor(manifest).map(({ id, label }) => command(id, label, () => lab.openView(id))),
+  ];
+}
+
+/** Focuses a tab once the palette has closed and the tab's code has loaded. It gives up after a second or so. */
+function focusTab(id: string, framesLeft = 60): void {
+  requestAnimationFrame(() => {
+    const tab = document.querySelector<HTMLElement>(`[role=tab][data-tab="${id}"]`);
+    if (tab) tab.focus();
+    else if (framesLeft > 0) focusTab(id, framesLeft - 1);
+  });
 }
 
 function pageCommands(lab: Lab): readonly PaletteCommand[] {
   const page = (id: string, label: string, aside: string, run: () => void): PaletteCommand => ({
     id: `page ${id}`,
-    group: "Page",
+    group: "General",
     label,
     aside,
     keywords: [],
@@ -354,25 +381,31 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
   });
   return [
     page("play", "Play or pause", "Space", () => lab.toggle()),
-    page("start", "Back to the start", "", () => void lab.seek(0)),
-    page("share", "Copy a link to this run", "", () => lab.setOverlay("share")),
+    page("start", "Restart", "", () => void lab.seek(0)),
+    page("step back", "Step back", ",", () => void lab.step(-1)),
+    page("step forward", "Step forward", ".", () => void lab.step(1)),
+    page("slower", "Slower", "[", () => lab.changeSpeed(-1)),
+    page("faster", "Faster", "]", () => lab.changeSpeed(1)),
+    page("share", "Share this run", "", () => lab.setOverlay("share")),
     page("save", "Save the script of this run", "", () => void saveScript(lab)),
-    page("open", "Open a script, recording or trace…", "", () => chooseFile(lab)),
+    page("open", "Open a script, recording, or trace…", "", () => chooseFile(lab)),
     page("present", "Present", "F", () => lab.page.setState({ presenter: true })),
-    page("check", "Check a history of your own", "", () => {
+    page("check", "Consistency checker", "", () => {
       location.hash = linkTo(CHECK, null);
     }),
-    page("home", "Home: map, list and learning paths", "", () => {
+    page("home", "Home: map, list, and learning paths", "", () => {
       location.hash = "#/";
     }),
     page("glossary", "Glossary", "", () => {
       location.hash = linkTo(GLOSSARY, null);
     }),
     ...sheetCommand(lab, page),
-    page("keys", "All keys, and settings for screen readers", "?", () => lab.setOverlay("keys")),
+    page("keys", "Keyboard shortcuts and screen reader settings", "?", () =>
+      lab.setOverlay("keys"),
+    ),
     page("lessons", "All lessons", "", () => lab.setOverlay("lessons")),
     ...(lab.page.getState().installable
-      ? [page("install", "Install Netsplit on this computer", "", () => void install(lab))]
+      ? [page("install", "Install app", "", () => void install(lab))]
       : []),
   ];
 }

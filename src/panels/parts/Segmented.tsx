@@ -15,6 +15,8 @@ interface SegmentedProps<T extends string> {
   readonly choices: readonly Choice<T>[];
   readonly value: T;
   readonly wide?: boolean;
+  /** Larger, with the chosen segment in the accent color. */
+  readonly prominent?: boolean;
   readonly onChange: (value: T) => void;
 }
 
@@ -23,7 +25,9 @@ export function Segmented<T extends string>(props: SegmentedProps<T>) {
   const group = useId();
   const [shown, choose] = useEager(props.value);
   return (
-    <fieldset className={`${styles.segmented} ${props.wide ? styles.wide : ""}`}>
+    <fieldset
+      className={`${styles.segmented} ${props.wide ? styles.wide : ""} ${props.prominent ? styles.prominent : ""}`}
+    >
       <legend className={props.showName ? styles.name : "hidden"}>{props.name}</legend>
       <div className={styles.choices}>
         {props.choices.map((choice) => (

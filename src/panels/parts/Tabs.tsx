@@ -16,6 +16,8 @@ interface TabsProps<T extends string> {
   /** What the chosen tab shows; null folds it away. */
   readonly children: ReactNode;
   readonly idPrefix: string;
+  /** Lays the tabs out in rows of three, for a narrow column. */
+  readonly grid?: boolean;
 }
 
 /** Tabs as the ARIA pattern has them: one stop for Tab, arrows move and choose. */
@@ -40,7 +42,7 @@ export function Tabs<T extends string>(props: TabsProps<T>) {
           ref={list}
           role="tablist"
           aria-label={props.name}
-          className={styles.list}
+          className={props.grid ? styles.grid : styles.list}
           onKeyDown={onKeyDown}
           tabIndex={-1}
         >

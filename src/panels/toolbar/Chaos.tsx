@@ -14,16 +14,16 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
   const mend = (): void => {
     const lines = makeWell(lab.live.getState());
     if (trouble > 0) void lab.setTrouble(0);
-    if (lines === null) lab.toast("All is well already.");
+    if (lines === null) lab.toast("No active faults");
     else void lab.tryTo(lines);
     onDone();
   };
   return (
     <section className={styles.part}>
-      <h2>Random trouble</h2>
+      <h2>Chaos mode</h2>
       <Segmented
         wide
-        name="Random trouble"
+        name="Chaos mode"
         choices={levels().map(({ level, label }) => ({ value: String(level), label }))}
         value={String(trouble)}
         onChange={(value) => {
@@ -32,12 +32,12 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
         }}
       />
       <p className={styles.help}>
-        Crashes, cuts, losses and pauses by chance while the run plays, as this lesson’s fault model
-        allows. Each goes into the script like your own.
+        Injects random crashes, cuts, message loss, and pauses while the simulation runs, within
+        this lesson’s fault model.
       </p>
       <Button disabled={!ill && trouble === 0} onClick={mend}>
         <HeartPulse aria-hidden="true" />
-        Make all well
+        Clear all faults
       </Button>
     </section>
   );

@@ -1,34 +1,17 @@
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
-import { Switch } from "../parts/Switch.tsx";
-import { OverTcp } from "./OverTcp.tsx";
 import styles from "./InHand.module.css";
+import { OverTcp } from "./OverTcp.tsx";
 
-/** What the tool in hand does, over the stage, and the way to lay it down: on a phone there is no other. */
+/** While the canvas is in link-cutting mode, this bar explains the mode and offers a way out. */
 export function InHand() {
   const lab = useLab();
-  const tool = usePage((page) => page.tool);
-  const divide = usePage((page) => page.divide);
-  const parted = useRun((run) => run.network.partition !== null);
-  if (tool === "point") return null;
+  const isCutting = usePage((page) => page.tool === "cut");
+  if (!isCutting) return null;
   return (
-    <div role="group" aria-label="Tool in hand" className={styles.bar}>
-      <p>
-        {tool === "cut"
-          ? "A link’s middle: both ways. Near an end: the way from there. A stroke: all it crosses."
-          : "Draw a line between nodes, or a ring around some."}
-      </p>
+    <div role="group" aria-label="Cut links" className={styles.bar}>
+      <p>Click a link to cut it, or near one end to cut one direction. Drag to cut several.</p>
       <OverTcp />
-      {tool === "partition" && parted && (
-        <Switch on={divide} onChange={(on) => lab.setDivide(on)}>
-          Divide further
-        </Switch>
-      )}
-      {tool === "partition" && (
-        <Button small onClick={() => lab.setOverlay("partition")}>
-          From a list…
-        </Button>
-      )}
       <Button small onClick={() => lab.setTool("point")}>
         Done
       </Button>

@@ -1,12 +1,17 @@
 import { RotateCcw } from "lucide-react";
+import { inDisplayOrder } from "../../store/setting-order.ts";
 import type { Manifest } from "../../wire/manifest.ts";
 import { useLab, useRun } from "../lab-context.ts";
 import { Hint } from "../parts/Hint.tsx";
 import { Segmented } from "../parts/Segmented.tsx";
+import { Select } from "../parts/Select.tsx";
 import { Switch } from "../parts/Switch.tsx";
 import styles from "./Toolbar.module.css";
 
 type Knob = Manifest["knobs"][number];
+
+/** The Settings panel has room for this many characters of choices side by side, padding included. */
+const MAX_SEGMENTED_WIDTH = 40;
 
 interface KnobsProps {
   readonly knobs: readonly Knob[];
@@ -26,28 +31,25 @@ function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boo
   const choice = knob.values.find((each) => each.value === now);
   const help = choice?.help ?? knob.help;
   const isSwitch = knob.values.length === 2 && knob.values.every((v) => /^(on|off)$/.test(v.value));
+  const choices = inDisplayOrder(knob.values);
+  const width = choices.reduce((sum, { label }) => sum + label.length + 4, 0);
+  const fitsSideBySide = choices.length <= 4 && (!roomy || width <= MAX_SEGMENTED_WIDTH);
   const choose = isSwitch ? (
     <Switch on={now === "on"} onChange={(on) => set(on ? "on" : "off")}>
       {knob.label}
     </Switch>
-  ) : knob.values.length <= 4 ? (
+  ) : fitsSideBySide ? (
     <Segmented
       name={knob.label}
       showName
-      choices={knob.values.map(({ value, label }) => ({ value, label }))}
+      choices={choices.map(({ value, label }) => ({ value, label }))}
       value={now}
       onChange={set}
     />
   ) : (
     <label className={styles.select}>
       <span>{knob.label}</span>
-      <select value={now} onChange={(event) => set(event.target.value)}>
-        {knob.values.map(({ value, label }) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </select>
+      <Select choices={choices} value={now} onChange={set} />
     </label>
   );
   const control = knob.atStart ? (
@@ -58,10 +60,10 @@ function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boo
   ) : (
     choose
   );
-  const anew = knob.atStart && "Turning it starts a new run with the same seed.";
+  const anew = knob.atStart && "Changing it starts a new run with the same seed.";
   if (roomy) {
     return (
-      <div>
+      <div className={styles.setting}>
         {control}
         <p className={styles.help}>
           {help} {anew}

@@ -9,7 +9,7 @@ export function OverTcp() {
   if (!offered) return null;
   return (
     <Switch on={overTcp} onChange={(on) => lab.setOverTcp(on)}>
-      Over TCP: messages wait
+      TCP mode (delay instead of drop)
     </Switch>
   );
 }

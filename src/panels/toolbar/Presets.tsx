@@ -13,14 +13,14 @@ export function Presets({ onDone }: { readonly onDone: () => void }) {
   return (
     <>
       {troubles.length > 0 && (
-        <section data-part="troubles" aria-label="Ready-made troubles" className={styles.part}>
-          <h2>Of this lesson</h2>
+        <section aria-label="Presets" className={styles.part}>
+          <h2>Presets for this lesson</h2>
           <List presets={troubles} onDone={onDone} />
         </section>
       )}
       {setUps.length > 0 && (
-        <section aria-label="Set-ups" className={styles.part}>
-          <h2>Set-ups: each starts a new run</h2>
+        <section aria-label="Scenarios" className={styles.part}>
+          <h2>Scenarios (restarts the simulation)</h2>
           <List presets={setUps} onDone={onDone} />
         </section>
       )}

@@ -4,7 +4,7 @@ import { Switch } from "../parts/Switch.tsx";
 import styles from "./RuleList.module.css";
 
 /** Every rule with its switch, what it is for, where it stands written, what history knows it by, and the way to find out why. */
-export function RuleList({ onDone }: { readonly onDone: () => void }) {
+export function RuleList() {
   const lab = useLab();
   const rules = usePage((page) => page.manifest?.rules) ?? [];
   const wording = useWording();
@@ -23,20 +23,17 @@ export function RuleList({ onDone }: { readonly onDone: () => void }) {
           <Button
             look="act"
             small
-            aria-label={`Find out why: ${rule.label}`}
-            title="Switches it off, and all others on, and looks for a run that breaks"
-            onClick={() => {
-              onDone();
-              void lab.findOutWhy(rule.id);
-            }}
+            aria-label={`See what breaks: ${rule.label}`}
+            title="Turns off only this rule and searches for a counterexample"
+            onClick={() => void lab.findOutWhy(rule.id)}
           >
-            Find out why
+            See what breaks
           </Button>
           <p>{rule[wording]}</p>
           <p className={styles.source}>{rule.source}</p>
           {rule.known !== undefined && (
             <p className={styles.known}>
-              <strong>History</strong> {rule.known}
+              <strong>In the real world</strong> {rule.known}
             </p>
           )}
         </li>

@@ -12,8 +12,8 @@ export function Splits({ onDone }: { readonly onDone: () => void }) {
   const splits = manifest ? splitsOf(manifest, run, chosen, null) : [];
   if (splits.length === 0) return null;
   return (
-    <section aria-label="Split the network" className={styles.part}>
-      <h2>Split the network</h2>
+    <section aria-label="Partition presets" className={styles.part}>
+      <h2>Partition presets</h2>
       <div className={styles.choices}>
         {splits.map(({ id, label, help, script }) => (
           <Button
@@ -37,7 +37,7 @@ export function Splits({ onDone }: { readonly onDone: () => void }) {
             lab.setOverlay("partition");
           }}
         >
-          From a list…
+          Pick nodes…
         </Button>
       </div>
     </section>

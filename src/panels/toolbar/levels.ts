@@ -6,7 +6,7 @@ export const levels = (): readonly {
   readonly label: string;
 }[] => [
   { level: 0, label: "Off" },
-  { level: 1, label: "Calm" },
-  { level: 2, label: "Rough" },
-  { level: 3, label: "Wild" },
+  { level: 1, label: "Low" },
+  { level: 2, label: "Medium" },
+  { level: 3, label: "High" },
 ];

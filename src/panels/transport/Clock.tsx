@@ -6,8 +6,8 @@ import styles from "./Transport.module.css";
 /** While the run plays the digits change this often, in wall ms: faster than anybody reads them. */
 const PACE = 90;
 
-/** The playhead's time. It follows the frames past React. */
-export function Clock() {
+/** The playhead's time. It follows the frames without going through React. */
+export function Clock({ decimals }: { readonly decimals: number }) {
   const lab = useLab();
   const element = useRef<HTMLTimeElement>(null);
   useEffect(() => {
@@ -19,7 +19,7 @@ export function Clock() {
       write(time);
     };
     const write = (time: number): void => {
-      const [number, unit] = seconds(time).split(" ");
+      const [number, unit] = seconds(time, decimals).split(" ");
       const [digits, sign] = element.current?.children ?? [];
       if (digits && digits.textContent !== number) digits.textContent = number ?? "";
       if (sign && sign.textContent === "") sign.textContent = ` ${unit}`;
@@ -34,7 +34,7 @@ export function Clock() {
       frames();
       stops();
     };
-  }, [lab]);
+  }, [lab, decimals]);
   return (
     <time ref={element} className={styles.clock}>
       <span />

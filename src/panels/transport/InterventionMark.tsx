@@ -53,10 +53,12 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
 interface Props {
   readonly group: InterventionGroup;
   readonly left: string;
+  /** Whether a click jumps to the action. Otherwise the mark is only a picture. */
+  readonly isButton: boolean;
 }
 
 /** What hands did, in its place on the time line; it leads to that moment. */
-export function InterventionMark({ group, left }: Props) {
+export function InterventionMark({ group, left, isButton }: Props) {
   const lab = useLab();
   const [first, ...more] = group.actions;
   if (!first) return null;
@@ -64,6 +66,13 @@ export function InterventionMark({ group, left }: Props) {
   const mends = group.actions.every(({ do: verb }) => MENDING.has(verb));
   const texts = group.actions.map((each) => each.text);
   const last = group.actions.at(-1) ?? first;
+  const face = more.length === 0 ? <Icon aria-hidden="true" /> : group.actions.length;
+  if (!isButton)
+    return (
+      <span aria-hidden="true" className={styles.mark} data-mends={mends} style={{ left }}>
+        {face}
+      </span>
+    );
   return (
     <button
       type="button"
@@ -74,7 +83,7 @@ export function InterventionMark({ group, left }: Props) {
       title={`${seconds(group.at)}\n${texts.join("\n")}`}
       onClick={() => void (last.event === null ? lab.seek(last.at) : lab.visit(last.event))}
     >
-      {more.length === 0 ? <Icon aria-hidden="true" /> : group.actions.length}
+      {face}
     </button>
   );
 }

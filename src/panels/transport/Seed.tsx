@@ -14,7 +14,7 @@ export function Seed() {
     setDraft(null);
     if (draft === null || draft === "" || next === seed) return;
     if (Number.isSafeInteger(next) && next >= 0) void lab.open({ seed: next });
-    else lab.toast("A seed is a whole number from 0 on.", "wrong");
+    else lab.toast("A seed must be a whole number, 0 or greater.", "wrong");
   };
   return (
     <form
@@ -24,8 +24,8 @@ export function Seed() {
         commit();
       }}
     >
-      <label title="The run's luck: the same seed gives the same run">
-        <span>seed</span>
+      <label title="Random seed. The same seed replays the same run.">
+        <span>Seed</span>
         <input
           inputMode="numeric"
           size={Math.max(2, String(draft ?? seed).length)}
@@ -38,8 +38,8 @@ export function Seed() {
       <Button
         look="plain"
         small
-        aria-label="New seed: another run from its start"
-        title="New seed: another run from its start"
+        aria-label="New seed"
+        title="New seed (restarts the simulation)"
         onClick={() => void lab.open({ seed: randomSeed(seed) })}
       >
         <Dices aria-hidden="true" />

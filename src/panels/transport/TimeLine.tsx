@@ -16,8 +16,8 @@ const KEYS: Readonly<Record<string, number>> = {
   PageDown: -1_000_000,
 };
 
-/** The run's story in one line: how much happened when, what hands did, and the futures left behind. */
-export function TimeLine() {
+/** The playhead and the user's actions. When `detailed`, it also shows how busy the run was and its other branches. */
+export function TimeLine({ detailed }: { readonly detailed: boolean }) {
   const lab = useLab();
   const lanes = useRun((run) => run.lanes);
   const end = useRun((run) => run.end);
@@ -26,8 +26,8 @@ export function TimeLine() {
   const rows = usePage((page) => page.shown.rows);
   const span = useRecording()?.duration || spanOf(time, lanes, end);
   const bars = useMemo(
-    () => (revision < 0 ? [] : density(rows.all, span, BINS)),
-    [rows, revision, span],
+    () => (revision < 0 || !detailed ? [] : density(rows.all, span, BINS)),
+    [rows, revision, span, detailed],
   );
   const head = useRef<HTMLDivElement>(null);
   const played = useRef<HTMLDivElement>(null);
@@ -51,7 +51,7 @@ export function TimeLine() {
   const interventions = lanes.find((lane) => lane.current)?.interventions ?? [];
   const left = (at: number): string => `${Math.min(100, (at / span) * 100)}%`;
   return (
-    <div className={styles.line}>
+    <div className={styles.line} data-detailed={detailed}>
       <div
         role="slider"
         data-part="timeline"
@@ -74,10 +74,10 @@ export function TimeLine() {
         <div className={styles.head} ref={head} />
       </div>
       {groupInterventions(interventions, span).map((group) => (
-        <InterventionMark key={group.at} group={group} left={left(group.at)} />
+        <InterventionMark key={group.at} group={group} left={left(group.at)} isButton={detailed} />
       ))}
-      <ul className={styles.lanes} aria-label="Futures left behind">
-        {leftBehind(lanes).map((lane) => (
+      <ul className={styles.lanes} aria-label="Other branches">
+        {(detailed ? leftBehind(lanes) : []).map((lane) => (
           <Lane key={lane.id} lane={lane} span={span} />
         ))}
       </ul>
@@ -97,7 +97,7 @@ function Lane({ lane, span }: { readonly lane: LeftBehind; readonly span: number
         type="button"
         data-words={words}
         style={words === "before" ? { right: `${100 - end}%` } : { left: `${from}%` }}
-        title={`Return to this future (${seconds(lane.from)} to ${seconds(lane.end)})`}
+        title={`Switch to branch (${seconds(lane.from)} to ${seconds(lane.end)})`}
         onClick={() => void lab.switchLane(lane.id)}
         onContextMenu={(event) => {
           event.preventDefault();

@@ -1,72 +1,48 @@
-import { Minus, Pause, Play, Plus, RotateCcw, StepBack, StepForward } from "lucide-react";
-import { speedText, SPEEDS } from "../../store/speed.ts";
-import { useInPhase, useLab, usePage, useRecording } from "../lab-context.ts";
-import { Button } from "../parts/Button.tsx";
+import { Pause, Play, RotateCcw, StepBack, StepForward } from "lucide-react";
+import type { ReactNode } from "react";
+import { nearestSpeed, speedText, SPEEDS } from "../../store/speed.ts";
+import { useInPhase, useLab, usePage } from "../lab-context.ts";
 import { LanesButton } from "../lanes/LanesButton.tsx";
+import { Button } from "../parts/Button.tsx";
+import { Select } from "../parts/Select.tsx";
 import { Clock } from "./Clock.tsx";
-import { Seed } from "./Seed.tsx";
 import { TimeLine } from "./TimeLine.tsx";
 import styles from "./Transport.module.css";
 
-/** Play, pause, step, speed, and the time line. */
-export function Transport() {
-  const lab = useLab();
-  const recording = useRecording();
-  const ready = useInPhase("playing", "paused", "halted");
+interface TransportProps {
+  /** Adds stepping, branches, and a more precise clock. */
+  readonly detailed?: boolean;
+  /** More controls for the end of the bar. */
+  readonly children?: ReactNode;
+}
+
+/** The playback bar: play or pause, speed, and the timeline. */
+export function Transport({ detailed = true, children }: TransportProps) {
   return (
-    <section data-part="transport" aria-label="Transport" className={styles.transport}>
-      <div className={styles.controls}>
-        <PlayButton ready={ready} />
-        <Button
-          look="plain"
-          disabled={!ready}
-          aria-label="Back to the start"
-          title="Back to the start"
-          className={styles.start ?? ""}
-          onClick={() => void lab.seek(0)}
-        >
-          <RotateCcw aria-hidden="true" />
-        </Button>
-        <Button
-          look="plain"
-          disabled={!ready}
-          aria-label="One event back"
-          aria-keyshortcuts=","
-          title="One event back ( , )"
-          onClick={() => void lab.step(-1)}
-        >
-          <StepBack aria-hidden="true" />
-        </Button>
-        <Button
-          look="plain"
-          disabled={!ready}
-          aria-label="One event on"
-          aria-keyshortcuts="."
-          title="One event on ( . )"
-          onClick={() => void lab.step(1)}
-        >
-          <StepForward aria-hidden="true" />
-        </Button>
+    <section data-part="transport" aria-label="Playback controls" className={styles.transport}>
+      <div className={styles.playback} data-detailed={detailed}>
+        <PlayButton />
+        {detailed && <StepButtons />}
         <Speed />
+        <TimeLine detailed={detailed} />
+        {detailed && <LanesButton />}
+        <Clock decimals={detailed ? 3 : 1} />
       </div>
-      <TimeLine />
-      <LanesButton />
-      <div className={styles.numbers}>
-        <Clock />
-        {!recording && <Seed />}
-      </div>
+      {children !== undefined && <div className={styles.actions}>{children}</div>}
     </section>
   );
 }
 
-function PlayButton({ ready }: { readonly ready: boolean }) {
+const useIsReady = (): boolean => useInPhase("playing", "paused", "halted");
+
+function PlayButton() {
   const lab = useLab();
   const playing = useInPhase("playing");
   return (
     <button
       type="button"
       className={styles.play}
-      disabled={!ready}
+      disabled={!useIsReady()}
       aria-label={playing ? "Pause" : "Play"}
       aria-keyshortcuts="Space"
       title={playing ? "Pause (Space)" : "Play (Space)"}
@@ -77,32 +53,43 @@ function PlayButton({ ready }: { readonly ready: boolean }) {
   );
 }
 
+export function StepButtons() {
+  const lab = useLab();
+  const ready = useIsReady();
+  const buttons = [
+    { label: "Restart", icon: RotateCcw, key: undefined, run: () => lab.seek(0) },
+    { label: "Step back", icon: StepBack, key: ",", run: () => lab.step(-1) },
+    { label: "Step forward", icon: StepForward, key: ".", run: () => lab.step(1) },
+  ];
+  return (
+    <div className={styles.steps}>
+      {buttons.map(({ label, icon: Icon, key, run }) => (
+        <Button
+          key={label}
+          look="plain"
+          disabled={!ready}
+          aria-label={label}
+          aria-keyshortcuts={key}
+          title={key === undefined ? label : `${label} ( ${key} )`}
+          onClick={() => void run()}
+        >
+          <Icon aria-hidden="true" />
+        </Button>
+      ))}
+    </div>
+  );
+}
+
 function Speed() {
   const lab = useLab();
   const speed = usePage((page) => page.speed);
   return (
-    <div role="group" aria-label="Speed" className={styles.speed}>
-      <Button
-        look="plain"
-        aria-label="Slower"
-        aria-keyshortcuts="["
-        title="Slower ( [ )"
-        disabled={speed === SPEEDS[0]}
-        onClick={() => lab.changeSpeed(-1)}
-      >
-        <Minus aria-hidden="true" />
-      </Button>
-      <output aria-label="Speed">{speedText(speed)}</output>
-      <Button
-        look="plain"
-        aria-label="Faster"
-        aria-keyshortcuts="]"
-        title="Faster ( ] )"
-        disabled={speed === SPEEDS.at(-1)}
-        onClick={() => lab.changeSpeed(1)}
-      >
-        <Plus aria-hidden="true" />
-      </Button>
-    </div>
+    <Select
+      name="Speed"
+      className={styles.speed}
+      choices={SPEEDS.map((choice) => ({ value: String(choice), label: speedText(choice) }))}
+      value={String(nearestSpeed(speed))}
+      onChange={(next) => lab.setSpeed(Number(next))}
+    />
   );
 }

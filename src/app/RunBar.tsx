@@ -1,0 +1,26 @@
+import { MainSetting } from "../panels/lab/MainSetting.tsx";
+import { useLab, usePage, useRecording } from "../panels/lab-context.ts";
+import { Button } from "../panels/parts/Button.tsx";
+import { Part } from "../panels/parts/Part.tsx";
+import { RecordingBar } from "../panels/recording/lazy.ts";
+import styles from "./App.module.css";
+
+/** The bar above the canvas while it shows a recording or a comparison. An ordinary run has none. */
+export function RunBar({ narrow = false }: { readonly narrow?: boolean }) {
+  const lab = useLab();
+  const recording = useRecording();
+  const compared = usePage((page) => page.compared !== null);
+  if (recording)
+    return (
+      <Part>
+        <RecordingBar recording={recording} />
+      </Part>
+    );
+  if (!compared) return null;
+  return (
+    <div className={styles.runBar}>
+      <MainSetting narrow={narrow} />
+      <Button onClick={() => lab.compare(null)}>Stop comparing</Button>
+    </div>
+  );
+}

@@ -1,0 +1,46 @@
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { VERDICT_ICONS, verdictLabel } from "../verdicts/status.ts";
+import styles from "./Pane.module.css";
+
+/** Lists the system's guarantees, and whether each one has held in this run. */
+export function Guarantees() {
+  const lab = useLab();
+  const guarantees = usePage((page) => page.manifest?.promises) ?? [];
+  const level = usePage((page) => page.level);
+  const verdicts = useRun((run) => run.verdicts);
+  if (guarantees.length === 0) return null;
+  return (
+    <section aria-label="Guarantees" className={styles.guarantees}>
+      <h2>Guarantees</h2>
+      <ul>
+        {guarantees.map(({ id, title, simple, source }) => {
+          const { finding, promised = true } = verdicts.find((check) => check.id === id) ?? {};
+          const verdict = finding?.verdict ?? "unknown";
+          const Icon = VERDICT_ICONS[verdict];
+          return (
+            <li key={id} data-verdict={verdict} data-promised={promised}>
+              <Icon aria-hidden="true" />
+              <p>
+                <strong title={level === "five" ? title : simple}>
+                  {level === "five" ? simple : title}
+                </strong>{" "}
+                <span>
+                  {verdictLabel(verdict, promised)}
+                  {level === "expert" && ` · ${source}`}
+                  {verdict === "violated" && (
+                    <>
+                      {" · "}
+                      <button type="button" onClick={() => lab.explainPromise(id)}>
+                        Why?
+                      </button>
+                    </>
+                  )}
+                </span>
+              </p>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

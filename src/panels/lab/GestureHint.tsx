@@ -1,0 +1,33 @@
+import { useStore } from "zustand";
+import { gesturesUsed, type Gesture } from "../../store/gestures-used.ts";
+import { usePage } from "../lab-context.ts";
+import styles from "./GestureHint.module.css";
+
+interface GestureHintProps {
+  readonly touch: boolean;
+  /** False when the system has too many links to draw. */
+  readonly showsLinks: boolean;
+}
+
+/** One line that teaches the canvas's gestures, and fades once the reader has used them all. */
+export function GestureHint({ touch, showsLinks }: GestureHintProps) {
+  const used = useStore(gesturesUsed);
+  const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);
+  const click = touch ? "Tap" : "Click";
+  const tips: readonly (readonly [Gesture, string])[] = [
+    ["crash", `${click} a ${hasClients ? "server" : "node"} to crash it`],
+    ...(showsLinks ? [["cut", `${click} a link to cut it`] as const] : []),
+    ["partition", touch ? "Draw a line to split" : "Draw a line to split the network"],
+  ];
+  const isDone = tips.every(([gesture]) => used.includes(gesture));
+  return (
+    <p className={styles.hint} data-gesture-hint data-done={isDone}>
+      {tips.map(([gesture, text]) => (
+        <span key={gesture} data-used={used.includes(gesture)}>
+          {text}{" "}
+        </span>
+      ))}
+      <span>{touch ? "Hold for more" : "Right-click for more"}</span>
+    </p>
+  );
+}

@@ -1,0 +1,45 @@
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useEager } from "../parts/use-eager.ts";
+import styles from "./LabActions.module.css";
+
+/** Sets how much traffic the system gets. Labs without a traffic setting don't show it. */
+export function TrafficSlider() {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const knobs = useRun((run) => run.settings.knobs);
+  const { knob = "", values = [], gate } = manifest?.lab?.traffic ?? {};
+  const choices = manifest?.knobs.find(({ id }) => id === knob)?.values ?? [];
+  const isGated = gate !== undefined && knobs[gate] === "off";
+  const stops = [
+    ...(gate === undefined ? [] : [{ label: "Off", lines: [`set ${gate} off`] }]),
+    ...values.map((value) => ({
+      label: choices.find((choice) => choice.value === value)?.label ?? value,
+      lines: [
+        ...(isGated ? [`set ${gate} on`] : []),
+        ...(isGated && knobs[knob] === value ? [] : [`set ${knob} ${value}`]),
+      ],
+    })),
+  ];
+  const actual = isGated ? 0 : values.indexOf(knobs[knob] ?? "") + (gate === undefined ? 0 : 1);
+  const [position, choose] = useEager(actual);
+  const label = stops[position]?.label;
+  if (label === undefined) return null;
+  return (
+    <label className={styles.traffic}>
+      <span>
+        Traffic <strong aria-hidden="true">{label}</strong>
+      </span>
+      <input
+        type="range"
+        min={0}
+        max={stops.length - 1}
+        value={position}
+        aria-valuetext={label}
+        onChange={({ target }) => {
+          choose(target.valueAsNumber);
+          void lab.tryTo(stops[target.valueAsNumber]!.lines.join("; "));
+        }}
+      />
+    </label>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Panel } from "../store/page.ts";
+
+interface PanelEntry {
+  readonly id: Panel;
+  readonly label: string;
+}
+
+const PANELS: readonly PanelEntry[] = [
+  { id: "faults", label: "Faults" },
+  { id: "settings", label: "Settings" },
+  { id: "inspect", label: "Inspector" },
+  { id: "verdicts", label: "Checks" },
+  { id: "challenges", label: "Challenges" },
+  { id: "search", label: "Counterexamples" },
+];
+
+/** Returns the panels under “More tools”, in order. A recording can only be inspected and checked. */
+export function panelsFor(isRecording: boolean): readonly PanelEntry[] {
+  return isRecording ? PANELS.filter(({ id }) => id === "inspect" || id === "verdicts") : PANELS;
+}

@@ -1,0 +1,111 @@
+/** The hover tooltip: it says what a click will do, and has a button that opens the inspector instead. */
+import { distance, type Point } from "./geometry.ts";
+import { sameTarget } from "./hits.ts";
+import type { Target } from "./scene.ts";
+import styles from "./stage.module.css";
+
+/** Where the tooltip points: at a spot on the canvas, from a distance, along a unit vector. In the root's pixels. */
+export interface Anchor {
+  readonly at: Point;
+  readonly gap: number;
+  readonly direction: Point;
+}
+
+/** The tooltip changes only after the pointer has rested this long, so it stays put while the pointer heads for its button. In wall ms. */
+const REST = 180;
+/** It disappears immediately once the pointer is this far from it and off its target, in pixels. */
+const MAX_DISTANCE = 60;
+const MARGIN = 6;
+
+export class Tooltip {
+  readonly element = document.createElement("div");
+  readonly #text = document.createElement("span");
+  #target: Target | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /**
+   * @param describe returns what a click on a target does, or null for no tooltip.
+   * @param inspect opens the inspector, if there is one.
+   */
+  constructor(
+    private readonly describe: (target: Target) => string | null,
+    inspect: ((target: Target) => void) | undefined,
+  ) {
+    const { element } = this;
+    const button = document.createElement("button");
+    button.type = "button";
+    // Keyboard users find “Inspect” in the context menu.
+    button.tabIndex = -1;
+    button.textContent = "Inspect";
+    button.addEventListener("click", () => {
+      if (this.#target) inspect?.(this.#target);
+      this.hide();
+    });
+    // The canvas must not treat input on the button as a gesture.
+    for (const type of ["pointerdown", "pointermove"])
+      button.addEventListener(type, (event) => {
+        event.stopPropagation();
+        clearTimeout(this.#timer);
+      });
+    element.className = styles["tooltip"] ?? "";
+    element.dataset["tooltip"] = "";
+    element.hidden = true;
+    element.append(this.#text, ...(inspect ? [button] : []));
+  }
+
+  /** Follows the pointer, which is at `pointer` in the root's pixels and over `target`. */
+  hover(pointer: Point, target: Target | null, anchor: Anchor | null): void {
+    clearTimeout(this.#timer);
+    const away = this.#distanceTo(pointer);
+    const isSame = sameTarget(target, this.#target);
+    if (away === 0 || (isSame && (target?.is === "node" || away < MAX_DISTANCE))) return;
+    if (away > MAX_DISTANCE) this.hide();
+    this.#timer = setTimeout(() => this.#show(target, anchor), REST);
+  }
+
+  /** Updates the text, because the target's state may have changed. */
+  refresh(): void {
+    const text = this.#target && this.describe(this.#target);
+    if (text === null) this.#conceal();
+    else if (this.#text.textContent !== text) this.#text.textContent = text;
+  }
+
+  hide(): void {
+    clearTimeout(this.#timer);
+    this.#conceal();
+  }
+
+  #conceal(): void {
+    this.#target = null;
+    if (!this.element.hidden) this.element.hidden = true;
+  }
+
+  #show(target: Target | null, anchor: Anchor | null): void {
+    this.#target = anchor && target;
+    this.refresh();
+    const { element } = this;
+    const root = element.parentElement;
+    if (!this.#target || !anchor || !root) return;
+    element.hidden = false;
+    const { offsetWidth: width, offsetHeight: height } = element;
+    const { at, gap, direction } = anchor;
+    // The box sits entirely on one side of the line through the anchor, so it never covers the target.
+    const reach = gap + (Math.abs(direction.x) * width + Math.abs(direction.y) * height) / 2;
+    const corner = (sign: number): Point => ({
+      x: at.x + sign * direction.x * reach - width / 2,
+      y: at.y + sign * direction.y * reach - height / 2,
+    });
+    const { x, y } = corner(corner(1).y < MARGIN ? -1 : 1);
+    element.style.left = `${Math.max(MARGIN, Math.min(x, root.clientWidth - width - MARGIN))}px`;
+    element.style.top = `${y}px`;
+  }
+
+  #distanceTo(pointer: Point): number {
+    if (this.#target === null) return Infinity;
+    const { offsetLeft, offsetTop, offsetWidth, offsetHeight } = this.element;
+    return distance(pointer, {
+      x: Math.max(offsetLeft, Math.min(pointer.x, offsetLeft + offsetWidth)),
+      y: Math.max(offsetTop, Math.min(pointer.y, offsetTop + offsetHeight)),
+    });
+  }
+}

@@ -1,0 +1,23 @@
+/** The order in which the page lists a setting's values. A scenario lists its default first, wherever that belongs numerically. */
+import type { Manifest } from "../wire/manifest.ts";
+
+type Values = Manifest["knobs"][number]["values"];
+
+const UNITS: Readonly<Record<string, number>> = { "": 1, "%": 1, ms: 0.001, s: 1 };
+/** Words that belong below every number. Any other word (`all`, `unlimited`) follows the numbers. */
+const LOWEST: ReadonlySet<string> = new Set(["off", "none", "small"]);
+
+/** Sorts numeric values in ascending order. A list with fewer than two numbers keeps its order. */
+export function inDisplayOrder(values: Values): Values {
+  const ranked = values.map((choice) => ({ choice, rank: rankOf(choice.value) }));
+  if (ranked.filter(({ rank }) => Number.isFinite(rank)).length < 2) return values;
+  return ranked
+    .toSorted((a, b) => (a.rank === b.rank ? 0 : a.rank - b.rank))
+    .map(({ choice }) => choice);
+}
+
+function rankOf(value: string): number {
+  const [, digits, unit = ""] = /^(\d+(?:\.\d+)?)(%|ms|s)?$/.exec(value) ?? [];
+  if (digits !== undefined) return Number(digits) * UNITS[unit]!;
+  return LOWEST.has(value) ? -Infinity : Infinity;
+}
