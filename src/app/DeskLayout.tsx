@@ -1,5 +1,4 @@
 import { lazy, useState } from "react";
-import { Explain } from "../panels/explain/Explain.tsx";
 import { HoldDock } from "../panels/hold/HoldDock.tsx";
 import { LabActions, MoreToolsButton } from "../panels/lab/LabActions.tsx";
 import { usePage } from "../panels/lab-context.ts";
@@ -8,12 +7,16 @@ import { Notice } from "../panels/over-stage/Notice.tsx";
 import { Part } from "../panels/parts/Part.tsx";
 import { Splitter } from "../panels/parts/Splitter.tsx";
 import { Transport } from "../panels/transport/Transport.tsx";
+import { showsToolColumn } from "../store/page.ts";
 import styles from "./App.module.css";
 import { ChallengeDock, ToolColumn } from "./instruments.tsx";
 import { RunBar } from "./RunBar.tsx";
 import { Stages } from "./Stages.tsx";
 import { useMedia } from "./use-media.ts";
 
+const Explain = lazy(() =>
+  import("../panels/explain/Explain.tsx").then((file) => ({ default: file.Explain })),
+);
 const Drawer = lazy(() => import("./Drawer.tsx").then((file) => ({ default: file.Drawer })));
 
 const PANE = { min: 280, max: 680 };
@@ -22,7 +25,7 @@ const PANE = { min: 280, max: 680 };
 export function DeskLayout() {
   const projector = useMedia("(max-width: 1180px)");
   const moreTools = usePage((page) => page.moreTools);
-  const hasColumn = usePage((page) => page.moreTools || page.panel !== null);
+  const hasColumn = usePage(showsToolColumn);
   const [pane, setPane] = useState<number | null>(null);
   const width = pane ?? (projector ? 310 : 380);
   return (
@@ -68,7 +71,9 @@ export function DeskLayout() {
         )}
         <div className={styles.paneBody}>
           <HoldDock />
-          <Explain />
+          <Part>
+            <Explain legend={hasColumn} />
+          </Part>
         </div>
       </aside>
     </div>

@@ -2,7 +2,6 @@ import { SiteButtons, ThemeButton } from "../panels/header/Header.tsx";
 import { RedoButton } from "../panels/lab/LabActions.tsx";
 import { useLab, useRecording } from "../panels/lab-context.ts";
 import { LanesButton } from "../panels/lanes/LanesButton.tsx";
-import { Readings } from "../panels/over-stage/Readings.tsx";
 import { panelsFor } from "../panels/panel-list.ts";
 import { Button } from "../panels/parts/Button.tsx";
 import { StepButtons } from "../panels/transport/Transport.tsx";
@@ -35,7 +34,6 @@ export function PhoneTools() {
         <SiteButtons />
         <ThemeButton />
       </div>
-      <Readings inLine />
     </section>
   );
 }

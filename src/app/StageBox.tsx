@@ -10,6 +10,7 @@ import { Toaster } from "../panels/over-stage/Toaster.tsx";
 import { RecordingTag } from "../panels/recording/RecordingTag.tsx";
 import { InHand } from "../panels/toolbar/InHand.tsx";
 import { MANY_LINKS } from "../stage/pairs.ts";
+import { showsToolColumn } from "../store/page.ts";
 import styles from "./App.module.css";
 import { MenuOnStage } from "./MenuOnStage.tsx";
 import { StageView } from "./StageView.tsx";
@@ -27,7 +28,6 @@ export function StageBox({ legend = true }: { readonly legend?: boolean }) {
   const presenter = usePage((page) => page.presenter);
   const compared = usePage((page) => page.compared !== null);
   const embedded = usePage((page) => page.embed !== null);
-  const moreTools = usePage((page) => page.moreTools);
   const isLab = !presenter && !compared && !embedded && !recording;
   const insets = isLab ? INSETS[phone ? "phone" : "desk"] : undefined;
   return (
@@ -50,11 +50,6 @@ export function StageBox({ legend = true }: { readonly legend?: boolean }) {
         <Toaster />
         <MenuOnStage />
       </div>
-      {isLab && moreTools && !phone && (
-        <div className={styles.allMetrics}>
-          <Readings inLine />
-        </div>
-      )}
     </>
   );
 }
@@ -63,6 +58,8 @@ export function StageBox({ legend = true }: { readonly legend?: boolean }) {
 function LabOverlay({ phone }: { readonly phone: boolean }) {
   const touch = useMedia("(pointer: coarse)");
   const links = usePage((page) => page.manifest?.links);
+  // The explanation pane shows the legend while the canvas is narrow.
+  const hasColumn = usePage(showsToolColumn);
   if (links === undefined) return null;
   return (
     <div className={styles.overlay}>
@@ -73,7 +70,7 @@ function LabOverlay({ phone }: { readonly phone: boolean }) {
       <div className={styles.overlayBottom}>
         {/* The manifest lists each link once per direction. */}
         <GestureHint touch={touch} showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS} />
-        {!phone && <Legend />}
+        {!phone && !hasColumn && <Legend />}
       </div>
     </div>
   );

@@ -43,7 +43,6 @@ const lab = createLab({
   },
   dark: isDark(),
   reducedMotion: isReduced(),
-  tall: window.innerHeight >= 800,
 });
 
 watchMissingParts(lab);

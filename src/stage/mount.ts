@@ -112,8 +112,9 @@ class MountedStage implements Stage, Held {
       place: (event) => this.placeOf(event.clientX, event.clientY),
       under: (at, touch) => hands.clickTarget(at, touch),
       hover: (target, at) => {
-        if (this.explain(at) || !at) this.tooltip.hide();
-        else this.tooltip.hover(this.toRoot(at), target, this.anchorOf(target, at));
+        this.explain(at);
+        if (at) this.tooltip.hover(this.toRoot(at), target, this.anchorOf(target, at));
+        else this.tooltip.hide();
         hands.hover(target, at);
       },
       draws: (at) => hands.draws(at),

@@ -37,8 +37,6 @@ export interface Surroundings {
   readonly showAddress: (hash: string, before?: string) => void;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
-  /** Whether the window is high enough for everything at once. */
-  readonly tall: boolean;
 }
 
 /** What can be taken away of the picture on the stage. */
@@ -77,7 +75,7 @@ export interface Lab extends Controls, Transport, Lanes, Queries, Interventions,
 }
 
 export function createLab(around: Surroundings): Lab {
-  const page = createStore<Page>(() => firstPage(around.dark, around.reducedMotion, around.tall));
+  const page = createStore<Page>(() => firstPage(around.dark, around.reducedMotion));
   const taps = new Taps((callback) => around.display.request(callback));
   const simulation = new Simulation(page, around.makeWorker, around.now, taps);
   const { live, playback } = simulation;

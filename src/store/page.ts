@@ -151,8 +151,12 @@ export interface Page {
   readonly notice: string | null;
 }
 
-/** `tall`: there is room for the drawer beside a stage of decent size. */
-export function firstPage(dark: boolean, reducedMotion: boolean, tall: boolean): Page {
+/** Returns whether a wide screen shows the column of panels beside the canvas. */
+export function showsToolColumn({ moreTools, panel }: Page): boolean {
+  return moreTools || panel !== null;
+}
+
+export function firstPage(dark: boolean, reducedMotion: boolean): Page {
   const theme = remembered("theme", ["auto", "light", "dark"], "auto");
   return {
     lesson: null,
@@ -185,7 +189,7 @@ export function firstPage(dark: boolean, reducedMotion: boolean, tall: boolean):
     replacedRuns: [],
     attempt: null,
     drawer: "dashboard",
-    drawerOpen: remembered("drawer", ["open", "closed"], tall ? "open" : "closed") === "open",
+    drawerOpen: remembered("drawer", ["open", "closed"], "closed") === "open",
     question: null,
     why: null,
     explained: null,

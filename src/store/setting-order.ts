@@ -7,8 +7,13 @@ const UNITS: Readonly<Record<string, number>> = { "": 1, "%": 1, ms: 0.001, s: 1
 /** Words that belong below every number. Any other word (`all`, `unlimited`) follows the numbers. */
 const LOWEST: ReadonlySet<string> = new Set(["off", "none", "small"]);
 
-/** Sorts numeric values in ascending order. A list with fewer than two numbers keeps its order. */
+/** Levels of traffic, in ascending order. */
+const TRAFFIC = ["off", "light", "on", "busy", "rush"];
+
+/** Sorts numbers and levels of traffic in ascending order. Any other list keeps its order. */
 export function inDisplayOrder(values: Values): Values {
+  if (values.every(({ value }) => TRAFFIC.includes(value)))
+    return values.toSorted((a, b) => TRAFFIC.indexOf(a.value) - TRAFFIC.indexOf(b.value));
   const ranked = values.map((choice) => ({ choice, rank: rankOf(choice.value) }));
   if (ranked.filter(({ rank }) => Number.isFinite(rank)).length < 2) return values;
   return ranked

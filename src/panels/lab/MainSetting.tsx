@@ -19,8 +19,8 @@ const MAX_WIDTH = { narrow: 42, wide: 66 };
 const PADDING = 4;
 
 const ON_OFF = [
-  { value: "on", label: "On" },
   { value: "off", label: "Off" },
+  { value: "on", label: "On" },
 ];
 
 /** The lesson's most important choice, such as CP or AP. */

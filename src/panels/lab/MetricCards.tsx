@@ -3,7 +3,7 @@ import { usePage } from "../lab-context.ts";
 import { shortNumber, unitText } from "../over-stage/Readings.tsx";
 import styles from "./MetricCards.module.css";
 
-const SPARKLINE = { width: 56, height: 20 };
+const SPARKLINE = { width: 56, height: 16 };
 
 /** The lab's headline metrics, each with a sparkline of its recent history. */
 export function MetricCards() {
@@ -45,6 +45,7 @@ function Sparkline({ history, unit }: MetricCard) {
   });
   return (
     <svg aria-hidden="true" width={width} height={height}>
+      <rect x={-3} y={-3} width={width + 6} height={height + 6} rx={4} />
       <path d={path.join("")} />
     </svg>
   );

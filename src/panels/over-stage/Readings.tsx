@@ -6,21 +6,15 @@ import styles from "./OverStage.module.css";
 const IN_THE_CORNER = 3;
 
 /** The numbers worth watching of the run on the stage. */
-export function Readings({ inLine = false }: { readonly inLine?: boolean }) {
-  return <ReadingsOf readings={useRun((run) => run.readings)} inLine={inLine} />;
+export function Readings() {
+  return <ReadingsOf readings={useRun((run) => run.readings)} />;
 }
 
 /** A few in the corner of the stage, many in a line above it. */
-export function ReadingsOf({
-  readings: all,
-  inLine = false,
-}: {
-  readonly readings: Run["readings"];
-  readonly inLine?: boolean;
-}) {
+export function ReadingsOf({ readings: all }: { readonly readings: Run["readings"] }) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
-  const many = inLine || large || all.length > IN_THE_CORNER;
+  const many = large || all.length > IN_THE_CORNER;
   // In a line that wraps, what is not measured yet only takes room.
   const readings = many ? all.filter((reading) => reading.value !== null) : all;
   return (

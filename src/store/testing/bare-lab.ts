@@ -16,6 +16,5 @@ export function bareLab(
     showAddress,
     dark: false,
     reducedMotion: true,
-    tall: true,
   });
 }
