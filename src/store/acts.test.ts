@@ -162,6 +162,6 @@ test("all is made well with the lines that are needed, and no others", () => {
     },
   );
   expect(makeWell(ill)).toBe(
-    "heal; release timers; loss n1>n2 0%; restart n1; resume n2; slow n2 0ms; drift n2 1; clock n2 0ms",
+    "heal; restart n1; resume n2; release timers; loss n1>n2 0%; slow n2 0ms; drift n2 1; clock n2 0ms",
   );
 });

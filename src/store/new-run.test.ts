@@ -167,7 +167,7 @@ describe("a knob that is chosen before the start", () => {
     expect(lab.page.getState().manifest?.nodes).toHaveLength(3);
     expect(lab.page.getState().selected).toBeNull();
     expect(lab.page.getState().toast?.text).toBe(
-      "A new run: Servers 3. What you did stays with the run before: the browser’s way back leads there.",
+      "Started a new run (Servers: 3). Undo takes you back.",
     );
     const [{ hash, before } = { hash: "", before: "" }] = bench.addresses;
     expect(await runIn(hash)).toContain("set servers 3");
@@ -216,7 +216,7 @@ describe("a run that the lesson sets up", () => {
       "scenario raft-election\nseed 7\nset start figure-7\nuntil 1s",
     );
     expect(await runIn(bench.addresses[0]!.before!)).toContain("rule pre-vote off");
-    expect(lab.page.getState().toast?.text).toMatch(/^A new run: Figure 7\. What you did stays/);
+    expect(lab.page.getState().toast?.text).toMatch(/^Started a new run \(Figure 7\)/);
     await lab.preset("lucky");
     expect(bench.opened.at(-1)).toBe("scenario raft-election\nseed 7\nseed 99");
   });

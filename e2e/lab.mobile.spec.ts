@@ -1,0 +1,68 @@
+/** A newcomer's first minutes in the lab, by touch on a small phone. */
+import { expect, test, type CDPSession } from "@playwright/test";
+import { Lab, type Place } from "./pages/lab.ts";
+
+test.use({ viewport: { width: 360, height: 640 } });
+
+let lab: Lab;
+let session: CDPSession;
+test.beforeEach(async ({ page }) => {
+  lab = new Lab(page);
+  await lab.open("cap");
+  session = await page.context().newCDPSession(page);
+});
+test.afterEach(() => expect(lab.complaints).toEqual([]));
+
+/** Puts fingers down, moves them all by the same amount, and lifts them. */
+async function swipe(fingers: readonly Place[], by: Place): Promise<void> {
+  const at = (part: number) =>
+    fingers.map(({ x, y }, id) => ({ id, x: x + by.x * part, y: y + by.y * part }));
+  await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: at(0) });
+  for (const part of [0.25, 0.5, 0.75, 1])
+    await session.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: at(part) });
+  await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+}
+
+test("crash, cut, partition, switch the mode, and switch the level, without scrolling", async ({
+  page,
+}) => {
+  await expect(page.locator("[data-gesture-hint]")).toContainText("Tap a server");
+  await lab.node("n3").tap();
+  await expect(lab.button("Undo crash n3")).toBeVisible();
+  await lab.link("n2", "n4").tap();
+  await expect(lab.button("Undo cut n2-n4")).toBeVisible();
+  const [n2, n3] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n3"))];
+  await swipe([{ x: (n2.x + n3.x) / 2, y: n3.y - 20 }], { x: 0, y: 230 });
+  await expect(lab.button("Undo partition n1 n2 c1 | n3 n4 n5 c2")).toBeVisible();
+  await page.getByRole("radio", { name: "AP available" }).tap();
+  await expect(lab.button("Undo set mode AP")).toBeVisible();
+  await page.getByRole("radio", { name: "Like I’m five" }).tap();
+  await expect(lab.rightNow).toContainText("The network is split");
+  expect(await page.locator("main").evaluate((main) => main.scrollTop)).toBe(0);
+});
+
+test("a long press opens the menu without crashing the node", async ({ page }) => {
+  const touchPoints = [await lab.placeOf(lab.node("n1"))];
+  await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints });
+  await expect(page.getByRole("menu")).toBeVisible();
+  await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await page.getByRole("menuitem", { name: "Inspect" }).tap();
+  await expect(page.getByRole("dialog", { name: "Inspector" })).toContainText("n1");
+  expect(await lab.state()).toMatchObject({ nodes: { 0: { id: "n1", status: "up" } } });
+});
+
+test("two fingers pan without partitioning", async () => {
+  const before = await lab.placeOf(lab.node("n1"));
+  await expect(async () => {
+    await swipe(
+      [
+        { x: 30, y: 360 },
+        { x: 90, y: 360 },
+      ],
+      { x: 60, y: -40 },
+    );
+    await expect(lab.button("Reset view")).toBeVisible({ timeout: 500 });
+  }).toPass();
+  expect((await lab.placeOf(lab.node("n1"))).x).toBeGreaterThan(before.x + 30);
+  await expect(lab.button("Undo")).toBeDisabled();
+});

@@ -1,0 +1,256 @@
+/** A newcomer's first minutes in the lab, with a mouse and a keyboard. */
+import { expect, test } from "@playwright/test";
+import { Lab } from "./pages/lab.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+let lab: Lab;
+test.beforeEach(({ page }) => {
+  lab = new Lab(page);
+});
+test.afterEach(() => expect(lab.complaints).toEqual([]));
+
+const statusOf = async (id: string) => (await lab.state()).nodes.find((n) => n.id === id)?.status;
+const WEST = ["n1", "n2", "c1"];
+const EAST = ["n3", "n4", "n5", "c2"];
+
+test("entered from a scene, the lab has traffic, and an outage shows within seconds", async ({
+  page,
+}) => {
+  await page.goto("./#/cap");
+  await expect(lab.node("n1")).toBeVisible();
+  await lab.button("Lab").click();
+  await expect(page).toHaveURL(/#\/cap\/lab$/);
+  await expect.poll(async () => (await lab.state()).playing).toBe(true);
+  await lab.pause();
+  expect(await lab.script()).toMatch(/^at \S+ set workload on$/m);
+  await expect(lab.button("Undo")).toBeDisabled();
+
+  await lab.goTo(6);
+  await expect(lab.metrics).toContainText("100%");
+  await lab.node("n3").click();
+  await lab.drawPartition(WEST, EAST);
+  await lab.goTo(9);
+  await expect(lab.rightNow).toContainText(/c1 and c2 (aren’t being served|are stuck)/);
+  await expect(lab.metrics).not.toContainText("100%");
+  await lab.turn("AP available");
+  await lab.goTo(16);
+  await expect(lab.metrics).toContainText("100%");
+  await expect(lab.rightNow).toContainText("In AP mode");
+});
+
+test("an old link to the laboratory still opens the lab", async ({ page }) => {
+  await page.goto("./#/cap/laboratory");
+  await expect(lab.button("More tools")).toBeVisible();
+});
+
+test("a click crashes a node and another restarts it, and the pane says why it still works", async () => {
+  await lab.open("cap");
+  await lab.node("n3").click();
+  await expect.poll(() => statusOf("n3")).toBe("crashed");
+  await expect(lab.rightNow).toContainText("n3 is down");
+  await lab.goTo(3);
+  await expect(lab.rightNow).toContainText("Still working");
+  await expect(lab.rightNow).toContainText("majority");
+  await lab.node("n3").click();
+  await expect.poll(() => statusOf("n3")).toBe("up");
+});
+
+test("clicks on a client send requests, and its menu can crash it", async ({ page }) => {
+  await lab.open("cap");
+  await lab.node("c1").click();
+  await expect(lab.button("Undo client c1 write x v1")).toBeVisible();
+  await lab.node("c1").click();
+  await expect(lab.button("Undo client c1 read x")).toBeVisible();
+  await lab.node("c1").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Crash" }).click();
+  await expect.poll(() => statusOf("c1")).toBe("crashed");
+  await lab.node("c1").click();
+  await expect.poll(() => statusOf("c1")).toBe("up");
+});
+
+test("a click on a passing message cuts its link, and a second click heals it", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  await lab.goTo(0.13);
+  const message = page.getByRole("button", { name: /^Message .* from n1 to n2/ });
+  const { x, y } = await lab.placeOf(message);
+  await page.mouse.click(x, y);
+  await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut$/);
+  await lab.link("n1", "n2").click();
+  await expect(lab.link("n1", "n2")).not.toHaveAccessibleName(/cut/);
+  expect(await lab.script()).not.toMatch(/move|drop|deliver/);
+});
+
+test("the run keeps playing after a message is clicked or dragged", async ({ page }) => {
+  await lab.open("cap");
+  await page.evaluate(() => window.netsplit.do("latency all 600s"));
+  await lab.goTo(0.1);
+  const [id] = await lab.messages();
+  await page.evaluate((line) => window.netsplit.do(line), `move m${id} 50%`);
+  await lab.goTo(0.11);
+  const [from, to] = [await lab.placeOf(lab.message(id!)), await lab.beside(id!, 0, 120)];
+  await lab.play();
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 5 });
+  expect((await lab.state()).playing).toBe(false);
+  await page.mouse.up();
+  await expect(lab.button(`Undo drop m${id}`)).toBeVisible();
+  expect((await lab.state()).playing).toBe(true);
+});
+
+test("a click that slips a few pixels cuts the link and doesn’t partition the network", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  const { x, y } = await lab.placeOf(lab.link("n1", "n3"));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 3, y + 14, { steps: 3 });
+  await page.mouse.up();
+  await expect(lab.button("Undo cut n1-n3")).toBeVisible();
+});
+
+test("hovering says what a click does, and Inspect leaves the explanation in place", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  const tooltip = page.locator("[data-tooltip]");
+  await lab.link("n2", "n4").hover();
+  await expect(tooltip).toContainText("Click to cut n2–n4");
+  await lab.node("c2").hover();
+  await expect(tooltip).toContainText("Click to send “write x v1”");
+  await lab.node("n5").hover();
+  await expect(tooltip).toContainText("Click to crash n5");
+  const { x, y } = await lab.placeOf(tooltip.getByRole("button", { name: "Inspect" }));
+  await page.mouse.move(x, y, { steps: 4 });
+  await tooltip.getByRole("button", { name: "Inspect" }).click();
+  await expect(page.getByRole("region", { name: "Inspector" })).toContainText("n5");
+  await expect(lab.rightNow).toBeInViewport();
+  expect(await statusOf("n5")).toBe("up");
+  await lab.button("Close").click();
+  await expect(page.getByRole("region", { name: "Inspector" })).toHaveCount(0);
+});
+
+test("the keyboard can do what the mouse can", async ({ page }) => {
+  await lab.open("cap");
+  await lab.node("n1").focus();
+  await expect(lab.node("n1")).toHaveAttribute("aria-description", "Press to crash n1");
+  await page.keyboard.press("Enter");
+  await expect.poll(() => statusOf("n1")).toBe("crashed");
+  await lab.link("n2", "n4").focus();
+  await page.keyboard.press("ContextMenu");
+  await page.getByRole("menuitem", { name: "Cut n2 → n4" }).press("Enter");
+  await expect(lab.rightNow).toContainText("n4 can’t hear n2");
+  await page.getByRole("slider", { name: "Traffic" }).press("ArrowRight");
+  await expect(lab.button("Undo set workload busy")).toBeVisible();
+  await page.keyboard.press("h");
+  await expect.poll(() => statusOf("n1")).toBe("up");
+});
+
+test("“Heal all” also restarts crashed nodes, and Undo takes that back", async () => {
+  await lab.open("cap");
+  await lab.node("n3").click();
+  await lab.drawPartition(WEST, EAST);
+  await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
+  await lab.button("Heal all").click();
+  await expect(lab.rightNow).toContainText("No faults right now");
+  expect(await statusOf("n3")).toBe("up");
+  await lab.button(/^Undo/).click();
+  await expect.poll(() => statusOf("n3")).toBe("crashed");
+  await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
+});
+
+test("Undo returns to the run that a start-time setting replaced", async ({ page }) => {
+  await lab.open("raft-replication");
+  await lab.goTo(3);
+  await lab.node("n5").click();
+  await expect.poll(() => statusOf("n5")).toBe("crashed");
+  const { hash } = await lab.state();
+  await page.evaluate(() => window.netsplit.do("set servers 3"));
+  await expect(lab.node("n5")).toHaveCount(0);
+  await lab.pause();
+  await lab.button(/^Undo Servers/).click();
+  await expect.poll(async () => (await lab.state()).hash).toBe(hash);
+});
+
+test("the hint fades once its gestures have been used, and stays away", async ({ page }) => {
+  await lab.open("cap");
+  const hint = page.locator("[data-gesture-hint]");
+  await lab.node("n3").click();
+  await lab.link("n2", "n4").click();
+  await expect(lab.button("Undo cut n2-n4")).toBeVisible();
+  await expect(hint).toHaveAttribute("data-done", "false");
+  await lab.drawPartition(WEST, EAST);
+  await expect(hint).toBeHidden();
+  await page.reload();
+  await expect(hint).toHaveAttribute("data-done", "true");
+});
+
+test("the middle button pans, and “Reset view” undoes it", async ({ page }) => {
+  await lab.open("cap");
+  const before = await lab.placeOf(lab.node("n1"));
+  await expect(async () => {
+    await page.mouse.move(100, 700);
+    await page.mouse.down({ button: "middle" });
+    await page.mouse.move(180, 660, { steps: 3 });
+    await page.mouse.up({ button: "middle" });
+    await expect(lab.button("Reset view")).toBeVisible({ timeout: 500 });
+  }).toPass();
+  const after = await lab.placeOf(lab.node("n1"));
+  expect([after.x - before.x, after.y - before.y].map(Math.round)).toEqual([80, -40]);
+  await lab.node("n1").click();
+  await expect.poll(() => statusOf("n1")).toBe("crashed");
+  await lab.button("Reset view").click();
+  expect(await lab.placeOf(lab.node("n1"))).toEqual(before);
+});
+
+test("one explanation level applies to the pane, the log, the lesson, and the glossary", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  const level = (name: string) => page.getByRole("radio", { name });
+  const article = page.getByRole("article", { name: "Deep dive" });
+  await expect(level("Student")).toBeChecked();
+  await expect(article).toHaveCount(0);
+  await lab.node("n3").click();
+  await lab.openView("Event log");
+  const log = page.getByRole("region", { name: "Other views of the run" });
+  await expect(log).toContainText(/n3 crashe[sd]/);
+
+  await level("Expert").check();
+  await expect(article).toContainText("Gilbert and Lynch");
+  await level("Like I’m five").check();
+  await expect(lab.rightNow).toContainText("n3 is asleep");
+  await expect(log).toContainText("asleep");
+  await page.getByRole("link", { name: "Lesson", exact: true }).click();
+  await expect(level("Like I’m five")).toBeChecked();
+  await page.goto("./#/glossary");
+  await page.reload();
+  await expect(level("Like I’m five")).toBeChecked();
+});
+
+test("“More tools” remembers that it was opened, and Ctrl K reaches what it hides", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  expect(await axeViolations(page)).toEqual([]);
+  await expect(page.getByRole("tab")).toHaveCount(0);
+  await lab.run("Go to Sequence diagram");
+  await expect(lab.tab("Sequence diagram")).toBeFocused();
+  await lab.button("More tools").click();
+  await expect(page.getByRole("tab")).toHaveCount(0);
+  await lab.button("More tools").click();
+  await page.reload();
+  await expect(lab.tab("Faults")).toBeVisible();
+});
+
+test("numeric choices are listed in order", async ({ page }) => {
+  await lab.open("consistent-hashing");
+  await lab.openPanel("Settings");
+  const settings = page.getByRole("region", { name: "Settings" });
+  await expect(
+    settings.getByRole("combobox", { name: "Virtual nodes" }).getByRole("option"),
+  ).toHaveText(["1", "2", "5", "10", "20", "50", "100", "200"]);
+});

@@ -1,0 +1,46 @@
+/** Measures what a newcomer sees when a lab opens. */
+import type { Page } from "@playwright/test";
+
+export interface FirstScreen {
+  /** The names of the visible controls. */
+  readonly controls: readonly string[];
+  /** The fraction of the window that the canvas covers. */
+  readonly canvasShare: number;
+  /** The nodes that the main setting, a metric, the hint, or the legend overlaps. */
+  readonly coveredNodes: readonly string[];
+}
+
+/** A segmented switch counts as one control. Nodes, links, and links inside text don't count. */
+export function measureFirstScreen(page: Page): Promise<FirstScreen> {
+  return page.evaluate(() => {
+    const all = (selector: string): Element[] => [...document.querySelectorAll(selector)];
+    const isOnScreen = (element: Element): boolean => {
+      const { width, height, top, bottom } = element.getBoundingClientRect();
+      const isShown = element.checkVisibility({ visibilityProperty: true });
+      return isShown && width > 1 && height > 1 && top < innerHeight && bottom > 0;
+    };
+    const controls = all(
+      "a[href], button, input, select, summary, [role=button], [role=slider], [role=separator]",
+    )
+      .filter((control) => !control.closest("[data-node], [data-link], [data-message], p, li"))
+      .filter(isOnScreen)
+      .map((control) => control.closest("fieldset, label") ?? control);
+    const overlays = all("[data-main-setting], #stage dl > div, #stage p > span, #stage li")
+      .filter(isOnScreen)
+      .map((overlay) => overlay.getBoundingClientRect());
+    const isCovered = (node: Element): boolean => {
+      const { left, right, top, bottom } = node.getBoundingClientRect();
+      return overlays.some(
+        (o) => o.left < right && o.right > left && o.top < bottom && o.bottom > top,
+      );
+    };
+    const canvas = document.querySelector("#stage canvas")!.getBoundingClientRect();
+    return {
+      controls: [...new Set(controls)].map((one) => one.ariaLabel ?? one.textContent),
+      canvasShare: (canvas.width * canvas.height) / (innerWidth * innerHeight),
+      coveredNodes: all("[data-node]")
+        .filter(isCovered)
+        .map((node) => node.getAttribute("data-node")!),
+    };
+  });
+}

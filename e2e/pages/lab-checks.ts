@@ -1,0 +1,36 @@
+/** What every lab must offer on its first screen, on a laptop and on a phone. */
+import { expect } from "@playwright/test";
+import { measureFirstScreen } from "./first-screen.ts";
+import type { Lab } from "./lab.ts";
+
+const MAX_CONTROLS = 16;
+const MIN_CANVAS_SHARE = 0.6;
+
+/** Checks the open lab in a 1440 × 900 window. */
+export async function expectQuietFirstScreen(lab: Lab): Promise<void> {
+  for (const name of ["This system", "Right now", "Try this"])
+    await expect(lab.page.getByRole("region", { name })).toBeInViewport();
+  const { controls, canvasShare, coveredNodes } = await measureFirstScreen(lab.page);
+  expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(MAX_CONTROLS);
+  expect(controls).toContain("Netsplit home");
+  expect(canvasShare).toBeGreaterThanOrEqual(MIN_CANVAS_SHARE);
+  expect(coveredNodes).toEqual([]);
+}
+
+/** Checks the open lab on a 360 × 640 screen. */
+export async function expectPhoneFirstScreen(lab: Lab): Promise<void> {
+  const { page } = lab;
+  await page.setViewportSize({ width: 360, height: 640 });
+  await expect(page.getByRole("button", { name: "Present" })).toHaveCount(0);
+  const essentials = [
+    lab.stage,
+    page.locator("[data-main-setting]"),
+    page.locator("[data-gesture-hint]"),
+    lab.metrics.locator("dd").first(),
+    lab.button(/^Undo/),
+    lab.button("More tools"),
+    page.getByRole("group", { name: "Explanation level" }),
+  ];
+  for (const part of essentials) await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect.poll(async () => (await measureFirstScreen(page)).coveredNodes).toEqual([]);
+}

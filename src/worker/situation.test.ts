@@ -1,0 +1,84 @@
+/** The explanation pane and the headline metrics, checked against runs of the CAP lesson whose outcome is known. */
+import { beforeEach, expect, test } from "vitest";
+import { SECOND } from "../kernel/time.ts";
+import { scenario } from "../scenarios/cap/scenario.ts";
+import { nextSuggestion } from "../wire/situation.ts";
+import { LabSession } from "./testing/lab-session.ts";
+
+const SPLIT = "partition n1 n2 c1 | n3 n4 n5 c2";
+
+let lab: LabSession;
+beforeEach(async () => {
+  lab = await LabSession.open(scenario);
+  await lab.play(60 * SECOND);
+});
+
+test("a healthy minute doesn’t hide an outage, and an outage doesn’t outlast its repair", async () => {
+  expect(lab.metrics[0]).toMatchObject({ value: 100, tone: "good" });
+  await lab.act(`crash n3; ${SPLIT}`);
+  expect(await lab.timeUntil(() => lab.metrics[0]!.value !== 100, 3 * SECOND)).toBeLessThan(
+    1.5 * SECOND,
+  );
+  await lab.play(5 * SECOND);
+  expect(lab.metrics.map(({ value }) => value)).toEqual([0, 0, null]);
+  expect(lab.situation().headline).toBe("c1 and c2 aren’t being served");
+  await lab.act("heal; restart n3");
+  await lab.play(7 * SECOND);
+  expect(lab.metrics[0]!.value).toBe(100);
+  expect(lab.situation()).toMatchObject({ outcome: "working", headline: "No faults right now" });
+});
+
+test("a client that hangs counts against the success rate before its request fails", async () => {
+  await lab.act("hold all; client c1 read x");
+  await lab.play(1.1 * SECOND);
+  expect(lab.situation().headline).toMatch(/^c1 .*stuck waiting$/);
+  expect(lab.metrics[0]!.value).toBeLessThan(100);
+});
+
+test("only the side without a majority is reported as unserved", async () => {
+  await lab.act(SPLIT);
+  await lab.play(6 * SECOND);
+  const { headline, facts } = lab.situation();
+  expect(headline).toBe("c1 isn’t being served");
+  expect(facts[0]).toBe("n1, n2, and c1 can’t reach n3, n4, n5, and c2.");
+});
+
+test("“still working” waits for a request that began after the fault", async () => {
+  await lab.act("crash n3");
+  expect(lab.situation()).toMatchObject({ outcome: "waiting", headline: "n3 is down" });
+  const waited = await lab.timeUntil(
+    () => lab.situation().headline === "Still working",
+    3 * SECOND,
+  );
+  // A request in CP mode takes two round trips of at least 160 ms each.
+  expect(waited).toBeGreaterThan(0.32 * SECOND);
+  expect(waited).toBeLessThan(2 * SECOND);
+});
+
+test("stale answers are never reported as working", async () => {
+  await lab.act(`set mode AP; ${SPLIT}`);
+  await lab.play(5 * SECOND);
+  let staleMoments = 0;
+  for (let i = 0; i < 40; i++) {
+    await lab.play(SECOND / 2);
+    if (lab.metrics[1]!.value === 0) continue;
+    staleMoments++;
+    expect(lab.situation().outcome).toBe("degraded");
+  }
+  expect(staleMoments).toBeGreaterThan(10);
+});
+
+test("rewinding shows the same text and metrics as the first pass", async () => {
+  const snapshot = () => [lab.situation(), lab.metrics, nextSuggestion(lab.run, lab.guide, "five")];
+  const beforeFault = snapshot();
+  await lab.play(SECOND);
+  await lab.act(SPLIT);
+  await lab.play(2 * SECOND);
+  const duringFault = snapshot();
+  expect(duringFault[2]).not.toBe(beforeFault[2]);
+  await lab.play(10 * SECOND);
+  await lab.play(-10 * SECOND);
+  expect(snapshot()).toEqual(duringFault);
+  await lab.play(-3 * SECOND);
+  expect(snapshot()).toEqual(beforeFault);
+});
