@@ -4,6 +4,7 @@ import { describeOperation, printValue } from "../kernel/operation.ts";
 import type { MessageView, Presenter } from "../kernel/view.ts";
 import { REFUSED, type ClientContext } from "./client.ts";
 import { inMemory, onDisk, presenterOf, type ModeLook } from "./look.ts";
+import { workloadKnob } from "./workload.ts";
 
 export const clientLook = {
   role: "client",
@@ -34,13 +35,18 @@ export function clientPresenter(message: (message: Message) => MessageView): Pre
           ...inMemory(
             ["asks", target, "The server it takes for the right one to ask."],
             ["attempts", attempts, "How often it has asked for the present operation."],
-            ["workload", knobs["workload"] === "off" ? "off" : "on"],
+            ["workload", workloadLabel(knobs)],
           ),
           ...inMemory({ waiting: queue.map(describeOperation).join(", ") || null }),
         ],
       };
     },
   });
+}
+
+/** Names a client's workload the way the traffic slider does. A client without that setting runs at the normal rate. */
+export function workloadLabel({ workload = "on" }: ClientContext["knobs"]): string {
+  return workloadKnob.values.find(({ value }) => value === workload)?.label ?? workload;
 }
 
 /** What became of its last operation. */

@@ -2,6 +2,7 @@
 import type { Message } from "../../kernel/behavior.ts";
 import { describeOperation, printValue } from "../../kernel/operation.ts";
 import type { Badge, Cell, Field, MessageView, Presenter } from "../../kernel/view.ts";
+import { workloadLabel } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";
 import type { ClientContext } from "./client.ts";
@@ -176,7 +177,7 @@ const client = presenterOf<ClientContext>({
         ...onDisk({ operations: op, "has met": seen === null ? "nothing yet" : printHLC(seen) }),
         ...inMemory({
           asks: target,
-          workload: knobs["workload"] === "off" ? "off" : "on",
+          workload: workloadLabel(knobs),
           waiting: queue.map(describeOperation).join(", ") || null,
         }),
       ],

@@ -11,6 +11,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { meters } from "./meters.ts";
 import { monitors } from "./promises.ts";
 import { REPLICA, replicaNode } from "./replica.ts";
@@ -92,4 +93,5 @@ export const scenario = lesson({
     "large-table": ["set table 3000", "set replicas 2", "set workload off"],
   }),
   convictions,
+  lab,
 });

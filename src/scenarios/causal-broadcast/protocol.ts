@@ -10,6 +10,7 @@ import type { Boot, Effect, NodeId, Stimulus } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
+import { atWorkload } from "../../protocols/client-parts.ts";
 import type { Received } from "../../protocols/machine.ts";
 import { planning } from "../../protocols/plan.ts";
 import { program, type Plan } from "../../protocols/program.ts";
@@ -185,7 +186,7 @@ const kit = program<Member, typeof notes, ChatMessage>()({
     nextQuestion: ({ knobs, peers }, luck) =>
       knobs["workload"] === "off"
         ? 60 * MINUTE
-        : between(luck, 0.5 * SECOND, 2 * peers.length * SECOND),
+        : atWorkload(between(luck, 0.5 * SECOND, 2 * peers.length * SECOND), knobs["workload"]),
     nextStatus: () => 2 * SECOND,
   },
 });

@@ -7,6 +7,7 @@ import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { NAMES } from "./en/talk.ts";
+import { lab } from "./lab.ts";
 import { chats, overtaking } from "./meters.ts";
 import { causalDelivery } from "./promise.ts";
 import { MEMBER, memberNode } from "./protocol.ts";
@@ -41,4 +42,5 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 25 * SECOND,
   convictions,
+  lab,
 });

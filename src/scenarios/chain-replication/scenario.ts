@@ -10,6 +10,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { masterNode } from "./master.ts";
 import { MASTER, SERVER } from "./messages.ts";
 import { meters } from "./meters.ts";
@@ -79,4 +80,5 @@ export const scenario = lesson({
   }),
   recovery: 15 * SECOND,
   convictions,
+  lab,
 });

@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "clock-skew",
-  title: "Wall clocks and lost updates",
+  title: "Clock skew and hybrid logical clocks",
   chapter: "Time and order",
   promise: "The later write wins, says the rule. But later by whose clock?",
   prerequisites: ["lamport-clocks"],

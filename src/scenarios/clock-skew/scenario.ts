@@ -16,6 +16,7 @@ import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/world.ts
 import { group, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { dataOperations, serviceLinks } from "../../protocols/workload.ts";
 import convictions from "./convictions.json" with { type: "json" };
+import { lab } from "./lab.ts";
 import { HOMES, troubles } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
@@ -99,4 +100,5 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 10 * SECOND,
   convictions,
+  lab,
 });

@@ -23,6 +23,7 @@ import { presetsOf } from "../../protocols/presets.ts";
 import { dataOperations, workloadKnob } from "../../protocols/workload.ts";
 import convictions from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
+import { lab } from "./lab.ts";
 import { explainingOrder } from "./order.ts";
 import { answerFirstAndAsk, askFarAway, bothWrite, eachAsksTheOther, lost } from "./troubles.ts";
 
@@ -147,4 +148,5 @@ export const scenario = lesson({
   pace: 0.35,
   recovery: 8 * SECOND,
   convictions,
+  lab,
 });

@@ -11,6 +11,7 @@ import { hashingOperations } from "../../protocols/consistent-hashing/nodes.ts";
 import { hashingLegend, hashingPresenters } from "../../protocols/consistent-hashing/view.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import convictions from "./convictions.json" with { type: "json" };
+import { lab } from "./lab.ts";
 import { troubles } from "./troubles.ts";
 import { KEYS, links, MEMBERS, villageOf } from "./village.ts";
 import { rules } from "./en/rules.ts";
@@ -42,4 +43,5 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 12 * SECOND,
   convictions,
+  lab,
 });

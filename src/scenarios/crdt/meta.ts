@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "crdt",
-  title: "Conflict-free data types",
+  title: "CRDTs",
   chapter: "Replication and consistency",
   promise:
     "Three people change one list, one text, one count, and nobody asks: how does it all come to one?",

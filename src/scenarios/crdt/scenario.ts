@@ -19,6 +19,7 @@ import { REPLICA, valuesHeld } from "../../protocols/crdt/world.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { workloadKnob } from "../../protocols/workload.ts";
 import convictions from "./convictions.json" with { type: "json" };
+import { lab } from "./lab.ts";
 import { troubles } from "./troubles.ts";
 
 const schema: Schema = {
@@ -114,4 +115,5 @@ export const scenario = lesson({
   presets: troubles,
   recovery: 10 * SECOND,
   convictions,
+  lab,
 });

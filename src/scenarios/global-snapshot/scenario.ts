@@ -6,6 +6,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "./meters.ts";
 import { conservation, consistentCut } from "./promises.ts";
 import { bankNode } from "./protocol.ts";
@@ -40,4 +41,5 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 25 * SECOND,
   convictions,
+  lab,
 });

@@ -11,6 +11,7 @@ import { MEMBER } from "../../protocols/epidemic/state.ts";
 import { epidemicLegend, memberPresenter } from "../../protocols/epidemic/view.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import convictions from "./convictions.json" with { type: "json" };
+import { lab } from "./lab.ts";
 import { placesOf } from "./places.ts";
 import { troubles } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
@@ -38,4 +39,5 @@ export const scenario = lesson({
   presets: troubles,
   recovery: 40 * SECOND,
   convictions,
+  lab,
 });

@@ -38,7 +38,8 @@ const kit = program<Doctor, typeof notes, Statement | Rollback>()({
     "all is answered": (doctor) => due(doctor) === null,
   },
   delays: {
-    thinkTime: (_, luck) => between(luck, 200 * MILLISECOND, 600 * MILLISECOND),
+    thinkTime: ({ knobs }, luck) =>
+      client.atWorkload(between(luck, 200 * MILLISECOND, 600 * MILLISECOND), knobs["workload"]),
     patience: () => 1_500 * MILLISECOND,
     backoff: (_, luck) => between(luck, 50 * MILLISECOND, 250 * MILLISECOND),
   },

@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "isolation",
-  title: "Isolation: transactions side by side",
+  title: "Transaction isolation levels",
   chapter: "Replication and consistency",
   promise:
     "What transactions may see of each other, what goes wrong then, and what each level forbids.",

@@ -11,6 +11,7 @@ import { doctor } from "./doctor.ts";
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import type { Rollback } from "./messages.ts";
 import { anomalies, antidependencies, orders, schedule } from "./meters.ts";
 import { monitors } from "./promises.ts";
@@ -59,4 +60,5 @@ export const scenario = lesson({
   presenters,
   legend,
   convictions,
+  lab,
 });

@@ -11,6 +11,7 @@ import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state
 import { processLegend, processPresenter } from "../../protocols/lamport-clocks/view.ts";
 import { PROCESS } from "../../protocols/lamport-clocks/world.ts";
 import convictions from "./convictions.json" with { type: "json" };
+import { lab } from "./lab.ts";
 import { troubles } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
@@ -54,4 +55,5 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 15 * SECOND,
   convictions,
+  lab,
 });

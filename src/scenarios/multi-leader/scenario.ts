@@ -10,6 +10,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { LEADER, leaderNode, placeOf } from "./leader.ts";
 import { meters } from "./meters.ts";
 import { monitors } from "./promises.ts";
@@ -101,4 +102,5 @@ export const scenario = lesson({
   }),
   recovery: 20 * SECOND,
   convictions,
+  lab,
 });

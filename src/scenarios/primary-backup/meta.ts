@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "primary-backup",
-  title: "Primary and backups",
+  title: "Primary-backup replication",
   chapter: "Replication and consistency",
   promise: "When may the primary say “done”? You choose, then crash it, and count what is lost.",
   prerequisites: [],

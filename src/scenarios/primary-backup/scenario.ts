@@ -16,6 +16,7 @@ import { replicationLegend, replicationPresenters } from "../../protocols/primar
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/world.ts";
 import convictions from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
+import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
@@ -101,4 +102,5 @@ export const scenario = lesson({
   presets,
   recovery: 8 * SECOND,
   convictions,
+  lab,
 });

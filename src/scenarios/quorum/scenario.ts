@@ -24,6 +24,7 @@ import { presetsOf } from "../../protocols/presets.ts";
 import { dataOperations, readsAndWrites, serviceLinks } from "../../protocols/workload.ts";
 import convictions from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
+import { lab } from "./lab.ts";
 import { apart, apartAndRead, bothWrite, SPLIT, threeWrites } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
@@ -132,4 +133,5 @@ export const scenario = lesson({
   pace: 0.35,
   recovery: 9 * SECOND,
   convictions,
+  lab,
 });

@@ -15,6 +15,7 @@ import {
   READ_YOUR_WRITES,
   WRITES_FOLLOW_READS,
 } from "./guarantees.ts";
+import { lab } from "./lab.ts";
 import { own, vectors } from "./meters.ts";
 import { promiseOf, SERVER } from "./promise.ts";
 import { server, SPREADING } from "./server.ts";
@@ -77,7 +78,7 @@ export const scenario = lesson({
     },
     {
       id: SPREADING,
-      label: "Spreading",
+      label: "Replication lag",
       help: "How long a write takes to reach another server, on average.",
       values: [
         { value: "1", label: "1 s" },
@@ -108,4 +109,5 @@ export const scenario = lesson({
   presenters,
   legend,
   convictions,
+  lab,
 });

@@ -9,6 +9,7 @@ import { directoryNode } from "./directory.ts";
 import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { DIRECTORY, SHARD } from "./messages.ts";
 import { meters } from "./meters.ts";
 import { monitors } from "./promises.ts";
@@ -65,4 +66,5 @@ export const scenario = lesson({
   presets,
   recovery: 6 * SECOND,
   convictions,
+  lab,
 });

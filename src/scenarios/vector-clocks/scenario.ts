@@ -2,6 +2,7 @@
 import { SECOND } from "../../kernel/time.ts";
 import { group, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import convictions from "./convictions.json" with { type: "json" };
+import { lab } from "./lab.ts";
 import { strongClockCondition } from "./promise.ts";
 import { processNode, type ProcessConfig } from "./protocol.ts";
 import { legend, presenter } from "./view.ts";
@@ -35,4 +36,5 @@ export const scenario = lesson({
   legend,
   pace: 0.4,
   convictions,
+  lab,
 });

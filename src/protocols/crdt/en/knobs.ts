@@ -6,23 +6,23 @@ import { OBJECT, OP_BASED, SPREAD, STATE_BASED } from "../state.ts";
 /** What is said of each type where one is chosen. */
 const TYPES: Readonly<Record<ObjectType, Required<Pick<KnobValue, "label" | "help">>>> = {
   "g-counter": {
-    label: "counter that grows",
+    label: "Grow-only counter",
     help: "G-counter: everybody counts its own, and the sum is shown.",
   },
   "pn-counter": {
-    label: "counter up and down",
+    label: "Up/down counter",
     help: "PN-counter: two counters that grow, and their difference is shown.",
   },
   "lww-register": {
-    label: "register",
+    label: "Register",
     help: "LWW-register: one value, and the last assignment wins.",
   },
   "or-set": {
-    label: "set",
+    label: "Set",
     help: "OR-set: add and remove; an add of which a remove did not know wins.",
   },
   rga: {
-    label: "text",
+    label: "Text",
     help: "RGA: letters, each put behind another one; deleted ones leave a tombstone.",
   },
 };
@@ -39,17 +39,17 @@ export function objectKnob(schema: Schema): Knob {
 
 export const spreadKnob: Knob = {
   id: SPREAD,
-  label: "Spreading",
+  label: "Replication",
   help: "What replicas send to each other.",
   values: [
     {
       value: STATE_BASED,
-      label: "state-based",
+      label: "State-based",
       help: "All that they hold, now and then; the receiver merges.",
     },
     {
       value: OP_BASED,
-      label: "operation-based",
+      label: "Operation-based",
       help: "Each operation, at once; it takes effect once, after its causes.",
     },
   ],

@@ -5,11 +5,11 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "repair",
-    label: "Repair",
+    label: "Repair interval",
     help: "How often each replica compares its tree with that of a peer.",
     values: [
-      { value: "often", label: "every 2 s" },
-      { value: "hourly", label: "hourly", help: "Fire a replica’s repair timer to start one now." },
+      { value: "often", label: "Every 2 s" },
+      { value: "hourly", label: "Hourly", help: "Fire a replica’s repair timer to start one now." },
     ],
   },
   {
@@ -17,8 +17,8 @@ export const knobs: readonly Knob[] = [
     label: "Disks",
     help: "How often a bit flips on a replica’s disk.",
     values: [
-      { value: "sound", label: "sound", help: "About once in 1,000 hours." },
-      { value: "failing", label: "failing", help: "About every 8 s." },
+      { value: "sound", label: "Healthy", help: "About once in 1,000 hours." },
+      { value: "failing", label: "Failing", help: "About every 8 s." },
     ],
   },
   {
@@ -30,13 +30,13 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "table",
-    label: "Table",
+    label: "Table size",
     help: "16 rows, or nine million of which n2 has missed one in a thousand.",
     values: [
       { value: "small", label: "16 rows" },
       ...["3000", "1000", "100", "30"].map((value) => ({
         value,
-        label: `large, ${value} a leaf`,
+        label: `Large, ${value} rows per leaf`,
         costly: true as const,
       })),
     ],
@@ -46,7 +46,10 @@ export const knobs: readonly Knob[] = [
     id: "missed",
     label: "Missed rows",
     help: "Where in the large table the rows lie that n2 has missed.",
-    values: ["scattered", "together"].map((value) => ({ value, label: value })),
+    values: [
+      { value: "scattered", label: "Scattered" },
+      { value: "together", label: "Contiguous" },
+    ],
     atStart: true,
   },
   workloadKnob,

@@ -1,4 +1,4 @@
-/** What the laboratory's buttons say. */
+/** What the lab’s buttons say. */
 export const presetTexts = {
   "miss-a-write": {
     label: "Miss a write",
@@ -9,7 +9,7 @@ export const presetTexts = {
     help: "The disk of n2 damages a row, and no error is reported.",
   },
   "long-holiday": {
-    label: "Away for too long",
+    label: "Outlast the grace period",
     help: "n2 misses a delete and stays down beyond the grace period. The row comes back.",
   },
   "large-table": {

@@ -1,5 +1,6 @@
 /** What a learner may set, and what that does. */
 import type { Knob } from "../../../kernel/settings.ts";
+import { workloadKnob } from "../../../protocols/workload.ts";
 
 export const knobs: readonly Knob[] = [
   {
@@ -18,27 +19,23 @@ export const knobs: readonly Knob[] = [
     label: "Who answers",
     help: "Who answers a question.",
     values: [
-      { value: "anybody", label: "anybody", help: "Each reader that has not seen an answer yet." },
-      { value: "friend", label: "one friend", help: "Only the next member after the asker." },
-      { value: "nobody", label: "nobody" },
+      { value: "anybody", label: "Anyone", help: "Each reader that has not seen an answer yet." },
+      { value: "friend", label: "One friend", help: "Only the next member after the asker." },
+      { value: "nobody", label: "No one" },
     ],
   },
   {
     id: "thinking",
-    label: "Time to think",
+    label: "Think time",
     help: "How long it takes from reading a question to answering it.",
     values: [
       { value: "100", label: "100 ms" },
-      { value: "0", label: "none" },
+      { value: "0", label: "None" },
     ],
   },
   {
-    id: "workload",
-    label: "Workload",
-    help: "Whether members ask questions by themselves.",
-    values: [
-      { value: "on", label: "on", help: "About one question a second in the whole group." },
-      { value: "off", label: "off", help: "Only when a hand rings nextQuestion." },
-    ],
+    ...workloadKnob,
+    label: "Automatic questions",
+    help: "How often members ask questions on their own. Normal is about one question per second in the whole group.",
   },
 ];

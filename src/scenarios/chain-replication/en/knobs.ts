@@ -10,10 +10,10 @@ export const knobs: readonly Knob[] = [
     label: "Reads",
     help: "Which servers answer reads.",
     values: [
-      { value: "tail", label: "tail only" },
+      { value: "tail", label: "Tail only" },
       {
         value: "apportioned",
-        label: "all (CRAQ)",
+        label: "Any server (CRAQ)",
         help: "Any server answers. While a write of the key is under way, it asks the tail first.",
       },
     ],
@@ -27,9 +27,12 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "load",
-    label: "Load",
+    label: "Read load",
     help: "Whether a web server sends 12,000 reads a second. One server can answer 1,000.",
-    values: [...plain("off"), { value: "on", label: "on", costly: true }],
+    values: [
+      { value: "off", label: "Off" },
+      { value: "on", label: "On", costly: true },
+    ],
     atStart: true,
   },
   workloadKnob,

@@ -15,23 +15,23 @@ export const knobs: readonly Knob[] = [
     values: [
       {
         value: "ring",
-        label: "hash ring",
+        label: "Hash ring",
         help: "The first node clockwise from the key on a circle.",
       },
-      { value: "mod", label: "mod N", help: "The hash of the key, divided by N: the rest." },
+      { value: "mod", label: "Mod N", help: "The hash of the key, divided by N: the rest." },
       {
         value: "jump",
-        label: "jump hash",
+        label: "Jump hash",
         help: "Computed from the key and N alone; only the last node can leave cheaply.",
       },
       {
         value: "rendezvous",
-        label: "rendezvous",
+        label: "Rendezvous",
         help: "The node whose hash together with the key is highest.",
       },
       {
         value: "bounded",
-        label: "bounded loads",
+        label: "Bounded loads",
         help: "The ring, but full nodes are passed by.",
       },
     ],
@@ -44,7 +44,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "bound",
-    label: "Bound c",
+    label: "Load bound (c)",
     help: "With bounded loads no node has more than c times the mean, rounded up; 1 to 2.",
     values: [
       { value: "1.25", label: "1.25 × K/N" },
@@ -56,25 +56,25 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "nodes",
-    label: "Nodes N",
+    label: "Nodes (N)",
     help: "How many nodes belong at the start, 1 to 8; two more stand by. Chosen before a run starts.",
     values: plain(MEMBERS),
     atStart: true,
   },
   {
     id: "keys",
-    label: "Keys K",
+    label: "Keys (K)",
     help: "How many keys are stored, 16 to 256. Chosen before a run starts.",
     values: plain(KEYS),
     atStart: true,
   },
   {
     id: "churn",
-    label: "Comings and goings",
+    label: "Churn",
     help: "Whether nodes join and leave by themselves, every 3.5 to 7 seconds; without a workload they do not.",
     values: [
-      { value: "on", label: "now and then" },
-      { value: "off", label: "by hand only" },
+      { value: "on", label: "Automatic" },
+      { value: "off", label: "Manual" },
     ],
   },
   workloadKnob,

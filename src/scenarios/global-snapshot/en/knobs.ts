@@ -11,11 +11,11 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "workload",
-    label: "Payments a second",
+    label: "Payments per second",
     help: "How often each bank pays another, on average. Unless it is off, p starts a snapshot every two seconds.",
     values: [
       ...["1", "0.2", "2", "4"].map((value) => ({ value, label: value })),
-      { value: "off", label: "off", help: "Only when a hand rings nextPayment or nextSnapshot." },
+      { value: "off", label: "Off", help: "Only when you fire a bank’s timer." },
     ],
   },
 ];

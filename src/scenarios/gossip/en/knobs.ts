@@ -4,14 +4,14 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "mode",
-    label: "Who calls",
+    label: "Mode",
     help: "Who speaks first when two members meet: those who know, those who might not, or both.",
     values: [
-      { value: "push", label: "push", help: "Who knows the news calls others and tells it." },
-      { value: "pull", label: "pull", help: "Everybody calls others and asks for news." },
+      { value: "push", label: "Push", help: "Who knows the news calls others and tells it." },
+      { value: "pull", label: "Pull", help: "Everybody calls others and asks for news." },
       {
         value: "push-pull",
-        label: "push–pull",
+        label: "Push-pull",
         help: "Everybody calls: who knows the news tells it, who does not asks for it.",
       },
     ],
@@ -24,7 +24,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "k",
-    label: "Patience k",
+    label: "Stop after (k)",
     help: "After how many contacts that count a member loses interest and tells the news no more, 1 to 5; or never, which is the simple epidemic.",
     values: [
       { value: "4", label: "4 contacts" },
@@ -32,32 +32,32 @@ export const knobs: readonly Knob[] = [
       { value: "2", label: "2 contacts" },
       { value: "3", label: "3 contacts" },
       { value: "5", label: "5 contacts" },
-      { value: "never", label: "never loses interest" },
+      { value: "never", label: "Never" },
     ],
   },
   {
     id: "losing",
-    label: "Interest is lost by",
+    label: "Stopping rule",
     help: "Which contacts count, and whether they are counted up to k or each ends the interest with probability 1/k.",
     values: [
       {
         value: "feedback-counter",
-        label: "feedback, counter",
+        label: "Feedback, counter",
         help: "After k contacts in a row with such as knew the news.",
       },
       {
         value: "feedback-coin",
-        label: "feedback, coin",
+        label: "Feedback, coin",
         help: "With probability 1/k at each contact with somebody who knew.",
       },
       {
         value: "blind-counter",
-        label: "blind, counter",
+        label: "Blind, counter",
         help: "After k contacts, with any sites.",
       },
       {
         value: "blind-coin",
-        label: "blind, coin",
+        label: "Blind, coin",
         help: "With probability 1/k at each contact, with any site.",
       },
     ],

@@ -3,27 +3,27 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "isolation",
-    label: "Isolation",
+    label: "Isolation level",
     help: "How much transactions that run at the same time may see of each other.",
     values: [
       {
         value: "serializable",
-        label: "serializable",
+        label: "Serializable",
         help: "As if one transaction had come after another.",
       },
       {
         value: "snapshot-isolation",
-        label: "snapshot",
+        label: "Snapshot",
         help: "Each transaction sees the data as they were when it began.",
       },
       {
         value: "read-committed",
-        label: "read committed",
+        label: "Read committed",
         help: "Each statement sees what has been committed so far.",
       },
       {
         value: "read-uncommitted",
-        label: "read uncommitted",
+        label: "Read uncommitted",
         help: "Each statement also sees what others have written and not committed.",
       },
     ],
@@ -31,12 +31,12 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "data",
-    label: "Data",
+    label: "Data model",
     help: "A relational store with transactions, or a document store that compares and replaces one document at a time.",
     values: [
-      { value: "rows", label: "rows", help: "A relational store, with the isolation above." },
-      { value: "documents", label: "documents", help: "Each doctor has a document." },
-      { value: "document", label: "one document", help: "Both doctors stand in one document." },
+      { value: "rows", label: "Rows", help: "A relational store, with the isolation above." },
+      { value: "documents", label: "Documents", help: "Each doctor has a document." },
+      { value: "document", label: "One document", help: "Both doctors stand in one document." },
     ],
     atStart: true,
   },
@@ -45,9 +45,9 @@ export const knobs: readonly Knob[] = [
     label: "Clients",
     help: "Two doctors, or a tester that plays two transactions in every order.",
     values: [
-      { value: "doctors", label: "doctors" },
-      { value: "sign-off", label: "all orders: sign off", help: "Both doctors sign off." },
-      { value: "admit", label: "all orders: admit", help: "Both admit a patient." },
+      { value: "doctors", label: "Doctors" },
+      { value: "sign-off", label: "All interleavings: sign off", help: "Both doctors sign off." },
+      { value: "admit", label: "All interleavings: admit", help: "Both admit a patient." },
     ],
     atStart: true,
   },

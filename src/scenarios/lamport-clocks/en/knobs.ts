@@ -4,12 +4,12 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "workload",
-    label: "Workload",
+    label: "Automatic updates",
     help: "How often processes think of an update by themselves.",
     values: [
-      { value: "on", label: "on", help: "Each about every four seconds." },
-      { value: "busy", label: "busy", help: "Each about once a second." },
-      { value: "off", label: "off", help: "Only when a hand rings nextUpdate." },
+      { value: "on", label: "Normal", help: "Each about every four seconds." },
+      { value: "busy", label: "Heavy", help: "Each about once a second." },
+      { value: "off", label: "Off", help: "Only when you fire a process’s timer." },
     ],
   },
 ];

@@ -7,26 +7,26 @@ const plain = (...values: string[]) => values.map((value) => ({ value, label: va
 export const knobs: readonly Knob[] = [
   {
     id: "resolution",
-    label: "Conflicts",
+    label: "Conflict resolution",
     help: "What a leader does with two concurrent writes to one row.",
     values: [
-      { value: "siblings", label: "siblings", help: "It keeps both, and a read returns both." },
+      { value: "siblings", label: "Siblings", help: "It keeps both, and a read returns both." },
       {
         value: "merge",
-        label: "merge",
+        label: "Merge",
         help: "Values are sets, such as milk+tea. A read returns the union of the siblings.",
       },
-      { value: "lww", label: "last write wins", help: "It keeps the higher timestamp." },
+      { value: "lww", label: "Last write wins", help: "It keeps the higher timestamp." },
     ],
     atStart: true,
   },
   {
     id: "routing",
-    label: "Write at",
+    label: "Write routing",
     help: "Where a client sends its writes first.",
     values: [
-      { value: "nearest", label: "nearest leader" },
-      { value: "home", label: "home leader", help: "x is written at n1, all other rows at n2." },
+      { value: "nearest", label: "Nearest leader" },
+      { value: "home", label: "Home leader", help: "x is written at n1, all other rows at n2." },
     ],
   },
   {
@@ -41,9 +41,12 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "load",
-    label: "Load",
+    label: "Background writes",
     help: "Whether each leader also writes one random row a second.",
-    values: plain("off", "on"),
+    values: [
+      { value: "off", label: "Off" },
+      { value: "on", label: "On" },
+    ],
     atStart: true,
   },
   {
@@ -54,13 +57,13 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "told",
-    label: "Peers get a write",
+    label: "Propagation",
     help: "How long a write takes to reach the other leaders.",
     values: [
-      { value: "at-once", label: "together", help: "Each gets it after 500 ms." },
+      { value: "at-once", label: "Simultaneous", help: "Each gets it after 500 ms." },
       {
         value: "in-turn",
-        label: "in turn",
+        label: "Staggered",
         help: "The first gets it after 100 ms, the second after 200 ms, and so on.",
       },
     ],

@@ -1,11 +1,11 @@
-/** What the laboratory's buttons say. */
+/** What the lab’s buttons say. */
 export const presetTexts = {
   "write-at-once": {
     label: "Write at two leaders",
     help: "c1 sets x to Oslo while c2 sets it to Rome.",
   },
   "cut-off-a-site": {
-    label: "Cut off a data centre",
+    label: "Isolate a data center",
     help: "For 8 s, n1 and c1 are on their own. Both sides keep accepting writes.",
   },
   "fast-clock": {

@@ -10,17 +10,17 @@ export const knobs: readonly Knob[] = [
     values: [
       {
         value: "semi-synchronous",
-        label: "semi-synchronous: 1 backup",
+        label: "Semi-sync",
         help: "One backup has the write on disk, whichever is first.",
       },
       {
         value: "asynchronous",
-        label: "asynchronous: none",
+        label: "Async",
         help: "At once. Updates leave in batches, every 0.6 s.",
       },
       {
         value: "synchronous",
-        label: "synchronous: both backups",
+        label: "Sync",
         help: "Both backups have it. While one is down nothing can be written.",
       },
     ],
@@ -32,29 +32,29 @@ export const knobs: readonly Knob[] = [
     values: [
       {
         value: "automatic",
-        label: "automatic",
+        label: "Automatic",
         help: "It promotes a backup by itself.",
       },
       {
         value: "by-hand",
-        label: "by hand",
+        label: "Manual",
         help: "It rings the bell and waits until a client calls: “client c1 failover”.",
       },
     ],
   },
   {
     id: "silence",
-    label: "When backups are silent",
+    label: "If backups are unreachable",
     help: "What the primary does when the backups that it waits for have been silent for 2 s.",
     values: [
       {
         value: "wait",
-        label: "wait",
+        label: "Wait",
         help: "It waits as long as it takes, and its clients with it.",
       },
       {
         value: "carry-on",
-        label: "carry on alone after 2 s",
+        label: "Continue alone after 2 s",
         help: "It answers by itself, as if it were asynchronous, until a backup has caught up. Then nothing is promised.",
       },
     ],

@@ -1,27 +1,27 @@
 /** What the presets’ buttons say, by their ids. */
 export const presetTexts = {
   apart: {
-    label: "n3 is out of reach",
+    label: "Make n3 miss a write",
     key: "O",
     help: "n1 and n2 do not hear n3 for two and a half seconds while x is written; another node keeps the write for those that missed it.",
   },
   "apart-and-read": {
-    label: "Read from an old copy",
+    label: "Read from a stale replica",
     key: "R",
     help: "n3 misses a write of x, and all three clients ask for x before a hint can come home.",
   },
   split: {
-    label: "Split x’s home",
+    label: "Partition x’s replicas",
     key: "S",
     help: "n1, n4, n5 and c1 on one side, n2, n3, c2 and c3 on the other: one of x’s home here, two there.",
   },
   "split-and-write": {
-    label: "Split, and write next door",
+    label: "Partition with a sloppy quorum",
     key: "N",
     help: "The same split under a sloppy quorum: c1 writes x three times, and n4 and n5 keep it for n2 and n3.",
   },
   "both-write": {
-    label: "Two writes at once",
+    label: "Concurrent writes",
     key: "W",
     help: "c1 and c2 write x at the same moment; the later stamp stays.",
   },

@@ -7,41 +7,47 @@ const plain = (...values: string[]) => values.map((value) => ({ value, label: va
 export const knobs: readonly Knob[] = [
   {
     id: "traffic",
-    label: "Traffic",
+    label: "Access pattern",
     help: "Which keys the web server reads.",
     values: [
       {
         value: "hot-range",
-        label: "hot range",
+        label: "Hot range",
         help: "60 % of the reads go to keys 0 to 99, the rest to any key.",
       },
-      { value: "even", label: "even", help: "All keys are equally popular." },
+      { value: "even", label: "Uniform", help: "All keys are equally popular." },
       {
         value: "newest",
-        label: "newest keys",
+        label: "Newest keys",
         help: "Each second, the next 20 keys get all reads.",
       },
-      { value: "scan", label: "range scan", help: "Keys 420 to 425, once a second." },
-      { value: "hot-key", label: "hot key", help: "10 % of the reads go to key 420." },
+      { value: "scan", label: "Range scan", help: "Keys 420 to 425, once a second." },
+      { value: "hot-key", label: "Hot key", help: "10 % of the reads go to key 420." },
       {
         value: "salted",
-        label: "salted key",
+        label: "Salted key",
         help: "The hot key’s reads are spread over keys 420 to 429. Hash sharding puts them far apart.",
       },
-      { value: "none", label: "none" },
+      { value: "none", label: "None" },
     ],
   },
   {
     id: "balancer",
     label: "Balancer",
     help: "Whether the directory measures the load and moves ranges by itself.",
-    values: plain("on", "off"),
+    values: [
+      { value: "on", label: "On" },
+      { value: "off", label: "Off" },
+    ],
   },
   {
     id: "placement",
     label: "Shard by",
     help: "Whether a shard has a range of keys, or a range of their hashes.",
-    values: plain("range", "hash"),
+    values: [
+      { value: "range", label: "Range" },
+      { value: "hash", label: "Hash" },
+    ],
     atStart: true,
   },
   {

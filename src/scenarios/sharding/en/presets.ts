@@ -1,4 +1,4 @@
-/** Prepared runs behind the laboratory's buttons. */
+/** Prepared runs behind the lab’s buttons. */
 import type { Preset } from "../../../kernel/scenario.ts";
 
 export const presets: readonly Preset[] = [

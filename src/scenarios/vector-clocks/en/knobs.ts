@@ -4,12 +4,12 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "workload",
-    label: "Workload",
+    label: "Automatic events",
     help: "How often processes do something, and write, by themselves.",
     values: [
-      { value: "on", label: "on", help: "Each writes every two seconds or so." },
-      { value: "busy", label: "busy", help: "About three times as often." },
-      { value: "off", label: "off", help: "Only when a hand rings nextEvent or nextLetter." },
+      { value: "on", label: "Normal", help: "Each writes every two seconds or so." },
+      { value: "busy", label: "Heavy", help: "About three times as often." },
+      { value: "off", label: "Off", help: "Only when you fire a process’s timer." },
     ],
   },
 ];
