@@ -10,6 +10,7 @@ export const lab: LabGuide = {
   },
   mainSetting: { knob: "repair" },
   traffic: workloadTraffic,
+  start: ["client c1 read f"],
   requests: { "*": ["write f {value}", "read f", "delete f"] },
   window: 4 * SECOND,
   stuckAfter: 500 * MILLISECOND,

@@ -22,7 +22,7 @@ export const lab: LabGuide = {
       text: {
         five: "Everyone pins up each card as soon as it comes, even an answer whose question is still in the mail.",
         student:
-          "Without the hold-back queue, a member delivers each message as soon as it arrives. If a question is slow or lost, its answer shows up first.",
+          "Without the hold-back queue, a member delivers each message as soon as it arrives. If a question is slow or lost, its answer can show up first.",
       },
     },
     {

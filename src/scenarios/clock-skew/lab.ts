@@ -14,7 +14,7 @@ export const lab: LabGuide = {
   window: 3 * SECOND,
   stuckAfter: 500 * MILLISECOND,
   metrics: [
-    { type: "count", events: ["lost"], label: "lost updates", bad: true },
+    { type: "count", events: ["lost", "dropped"], label: "newer writes lost", bad: true },
     { type: "latency" },
   ],
   explanations: [
@@ -77,7 +77,8 @@ export const lab: LabGuide = {
       done: "rule hybrid-clock off",
       text: {
         five: "Turn off the hybrid clock while n1’s clock is fast. Whose notes disappear?",
-        student: "Turn off the hybrid clock while n1’s clock is ahead, and watch the lost updates.",
+        student:
+          "Turn off the hybrid clock while n1’s clock is ahead, and watch newer writes lose to older ones.",
       },
     },
   ],

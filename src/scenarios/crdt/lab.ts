@@ -37,16 +37,16 @@ export const lab: LabGuide = {
     {
       settings: { spread: "state-based" },
       text: {
-        five: "The friends mail copies of their whole page. Getting the same page twice does no harm.",
+        five: "The friends mail copies of their whole page. Getting the same page twice is fine. They can’t cross out something that isn’t on their page.",
         student:
-          "With [state-based](term:state-based) replication, replicas periodically send their whole state. Merging is idempotent, so duplicate or reordered messages do no harm.",
+          "With [state-based](term:state-based) replication, replicas periodically send their whole state. Merging is idempotent, so duplicates are harmless. A replica refuses to remove an item that it doesn’t have.",
       },
     },
     {
       text: {
-        five: "The friends mail a card for every change, and they send it again until they hear that it arrived.",
+        five: "The friends mail a card for every change, and they send it again until they hear that it arrived. They can’t cross out something that isn’t on their page.",
         student:
-          "With [operation-based](term:operation-based) replication, a replica sends each update to its peers and retransmits it until it’s acknowledged. Peers apply updates in causal order.",
+          "With [operation-based](term:operation-based) replication, a replica sends each update to its peers and retransmits it until it’s acknowledged. It refuses to remove an item that it doesn’t have.",
       },
     },
   ],

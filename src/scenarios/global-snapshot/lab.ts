@@ -13,7 +13,7 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["finished"], label: "local snapshots done" },
-    { type: "count", events: ["caught"], label: "in-flight recorded" },
+    { type: "count", events: ["caught"], label: "recorded in flight" },
   ],
   explanations: [
     {

@@ -20,7 +20,7 @@ export const lab: LabGuide = {
       text: {
         five: "No one kid is in charge of the news. If someone’s asleep, that call is wasted, but anyone else who knows can pass it on.",
         student:
-          "No member is special, so a crash only wastes the messages sent to it. An update stalls completely only if every member that has it is down.",
+          "No member is special, so a crash only wastes the messages sent to it. Any other member that has the update can pass it on.",
       },
     },
     {
@@ -58,7 +58,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "Kids who know the news tell it, and kids who don’t know ask. That’s the fastest way.",
+        five: "Kids who know the news tell it, and kids who don’t know ask. That way, it starts fast and finishes fast.",
         student:
           "With [push-pull](term:push-and-pull), members that have the update send it, and the others ask for it. That combines push’s fast start with pull’s fast finish.",
       },
@@ -68,9 +68,9 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line through the middle of the school. Can calls get across?",
+        five: "Draw a line through the school while the news is spreading. Does everyone still hear it?",
         student:
-          "Draw a line through the middle of the group. How many messages still get through?",
+          "Draw a line through the group while the update is spreading. Does it still reach everyone?",
       },
     },
     {

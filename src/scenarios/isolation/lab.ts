@@ -72,7 +72,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { data: "rows", serializable: "on" },
+      settings: { data: "rows", serializable: "on", "first-committer-wins": "on" },
       text: {
         five: "It has to work out as if Ann and Bob took turns. If it wouldn’t, one of them starts over.",
         student:
@@ -82,9 +82,9 @@ export const lab: LabGuide = {
     {
       settings: { data: "rows" },
       text: {
-        five: "Ann and Bob each work from a photo of the list, and nobody checks that their plans fit together.",
+        five: "Ann and Bob each work from a photo of the list, and they skip a check that their plans fit together.",
         student:
-          "With the serializable rule off, this level is no stronger than snapshot isolation, so [write skew](term:write-skew) is possible.",
+          "The serializable level relies on two checks, one for conflicting writes and one for [write skew](term:write-skew). With a rule turned off, the database skips that check.",
       },
     },
     {

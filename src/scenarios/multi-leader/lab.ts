@@ -10,6 +10,7 @@ export const lab: LabGuide = {
   },
   mainSetting: { knob: "resolution" },
   traffic: workloadTraffic,
+  start: ["client c1 read x"],
   requests: writeThenRead("x"),
   window: 4 * SECOND,
   stuckAfter: 1_500 * MILLISECOND,
@@ -23,7 +24,7 @@ export const lab: LabGuide = {
       text: {
         five: "If nobody answers at one house, you wait a bit and then call the next house. Any calendar will do.",
         student:
-          "Any leader can accept a write, so no failover is needed. A client whose leader doesn’t answer within 2 seconds tries the next one, which is farther away.",
+          "Any leader can accept a write, so no failover is needed. A client whose leader doesn’t answer within 2 seconds tries the next one.",
       },
     },
     {
@@ -80,7 +81,7 @@ export const lab: LabGuide = {
       text: {
         five: "Wait a little, then use “Heal all.” What happens to the different wishes?",
         student:
-          "Let both sides write for a while, then use “Heal all.” What happens to the conflicting writes?",
+          "Wait until both sides have written, then use “Heal all.” What happens to the conflicting writes?",
       },
     },
     {
