@@ -5,6 +5,7 @@
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
+import { atWorkload } from "../../protocols/client-parts.ts";
 import type { Received } from "../../protocols/machine.ts";
 import { program, type ByHand } from "../../protocols/program.ts";
 import { AGENT } from "./agent.ts";
@@ -63,7 +64,7 @@ const kit = program<Manager, typeof notes, AgentMessage>()({
     "has a contract": ({ open, contractor }) => open && contractor !== null,
     "has a job": ({ open }) => open,
     "has a backlog": ({ backlog }) => backlog > 0,
-    "workload is on": ({ knobs }) => knobs["workload"] === "on",
+    "workload is on": ({ knobs }) => knobs["workload"] !== "off",
     "has all cards": (manager) => unread(manager).length === 0,
     "is for this job": ({ job }, bid: Bid) => bid.job === job,
     "has a bid": ({ bids }) => Object.keys(bids).length > 0,
@@ -77,7 +78,7 @@ const kit = program<Manager, typeof notes, AgentMessage>()({
     "awards only once": (manager) => ruleOn(manager, ONE_AWARD),
   },
   delays: {
-    nextJob: () => 500 * MILLISECOND,
+    nextJob: ({ knobs }) => atWorkload(500 * MILLISECOND, knobs["workload"]),
     deadline: () => 500 * MILLISECOND,
     timeout: () => 2 * SECOND,
   },

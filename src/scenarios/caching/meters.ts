@@ -2,7 +2,7 @@
 import type { TableRow } from "../../kernel/figure.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import type { ThinkTime } from "../../protocols/client-parts.ts";
+import { atWorkload, type ThinkTime } from "../../protocols/client-parts.ts";
 import { judging } from "../../protocols/judging.ts";
 import { axis, measured, reading } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
@@ -29,7 +29,8 @@ export const hitShare = (readsInOneLife: number): number => readsInOneLife / (1 
 export function readsPerSecond(world: World): number {
   const servers = nodesOf("client").all(world);
   const { thinkLow, thinkHigh } = servers[0]!.spec.config as ThinkTime;
-  return (servers.length * SECOND) / ((thinkLow + thinkHigh) / 2 + 2 * HOP);
+  const pause = atWorkload((thinkLow + thinkHigh) / 2, world.settings.knobs["workload"]);
+  return (servers.length * SECOND) / (pause + 2 * HOP);
 }
 
 // ── One key runs out ──────────────────────────────────────────────────────────────────────────────────────────

@@ -35,8 +35,11 @@ const kit = program<WebServer, typeof notes, FromWeb>()({
   },
   delays: {
     // The first pause may be short, so that they do not all ask in step.
-    thinkTime: ({ config, operation }, luck) =>
-      between(luck, operation ? config.thinkLow : 0, config.thinkHigh),
+    thinkTime: ({ config, operation, knobs }, luck) =>
+      client.atWorkload(
+        between(luck, operation ? config.thinkLow : 0, config.thinkHigh),
+        knobs["workload"],
+      ),
     cacheTimeout: () => 100 * MILLISECOND,
     databaseTimeout: () => 300 * MILLISECOND,
     shortWait: (_, luck) => between(luck, 15 * MILLISECOND, 25 * MILLISECOND),
