@@ -6,6 +6,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "./manager.ts";
 import type { Card } from "./messages.ts";
 import { bids, lifeCycle, organisations, steps, tally } from "./meters.ts";
@@ -40,6 +41,7 @@ export const scenario = lesson({
     b2: { x: 0.84, y: 0.74 },
   },
   knobs,
+  lab,
   rules,
   monitors: [doneOnce, oneFinalState],
   meters: [tally, organisations, bids, lifeCycle, steps],

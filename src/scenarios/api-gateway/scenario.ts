@@ -11,6 +11,7 @@ import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { gatewayNode } from "./gateway.ts";
+import { lab } from "./lab.ts";
 import { allowance, issued, routes, versions, worst } from "./meters.ts";
 import { onlyKnownClients, withinLimit } from "./promise.ts";
 import { legend, presenters } from "./view.ts";
@@ -51,6 +52,7 @@ export const scenario = lesson({
       ? null
       : { latency: { kind: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
   knobs,
+  lab,
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit],

@@ -12,6 +12,7 @@ import { database } from "./database.ts";
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { KEY } from "./messages.ts";
 import { herd, hits } from "./meters.ts";
 import { boundedStaleness, durable, noStaleReads, oneLoad } from "./promise.ts";
@@ -62,6 +63,7 @@ export const scenario = lesson({
   ...variantOf({ servers: "3", policy: "cache-aside" }),
   variant: variantOf,
   knobs,
+  lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable],
   meters: [herd, hits],

@@ -14,6 +14,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { troubles } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const layout: Readonly<Record<NodeId, Place>> = {
   c1: { x: 0.14, y: 0.18 },
@@ -30,6 +31,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === to.kind ? null : { latency: uniformMs(80, 120), order: "fifo" },
   knobs,
+  lab,
   rules,
   monitors: [promises.goodputReturns, promises.retriesBounded, promises.retriesSpread],
   meters: [loadAndGoodput],

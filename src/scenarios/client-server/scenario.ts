@@ -8,6 +8,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { clients, server } from "./meters.ts";
 import { everyCallEnds, oneLossIsNoHarm } from "./promise.ts";
 import { legend, presenters } from "./view.ts";
@@ -34,6 +35,7 @@ export const scenario = lesson({
     s1: { x: 0.75, y: 0.46 },
   },
   knobs,
+  lab,
   rules,
   monitors: [everyCallEnds, oneLossIsNoHarm],
   meters: [clients, server],

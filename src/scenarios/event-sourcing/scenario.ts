@@ -12,6 +12,7 @@ import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { handler } from "./handler.ts";
+import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "./messages.ts";
 import { fold, lag } from "./meters.ts";
 import { projection } from "./projection.ts";
@@ -107,6 +108,7 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   knobs,
+  lab,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors: promises,

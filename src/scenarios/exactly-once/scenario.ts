@@ -17,6 +17,7 @@ import { presetTexts } from "./en/presets.ts";
 import * as troubles from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const ACCOUNTS = ["alice", "bob", "carol"];
 
@@ -63,6 +64,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === "client" && to.kind === "client" ? null : { latency: uniformMs(180, 240) },
   knobs,
+  lab,
   rules,
   monitors: [promises.moneyConserved, promises.atMostOnce, promises.atLeastOnce],
   meters: [

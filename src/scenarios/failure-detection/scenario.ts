@@ -7,6 +7,7 @@ import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { forecast } from "./forecast.ts";
+import { lab } from "./lab.ts";
 import { accuracy, completeness, mistakesEnd } from "./promises.ts";
 import { member, MEMBER } from "./protocol.ts";
 import { timeline } from "./timeline.ts";
@@ -32,6 +33,7 @@ export const scenario = lesson({
   variant: (choices) => cluster(Number(choices["nodes"])),
   links: () => ({ latency: { kind: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } }),
   knobs,
+  lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
   meters: [alarms, timeline, forecast],

@@ -19,6 +19,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { troubles } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 /** How many stand side by side. */
 const ROW: Readonly<Record<string, number>> = { "5": 5, "10": 5, "20": 10, "50": 10 };
@@ -66,6 +67,7 @@ export const scenario = lesson({
       ? { latency: uniformMs(80, 120), order: "fifo" }
       : null,
   knobs,
+  lab,
   rules,
   monitors: balancingPromises,
   meters: [latencyPercentiles, queueLengths, queueHistory],

@@ -17,6 +17,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { troubles } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const WAIT = 4 * SECOND;
 
@@ -70,6 +71,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === BROKER || to.kind === BROKER ? { latency: uniformMs(150, 200) } : null,
   knobs,
+  lab,
   rules,
   monitors: queuePromises,
   meters: [queueTally, jobs],

@@ -9,6 +9,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { availability, goodput, outcomes, threads } from "./meters.ts";
 import { boundedBacklog, checkoutSurvives, freshBeforeExpired, keepsGoodput } from "./promise.ts";
 import { service, SERVICE_TIME } from "./services.ts";
@@ -53,6 +54,7 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   knobs,
+  lab,
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput],
   meters: [outcomes, goodput, threads, availability],

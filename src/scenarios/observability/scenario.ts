@@ -9,6 +9,7 @@ import { panels } from "./dashboard.ts";
 import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { sampling, verdict } from "./meters.ts";
 import { oneTrace, wholeTraces } from "./promise.ts";
 import { shopService } from "./service.ts";
@@ -66,6 +67,7 @@ export const scenario = lesson({
     ops: { x: 0.69, y: 0.54 },
   },
   knobs,
+  lab,
   rules,
   monitors: [oneTrace, wholeTraces],
   operations: [{ f: "order", label: "order", arguments: [] }],

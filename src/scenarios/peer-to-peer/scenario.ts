@@ -6,6 +6,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { chunkTable, progress } from "./meters.ts";
 import { eachChunkOnce, reciprocation } from "./promises.ts";
 import { swarmOf } from "./swarm.ts";
@@ -18,6 +19,7 @@ export const scenario = lesson({
   ...swarmOf({ peers: "4", chunks: "8", uplink: "1", riders: "none" }),
   variant: (choices) => swarmOf(choices),
   knobs,
+  lab,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],

@@ -12,6 +12,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { BROKER } from "./messages.ts";
 import { log, MAIL, processed } from "./meters.ts";
 import { monitors } from "./promises.ts";
@@ -61,6 +62,7 @@ export const scenario = lesson({
   variant,
   links: (from, to) => (from.id === BROKER || to.id === BROKER ? { latency } : null),
   knobs,
+  lab,
   rules,
   monitors,
   meters: [log, processed, standstill],

@@ -9,6 +9,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "./messages.ts";
 import { sequence, tally } from "./meters.ts";
 import { orchestrator } from "./orchestrator.ts";
@@ -75,6 +76,7 @@ export const scenario = lesson({
   variant,
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
   knobs,
+  lab,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors: promises,

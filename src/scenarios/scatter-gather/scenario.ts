@@ -9,6 +9,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 import { HOP_MS, latency } from "./latency.ts";
 import { LEAF, leaf } from "./leaf.ts";
 import { bothReplicasAsked, everySearchEnds, honestResult } from "./promises.ts";
@@ -59,6 +60,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.id === ROOT || to.id === ROOT ? { latency: uniformMs(...HOP_MS) } : null,
   knobs,
+  lab,
   rules,
   monitors: [honestResult, bothReplicasAsked, everySearchEnds],
   meters: [latency],

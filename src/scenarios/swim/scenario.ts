@@ -10,6 +10,7 @@ import { MEMBER } from "../../protocols/swim/world.ts";
 import convictions from "./convictions.json" with { type: "json" };
 import { presets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 
 function variantFor(members: number) {
   const nodes = groupOf(members);
@@ -23,6 +24,7 @@ export const scenario = lesson({
   variant: ({ members }) => variantFor(Number(members)),
   links: () => ({ latency: swimLatency }),
   knobs,
+  lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
   meters: [firstPings, failures, opinions],
