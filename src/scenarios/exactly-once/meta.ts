@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "exactly-once",
-  title: "Exactly once",
+  title: "Exactly-once semantics",
   chapter: "Talking over a network",
   promise: "Pay once, hear nothing, ask again: is it paid twice, once or not at all?",
   prerequisites: [],

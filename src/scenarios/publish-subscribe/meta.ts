@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "publish-subscribe",
-  title: "Publish and subscribe",
+  title: "Publish/subscribe",
   chapter: "Talking over a network",
   promise:
     "Publish an event once for many readers, and see how one crashed consumer stops nine healthy ones.",

@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "scatter-gather",
-  title: "Distributed search",
+  title: "Scatter-gather and tail latency",
   chapter: "Scaling out",
   promise:
     "Ask a hundred servers at once and you wait for the slowest. See what that costs, and what helps.",

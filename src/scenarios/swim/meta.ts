@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "swim",
-  title: "SWIM: who is still there?",
+  title: "SWIM membership",
   chapter: "Membership and failure detection",
   promise:
     "Nobody watches everybody, and yet all learn who has failed. What if somebody was only away for a moment?",

@@ -4,7 +4,7 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "multiplier",
-    label: "Suspicion time-out λ",
+    label: "Suspicion timeout (λ)",
     help: "How long a suspect has to refute: λ⌈log₂(n + 1)⌉ protocol periods, λ from 1 to 8. With 8 members and λ = 6, everybody has probed the suspect once more by then.",
     values: [
       { value: "6", label: "λ = 6 (24 periods)" },
@@ -18,7 +18,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "period",
-    label: "Protocol period T′",
+    label: "Protocol period (T′)",
     help: "How often a member pings another: once in 0.5 to 2 seconds. At least three round trips, so that helpers can answer within it.",
     values: [
       { value: "500ms", label: "0.5 s" },
@@ -28,31 +28,31 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "helpers",
-    label: "Helpers k",
+    label: "Indirect probes (k)",
     help: "How many members are asked to ping in one’s place: 1 to 5.",
     values: [
-      { value: "3", label: "k = 3" },
-      { value: "1", label: "k = 1", help: "As in the paper’s experiments." },
-      { value: "2", label: "k = 2" },
-      { value: "5", label: "k = 5" },
+      { value: "3", label: "K = 3" },
+      { value: "1", label: "K = 1", help: "As in the paper’s experiments." },
+      { value: "2", label: "K = 2" },
+      { value: "5", label: "K = 5" },
     ],
   },
   {
     id: "order",
-    label: "Whom to ping next",
+    label: "Probe order",
     help: "Round robin reaches everybody within 2n − 1 periods; at random, only most probably.",
     values: [
       {
         value: "round-robin",
-        label: "round robin",
+        label: "Round robin",
         help: "Each once in a round, in a drawn order (§4.3).",
       },
-      { value: "random", label: "at random", help: "Anybody, each time anew (§3.1)." },
+      { value: "random", label: "Random", help: "Anybody, each time anew (§3.1)." },
     ],
   },
   {
     id: "members",
-    label: "Members n",
+    label: "Members (n)",
     help: "How many members the group has: 8 to 12. Chosen before the start.",
     atStart: true,
     values: [

@@ -5,45 +5,48 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "limiter",
-    label: "Limiter",
+    label: "Rate limiter",
     help: "How a gateway counts requests. A change resets the counters.",
     values: [
       {
         value: "bucket",
-        label: "token bucket",
+        label: "Token bucket",
         help: "Holds one minute’s tokens and refills steadily.",
       },
-      { value: "window", label: "fixed window", help: "Counts by the clock’s minutes." },
-      { value: "log", label: "sliding log", help: "Counts the last 60 s." },
+      { value: "window", label: "Fixed window", help: "Counts by the clock’s minutes." },
+      { value: "log", label: "Sliding log", help: "Counts the last 60 s." },
     ],
   },
   {
     id: "limit",
-    label: "Limit",
+    label: "Rate limit",
     help: "Requests a minute for each API key, at each gateway. A change resets the counters.",
-    values: ["20", "3", "100"].map((value) => ({ value, label: `${value} a minute` })),
+    values: ["20", "3", "100"].map((value) => ({ value, label: `${value} per minute` })),
   },
   {
     id: "bot",
-    label: "Bot",
+    label: "Bot traffic",
     help: "How many requests the bot sends. A service can answer 100 a second.",
     values: [
-      { value: "2", label: "2 a second" },
-      { value: "0", label: "off" },
-      { value: "250", label: "250 a second", costly: true },
+      { value: "2", label: "2 per second" },
+      { value: "0", label: "Off" },
+      { value: "250", label: "250 per second", costly: true },
     ],
   },
   {
     id: "canary",
-    label: "Canary",
+    label: "Canary traffic",
     help: "The share of requests for /films that goes to the new version, films2.",
-    values: [0, 10, 50, 100].map((share) => ({ value: `${share}%`, label: `${share} %` })),
+    values: [0, 10, 50, 100].map((share) => ({ value: `${share}%`, label: `${share}%` })),
   },
   {
     id: "release",
     label: "New version",
     help: "With its bug, films2 needs 10 s for a request on average, instead of 10 ms.",
-    values: ["buggy", "healthy"].map((value) => ({ value, label: value })),
+    values: [
+      { value: "buggy", label: "Buggy" },
+      { value: "healthy", label: "Healthy" },
+    ],
   },
   {
     id: "gateways",
@@ -52,5 +55,5 @@ export const knobs: readonly Knob[] = [
     atStart: true,
     values: ["1", "2"].map((value) => ({ value, label: value })),
   },
-  { ...workloadKnob, help: "Whether Alice and Eve send requests by themselves." },
+  { ...workloadKnob, help: "How often Alice and Eve send requests on their own." },
 ];

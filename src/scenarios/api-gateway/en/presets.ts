@@ -1,10 +1,10 @@
-/** Prepared troubles of the laboratory. */
+/** Prepared troubles of the lab. */
 import type { Preset } from "../../../kernel/scenario.ts";
 
 export const presets: readonly Preset[] = [
   {
     id: "window-boundary",
-    label: "Flood as the minute ends",
+    label: "Burst at the window boundary",
     help: "A fixed window of 100 a minute. The bot floods for one second, just as g1’s clock starts a new minute.",
     opens: [
       "set limiter window",
@@ -17,7 +17,7 @@ export const presets: readonly Preset[] = [
   },
   {
     id: "bad-release",
-    label: "Release a bug",
+    label: "Deploy a buggy canary",
     help: "Half of the requests for /films go to a buggy version, until the analysis after 30 s.",
     opens: ["set limit 100", "set canary 50%"],
   },

@@ -5,22 +5,22 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "policy",
-    label: "Writes",
+    label: "Write policy",
     help: "What a web server does to change a value.",
     values: [
       {
         value: "cache-aside",
-        label: "cache-aside",
+        label: "Cache-aside",
         help: "It writes to the database and deletes the copy.",
       },
       {
         value: "write-through",
-        label: "write-through",
+        label: "Write-through",
         help: "It writes to the cache, which writes to the database before it confirms.",
       },
       {
         value: "write-back",
-        label: "write-back",
+        label: "Write-back",
         help: "The cache confirms at once and writes to the database later.",
       },
     ],
@@ -43,8 +43,8 @@ export const knobs: readonly Knob[] = [
   workloadKnob,
   {
     id: "writes",
-    label: "Share of writes",
+    label: "Write ratio",
     help: "How many of the requests that web servers think of are writes.",
-    values: ["10", "1", "0"].map((value) => ({ value, label: `${value} %` })),
+    values: ["10", "1", "0"].map((value) => ({ value, label: `${value}%` })),
   },
 ];

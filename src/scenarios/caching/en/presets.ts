@@ -1,6 +1,6 @@
 export const presetTexts = {
   stampede: {
-    label: "Stampede",
+    label: "Cache stampede",
     help: "A hundred web servers read a key that expires every second, without single flight.",
   },
   race: { label: "Write during a miss", help: "w2 writes while w1 is loading the old value." },

@@ -7,11 +7,11 @@ export const knobs: readonly Knob[] = [
     label: "Load",
     help: "How much the clients ask: the share of its time for which the server is busy if each call needs one request.",
     values: [
-      { value: "30%", label: "30 %" },
-      { value: "none", label: "none", help: "Only you ask." },
-      { value: "50%", label: "50 %" },
-      { value: "60%", label: "60 %" },
-      { value: "90%", label: "90 %" },
+      { value: "30%", label: "30%" },
+      { value: "none", label: "Off", help: "Only you ask." },
+      { value: "50%", label: "50%" },
+      { value: "60%", label: "60%" },
+      { value: "90%", label: "90%" },
     ],
   },
   {

@@ -1,7 +1,7 @@
 /** The words of event sourcing that only this lesson's texts use, in English. */
 import type { Term } from "../../../kernel/term.ts";
 
-const about = "Publish and subscribe";
+const about = "Publish/subscribe";
 
 export const terms: readonly Term[] = [
   {

@@ -12,13 +12,13 @@ export const knobs: readonly Knob[] = [
       { value: "1.5s", label: "1.5 s", help: "One heartbeat missed." },
       {
         value: "growing",
-        label: "growing",
+        label: "Growing",
         help: "1.5 s, and 1 s more for each suspicion that was withdrawn.",
       },
-      { value: "phi-1", label: "phi 1", help: "The mean gap plus 1.3 standard deviations." },
-      { value: "phi-3", label: "phi 3", help: "The mean gap plus 3.1 standard deviations." },
-      { value: "phi-8", label: "phi 8", help: "The mean gap plus 5.6 standard deviations." },
-      { value: "phi-20", label: "phi 20", help: "The mean gap plus 9.3 standard deviations." },
+      { value: "phi-1", label: "Phi 1", help: "The mean gap plus 1.3 standard deviations." },
+      { value: "phi-3", label: "Phi 3", help: "The mean gap plus 3.1 standard deviations." },
+      { value: "phi-8", label: "Phi 8", help: "The mean gap plus 5.6 standard deviations." },
+      { value: "phi-20", label: "Phi 20", help: "The mean gap plus 9.3 standard deviations." },
     ],
   },
   {

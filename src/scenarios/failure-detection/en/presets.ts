@@ -1,4 +1,4 @@
-/** Troubles and set-ups behind the laboratory's buttons. */
+/** Troubles and set-ups behind the lab's buttons. */
 import type { Preset } from "../../../kernel/scenario.ts";
 import { soon } from "../../../kernel/time.ts";
 
@@ -11,13 +11,13 @@ export const presets: readonly Preset[] = [
   },
   {
     id: "uneven",
-    label: "An uneven link",
+    label: "High-jitter link",
     help: "A new run with phi accrual: between n1 and n3 a message takes 0.1 to 2 s.",
     opens: ["set detector phi-3", "latency n1-n3 100ms..2s"],
   },
   {
     id: "lossy",
-    label: "A lossy network",
+    label: "Lossy network",
     help: "A new run: ten healthy nodes, and one heartbeat in ten is lost.",
     opens: ["set nodes 10", "loss all 10%"],
   },

@@ -8,36 +8,36 @@ export const knobs: readonly Knob[] = [
     label: "Algorithm",
     help: "Which server gets the next request.",
     values: [
-      { value: "round-robin", label: "round robin", help: "Each in turn." },
-      { value: "random", label: "random", help: "One drawn at random." },
+      { value: "round-robin", label: "Round robin", help: "Each in turn." },
+      { value: "random", label: "Random", help: "One drawn at random." },
       {
         value: "two-choices",
-        label: "two choices",
+        label: "Two choices",
         help: "Of two drawn at random, the one with fewer requests.",
       },
       {
         value: "least-connections",
-        label: "least connections",
+        label: "Least connections",
         help: "The one of all with the fewest requests.",
       },
       {
         value: "weighted",
-        label: "weighted",
+        label: "Weighted",
         help: "In turn, but s1 as often as its weight says.",
       },
     ],
   },
   {
     id: "load",
-    label: "Load ρ",
-    help: "How much the clients ask, as a share of what all servers can do at full speed: 30 % to 95 %.",
+    label: "Load (ρ)",
+    help: "How much the clients ask, as a share of what all servers can do at full speed: 30% to 95%.",
     values: [
-      { value: "70%", label: "70 %" },
-      { value: "30%", label: "30 %" },
-      { value: "50%", label: "50 %" },
-      { value: "80%", label: "80 %" },
-      { value: "90%", label: "90 %" },
-      { value: "95%", label: "95 %" },
+      { value: "70%", label: "70%" },
+      { value: "30%", label: "30%" },
+      { value: "50%", label: "50%" },
+      { value: "80%", label: "80%" },
+      { value: "90%", label: "90%" },
+      { value: "95%", label: "95%" },
     ],
   },
   {
@@ -45,19 +45,19 @@ export const knobs: readonly Knob[] = [
     label: "Speed of s1",
     help: "How fast server s1 works, from a quarter of full speed to full; the others work at full speed.",
     values: [
-      { value: "100%", label: "full" },
-      { value: "50%", label: "half" },
-      { value: "25%", label: "a quarter" },
+      { value: "100%", label: "100%" },
+      { value: "50%", label: "50%" },
+      { value: "25%", label: "25%" },
     ],
   },
   {
     id: "weight",
     label: "Weight of s1",
-    help: "How much of a full share s1 gets under “weighted”, from a quarter to a whole one. Nothing else looks at it.",
+    help: "How much of a full share s1 gets under “Weighted,” from a quarter to a whole one. Nothing else looks at it.",
     values: [
-      { value: "100%", label: "a whole share" },
-      { value: "50%", label: "half a share" },
-      { value: "25%", label: "a quarter" },
+      { value: "100%", label: "100%" },
+      { value: "50%", label: "50%" },
+      { value: "25%", label: "25%" },
     ],
   },
   {
@@ -67,5 +67,13 @@ export const knobs: readonly Knob[] = [
     values: ["5", "10", "20", "50"].map((value) => ({ value, label: value })),
     atStart: true,
   },
-  workloadKnob,
+  // The load setting controls the request rate, so this one is only a switch.
+  {
+    ...workloadKnob,
+    help: "Whether clients send requests on their own.",
+    values: [
+      { value: "on", label: "On" },
+      { value: "off", label: "Off" },
+    ],
+  },
 ];

@@ -30,13 +30,13 @@ export const knobs: readonly Knob[] = [
     help: "How many jobs a worker takes at once, 1 to 4. It does them one after the other; their timeout began when it got them.",
     values: [
       { value: "1", label: "1 job" },
-      { value: "2", label: "up to 2 jobs" },
-      { value: "4", label: "up to 4 jobs" },
+      { value: "2", label: "Up to 2 jobs" },
+      { value: "4", label: "Up to 4 jobs" },
     ],
   },
   {
     id: "capacity",
-    label: "Capacity",
+    label: "Queue capacity",
     help: "How many jobs the queue may hold, ready and in flight, 4 to 12. The broker’s memory holds 14.",
     values: [
       { value: "8", label: "8 jobs" },
@@ -46,22 +46,22 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "poison",
-    label: "Poison",
+    label: "Poison messages",
     help: "How many of the jobs that producers think of cannot be done by anybody, none to one in three.",
     values: [
-      { value: "0", label: "none" },
-      { value: "0.1", label: "one job in ten" },
-      { value: "0.33", label: "one job in three" },
+      { value: "0", label: "None" },
+      { value: "0.1", label: "10%" },
+      { value: "0.33", label: "33%" },
     ],
   },
   {
     id: "workload",
-    label: "Workload",
+    label: "Automatic requests",
     help: "How often producers think of a job by themselves: about 1.3 a second together, as often as the broker lets them, or never.",
     values: [
-      { value: "on", label: "on" },
-      { value: "rush", label: "rush", help: "More than three workers can do." },
-      { value: "off", label: "off" },
+      { value: "on", label: "Normal" },
+      { value: "rush", label: "Heavy", help: "More than three workers can do." },
+      { value: "off", label: "Off" },
     ],
   },
 ];

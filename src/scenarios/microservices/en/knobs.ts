@@ -6,13 +6,13 @@ const plain = (...values: readonly string[]) => values.map((value) => ({ value, 
 export const knobs: readonly Knob[] = [
   {
     id: "orders",
-    label: "Orders a second",
+    label: "Orders per second",
     help: "Each order calls stock and then pay, which can serve 10 a second.",
     values: plain("3", "0", "9", "11", "20"),
   },
   {
     id: "pages",
-    label: "Pages a second",
+    label: "Page views per second",
     help: "Each product page calls recs.",
     values: plain("3", "0"),
   },
@@ -20,13 +20,20 @@ export const knobs: readonly Knob[] = [
     id: "recs",
     label: "Recommendations",
     help: "On average recs needs 0.1 s for a request, or 10 s when it is slow.",
-    values: plain("fast", "slow"),
+    values: [
+      { value: "fast", label: "Fast" },
+      { value: "slow", label: "Slow" },
+    ],
   },
   {
     id: "threads",
     label: "Threads",
     help: "How many orders and pages the shop can handle at once. Unlimited stands for calls that do not block a thread.",
-    values: plain("8", "16", "unlimited"),
+    values: [
+      { value: "8", label: "8" },
+      { value: "16", label: "16" },
+      { value: "unlimited", label: "Unlimited" },
+    ],
   },
   {
     id: "timeout",
@@ -38,7 +45,10 @@ export const knobs: readonly Knob[] = [
     id: "fallback",
     label: "Fallback",
     help: "Whether a page without recommendations shows bestsellers instead of an error.",
-    values: plain("on", "off"),
+    values: [
+      { value: "on", label: "On" },
+      { value: "off", label: "Off" },
+    ],
   },
   {
     id: "limit",
@@ -50,13 +60,19 @@ export const knobs: readonly Knob[] = [
     id: "expired",
     label: "Expired requests",
     help: "What a service does with a request that has waited in its queue for longer than the timeout.",
-    values: plain("serve", "drop"),
+    values: [
+      { value: "serve", label: "Serve" },
+      { value: "drop", label: "Drop" },
+    ],
   },
   {
     id: "wiring",
-    label: "Wiring",
+    label: "Topology",
     help: "Whether the shop calls its services directly or through an enterprise service bus.",
-    values: plain("direct", "bus"),
+    values: [
+      { value: "direct", label: "Direct" },
+      { value: "bus", label: "Bus" },
+    ],
     atStart: true,
   },
 ];

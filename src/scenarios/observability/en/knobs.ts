@@ -7,21 +7,27 @@ export const knobs: readonly Knob[] = [
   {
     id: "culprit",
     label: "Culprit",
-    help: "Name the faulty service. It is rolled back to its old version, and you are told whether you are right. The evidence is under “Dashboard”.",
-    values: ["unknown", ...SERVICES].map((value) => ({ value, label: value })),
+    help: "Name the faulty service. It is rolled back to its old version, and you are told whether you are right. Open “More tools” to see the evidence in the Dashboard.",
+    values: [
+      { value: "unknown", label: "Unknown" },
+      ...SERVICES.map((value) => ({ value, label: value })),
+    ],
     answer: true,
   },
   {
     id: "sampling",
-    label: "Sampling",
+    label: "Sampling rate",
     help: "The share of spans that is kept. Metrics and logs are not sampled.",
-    values: [100, 50, 1].map((share) => ({ value: `${share}%`, label: `${share} %` })),
+    values: [100, 50, 1].map((share) => ({ value: `${share}%`, label: `${share}%` })),
   },
   {
     id: "fault",
-    label: "Fault",
+    label: "Bug",
     help: "Whether one service has a bug, which shows from 5 s on. The seed decides which service and which bug.",
-    values: ["hidden", "none"].map((value) => ({ value, label: value })),
+    values: [
+      { value: "hidden", label: "Hidden" },
+      { value: "none", label: "None" },
+    ],
     atStart: true,
   },
   workloadKnob,

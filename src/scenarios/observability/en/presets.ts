@@ -4,7 +4,7 @@ import type { Preset } from "../../../kernel/scenario.ts";
 export const presets: readonly Preset[] = [
   {
     id: "lose-reports",
-    label: "Lose db’s reports",
+    label: "Drop db’s reports",
     help: "db works on, but its spans are missing. Its time now looks like cart’s own.",
     script: () => ["cut db-ops"],
   },

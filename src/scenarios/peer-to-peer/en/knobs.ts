@@ -4,11 +4,11 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "sharing",
-    label: "Peers upload",
+    label: "Peer uploads",
     help: "Whether peers pass chunks on, or only the server uploads.",
     values: [
-      { value: "on", label: "on" },
-      { value: "off", label: "off" },
+      { value: "on", label: "On" },
+      { value: "off", label: "Off" },
     ],
   },
   {
@@ -24,23 +24,23 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "chunks",
-    label: "File",
+    label: "File size",
     help: "A peer uploads the small file in 8 s, and a large one in 60 s, which stand for an hour.",
     atStart: true,
     values: [
-      { value: "8", label: "small, 8 chunks" },
-      { value: "100", label: "large, 100 chunks" },
-      { value: "200", label: "large, 200 chunks", costly: true },
+      { value: "8", label: "Small, 8 chunks" },
+      { value: "100", label: "Large, 100 chunks" },
+      { value: "200", label: "Large, 200 chunks", costly: true },
     ],
   },
   {
     id: "uplink",
-    label: "Server’s uplink",
+    label: "Server upload speed",
     help: "How fast the server uploads, compared with one peer.",
     atStart: true,
     values: [
-      { value: "1", label: "the same" },
-      { value: "10", label: "ten times" },
+      { value: "1", label: "1×" },
+      { value: "10", label: "10×" },
     ],
   },
   {
@@ -49,8 +49,8 @@ export const knobs: readonly Knob[] = [
     help: "Peers that download and never upload.",
     atStart: true,
     values: [
-      { value: "none", label: "none" },
-      { value: "some", label: "every fourth" },
+      { value: "none", label: "None" },
+      { value: "some", label: "1 in 4" },
     ],
   },
 ];

@@ -10,7 +10,10 @@ export const knobs: readonly Knob[] = [
     id: "rebalancing",
     label: "Rebalancing",
     help: "In a rebalance an eager consumer gives up all its partitions, a cooperative one only those that must move.",
-    values: plain("eager", "cooperative"),
+    values: [
+      { value: "eager", label: "Eager" },
+      { value: "cooperative", label: "Cooperative" },
+    ],
   },
   {
     id: "session",
@@ -30,7 +33,10 @@ export const knobs: readonly Knob[] = [
     help: "How many events a consumer fetches at once. After 2 s of waiting it accepts fewer.",
     values: plain("1", "2", "5"),
   },
-  { ...workloadKnob, help: "Whether the shop publishes by itself, about two events a second." },
+  {
+    ...workloadKnob,
+    help: "How often the shop publishes on its own. Normal is about two events per second.",
+  },
   {
     id: "consumers",
     label: "Consumers",
@@ -50,9 +56,9 @@ export const knobs: readonly Knob[] = [
     label: "Other subscribers",
     help: "Who else reads the topic: a screen that subscribes without the log, and a second group, “stock”.",
     values: [
-      { value: "screen", label: "screen" },
-      { value: "both", label: "screen and stock" },
-      { value: "none", label: "none" },
+      { value: "screen", label: "Screen" },
+      { value: "both", label: "Screen and stock" },
+      { value: "none", label: "None" },
     ],
     atStart: true,
   },

@@ -1,10 +1,10 @@
-/** Prepared runs behind the laboratory’s buttons. */
+/** Prepared runs behind the lab’s buttons. */
 import type { Preset } from "../../../kernel/scenario.ts";
 
 export const presets: readonly Preset[] = [
   {
     id: "one-of-ten",
-    label: "One of ten crashes",
+    label: "Crash 1 of 10 consumers",
     help: "c10 crashes at 9 s. Watch how many partitions stand still.",
     opens: [
       "set consumers 10",
@@ -16,7 +16,7 @@ export const presets: readonly Preset[] = [
   },
   {
     id: "long-pause",
-    label: "A long pause",
+    label: "Long pause",
     help: "c1 is paused for longer than the session timeout, in the middle of an event.",
     opens: [
       "set workload off",
@@ -28,7 +28,7 @@ export const presets: readonly Preset[] = [
   },
   {
     id: "falling-behind",
-    label: "Falling behind",
+    label: "Consumer lag",
     help: "One consumer cannot keep up. Try a larger batch.",
     opens: ["set consumers 1", "set partitions 1"],
   },

@@ -1,6 +1,6 @@
 import type { Term } from "../../../kernel/term.ts";
 
-const about = "Publish and subscribe";
+const about = "Publish/subscribe";
 
 export const terms: readonly Term[] = [
   {

@@ -7,15 +7,15 @@ const plain = (...values: readonly string[]) => values.map((value) => ({ value, 
 export const knobs: readonly Knob[] = [
   {
     id: "failures",
-    label: "Steps that fail",
+    label: "Step failure rate",
     help: "How often a service refuses a booking, each by its own chance.",
-    values: ["10", "1", "0"].map((value) => ({ value, label: `${value} %` })),
+    values: ["10", "1", "0"].map((value) => ({ value, label: `${value}%` })),
   },
   {
     id: "sold-out",
     label: "Sold out",
     help: "A service that refuses every booking.",
-    values: plain("nobody", "flight", "hotel", "car"),
+    values: [{ value: "nobody", label: "None" }, ...plain("flight", "hotel", "car")],
   },
   {
     id: "steps",
@@ -29,7 +29,10 @@ export const knobs: readonly Knob[] = [
     label: "Seats on the flight",
     help: "With one seat, a trip that holds it keeps all others out.",
     atStart: true,
-    values: plain("plenty", "1"),
+    values: [
+      { value: "plenty", label: "Plenty" },
+      { value: "1", label: "1" },
+    ],
   },
   workloadKnob,
 ];

@@ -8,7 +8,7 @@ const values = (...labels: readonly string[]) =>
 export const knobs: readonly Knob[] = [
   {
     id: "servers",
-    label: "Leaves",
+    label: "Leaf servers",
     help: "Each leaf has one shard, and a copy of the shard before it.",
     values: [...values("4"), { value: "100", label: "100", costly: true }],
     atStart: true,
@@ -17,17 +17,17 @@ export const knobs: readonly Knob[] = [
     id: "fan-out",
     label: "Fan-out",
     help: "How many shards a search needs, at most as many as there are leaves.",
-    values: values("all", "1", "10", "30", "50"),
+    values: [{ value: "all", label: "All" }, ...values("1", "10", "30", "50")],
   },
   {
     id: "slow",
-    label: "Slow answers",
+    label: "Slow responses",
     help: "How many of a leaf’s answers take a second longer.",
-    values: values("1 %", "0 %", "10 %"),
+    values: values("1%", "0%", "10%"),
   },
   {
     id: "hedge-after",
-    label: "Hedge after",
+    label: "Hedge delay",
     help: "When the root asks the second replica. A normal answer takes 160 to 240 ms.",
     values: values("250 ms", "50 ms", "500 ms"),
   },
