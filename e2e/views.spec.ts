@@ -228,7 +228,7 @@ test("a setting that cannot work is refused with the reason, and stays as it was
   await lab.button("Settings").click();
   const answers = page
     .getByRole("group", { name: "All settings" })
-    .getByRole("combobox", { name: /^R\b/ });
+    .getByRole("combobox", { name: /^Read quorum/ });
   await answers.selectOption("5");
   await expect(lab.toast).toContainText("N = 3");
   await expect(answers).toHaveValue("2");

@@ -4,7 +4,6 @@ import { describeOperation, printValue } from "../kernel/operation.ts";
 import type { MessageView, Presenter } from "../kernel/view.ts";
 import { REFUSED, type ClientContext } from "./client.ts";
 import { inMemory, onDisk, presenterOf, type ModeLook } from "./look.ts";
-import { workloadKnob } from "./workload.ts";
 
 export const clientLook = {
   role: "client",
@@ -44,9 +43,9 @@ export function clientPresenter(message: (message: Message) => MessageView): Pre
   });
 }
 
-/** Names a client's workload the way the traffic slider does. A client without that setting runs at the normal rate. */
+/** Describes a client's workload in the inspector: off, light, on, or heavy. It's on in lessons without that setting. */
 export function workloadLabel({ workload = "on" }: ClientContext["knobs"]): string {
-  return workloadKnob.values.find(({ value }) => value === workload)?.label ?? workload;
+  return workload === "busy" ? "heavy" : workload;
 }
 
 /** What became of its last operation. */
