@@ -55,9 +55,10 @@ function laboratory(cores: number) {
   const benches: Bench[] = [];
   const did: string[] = [];
   const page = createStore<Page>(() => ({
-    ...firstPage(true, false, true),
+    ...firstPage(true, false),
     opened: 1,
     panel: "search",
+    level: "five",
     manifest: {
       scenario: "cap",
       knobs: [],

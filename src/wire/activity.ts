@@ -1,4 +1,5 @@
 /** Measures a stretch of a run from its trace rows: what happened to requests, messages, and log events. Times are simulated µs. */
+import type { LabGuide } from "../kernel/teaching/lab-guide.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { Frame, LaneFrame, NetworkFrame, NodeFrame, TraceRow, VerdictFrame } from "./frame.ts";
 
@@ -59,16 +60,14 @@ function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean)
 
 /**
  * Sorts the requests of a period by outcome. Waiting requests count too, because a client that hangs reports no failure.
- *
- * @param stuckAfter how long a request may wait before it counts as stuck.
  */
 export function requestsIn(
   run: RunSnapshot,
   period: Period,
-  stuckAfter: Micros = Infinity,
+  { stuckAfter = Infinity, intruders = [] }: LabGuide,
 ): RequestActivity {
   const returns = rowsIn(run, "notable", { from: period.from, to: run.time }).filter(
-    ({ kind }) => kind === "return",
+    ({ kind, node }) => kind === "return" && !intruders.includes(node!),
   );
   const finished = returns.filter(({ time }) => time <= period.to);
   const open = [
@@ -80,7 +79,9 @@ export function requestsIn(
   return {
     succeeded: finished.filter(({ outcome }) => outcome === "ok"),
     failed: finished.filter(({ outcome }) => outcome !== "ok"),
-    stuck: open.filter(({ began }) => period.to - began > stuckAfter),
+    stuck: open.filter(
+      ({ client, began }) => period.to - began > stuckAfter && !intruders.includes(client),
+    ),
   };
 }
 

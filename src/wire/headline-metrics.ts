@@ -24,10 +24,11 @@ export function headlineMetrics(run: RunSnapshot, guide: LabGuide): readonly Met
 
 function successRate(run: RunSnapshot, guide: LabGuide): MetricCard {
   const measured = overTime(run, guide, (period) => {
-    const { succeeded, failed, stuck } = requestsIn(run, period, guide.stuckAfter);
+    const { succeeded, failed, stuck } = requestsIn(run, period, guide);
     return percentage(succeeded.length, failed.length + stuck.length);
   });
-  return { label: "requests succeeded", unit: "%", tone: rateTone(measured.value), ...measured };
+  const label = guide.intruders ? "valid requests succeeded" : "requests succeeded";
+  return { label, unit: "%", tone: rateTone(measured.value), ...measured };
 }
 
 function deliveryRate(run: RunSnapshot, guide: LabGuide): MetricCard {
@@ -42,7 +43,9 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
   switch (metric.type) {
     case "latency": {
       const measured = overTime(run, guide, (period) => {
-        const durations = requestsIn(run, period).succeeded.map((row) => row.time - row.began!);
+        const durations = requestsIn(run, period, guide).succeeded.map(
+          (row) => row.time - row.began!,
+        );
         const median = durations.toSorted((a, b) => a - b)[durations.length >> 1];
         return median === undefined ? null : Math.round(median / 1_000);
       });
@@ -61,7 +64,8 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
     case "gauge": {
       const reading = run.readings.find(({ id }) => id === metric.reading);
       const { value = null, unit = "", tone = "plain" } = reading ?? {};
-      return { label: metric.label, value, unit, tone, history: [] };
+      const rounded = value === null ? null : Number(value.toFixed(Math.abs(value) < 10 ? 1 : 0));
+      return { label: metric.label, value: rounded, unit, tone, history: [] };
     }
   }
 }

@@ -18,8 +18,11 @@ import { textFor, wordingFor, type Level, type Wording } from "./level.ts";
 import type { Manifest } from "./manifest.ts";
 
 export interface Situation {
-  /** `waiting`: something has just changed, and no request or message has shown its effect yet. */
-  readonly outcome: "working" | "degraded" | "failing" | "waiting" | "idle";
+  /**
+   * `waiting`: something has just changed, and no request or message has shown its effect yet. `neutral`: nothing has gone wrong,
+   * but no request proves that the system is making progress.
+   */
+  readonly outcome: "working" | "degraded" | "failing" | "waiting" | "neutral";
   readonly headline: string;
   /** The active faults and what was measured, as full sentences. */
   readonly facts: readonly string[];
@@ -27,7 +30,7 @@ export interface Situation {
   readonly why: string | null;
 }
 
-type Lesson = Pick<Manifest, "nodes" | "rules">;
+type Lesson = Pick<Manifest, "nodes" | "rules" | "promises">;
 type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
 
 /** The stretch of the run that the text describes, and the words that introduce it. */
@@ -52,8 +55,9 @@ export function describeSituation(
   const wording = wordingFor(level);
   const faults = activeFaults(run, wording);
   const scope = scopeOf(run, guide);
+  const violation = anomaly(run, scope, wording);
   const effect =
-    anomaly(run, scope, wording) ??
+    violation ??
     effectOnRequests(run, guide, scope, faults, wording) ??
     effectOnMessages(run, guide, scope, faults);
   const headline = effect.headline ?? faults[0]?.summary ?? "No faults right now";
@@ -64,10 +68,12 @@ export function describeSituation(
     .filter(({ id }) => run.settings.rules[id] === false)
     .map(({ label }) => `The rule “${label}” is off.`);
   const explanation = guide.explanations.find((entry) => applies(entry, run, lesson, faults));
+  // Requests that succeed now don't undo an earlier violation.
+  const earlier = violation ? [] : violatedGuarantees(run, lesson, wording);
   return {
-    outcome: effect.outcome,
+    outcome: effect.outcome === "working" && earlier.length > 0 ? "degraded" : effect.outcome,
     headline,
-    facts: [...conditions, ...rulesOff, ...effect.facts],
+    facts: [...conditions, ...rulesOff, ...effect.facts, ...earlier],
     why: explanation ? textFor(level, explanation.text) : null,
   };
 }
@@ -91,6 +97,15 @@ function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
     return { from: change.at, to: run.time, intro: "Since the last change", followsChange: true };
   const intro = run.time < window ? "So far" : `In the last ${window / 1_000_000} seconds`;
   return { from: run.time - window, to: run.time, intro, followsChange: false };
+}
+
+function violatedGuarantees(run: RunSnapshot, lesson: Lesson, wording: Wording): string[] {
+  const titles = run.verdicts
+    .filter(({ finding, promised }) => promised && finding.verdict === "violated")
+    .map(({ id }) => `“${lesson.promises.find((guarantee) => guarantee.id === id)?.title}”`);
+  if (titles.length === 0) return [];
+  if (wording === "simple") return ["A promise was broken earlier."];
+  return [`${listNames(titles)} ${titles.length === 1 ? "was" : "were"} violated earlier.`];
 }
 
 /** Reports a guarantee that was just violated. */
@@ -118,7 +133,7 @@ function effectOnRequests(
   faults: readonly ActiveFault[],
   wording: Wording,
 ): Effect | null {
-  const { failed, stuck, ...requests } = requestsIn(run, scope, guide.stuckAfter);
+  const { failed, stuck, ...requests } = requestsIn(run, scope, guide);
   // A request that was already under way at the change doesn't prove that the system still works.
   const succeeded = requests.succeeded.filter(
     ({ began }) => !scope.followsChange || began! >= scope.from,
@@ -207,10 +222,10 @@ function effectOnMessages(
   if (delivered > 0) {
     const arrived = plural(delivered, "{n} message has arrived", "{n} messages have arrived");
     const count = `${scope.intro}, ${arrived} and none ${faults.length > 0 ? "has run into the fault" : "has been lost"}.`;
-    return { outcome: justChanged ? "waiting" : "working", facts: [count, ...noRequest] };
+    return { outcome: justChanged ? "waiting" : "neutral", facts: [count, ...noRequest] };
   }
   if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };
-  return { outcome: "idle", facts: [`${scope.intro}, no messages have been exchanged.`] };
+  return { outcome: "neutral", facts: [`${scope.intro}, no messages have been exchanged.`] };
 }
 
 function applies(

@@ -82,3 +82,13 @@ test("rewinding shows the same text and metrics as the first pass", async () => 
   await lab.play(-3 * SECOND);
   expect(snapshot()).toEqual(beforeFault);
 });
+
+test("a violated guarantee is still mentioned after it has left the window", async () => {
+  const { opens, actions } = lab.manifest.records.find(({ rule }) => rule === "write-back")!;
+  lab = await LabSession.open(scenario, ["scenario cap", ...opens, ...actions].join("\n"));
+  const isViolated = () => lab.situation().headline === "A guarantee was violated";
+  expect(await lab.timeUntil(isViolated, 30 * SECOND)).toBeLessThan(Infinity);
+  await lab.play(20 * SECOND);
+  expect(lab.situation().facts).toContain("“Linearizability” was violated earlier.");
+  expect(lab.situation().outcome).not.toBe("working");
+});

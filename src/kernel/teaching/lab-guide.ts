@@ -28,6 +28,8 @@ export interface LabGuide {
    * no earlier click has used. The key `*` covers every client that isn't listed.
    */
   readonly requests?: Readonly<Record<NodeId, readonly string[]>>;
+  /** Clients that the system is supposed to turn away. The success rate leaves out their requests. */
+  readonly intruders?: readonly NodeId[];
   /** How far back the headline metrics look, in simulated µs. It should hold at least one request at normal traffic. */
   readonly window: Micros;
   /** A request counts as stuck after this wait, in simulated µs. Without faults, requests should finish sooner. */

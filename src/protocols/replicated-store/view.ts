@@ -4,6 +4,7 @@ import { describeOperation, printValue } from "../../kernel/operation.ts";
 import type { Cell, Field, LegendEntry, MessageView, NodeView, Tone } from "../../kernel/view.ts";
 import type { Siblings, Tag } from "../../structures/siblings.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
+import { workloadLabel } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLook, MessageLooks, ModeLook, Row } from "../look.ts";
 import type { StoreClientContext } from "./client.ts";
@@ -317,7 +318,7 @@ export const storeClientPresenter = presenterOf<StoreClientContext>({
           "last answer": last?.backwards
             ? `${answer}, older than what it had met before`
             : (answer ?? "none"),
-          workload: working ? "on" : "off",
+          workload: workloadLabel({ workload: working === true ? "on" : working || "off" }),
           waiting: queue.map(describeOperation).join(", ") || null,
         }),
       ],
