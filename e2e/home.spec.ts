@@ -31,9 +31,7 @@ test.describe("the beginning", () => {
     await expect(home.lesson("raft-election")).toHaveAccessibleName(
       /After The CAP theorem.*opened\.$/,
     );
-    await expect(page.getByRole("link", { name: /^Go on with/ })).toContainText(
-      "electing a leader",
-    );
+    await expect(page.getByRole("link", { name: /^Go on with/ })).toContainText("leader election");
   });
 
   test("the map is walked by arrow keys, with one stop for Tab", async ({ page }) => {
@@ -62,7 +60,7 @@ test.describe("the beginning", () => {
     await home.open();
     await home.show("List");
     await page.getByLabel("Find a lesson").fill("joint consensus");
-    await expect(page.getByRole("link", { name: "Raft: changing the members" })).toBeVisible();
+    await expect(page.getByRole("link", { name: "Raft: membership changes" })).toBeVisible();
     await expect(page.getByRole("link", { name: "The CAP theorem", exact: true })).toHaveCount(0);
     await page.getByLabel("Find a lesson").fill("cold fusion");
     await expect(page.getByText("No lesson speaks of that")).toBeVisible();
@@ -202,7 +200,7 @@ test.describe("words", () => {
     await expect(page.getByRole("article", { name: "disjoint majorities" })).toBeInViewport();
     await page
       .getByRole("article", { name: "disjoint majorities" })
-      .getByRole("link", { name: "Raft: changing the members" })
+      .getByRole("link", { name: "Raft: membership changes" })
       .click();
     await expect(page).toHaveURL(/#\/raft-membership$/);
     expect(lab.complaints).toEqual([]);

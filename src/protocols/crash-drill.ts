@@ -21,8 +21,8 @@ export const drillKnob: Knob = {
   label: "Crash drill",
   help: "Each leader sends two commands and stops, until there is a new leader. Add message loss, and see which commands survive.",
   values: [
-    { value: "off", label: "off" },
-    { value: "on", label: "on", costly: true },
+    { value: "off", label: "Off" },
+    { value: "on", label: "On", costly: true },
   ],
 };
 

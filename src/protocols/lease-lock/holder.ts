@@ -9,7 +9,7 @@
 import type { Outcome } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { lastOp } from "../client-parts.ts";
+import { atWorkload, lastOp } from "../client-parts.ts";
 import type { StepInput, Received } from "../machine.ts";
 import { program } from "../program.ts";
 import * as state from "./holder-state.ts";
@@ -34,7 +34,9 @@ const kit = program<HolderContext, typeof notes, LeaseMessage>()({
     nextTurn(holder, luck) {
       const { firstTurn, pauseLow, pauseHigh } = holder.config;
       if (!state.hasWork(holder)) return state.NEVER;
-      return holder.op === 0 ? firstTurn : between(luck, pauseLow, pauseHigh);
+      return holder.op === 0
+        ? firstTurn
+        : atWorkload(between(luck, pauseLow, pauseHigh), holder.knobs["workload"]);
     },
     askAgain: ({ config }) => config.askAgain,
     readAgain: ({ config }) => config.askAgain,

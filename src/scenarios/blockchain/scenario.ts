@@ -19,6 +19,7 @@ import { presetTexts } from "./en/presets.ts";
 import { ECLIPSE, forAWhile, isCut, SPLIT, twins } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 /** How many blocks behind the attacker gives up. */
 const PATIENCE = 6;
@@ -97,5 +98,6 @@ export const scenario = lesson({
   presets,
   pace: 0.3,
   recovery: 6 * SECOND,
+  lab,
   convictions,
 });

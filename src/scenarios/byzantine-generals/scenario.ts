@@ -14,6 +14,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 /** Makes somebody a traitor, or honest again. */
 function turning(who: "first" | "last", as: string): Trouble["script"] {
@@ -62,5 +63,6 @@ export const scenario = lesson({
   legend: generalsLegend,
   presets,
   recovery: 8 * SECOND,
+  lab,
   convictions,
 });

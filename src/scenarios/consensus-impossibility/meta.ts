@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "consensus-impossibility",
-  title: "Why consensus is impossible",
+  title: "The FLP impossibility result",
   chapter: "Agreement",
   promise: "Nothing fails and nothing is lost, and three nodes never agree. A coin gets them out.",
   prerequisites: ["two-generals", "paxos"],

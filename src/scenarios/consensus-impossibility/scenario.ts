@@ -13,6 +13,7 @@ import { agreement, validity } from "./promises.ts";
 import { peer, PEER } from "./protocol.ts";
 import { scheduler } from "./scheduler.ts";
 import { legend, presenter } from "./view.ts";
+import { lab } from "./lab.ts";
 
 function variant(choices: Choices) {
   const [n, f] = choices["nodes"]!.split("-").map(Number) as [number, number];
@@ -44,5 +45,6 @@ export const scenario = lesson({
     seven: ["set nodes 7-3", "set scheduler hostile", "set fallback coin"],
   }),
   pace: 0.25,
+  lab,
   convictions,
 });

@@ -15,6 +15,7 @@ import { legend, presenter } from "./view.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 /** The nodes as they sit on the ring, each beside the one that it sends to. */
 function seatsOf(count: number, order: string, seed: Seed): readonly NodeId[] {
@@ -67,5 +68,6 @@ export const scenario = lesson({
   faults: { ...USUAL_FAULTS, down: 2 },
   presenters: { [ELECTOR]: presenter },
   legend,
+  lab,
   convictions,
 });

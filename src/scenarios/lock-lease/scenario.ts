@@ -20,6 +20,7 @@ import { presetTexts } from "./en/presets.ts";
 import * as moments from "./moments.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const CLIENTS = ["alice", "bob", "carol"];
 
@@ -87,5 +88,6 @@ export const scenario = lesson({
   presets,
   pace: 0.4,
   recovery: 14 * SECOND,
+  lab,
   convictions,
 });

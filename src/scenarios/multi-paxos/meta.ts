@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "multi-paxos",
-  title: "Multi-Paxos: a log out of Paxos",
+  title: "Multi-Paxos",
   chapter: "Agreement",
   promise:
     "Let one leader fill a whole log, see one gap hold up 500 commands, and find out how small a quorum may be.",

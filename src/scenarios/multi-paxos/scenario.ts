@@ -15,6 +15,7 @@ import { monitors } from "./promises.ts";
 import { serverNode } from "./server.ts";
 import { jobRate, servers } from "./state.ts";
 import { legend, presenters } from "./view.ts";
+import { lab } from "./lab.ts";
 
 const keys = ["x", "y"];
 
@@ -78,5 +79,6 @@ export const scenario = lesson({
   legend,
   presets,
   recovery: 15 * SECOND,
+  lab,
   convictions,
 });

@@ -14,6 +14,7 @@ import { presets } from "./presets.ts";
 import { world } from "./world.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 export const scenario = lesson({
   id: "paxos",
@@ -32,5 +33,6 @@ export const scenario = lesson({
   presets,
   pace: 0.3,
   recovery: 16 * SECOND,
+  lab,
   convictions,
 });

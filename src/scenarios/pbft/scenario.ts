@@ -24,6 +24,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { knobs } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 
 function variant(choices: Choices) {
   const replicas = Array.from({ length: Number(choices["replicas"]) }, (_, i) => `r${i}`);
@@ -86,5 +87,6 @@ export const scenario = lesson({
     stall: ["set workload busy", "latency all 10ms", "at 1s set stall 960"],
   }),
   pace: 0.3,
+  lab,
   convictions,
 });

@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "raft-election",
-  title: "Raft: electing a leader",
+  title: "Raft: leader election",
   chapter: "Agreement",
   promise: "Five servers choose one leader, and never two in the same term.",
   prerequisites: ["cap"],

@@ -24,6 +24,7 @@ import { presetTexts } from "./en/presets.ts";
 import { figure16 } from "./figure-16.ts";
 import { partialPartition, strandedLeader } from "./partial-partitions.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 
 const times: RaftConfig = {
   electionLow: 1200 * MILLISECOND,
@@ -143,6 +144,7 @@ const own = lesson({
   layout,
   legend: raftLegend,
   presets,
+  lab,
   convictions,
 });
 

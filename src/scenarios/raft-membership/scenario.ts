@@ -29,6 +29,7 @@ import { halfTold, VOTERS_BEFORE } from "./half-told.ts";
 import convictions from "./convictions.json" with { type: "json" };
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -144,6 +145,7 @@ const own = lesson({
   layout,
   legend: raftLegend,
   presets,
+  lab,
   convictions,
 });
 

@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "raft-reads",
-  title: "Raft: reading without writing",
+  title: "Raft: linearizable reads",
   chapter: "Agreement",
   promise: "Three ways to read from a cluster, and what each of them trusts in.",
   prerequisites: ["raft-replication"],

@@ -25,6 +25,7 @@ import convictions from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 /** Clocks run up to so much fast or slow. */
 const DRIFT = 0.3;
@@ -109,6 +110,7 @@ const own = lesson({
   layout,
   legend: raftLegend,
   presets,
+  lab,
   convictions,
 });
 

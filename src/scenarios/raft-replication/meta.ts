@@ -2,7 +2,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 
 export default {
   id: "raft-replication",
-  title: "Raft: replicating a log",
+  title: "Raft: log replication",
   chapter: "Agreement",
   promise: "What a majority has written down stays, no matter who leads next.",
   prerequisites: ["raft-election"],

@@ -27,6 +27,7 @@ import { figure7, figure8 } from "./figures.ts";
 import convictions from "./convictions.json" with { type: "json" };
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const config: RaftConfig = {
   electionLow: 1200 * MILLISECOND,
@@ -176,6 +177,7 @@ const own = lesson({
   layout: five,
   legend: raftLegend,
   presets,
+  lab,
   convictions,
 });
 

@@ -20,6 +20,7 @@ import { presetTexts } from "./en/presets.ts";
 import { cutOff, eachAlone, nap, primaryIn, SERVERS } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
   first: "n1",
@@ -96,5 +97,6 @@ export const scenario = lesson({
   presets,
   pace: 0.4,
   recovery: 8 * SECOND,
+  lab,
   convictions,
 });

@@ -23,6 +23,7 @@ import { participant, type ParticipantConfig } from "./participant.ts";
 import { promises, SLOWEST } from "./promises.ts";
 import { PROTOCOLS } from "./termination.ts";
 import { legend, presenters } from "./view.ts";
+import { lab } from "./lab.ts";
 
 const DAY = "mon";
 const GOODS = ["rooms", "cakes", "bands", "tents", "clowns"];
@@ -122,5 +123,6 @@ export const scenario = lesson({
     ],
   }),
   recovery: 8 * SECOND,
+  lab,
   convictions,
 });

@@ -8,6 +8,7 @@ import { lastNights, tally } from "./meters.ts";
 import { allArrive, coordinatedAttack, onlyTheLast } from "./promises.ts";
 import { general, GENERAL } from "./protocol.ts";
 import { legend, presenter } from "./view.ts";
+import { lab } from "./lab.ts";
 
 export const scenario = lesson({
   id: "two-generals",
@@ -23,7 +24,7 @@ export const scenario = lesson({
   presets: [
     {
       id: "valley",
-      label: "A dangerous valley",
+      label: "10% message loss",
       key: "V",
       help: "From now on one messenger in ten is caught.",
       script: () => ["loss all 10%"],
@@ -39,5 +40,6 @@ export const scenario = lesson({
   presenters: { [GENERAL]: presenter },
   layout: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
   legend,
+  lab,
   convictions,
 });

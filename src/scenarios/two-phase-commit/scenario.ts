@@ -28,6 +28,7 @@ import { presetTexts } from "./en/presets.ts";
 import { bookingFrom, PREPARED, type Booking } from "./moments.ts";
 import { rules } from "./en/rules.ts";
 import { knobs } from "./en/knobs.ts";
+import { lab } from "./lab.ts";
 
 const DAYS = ["mon", "tue", "wed"];
 
@@ -123,5 +124,6 @@ export const scenario = lesson({
   legend: commitLegend,
   presets,
   recovery: 8 * SECOND,
+  lab,
   convictions,
 });

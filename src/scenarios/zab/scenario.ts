@@ -15,6 +15,7 @@ import { monitors } from "./promises.ts";
 import { serverNode } from "./server.ts";
 import { servers } from "./state.ts";
 import { legend, presenters } from "./view.ts";
+import { lab } from "./lab.ts";
 
 function ensemble(size: number) {
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
@@ -64,5 +65,6 @@ export const scenario = lesson({
   legend,
   presets,
   recovery: 15 * SECOND,
+  lab,
   convictions,
 });

@@ -6,6 +6,7 @@ import { neverBackwards } from "./promise.ts";
 import { station } from "./protocol.ts";
 import { legend, presenter } from "./view.ts";
 import { rules } from "./en/rules.ts";
+import { lab } from "./lab.ts";
 
 const NODES = ["w", "a", "b"];
 
@@ -25,5 +26,6 @@ export const scenario = lesson({
   presenters: { station: presenter },
   layout: inCircle(NODES),
   legend,
+  lab,
   convictions,
 });

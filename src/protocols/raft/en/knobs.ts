@@ -3,7 +3,7 @@ import type { Knob } from "../../../kernel/settings.ts";
 
 export const electionTimeout: Omit<Knob, "values"> = {
   id: "election-timeout",
-  label: "election timeout",
+  label: "Election timeout",
   help: "How long a follower waits for its leader. Short finds a crash sooner, but too short deposes leaders that are well.",
   atStart: true,
   added: true,
@@ -11,11 +11,11 @@ export const electionTimeout: Omit<Knob, "values"> = {
 
 export const randomTimeouts: Knob = {
   id: "random-timeouts",
-  label: "random timeouts",
+  label: "Random timeouts",
   help: "Off: every election timeout is the shortest one. Servers that begin to wait together split the vote again and again.",
   added: true,
   values: [
-    { value: "on", label: "on" },
-    { value: "off", label: "off" },
+    { value: "on", label: "On" },
+    { value: "off", label: "Off" },
   ],
 };

@@ -2,25 +2,25 @@
 import type { Knob } from "../../../kernel/settings.ts";
 
 function shares(...values: readonly number[]) {
-  return values.map((value) => ({ value: `${value}%`, label: `${value} %` }));
+  return values.map((value) => ({ value: `${value}%`, label: `${value}%` }));
 }
 
 export const knobs: readonly Knob[] = [
   {
     id: "share",
-    label: "Attacker’s share q",
+    label: "Attacker’s hash power (q)",
     help: "How much of all hash power the attacker has, from none to more than half.",
     values: shares(10, 0, 5, 15, 20, 25, 30, 35, 40, 45, 51),
   },
   {
     id: "confirmations",
-    label: "Confirmations k",
+    label: "Confirmations (k)",
     help: "How many blocks deep a payment must be buried before the shop delivers, 1 to 10; also the depth at which chains are compared.",
     values: [10, 1, 2, 3, 4, 5, 6, 8].map((k) => ({ value: String(k), label: String(k) })),
   },
   {
     id: "interval",
-    label: "A block every",
+    label: "Block interval",
     help: "The mean time between two blocks, by any miner: 0.25 s to 2 s here, 10 min in Bitcoin.",
     values: [
       { value: "500ms", label: "0.5 s" },
@@ -31,7 +31,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "delay",
-    label: "Delay of a hop",
+    label: "Network delay",
     help: "How long a block takes from a peer to its neighbour on the mean, 10 ms to 400 ms; two hops reach every miner.",
     atStart: true,
     values: [

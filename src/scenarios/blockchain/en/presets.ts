@@ -6,22 +6,22 @@ export const presetTexts = {
     help: "Two miners find a block in the same instant: the chain forks.",
   },
   split: {
-    label: "Split for 4 s",
+    label: "Partition for 4 s",
     key: "S",
     help: "Miners with two fifths of the honest hash power, and those with three, do not hear each other for four seconds.",
   },
   eclipse: {
-    label: "Shop cut off for 8 s",
+    label: "Cut off the shop for 8 s",
     key: "I",
     help: "The shop hears the attacker and the two weakest miners only, for eight seconds.",
   },
   "hasty-shop": {
-    label: "A hasty shop",
+    label: "Only one confirmation",
     key: "Z",
     help: "A run in which the attacker has 30 % of the hash power, and the shop waits for a single confirmation.",
   },
   majority: {
-    label: "51 %",
+    label: "51% attack",
     key: "M",
     help: "A run in which the attacker has more hash power than all others together, and the shop waits for six confirmations.",
   },

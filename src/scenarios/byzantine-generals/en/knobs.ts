@@ -12,7 +12,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "m",
-    label: "Rounds of reports, m",
+    label: "Relay rounds (m)",
     help: "How often everything that was heard is passed on, 0 to 2. m rounds bear m traitors among more than 3m generals. With fewer generals the rule “enough loyal” lowers m: to 0 among three, to 1 among four to six. It counts from the next order on.",
     values: [
       {
@@ -26,12 +26,12 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "order",
-    label: "The commander’s order",
+    label: "Commander’s order",
     help: "What the commander decides each time.",
     values: [
-      { value: "coin", label: "by a coin", help: "Attack or retreat, as the coin falls." },
-      { value: "attack", label: "attack" },
-      { value: "retreat", label: "retreat" },
+      { value: "coin", label: "Random", help: "Attack or retreat, as the coin falls." },
+      { value: "attack", label: "Attack" },
+      { value: "retreat", label: "Retreat" },
     ],
   },
 ];

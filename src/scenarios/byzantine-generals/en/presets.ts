@@ -1,12 +1,12 @@
 /** What the presets’ buttons say, by their ids. */
 export const presetTexts = {
   commander: {
-    label: "The commander betrays",
+    label: "Traitorous commander",
     key: "K",
     help: "g0 orders some to attack and others to retreat. Once more: it is honest again.",
   },
   lieutenant: {
-    label: "A lieutenant betrays",
+    label: "Traitorous lieutenant",
     key: "L",
     help: "The last lieutenant says the opposite of what it should. Once more: it is honest again.",
   },
@@ -16,7 +16,7 @@ export const presetTexts = {
     help: "A new run without the rule: OM(1) among three, and g2 says the opposite.",
   },
   "one-too-many": {
-    label: "Passed on once too often",
+    label: "Too many relay rounds",
     key: "O",
     help: "A new run without the rule: OM(2) among four, and g3 says the opposite.",
   },

@@ -32,12 +32,12 @@ export const knobs: readonly Knob[] = [
     values: [
       {
         value: "last-write-wins",
-        label: "last write wins",
+        label: "Last write wins",
         help: "The higher tag survives; the other write is lost, though it was acknowledged.",
       },
       {
         value: "keep-both",
-        label: "keep both",
+        label: "Keep both",
         help: "Both are kept side by side until a write that has seen both replaces them.",
       },
     ],

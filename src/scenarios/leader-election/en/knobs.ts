@@ -7,8 +7,8 @@ export const knobs: readonly Knob[] = [
     label: "Algorithm",
     help: "Whom a node asks: all that are stronger, or only the next one on the ring.",
     values: [
-      { value: "bully", label: "bully", help: "Everybody may ask everybody." },
-      { value: "ring", label: "ring", help: "Each node sends to the next one only." },
+      { value: "bully", label: "Bully", help: "Everybody may ask everybody." },
+      { value: "ring", label: "Ring", help: "Each node sends to the next one only." },
     ],
     atStart: true,
   },
@@ -21,12 +21,12 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "seats",
-    label: "Seats on the ring",
+    label: "Ring order",
     help: "In which order the nodes sit on the ring. The bully does not care.",
     values: [
-      { value: "mixed", label: "mixed", help: "The seed deals the seats." },
-      { value: "falling", label: "falling", help: "Each is stronger than the next: the worst." },
-      { value: "rising", label: "rising", help: "Each is weaker than the next: the best." },
+      { value: "mixed", label: "Random", help: "The seed deals the seats." },
+      { value: "falling", label: "Descending", help: "Each is stronger than the next: the worst." },
+      { value: "rising", label: "Ascending", help: "Each is weaker than the next: the best." },
     ],
     atStart: true,
   },

@@ -5,7 +5,7 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "lease",
-    label: "Lease",
+    label: "Lease duration",
     help: "For how long the lock is lent, 3 s to 12 s by the service’s clock. It counts from the next grant on.",
     values: [
       { value: "4s", label: "4 s" },
@@ -20,7 +20,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "work",
-    label: "Work",
+    label: "Work time",
     help: "How long a holder works between reading and writing, 0.3 s to 2 s.",
     values: [
       { value: "800ms", label: "0.8 s" },

@@ -17,12 +17,17 @@ export const knobs: readonly Knob[] = [
     id: "quorum",
     label: "Phase 2 quorum",
     help: "How many servers must accept a value. The fewer they are, the more promises a new leader needs.",
-    values: ["majority", "1", "2", "all"].map((value) => ({ value, label: value })),
+    values: [
+      { value: "majority", label: "Majority" },
+      { value: "1", label: "1" },
+      { value: "2", label: "2" },
+      { value: "all", label: "All" },
+    ],
     atStart: true,
   },
   {
     id: "load",
-    label: "Load",
+    label: "Extra commands per second",
     help: "How many commands a second an application on the leader adds to those of the clients.",
     values: [
       { value: "0", label: "0" },

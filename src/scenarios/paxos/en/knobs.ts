@@ -4,16 +4,16 @@ import type { Knob } from "../../../kernel/settings.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "start",
-    label: "Proposers begin",
+    label: "Start rounds",
     help: "Whether proposers begin rounds by themselves, or only when a hand rings their timers, “begin” and “again”.",
     atStart: true,
     values: [
       {
         value: "self",
-        label: "by themselves",
+        label: "Automatically",
         help: "Each after 0.4 to 1.2 s, and again 6 s after a round that came through.",
       },
-      { value: "hand", label: "by hand", help: "Only a failed round is tried again by itself." },
+      { value: "hand", label: "Manually", help: "Only a failed round is tried again by itself." },
     ],
   },
   {
@@ -39,12 +39,12 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "disks",
-    label: "Acceptors’ disks",
+    label: "Acceptor disk speed",
     help: "How long an acceptor writes before it answers, 40 ms or 400 ms. The longer, the easier a round is overtaken.",
     atStart: true,
     values: [
-      { value: "slow", label: "slow: 400 ms" },
-      { value: "fast", label: "fast: 40 ms" },
+      { value: "slow", label: "Slow (400 ms)" },
+      { value: "fast", label: "Fast (40 ms)" },
     ],
   },
 ];

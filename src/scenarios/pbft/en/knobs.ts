@@ -24,14 +24,14 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "workload",
-    label: "Workload",
+    label: "Automatic requests",
     help: "Whether the clients think of requests by themselves.",
     values: [
-      { value: "on", label: "on" },
-      { value: "off", label: "off" },
+      { value: "on", label: "Normal" },
+      { value: "off", label: "Off" },
       {
         value: "busy",
-        label: "busy",
+        label: "Heavy",
         help: "Each client asks again as soon as it is answered.",
         costly: true,
       },
@@ -39,7 +39,7 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "stall",
-    label: "r0 stalls",
+    label: "Stall time at r0",
     help: "How long r0 holds each request back while it is the primary. The timeout is 1,000 ms.",
     values: [0, 500, 800, 960, 996].map((ms) => ({ value: String(ms), label: `${ms} ms` })),
   },

@@ -6,7 +6,7 @@ export const presetTexts = {
     help: "The leader crashes, and the timers of all others ring at the same moment: nobody gets a majority.",
   },
   "nap-after-voting": {
-    label: "Nap after voting",
+    label: "Restart after voting",
     key: "N",
     help: "Two candidates stand in one term. A voter says yes to the first, crashes, wakes, and is asked by the second.",
   },
@@ -21,12 +21,12 @@ export const presetTexts = {
     help: "A partition leaves the leader with one follower and the client; the other three can elect another.",
   },
   "deaf-leader": {
-    label: "Deaf leader",
+    label: "Leader can’t receive",
     key: "D",
     help: "One-way cuts of datagrams: the leader's heartbeats still arrive, but no answer reaches it.",
   },
   "deaf-over-tcp": {
-    label: "Deaf leader over TCP",
+    label: "Leader can’t receive (TCP mode)",
     help: "The same fault as stalls, repaired after 7 s. The leader falls silent and is replaced. Its old heartbeats arrive almost 6 s after the repair.",
   },
   "partial-partition": {

@@ -5,17 +5,17 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "method",
-    label: "Changes",
+    label: "Membership changes",
     help: "How members change: one server at a time, or any number at once by joint consensus.",
     values: [
-      { value: "single", label: "one at a time" },
-      { value: "joint", label: "joint consensus" },
+      { value: "single", label: "One at a time" },
+      { value: "joint", label: "Joint consensus" },
     ],
   },
   workloadKnob,
   {
     id: "voters",
-    label: "Voters at the start",
+    label: "Initial voters",
     help: "How many of the five servers form the cluster at first, when the logs are empty; the others are spare.",
     atStart: true,
     values: [
@@ -25,14 +25,14 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "start",
-    label: "Logs at the start",
+    label: "Initial logs",
     help: "Whether the servers start with empty logs, or where the bug of 2015 begins.",
     atStart: true,
     values: [
-      { value: "empty", label: "empty" },
+      { value: "empty", label: "Empty" },
       {
         value: "half-told",
-        label: "a change half told",
+        label: "Partly replicated change",
         help: "Of four voters n1 led term 1 and took in n5. Only these two know of that.",
       },
     ],

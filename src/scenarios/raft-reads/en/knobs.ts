@@ -5,7 +5,7 @@ import { workloadKnob } from "../../../protocols/workload.ts";
 export const knobs: readonly Knob[] = [
   {
     id: "reads",
-    label: "Reads",
+    label: "Read mode",
     help: "How a read is answered.",
     values: [
       {
@@ -15,17 +15,17 @@ export const knobs: readonly Knob[] = [
       },
       {
         value: "lease",
-        label: "lease",
+        label: "Lease",
         help: "A majority's last answers are a promise for a while: the leader answers at once.",
       },
       {
         value: "log",
-        label: "through the log",
+        label: "Via the log",
         help: "A read is an entry of the log like a write.",
       },
       {
         value: "follower",
-        label: "any server",
+        label: "Any server",
         help: "The server that is asked answers from its own state, be it old or new.",
       },
     ],

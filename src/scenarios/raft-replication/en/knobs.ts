@@ -18,8 +18,8 @@ export const knobs: readonly Knob[] = [
     label: "Snapshots",
     help: "After how many applied entries a server takes a snapshot in their place.",
     values: [
-      { value: "8", label: "after 8 entries" },
-      { value: "off", label: "never" },
+      { value: "8", label: "Every 8 entries" },
+      { value: "off", label: "Never" },
     ],
   },
   {
@@ -34,11 +34,11 @@ export const knobs: readonly Knob[] = [
   },
   {
     id: "start",
-    label: "Logs at the start",
+    label: "Initial logs",
     help: "Whether the servers start with empty logs or with those of one of the paper's figures.",
     atStart: true,
     values: [
-      { value: "empty", label: "empty" },
+      { value: "empty", label: "Empty" },
       { value: "figure-7", label: "Figure 7", help: "A leader and six followers, (a) to (f)." },
       { value: "figure-8", label: "Figure 8", help: "Between (b) and (c)." },
     ],

@@ -21,7 +21,7 @@ export const presetTexts = {
     help: "A follower sleeps for fifteen seconds. When it wakes, the entries that it misses are in a snapshot.",
   },
   "divergent-logs": {
-    label: "Logs that part",
+    label: "Diverging logs",
     key: "D",
     help: "The leader is cut off with client c1 and appends what it cannot commit, while the others elect another. Healed after six seconds.",
   },

@@ -10,22 +10,22 @@ export const knobs: readonly Knob[] = [
     values: [
       {
         value: "coordinator",
-        label: "the coordinator",
+        label: "The coordinator",
         help: "Only the coordinator is asked: the plain protocol.",
       },
       {
         value: "cooperative",
-        label: "everybody",
+        label: "Everyone",
         help: "The cooperative termination protocol: a participant that knows the decision, or has not voted, can help.",
       },
     ],
   },
   {
     id: "unwilling",
-    label: "Who says no",
+    label: "Always votes no",
     help: "A participant that votes No on whatever it is asked.",
     values: [
-      { value: "nobody", label: "nobody" },
+      { value: "nobody", label: "Nobody" },
       { value: "p1", label: "p1" },
       { value: "p2", label: "p2" },
       { value: "p3", label: "p3" },

@@ -1,4 +1,4 @@
-/** What the laboratory's buttons say. */
+/** What the lab's buttons say. */
 export const presetTexts = {
   "crash-leader": {
     label: "Crash the leader",
