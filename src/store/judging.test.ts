@@ -79,7 +79,7 @@ describe("the judge of a run", () => {
     const bench = new Bench();
     const live = createStore(() => emptyRun());
     const lab = {
-      page: createStore(() => firstPage(false, false, true)),
+      page: createStore(() => firstPage(false, false)),
       live,
       playing: false,
       history: () => Promise.resolve([]),
