@@ -74,7 +74,10 @@ const html = unified()
   .use(rehypeMaths as never)
   .use(rehypeStringify);
 
-/** Links to the glossary are written `[quorum](term:quorum)`; a word in the colour of what it names on the stage `[read quorum](tone:read)`. */
+/**
+ * Marks glossary terms, written `[quorum](term:quorum)`, for the page to turn into popovers. Also colors a word to match what it
+ * names on the canvas, written `[read quorum](tone:read)`.
+ */
 function linkTerms() {
   const walk = (node: {
     tagName?: string;
@@ -83,7 +86,10 @@ function linkTerms() {
   }): void => {
     const href = node.properties?.["href"];
     if (typeof href === "string" && href.startsWith("term:"))
-      node.properties!["href"] = `#/glossary/${href.slice("term:".length)}`;
+      Object.assign(node, {
+        tagName: "span",
+        properties: { "data-term": href.slice("term:".length) },
+      });
     if (typeof href === "string" && href.startsWith("tone:"))
       Object.assign(node, {
         tagName: "strong",

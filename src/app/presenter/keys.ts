@@ -22,6 +22,9 @@ export function usePresenterKeys(table: KeyTable): void {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       // A list or a slider that was used last must not take the clicker's keys.
       if (isTyping(event.target) && !event.key.startsWith("Page")) return;
+      // Escape closes an open glossary definition before the explanation around it.
+      if (event.key === "Escape" && document.querySelector("[data-definition]:popover-open"))
+        return;
       const name = `${event.shiftKey ? "shift+" : ""}${event.key.toLowerCase()}`;
       const act = now.current(name);
       if (!act) return;

@@ -1,20 +1,24 @@
-import { useEffect, useId, useRef, useState, type ReactNode } from "react";
+import { useEffect, useId, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { glossary, type Term } from "../../catalog/glossary/glossary.ts";
 import { linkToTerm } from "../../store/address.ts";
 import { useWording } from "../lab-context.ts";
 import styles from "./TermLink.module.css";
 
-/** How long a pointer must rest before the meaning shows, and may be away before it goes, in wall ms. */
+/** How long the mouse must hover before the popover opens, and be away before it closes, in ms. */
 const REST = 120;
 const LEAVE = 180;
 
+const FAILED = "The glossary couldn’t be loaded. Check your connection and reload the page.";
+const UNKNOWN = "This term isn’t in the glossary.";
+
 /**
- * A word that the glossary explains. Pointing at it or focusing it shows what it means at the level chosen; a tap does the
- * same, and from there a link leads to the glossary. Escape closes it.
+ * A glossary term that shows its definition in a popover, at the reader's level. Hovering previews the definition. A click, a
+ * tap, or keyboard focus keeps it open until the reader presses Escape or goes elsewhere.
  */
 export function TermLink({ id, children }: { readonly id: string; readonly children?: ReactNode }) {
   const wording = useWording();
   const [term, setTerm] = useState<Term | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
   const [open, setOpen] = useState(false);
   const bubbleId = useId();
   const anchor = useRef<HTMLSpanElement>(null);
@@ -34,33 +38,38 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
   useEffect(() => {
     if (!open || term !== null) return;
     let gone = false;
-    void glossary().then((words) => {
-      if (!gone) setTerm(words.find(id));
-    });
+    void glossary().then(
+      (words) => {
+        if (gone) return;
+        const found = words.find(id);
+        setTerm(found);
+        setProblem(found ? null : UNKNOWN);
+      },
+      () => !gone && setProblem(FAILED),
+    );
     return () => {
       gone = true;
     };
   }, [open, term, id]);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = bubble.current;
-    if (!open || !term || !element || !anchor.current) return;
+    if (!open || !element) return;
     element.showPopover();
-    place(element, anchor.current);
     const close = (): void => now(false);
     const onKey = (event: KeyboardEvent): void => {
       if (event.key !== "Escape") return;
-      // It closes this and nothing else.
+      // Escape closes only the popover.
       event.preventDefault();
       event.stopPropagation();
-      anchor.current?.focus();
+      if (element.contains(document.activeElement)) anchor.current?.focus();
       close();
     };
     const onPress = ({ target }: Event): void => {
       if (target instanceof Node && !element.contains(target) && !anchor.current?.contains(target))
         close();
     };
-    // Focusing a word may scroll the text to it: the meaning goes along.
+    // The popover follows the term when the text scrolls, which focusing the term can cause.
     const onScroll = (): void => {
       if (anchor.current) place(element, anchor.current);
     };
@@ -73,25 +82,38 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       window.removeEventListener("scroll", onScroll, true);
       if (element.matches(":popover-open")) element.hidePopover();
     };
-  }, [open, term]);
+  }, [open]);
+
+  // The popover's size depends on its text, so every render positions it again.
+  useLayoutEffect(() => {
+    if (open && bubble.current && anchor.current) place(bubble.current, anchor.current);
+  });
 
   const leaves = (to: EventTarget | null): boolean =>
     !(to instanceof Node && (bubble.current?.contains(to) || anchor.current?.contains(to)));
   return (
+    // The handlers here only observe events from the term and its popover.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <span
       className={styles.around}
       onPointerEnter={(event) => event.pointerType === "mouse" && soon(true, REST)}
-      onPointerLeave={(event) => event.pointerType === "mouse" && soon(false, LEAVE)}
+      onPointerLeave={(event) => {
+        if (event.pointerType === "mouse" && leaves(document.activeElement)) soon(false, LEAVE);
+      }}
+      onKeyDown={(event) => {
+        // The lesson must not move on while the reader is in a definition.
+        if (open && (event.key === " " || event.key.startsWith("Arrow"))) event.stopPropagation();
+      }}
       onBlur={(event) => leaves(event.relatedTarget) && now(false)}
     >
-      {/* A real button is one block: it could not break within a line as the text around it does. */}
+      {/* A real button can't wrap across lines with the text around it. */}
       <span
         ref={anchor}
         role="button"
         tabIndex={0}
         className={styles.term}
         aria-expanded={open}
-        aria-describedby={open && term ? bubbleId : undefined}
+        aria-describedby={open ? bubbleId : undefined}
         onFocus={(event) => event.target.matches(":focus-visible") && now(true)}
         onClick={() => now(true)}
         onKeyDown={(event) => {
@@ -102,8 +124,17 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       >
         {children}
       </span>
-      <span ref={bubble} id={bubbleId} popover="manual" className={styles.bubble}>
-        {term && (
+      {/* Safari doesn't focus a clicked link. The popover takes the focus instead, so it stays open for the click. */}
+      <span
+        ref={bubble}
+        id={bubbleId}
+        popover="manual"
+        tabIndex={-1}
+        data-definition
+        className={styles.bubble}
+      >
+        {open && !term && <span role="status">{problem ?? "Loading…"}</span>}
+        {open && term && (
           <>
             <strong>{term.term}</strong>
             <span>{term[wording]}</span>
@@ -115,7 +146,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
   );
 }
 
-/** Below the word, or above where there is no room; always within the window. */
+/** Positions the popover below the term, or above it if there's no room, and always inside the window. */
 function place(bubble: HTMLElement, word: HTMLElement): void {
   const around = word.getClientRects()[0] ?? word.getBoundingClientRect();
   const last = [...word.getClientRects()].at(-1) ?? around;

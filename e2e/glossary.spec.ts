@@ -1,0 +1,95 @@
+/** Glossary terms in lesson text open in place, at the reader's level. */
+import { expect, test, type Page } from "@playwright/test";
+import { terms } from "../src/catalog/glossary/en/terms.ts";
+
+const BEAT = "#/pbft?scene=2.1";
+const { expert } = terms.find(({ id }) => id === "byzantine-fault")!;
+
+async function open(page: Page) {
+  await page.goto(`./${BEAT}`);
+  const term = page.getByRole("button", { name: "Byzantine", exact: true }).first();
+  await expect(term).toBeVisible();
+  await expect(page.locator("aside [aria-busy=true]")).toHaveCount(0);
+  return { term, popover: page.locator("[data-definition]:popover-open") };
+}
+
+test("a click opens the definition and stays in the lesson", async ({ page }) => {
+  const { term, popover } = await open(page);
+  await term.click();
+  await expect(popover).toContainText(expert);
+  await popover.getByText(expert).click();
+  await expect(popover).toBeVisible();
+  expect(new URL(page.url()).hash).toBe(BEAT);
+  await page.getByRole("heading", { level: 2 }).click();
+  await expect(popover).toHaveCount(0);
+});
+
+test("the definition follows the reader's level, also in the teaching notes", async ({ page }) => {
+  const leader = terms.find(({ id }) => id === "leader")!;
+  await page.goto("./#/leader-election/sheet");
+  await page.getByRole("button", { name: "leaders", exact: true }).first().click();
+  const popover = page.locator("[data-definition]:popover-open");
+  await expect(popover).toContainText(leader.expert);
+  // E cycles through the levels: Student, Expert, Like I'm five.
+  await page.keyboard.press("e");
+  await page.keyboard.press("e");
+  await expect(popover).toContainText(leader.simple);
+});
+
+test("Space and the arrow keys don't move the lesson while a definition is open", async ({
+  page,
+}) => {
+  const { term, popover } = await open(page);
+  await term.focus();
+  for (const key of ["Space", "ArrowRight", "ArrowLeft", "ArrowLeft"]) {
+    await page.keyboard.press(key);
+    await expect(popover).toContainText(expert);
+  }
+  await page.keyboard.press("Tab");
+  await expect(popover.getByRole("link")).toBeFocused();
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Escape");
+  await expect(popover).toHaveCount(0);
+  await expect(term).toBeFocused();
+  expect(new URL(page.url()).hash).toBe(BEAT);
+  await page.keyboard.press("ArrowRight");
+  await expect(term).toBeHidden();
+});
+
+test("in a presentation, Escape closes the definition before the explanation", async ({ page }) => {
+  const { term, popover } = await open(page);
+  await page.keyboard.press("f");
+  await expect(term).toBeHidden();
+  await page.keyboard.press("Shift+R");
+  await term.click();
+  await expect(popover).toContainText(expert);
+  await page.keyboard.press("Escape");
+  await expect(popover).toHaveCount(0);
+  await expect(term).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(term).toBeHidden();
+});
+
+test.describe("on a phone", () => {
+  test.use({ hasTouch: true, viewport: { width: 360, height: 740 } });
+
+  test("a tap opens the definition, and a tap elsewhere closes it", async ({ page }) => {
+    const { term, popover } = await open(page);
+    await term.tap();
+    await expect(popover).toContainText(expert);
+    await expect(popover).toBeInViewport({ ratio: 1 });
+    await page.touchscreen.tap(3, 737);
+    await expect(popover).toHaveCount(0);
+  });
+});
+
+test.describe("without the offline cache", () => {
+  test.use({ serviceWorkers: "block" });
+
+  test("the popover says so if the glossary can't be loaded", async ({ page }) => {
+    await page.route("**/assets/terms-*.js", (route) => route.abort());
+    const { term, popover } = await open(page);
+    await term.click();
+    await expect(popover).toContainText("The glossary couldn’t be loaded.");
+  });
+});
