@@ -19,9 +19,15 @@ it("replaces inline and displayed formulas by MathML and nothing else", () => {
   };
   rehypeMaths()(tree as never);
   const [paragraph, display] = tree.children;
-  expect(paragraph?.children[0]).toMatchObject({ tagName: "math" });
+  expect(paragraph?.children[0]).toMatchObject({
+    properties: { dataFormula: "inline" },
+    children: [{ tagName: "math" }],
+  });
   expect(paragraph?.children[1]).toBe(plain);
-  expect(display).toMatchObject({ tagName: "math", properties: { display: "block" } });
+  expect(display).toMatchObject({
+    properties: { dataFormula: "block", tabIndex: 0 },
+    children: [{ tagName: "math", properties: { display: "block" } }],
+  });
   expect(JSON.stringify(paragraph)).toContain('"<"');
 });
 

@@ -74,10 +74,13 @@ const textOf = (node: Element): string =>
 
 function typeset(tex: string, displayMode: boolean): Element {
   const markup = temml.renderToString(tex, { displayMode, throwOnError: true, xml: true });
-  const math = parseMathMl(markup);
-  // A long formula scrolls within its line: the keyboard must be able to get there.
-  if (displayMode) math.properties["tabIndex"] = 0;
-  return math;
+  // The wrapper scrolls when the formula is too wide. A tab stop lets the keyboard scroll a displayed one.
+  return {
+    type: "element",
+    tagName: "span",
+    properties: displayMode ? { dataFormula: "block", tabIndex: 0 } : { dataFormula: "inline" },
+    children: [parseMathMl(markup)],
+  };
 }
 
 export function rehypeMaths() {
