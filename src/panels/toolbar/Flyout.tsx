@@ -11,7 +11,10 @@ interface FlyoutProps {
   readonly children: (close: () => void) => ReactNode;
 }
 
-/** A button, and the panel that it opens below itself; Escape or a click elsewhere closes it. */
+/** The room that a panel needs below its button, in px. */
+const MIN_ROOM = 240;
+
+/** A button that opens a panel next to itself. Escape or a click elsewhere closes the panel. */
 export function Flyout({ name, button, face, children }: FlyoutProps) {
   const id = useId();
   const anchor = useRef<HTMLSpanElement>(null);
@@ -22,8 +25,12 @@ export function Flyout({ name, button, face, children }: FlyoutProps) {
     if (!around || !panel.current) return;
     const left = Math.min(around.left, window.innerWidth - panel.current.offsetWidth - 12);
     panel.current.style.left = `${Math.max(12, left)}px`;
-    panel.current.style.top = `${around.bottom + 6}px`;
-    panel.current.style.maxHeight = `${window.innerHeight - around.bottom - 24}px`;
+    // A button near the bottom of the window opens its panel upward.
+    const below = window.innerHeight - around.bottom;
+    const up = below < MIN_ROOM && around.top > below;
+    panel.current.style.top = up ? "auto" : `${around.bottom + 6}px`;
+    panel.current.style.bottom = up ? `${window.innerHeight - around.top + 6}px` : "auto";
+    panel.current.style.maxHeight = `${(up ? around.top : below) - 24}px`;
   };
   return (
     <span ref={anchor}>
