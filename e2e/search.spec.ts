@@ -64,11 +64,10 @@ test("taken away as a link or a script, what was found breaks the promise again"
 }) => {
   // What is copied is looked at here: browsers of other tests share the clipboard.
   await page.addInitScript(() => {
-    const copy = (text: string): Promise<void> => {
-      document.documentElement.dataset["copied"] = text;
-      return Promise.resolve();
+    const write = async ([item]: ClipboardItem[]): Promise<void> => {
+      document.documentElement.dataset["copied"] = await (await item!.getType("text/plain")).text();
     };
-    Object.defineProperty(navigator, "clipboard", { value: { writeText: copy } });
+    Object.defineProperty(navigator, "clipboard", { value: { write } });
   });
   const { lab, bad } = await opened(page);
   const broken = async () =>

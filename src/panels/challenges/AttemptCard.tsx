@@ -1,6 +1,7 @@
 import { Lightbulb, Link, Play, RotateCcw, SearchCode, Star, Trophy, X } from "lucide-react";
 import { useState } from "react";
 import { plural } from "../../text/plural.ts";
+import { copiedLink } from "../files/copy.ts";
 import { useLab, usePage, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { challengeText } from "./challenge-text.ts";
@@ -90,10 +91,10 @@ export function AttemptCard() {
             )}
             <Button
               onClick={() =>
-                void challenges
-                  .link(rule)
-                  .then(copy, () => "It cannot be linked.")
-                  .then(setCopied)
+                void copiedLink(
+                  challenges.link(rule),
+                  "Copied. Opening the link checks the attempt again.",
+                ).then(setCopied)
               }
             >
               <Link aria-hidden="true" />
@@ -136,14 +137,4 @@ export function AttemptCard() {
       </p>
     </section>
   );
-}
-
-async function copy(hash: string): Promise<string> {
-  const link = location.href.replace(/#.*$/, "") + hash;
-  try {
-    await navigator.clipboard.writeText(link);
-    return "Copied. Opening the link judges the attempt anew.";
-  } catch {
-    return `The browser did not allow copying. The link: ${link}`;
-  }
 }

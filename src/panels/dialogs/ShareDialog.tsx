@@ -4,50 +4,40 @@ import { scriptName } from "../../store/files.ts";
 import { copied } from "../files/copy.ts";
 import { chooseFile } from "../files/open-file.ts";
 import { save } from "../files/save.ts";
+import { LINK_COPIED, shares } from "../files/share.ts";
 import { useLab, usePage } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Dialog } from "../parts/Dialog.tsx";
 import styles from "./Share.module.css";
 
 interface Share {
-  /** Null when the run is too long for one. */
+  /** Null if the run is too long for a link. */
   readonly address: string | null;
   readonly script: string;
 }
 
-const TOO_LONG = "This run is too long for a link: save its script, and send that.";
-const COPIED = "Copied. The link opens exactly this run, up to this moment.";
-
-/** The run up to here as a link, copied at once where the browser allows it, and as a script to read, keep and open. */
+/** Shows the link and script that `shareRun` made. Open it with that function, which also copies the link. */
 export function ShareDialog() {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario ?? null);
   const seed = usePage((page) => page.seed);
   const [share, setShare] = useState<Share | null>(null);
-  const [status, setStatus] = useState<string>("Packing the run…");
+  const [status, setStatus] = useState<string>("Creating the link…");
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     let wanted = true;
-    const make = async (): Promise<void> => {
-      if (lesson === null) throw new Error("No lesson is open.");
-      const { text } = await lab.record();
-      const here = location.href.replace(/#.*$/, "");
-      const link = await lab.link("class").then(
-        (hash) => here + hash,
-        () => null,
-      );
-      if (!wanted) return;
-      setShare({ address: link, script: text });
-      setStatus(link === null ? TOO_LONG : await copied(link, COPIED));
-    };
-    make().catch((error: unknown) => {
-      if (wanted)
-        setStatus(error instanceof Error ? error.message : "The run could not be packed.");
-    });
+    shares.get(lab)?.then(
+      ([{ text }, address, result]) => {
+        if (!wanted) return;
+        setShare({ address, script: text });
+        setStatus(result);
+      },
+      (error: Error) => wanted && setStatus(error.message),
+    );
     return () => {
       wanted = false;
     };
-  }, [lab, lesson]);
+  }, [lab]);
   useEffect(() => field.current?.select(), [share]);
   const address = share?.address ?? null;
   const close = (): void => lab.setOverlay(null);
@@ -63,7 +53,7 @@ export function ShareDialog() {
               value={address}
               onFocus={(event) => event.target.select()}
             />
-            <Button look="act" onClick={() => void copied(address, COPIED).then(setStatus)}>
+            <Button look="act" onClick={() => void copied(address, LINK_COPIED).then(setStatus)}>
               <Copy aria-hidden="true" />
               Copy link
             </Button>
@@ -79,22 +69,20 @@ export function ShareDialog() {
             </Button>
           </div>
         )}
-        <p role="status" className={styles.told} data-done={status === COPIED}>
-          {status === COPIED && <Check aria-hidden="true" />}
+        <p role="status" className={styles.told} data-done={status === LINK_COPIED}>
+          {status === LINK_COPIED && <Check aria-hidden="true" />}
           {status}
         </p>
         {share && (
           <section aria-labelledby="share-script" className={styles.script}>
-            <h3 id="share-script">The same run as a script</h3>
-            {/* A long script is scrolled by keyboard too. */}
+            <h3 id="share-script">Script</h3>
+            {/* The tab stop lets the keyboard scroll a long script. */}
             {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
             <pre tabIndex={0} aria-labelledby="share-script">
               <Lines script={share.script} />
             </pre>
             <div className={styles.buttons}>
-              <Button
-                onClick={() => void copied(share.script, "The script is copied.").then(setStatus)}
-              >
+              <Button onClick={() => void copied(share.script, "Script copied.").then(setStatus)}>
                 <Copy aria-hidden="true" />
                 Copy script
               </Button>
@@ -119,7 +107,7 @@ export function ShareDialog() {
               </Button>
             </div>
             <p className={styles.hint}>
-              Scripts, recordings and traces can also be dropped anywhere on the page.
+              You can also drop a script, recording, or trace anywhere on the page.
             </p>
           </section>
         )}
@@ -128,7 +116,7 @@ export function ShareDialog() {
   );
 }
 
-/** A script with each line's first word quiet or strong, as it matters. */
+/** Shows a script, with the lines for the reader's actions emphasized. */
 function Lines({ script }: { readonly script: string }) {
   return script
     .trimEnd()
@@ -137,7 +125,7 @@ function Lines({ script }: { readonly script: string }) {
       const [head = "", ...rest] = line.split(" ");
       const when = head === "at" ? ` ${rest.shift() ?? ""}` : "";
       return (
-        // The lines of a script that does not change.
+        // The script never changes, so the index is a stable key.
         // oxlint-disable-next-line react/no-array-index-key
         <span key={at} data-intervention={head === "at"}>
           <span>

@@ -1,5 +1,6 @@
 import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
 import { wayToScenes } from "../../store/address.ts";
+import { shareRun } from "../files/share.ts";
 import { useLab, usePage, useRecording } from "../lab-context.ts";
 import { install } from "../offline/install.ts";
 import { Button } from "../parts/Button.tsx";
@@ -49,7 +50,7 @@ export function Header({ phone }: { readonly phone: boolean }) {
           look="plain"
           aria-haspopup="dialog"
           aria-label="Share"
-          onClick={() => lab.setOverlay("share")}
+          onClick={() => shareRun(lab)}
         >
           {phone ? <Link2 aria-hidden="true" /> : "Share"}
         </Button>

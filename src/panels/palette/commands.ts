@@ -12,6 +12,7 @@ import type { Manifest } from "../../wire/manifest.ts";
 import { EXPORTS, exportNow } from "../export/exports.ts";
 import { chooseFile } from "../files/open-file.ts";
 import { saveScript } from "../files/save.ts";
+import { shareRun } from "../files/share.ts";
 import { install } from "../offline/install.ts";
 import { panelsFor } from "../panel-list.ts";
 import { viewsFor } from "../view-list.ts";
@@ -386,7 +387,7 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
     page("step forward", "Step forward", ".", () => void lab.step(1)),
     page("slower", "Slower", "[", () => lab.changeSpeed(-1)),
     page("faster", "Faster", "]", () => lab.changeSpeed(1)),
-    page("share", "Share this run", "", () => lab.setOverlay("share")),
+    page("share", "Share this run", "", () => shareRun(lab)),
     page("save", "Save the script of this run", "", () => void saveScript(lab)),
     page("open", "Open a script, recording, or trace…", "", () => chooseFile(lab)),
     page("present", "Present", "F", () => lab.page.setState({ presenter: true })),

@@ -6,6 +6,7 @@ import { scriptName } from "../../store/files.ts";
 import { MAX_LINK, pack } from "../../store/link.ts";
 import type { Searching } from "../../store/searching.ts";
 import type { StoryStep, Told } from "../../wire/searching.ts";
+import { copiedLink } from "../files/copy.ts";
 import { save } from "../files/save.ts";
 import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
@@ -148,16 +149,11 @@ function Step({ step, sentence, current, onShow }: StepProps) {
   );
 }
 
-async function copyLink(lesson: string, script: string): Promise<string> {
-  const packed = await pack(script);
-  if (packed.length > MAX_LINK) {
-    return "This run is too long for a link: save its script instead.";
-  }
-  const link = location.href.replace(/#.*$/, "") + linkTo(lesson, packed);
-  try {
-    await navigator.clipboard.writeText(link);
-    return "Copied. The link opens exactly this run.";
-  } catch {
-    return `The browser did not allow copying. The link: ${link}`;
-  }
+function copyLink(lesson: string, script: string): Promise<string> {
+  const hash = pack(script).then((packed) => {
+    if (packed.length > MAX_LINK)
+      throw new Error("This run is too long for a link. Save its script instead.");
+    return linkTo(lesson, packed);
+  });
+  return copiedLink(hash, "Copied. The link opens exactly this run.");
 }

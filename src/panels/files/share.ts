@@ -1,0 +1,20 @@
+import type { Lab } from "../../store/lab.ts";
+import { copied, urlOf } from "./copy.ts";
+
+export const LINK_COPIED = "Copied. The link opens exactly this run, up to this moment.";
+
+/** What the share dialog shows: the run's script, its link (null if there is none), and the result of copying the link. */
+type Share = readonly [script: { readonly text: string }, url: string | null, status: string];
+
+/** The latest share in each lab. */
+export const shares = new WeakMap<Lab, Promise<Share>>();
+
+/** Copies a link to the run and opens the share dialog. Call it directly from a click or key handler, or Safari won't copy. */
+export function shareRun(lab: Lab): void {
+  const url = lab.link().then(urlOf);
+  const share = Promise.all([lab.record(), url.catch(() => null), copied(url, LINK_COPIED)]);
+  // The dialog reports a failure once its code has loaded.
+  share.catch(() => undefined);
+  shares.set(lab, share);
+  lab.setOverlay("share");
+}
