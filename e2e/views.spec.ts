@@ -147,12 +147,12 @@ test.describe("taken elsewhere", () => {
     test(`a clip of the stage as ${format}`, async ({ page }) => {
       const lab = new Lab(page);
       await lab.open("cap");
-      await lab.button("Clip").click();
-      await lab.button(new RegExp(`^Record as ${format}`)).click();
+      await lab.button(/^Record$/).click();
+      await lab.button(new RegExp(`^${format}`)).click();
       await lab.play();
       await expect.poll(async () => (await lab.state()).time).toBeGreaterThan(1_000_000);
       const download = page.waitForEvent("download");
-      await lab.button("End clip").click();
+      await lab.button("Stop recording").click();
       const clip = await readFile(await (await download).path());
       expect(clip.subarray(0, 64).toString("latin1")).toContain(signature);
       expect(clip.length).toBeGreaterThan(5_000);
@@ -165,7 +165,7 @@ test.describe("taken elsewhere", () => {
     const lab = new Lab(page);
     await lab.open("cap");
     await expect(lab.button("Export")).toBeVisible();
-    await expect(lab.button("Clip")).toBeHidden();
+    await expect(lab.button(/^Record$/)).toBeHidden();
   });
 });
 

@@ -10,22 +10,24 @@ import { nameOf } from "./exports.ts";
 
 const GOOD_FOR: Readonly<Record<ClipFormat, string>> = { MP4: "for slides", WebM: "for web pages" };
 
-/** Starts and ends a clip of the stage; absent where the browser cannot record one. */
+/** Starts and stops a video of the canvas. The button is hidden if the browser has no video format. */
 export function ClipButton() {
   const lab = useLab();
   const [recording, setRecording] = useState<Recording | null>(null);
-  // A reader who leaves the view ends the clip, and keeps it.
+  // Leaving the view stops the recording and saves it.
   useEffect(() => () => recording?.stop(), [recording]);
   const formats = clipFormats();
   if (formats.length === 0) return null;
   const start = (format: ClipFormat): void => {
-    if (!lab.picture) return lab.toast("There is no stage to record.", "wrong");
-    const keep = (clip: Blob): void => {
+    if (!lab.picture) return lab.toast("There’s no canvas to record.", "wrong");
+    const onEnd = (result: Blob | string): void => {
       setRecording(null);
-      save(nameOf(lab, format.toLowerCase()), clip);
-      lab.toast("The clip is saved.");
+      if (typeof result === "string") return lab.toast(result, "wrong");
+      const name = nameOf(lab, format.toLowerCase());
+      save(name, result);
+      lab.toast(`Saved as ${name}.`);
     };
-    setRecording(record(lab.picture, format, keep));
+    setRecording(record(lab.picture, format, onEnd));
   };
   if (recording)
     return (
@@ -33,30 +35,36 @@ export function ClipButton() {
         look="plain"
         small
         pressed
-        title="End the clip and save it"
+        title="Stop recording and save the video"
         onClick={() => recording.stop()}
       >
         <Square aria-hidden="true" className={styles.live} />
-        End clip
+        Stop recording
       </Button>
     );
   return (
     <Flyout
-      name="Clip"
-      button={{ look: "plain", small: true, title: "Record what the stage shows" }}
+      name="Format"
+      button={{ look: "plain", small: true, title: "Record a video of the canvas" }}
       face={
         <>
           <Circle aria-hidden="true" />
-          Clip
+          Record
         </>
       }
     >
-      {() => (
+      {(close) => (
         <ul className={styles.exports}>
           {formats.map((format) => (
             <li key={format}>
-              <button type="button" onClick={() => start(format)}>
-                <strong>Record as {format}</strong>
+              <button
+                type="button"
+                onClick={() => {
+                  close();
+                  start(format);
+                }}
+              >
+                <strong>{format}</strong>
                 <span>{GOOD_FOR[format]}</span>
               </button>
             </li>

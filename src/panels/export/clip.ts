@@ -2,53 +2,72 @@ import type { Picture } from "../../store/lab.ts";
 
 /** A clip being recorded. */
 export interface Recording {
-  /** Ends it; once it has ended, by this or by itself, that says nothing. */
+  /** Stops recording. Does nothing if the recording already ended. */
   stop(): void;
 }
 
-/** A clip longer than this ends by itself, in wall ms: it is held in memory. */
+/** The longest recording, in ms. There's a limit because the video is held in memory. */
 const LONGEST_CLIP = 120_000;
-/** Frames a second. */
+/** Frames per second. */
 const RATE = 30;
 
-/** The better first. Slide programs play MP4 with H.264. */
+const EMPTY = "The recording was empty. Record while the simulation plays, or try another browser.";
+
+/** The MIME types for each format, best first. Presentation software plays MP4 with H.264. */
 const TYPES = {
   MP4: ["video/mp4;codecs=avc1", "video/mp4"],
   WebM: ["video/webm;codecs=vp9", "video/webm;codecs=vp8", "video/webm"],
 };
 export type ClipFormat = keyof typeof TYPES;
 
-/** Those in which this browser can record what a canvas shows. */
+/** Returns the formats that this browser says it can record. */
 export function clipFormats(): readonly ClipFormat[] {
   return typeof MediaRecorder === "function" ? (["MP4", "WebM"] as const).filter(typeOf) : [];
 }
 
-/** Records the stage from now on. @param keep gets the clip, once, however it came to an end. */
+/**
+ * Starts recording the canvas. Returns null if the browser can't start.
+ *
+ * @param onEnd is called exactly once, with the video or with a message that says why there isn't one.
+ */
 export function record(
   picture: Picture,
   format: ClipFormat,
-  keep: (clip: Blob) => void,
-): Recording {
-  const stream = picture.canvas.captureStream(RATE);
+  onEnd: (result: Blob | string) => void,
+): Recording | null {
   const type = typeOf(format)!;
-  const recorder = new MediaRecorder(stream, {
-    mimeType: type,
-    videoBitsPerSecond: 6_000_000,
-  });
+  const failed = `Your browser couldn’t record the canvas as ${format}. Try another format or browser.`;
   const parts: Blob[] = [];
-  const stop = (): void => {
-    if (recorder.state !== "inactive") recorder.stop();
-  };
-  const limit = setTimeout(stop, LONGEST_CLIP);
-  recorder.ondataavailable = ({ data }) => parts.push(data);
-  recorder.onstop = () => {
+  let stream: MediaStream | undefined;
+  let limit: number | undefined;
+  let ended = false;
+  const end = (result: Blob | string): void => {
+    if (ended) return;
+    ended = true;
     clearTimeout(limit);
-    for (const track of stream.getTracks()) track.stop();
-    keep(new Blob(parts, { type }));
+    for (const track of stream?.getTracks() ?? []) track.stop();
+    onEnd(result);
   };
-  // In slices: a clip must not be lost as a whole when the page runs short of memory.
-  recorder.start(1_000);
-  return { stop };
+  try {
+    stream = picture.canvas.captureStream(RATE);
+    const recorder = new MediaRecorder(stream, { mimeType: type, videoBitsPerSecond: 6_000_000 });
+    const stop = (): void => {
+      if (recorder.state !== "inactive") recorder.stop();
+    };
+    recorder.ondataavailable = ({ data }) => parts.push(data);
+    recorder.onerror = () => end(failed);
+    recorder.onstop = () => {
+      const clip = new Blob(parts, { type });
+      end(clip.size > 0 ? clip : EMPTY);
+    };
+    // One-second slices let the browser move the video out of memory as it grows.
+    recorder.start(1_000);
+    limit = window.setTimeout(stop, LONGEST_CLIP);
+    return { stop };
+  } catch {
+    end(failed);
+    return null;
+  }
 }
 
 function typeOf(format: ClipFormat): string | undefined {
