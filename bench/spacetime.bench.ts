@@ -29,7 +29,7 @@ async function measure(
   }, events);
   const shown = await page.evaluate(() => window.netsplit.state().event);
   // Code that has been fetched once is there; what is measured is the index and the picture.
-  await page.getByRole("tab", { name: "Space–time" }).click();
+  await page.getByRole("tab", { name: "Space-time diagram" }).click();
   await page.locator("canvas[data-spacetime]").waitFor();
   await page.getByRole("tab", { name: "Events" }).click();
   const first = await page.evaluate(async () => {
@@ -44,10 +44,10 @@ async function measure(
     await new Promise(requestAnimationFrame);
     return performance.now() - began;
   });
-  await page.getByRole("button", { name: "Fit all" }).click();
-  await page.getByRole("button", { name: "Show less time" }).click();
+  await page.getByRole("button", { name: "Zoom to fit" }).click();
+  await page.getByRole("button", { name: "Zoom in" }).click();
   const all = await panned();
-  for (let i = 0; i < 8; i++) await page.getByRole("button", { name: "Show less time" }).click();
+  for (let i = 0; i < 8; i++) await page.getByRole("button", { name: "Zoom in" }).click();
   const some = await panned();
   const line = (what: string, value: number, most: number): string =>
     `${what} ${value.toFixed(1)} ms, goal ${most} ms${value > most ? "  MISSED" : ""}`;

@@ -15,7 +15,7 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
     expect(await axeViolations(page, within === undefined ? {} : { within }), what).toEqual([]);
   };
   await scan("explain");
-  for (const tab of ["Inspect", "Verdicts", "Space", "State", "Statechart", "Sequence"]) {
+  for (const tab of ["Inspect", "Checks", "Space", "State", "State machine", "Sequence"]) {
     await lab.tab(tab).first().click();
     await scan(tab, PANELS);
   }
@@ -37,7 +37,7 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   await page.keyboard.press("Escape");
   await lab.goTo(7);
   await page.evaluate(() => window.netsplit.do("crash n2"));
-  await lab.button("2 futures of this run").click();
+  await lab.button("Branches (2)").click();
   await expect(page.getByRole("dialog")).toBeVisible();
   await scan("futures", OVERLAY);
   await page.getByRole("dialog").getByRole("button", { name: "Compare" }).click();
@@ -86,7 +86,7 @@ test("no third-party address is asked for anything", async ({ page, baseURL }) =
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);
-  await lab.tab("Statechart").click();
+  await lab.tab("State machine").click();
   await page.waitForTimeout(500);
   const origin = new URL(baseURL!).origin;
   expect(
@@ -120,11 +120,11 @@ test("by keyboard: stage and log are one stop each, dialogs give the focus back,
   const log = page.getByRole("region", { name: "Event log" });
   await log.focus();
   for (const key of ["ArrowDown", "ArrowDown", "ArrowRight"]) await keyboard.press(key);
-  await expect(log.locator(":focus")).toHaveText("why?");
+  await expect(log.locator(":focus")).toHaveText("Why?");
   await keyboard.press("Tab");
   await expect(log.locator(":focus")).toHaveCount(0);
   await lab.run("go to verdicts");
-  await expect(lab.tab("Verdicts")).toBeFocused();
+  await expect(lab.tab("Checks")).toBeFocused();
 });
 
 test("in forced colours the stage has the reader's ground, and something on it", async ({

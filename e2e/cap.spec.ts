@@ -54,7 +54,9 @@ test.describe("the CAP lesson", () => {
     expect(
       (await lab.state()).verdicts.find((verdict) => verdict.name === "linearizable")?.verdict,
     ).toBe("holds");
-    await expect(page.getByRole("list", { name: "Events" })).toContainText("in vain");
+    await expect(page.getByRole("list", { name: "Events" })).toContainText(
+      /failed|timed out|didn’t work|didn’t get an answer/,
+    );
     await lab.button("Heal all").click();
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
   });
@@ -99,8 +101,8 @@ test.describe("the CAP lesson", () => {
     await expect(dialog).toBeVisible();
     // Every node has taken a side by where it stands; n3 goes over to the left and back, by arrow keys.
     await dialog
-      .getByRole("group", { name: "Side of n3" })
-      .getByRole("radio", { name: "Side B" })
+      .getByRole("group", { name: "Group for n3" })
+      .getByRole("radio", { name: "Group B" })
       .focus();
     await page.keyboard.press("ArrowLeft");
     await expect(dialog).toContainText("partition n1 n2 n3 c1 | n4 n5 c2");
@@ -176,15 +178,24 @@ test.describe("the CAP lesson", () => {
     await lab.link("n1", "n3").click();
     const pane = page.getByRole("tabpanel", { name: "Inspect" });
     await expect(pane).toContainText("n1 → n3");
-    await pane.getByLabel(/Takes/).first().fill("500ms");
+    await pane
+      .getByLabel(/^Latency/)
+      .first()
+      .fill("500ms");
     await page.keyboard.press("Enter");
     await expect(page.getByRole("button", { name: /latency n1>n3 500ms/ }).first()).toBeAttached();
     await lab.goTo(1.5);
-    await pane.getByLabel(/Loses/).first().fill("40%");
+    await pane
+      .getByLabel(/Loss rate/)
+      .first()
+      .fill("40%");
     await page.keyboard.press("Enter");
     await expect(page.getByRole("button", { name: /loss n1>n3 40%/ }).first()).toBeAttached();
     await lab.goTo(2);
-    await pane.getByRole("button", { name: "Cut this way" }).first().click();
+    await pane
+      .getByRole("button", { name: /^Cut \w+ → / })
+      .first()
+      .click();
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut from n1 to n3 only/);
     await lab.choose("n4");
     await pane.getByRole("button", { name: "Pause", exact: true }).click();

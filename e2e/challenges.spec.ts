@@ -23,12 +23,12 @@ test("break it: the search’s run is the record, seen on demand, and met by han
   const list = page.getByRole("region", { name: "Challenges", exact: true });
   expect(await axeViolations(page, { within: PANELS })).toEqual([]);
   const rule = list.getByRole("button", { name: /Without “durable vote”/ });
-  await expect(rule).toContainText(`The record: ${actions.length} actions.`);
+  await expect(rule).toContainText(`Best: ${actions.length} actions.`);
   await rule.click();
-  await expect(card).toContainText("that is the record to beat");
+  await expect(card).toContainText("The best known solution takes");
   await card.getByRole("button", { name: "Hint" }).click();
   await expect(card).toContainText("written down before you say it");
-  await card.getByRole("button", { name: "See the search’s run" }).click();
+  await card.getByRole("button", { name: "Show solution" }).click();
   await expect(page.getByRole("alert").filter({ hasText: "Election Safety" })).toBeVisible({
     timeout: 60_000,
   });
@@ -39,7 +39,7 @@ test("break it: the search’s run is the record, seen on demand, and met by han
   await lab.pause();
   await page.evaluate((lines) => window.netsplit.do(lines), actions.join("; "));
   await lab.goTo(30);
-  await expect(card).toContainText(`Done with ${actions.length} actions. That earns the star.`);
-  await expect(rule).toContainText("Done with a star");
+  await expect(card).toContainText(`Solved in ${actions.length} actions. You earned a star!`);
+  await expect(rule).toContainText("Solved with a star");
   expect(lab.complaints).toEqual([]);
 });

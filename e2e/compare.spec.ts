@@ -17,24 +17,24 @@ test.describe("futures", () => {
     const second = (await lab.state()).hash;
     expect(second).not.toBe(first);
 
-    await lab.button("2 futures of this run").click();
-    const dialog = page.getByRole("dialog", { name: "Futures of this run" });
-    const name = dialog.getByRole("textbox", { name: "Name of the future before you crash n1" });
+    await lab.button("Branches (2)").click();
+    const dialog = page.getByRole("dialog", { name: "Branches" });
+    const name = dialog.getByRole("textbox", { name: "Branch name: before you crash n1" });
     await name.fill("nobody falls");
     await name.press("Enter");
     const named = dialog.getByRole("listitem", { name: "nobody falls" });
     await expect(named).toContainText("played to 8.000 s");
-    await named.getByRole("button", { name: "Go there" }).click();
+    await named.getByRole("button", { name: "Switch to branch" }).click();
     await expect.poll(async () => (await lab.state()).hash).toBe(first);
     await expect(page.getByRole("list", { name: "Futures left behind" })).toContainText(
       "after you crash n1",
     );
 
-    await lab.button("2 futures of this run").click();
-    await dialog.getByRole("button", { name: /^Delete the future/ }).click();
+    await lab.button("Branches (2)").click();
+    await dialog.getByRole("button", { name: /^Delete branch/ }).click();
     await expect(dialog.getByRole("listitem")).toHaveCount(1);
     await page.keyboard.press("Escape");
-    await expect(lab.button("2 futures of this run")).toBeHidden();
+    await expect(lab.button("Branches (2)")).toBeHidden();
     expect(lab.complaints).toEqual([]);
   });
 
@@ -45,9 +45,9 @@ test.describe("futures", () => {
     await lab.goTo(4);
     await act(page, "crash n1");
     await lab.goTo(7);
-    await lab.button("2 futures of this run").click();
+    await lab.button("Branches (2)").click();
     await page.getByRole("dialog").getByRole("button", { name: "Compare" }).click();
-    const left = page.getByRole("region", { name: "this future" });
+    const left = page.getByRole("region", { name: "this branch" });
     const right = page.getByRole("region", { name: "before you crash n1" });
     await expect(left.getByRole("button", { name: "Node n1, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n1, (leader|follower)/ })).toBeAttached();
@@ -90,7 +90,7 @@ test.describe("two runs of the same script", () => {
       .toBeGreaterThan(Number((await cells("CP"))[3]));
     await expect.poll(async () => (await cells("AP"))[5]).toBe("0");
     expect(Number((await cells("CP"))[5])).toBeGreaterThan(0);
-    expect((await cells("CP"))[7]).toContain("none broken");
+    expect((await cells("CP"))[7]).toContain("none violated");
 
     // Undone on the left, it is undone on the right; the two clocks stay one.
     await page.keyboard.press("Control+z");
@@ -128,7 +128,7 @@ test.describe("two runs of the same script", () => {
     await act(page, "crash n1; client c2 read x");
     await lab.button("Compare two runs").click();
     await page.getByRole("dialog").getByRole("button", { name: "Raft: leader election" }).click();
-    await expect(page.getByText(/The run beside cannot be shown: .*c2/)).toBeVisible();
+    await expect(page.getByText(/Couldn’t show the second run: .*c2/)).toBeVisible();
     await expect(page.getByRole("region", { name: "Two runs compared" })).toBeHidden();
   });
 });

@@ -38,7 +38,7 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
       await keyboard.press("Space");
     }
   }
-  await expect(reader.text.getByRole("heading", { name: "Remember this" })).toBeVisible();
+  await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
 }
 
 for (const lesson of LESSONS) {
@@ -55,7 +55,7 @@ for (const lesson of LESSONS) {
       await expect(page.getByRole("tab")).toHaveCount(0);
       await expect(page.getByRole("region", { name: "Transport" })).toHaveCount(0);
       await expect(
-        page.locator("main").getByRole("button", { name: /^(Back|Again|Next)/ }),
+        page.locator("main").getByRole("button", { name: /^(Back|Replay|Next)/ }),
       ).toHaveCount(3);
       expect(await axeViolations(page)).toEqual([]);
     });

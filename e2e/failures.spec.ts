@@ -62,7 +62,7 @@ test("a worker that dies is replaced, and the run stands where it stood", async 
   const { hash } = await lab.state();
   const worker = page.workers().find((each) => each.url().includes("simulation"))!;
   await worker.evaluate(() => setTimeout(() => reportError(new Error("out of order")), 100));
-  await expect(page.getByText("It was started again")).toBeVisible();
+  await expect(page.getByText("It restarted")).toBeVisible();
   expect((await lab.state()).hash).toBe(hash);
   await lab.goTo(6);
 });

@@ -31,9 +31,9 @@ test("a recording opens where it was made; one that ends otherwise says so", asy
   await lab.open("cap");
   await lab.drop("run.netsplit", RECORDING);
   await expect.poll(async () => (await lab.state()).time).toBe(4_000_000);
-  await expect(page.getByText(/another state/)).toHaveCount(0);
+  await expect(page.getByText(/differs from the recording/)).toHaveCount(0);
   await lab.drop("run.netsplit", `${RECORDING}hash 0123456789abcdef\n`);
-  await expect(page.getByText(/in another state than the recording/)).toBeVisible();
+  await expect(page.getByText(/differs from the recording/)).toBeVisible();
   await lab.drop("run.netsplit", RECORDING.replace("version 1", "version 99"));
   await expect(page.getByText(/made with version 99 of the lesson/)).toBeVisible();
   expect((await lab.state()).time).toBe(4_000_000);
@@ -56,7 +56,7 @@ test("a trace that was exported here opens here again", async ({ page }) => {
   const { hash } = await lab.state();
   await lab.button("Export").click();
   const exporting = page.waitForEvent("download");
-  await page.getByRole("button", { name: /Trace as JSON lines/ }).click();
+  await page.getByRole("button", { name: /Trace \(JSONL\)/ }).click();
   const path = await (await exporting).path();
   const trace = await readFile(path, "utf8");
   await page.goto("./#/cap/lab");
@@ -81,20 +81,20 @@ test("a mail with a link in it opens the link's run", async ({ page }) => {
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test("what is no file of Netsplit's is refused, and what was open stays", async ({ page }) => {
+test("what is file type isn’t supported is refused, and what was open stays", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);
   const before = await lab.state();
   for (const [name, content, why] of [
-    ["notes.txt", "Milk, bread.", /no file of Netsplit's.*scripts/],
+    ["notes.txt", "Milk, bread.", /file type isn’t supported.*scripts/],
     ["empty.txt", "", /empty/],
-    ["picture.png", "\u0089PNG\r\n\u0000\u0001", /no file of Netsplit's/],
-    ["other.json", '{"name":"x"}\n', /no file of Netsplit's/],
-    ["old.jsonl", '{"netsplit":"trace","version":9,"script":""}\n', /carries no script/],
+    ["picture.png", "\u0089PNG\r\n\u0000\u0001", /file type isn’t supported/],
+    ["other.json", '{"name":"x"}\n', /file type isn’t supported/],
+    ["old.jsonl", '{"netsplit":"trace","version":9,"script":""}\n', /has no script/],
     ["torn.txt", "see #/cap?run=S07NzC9KVShJTM5WKC", /link is damaged/],
-    ["wrong.netsplit", "scenario cap\nat 2s crush n1\n", /not opened.*crush.*crash/],
-    ["elsewhere.netsplit", "scenario capp\n", /not opened.*capp.*cap/i],
+    ["wrong.netsplit", "scenario cap\nat 2s crush n1\n", /Couldn’t open.*crush.*crash/],
+    ["elsewhere.netsplit", "scenario capp\n", /Couldn’t open.*capp.*cap/i],
   ] as const) {
     await lab.drop(name, content);
     await expect(lab.toast).toContainText(why);
@@ -108,7 +108,7 @@ test("a run that plays goes on playing when a file is refused", async ({ page })
   await lab.open("raft-election");
   await lab.play();
   await lab.drop("wrong.netsplit", "scenario cap\nat 2s crush n1\n");
-  await expect(lab.toast).toContainText("not opened");
+  await expect(lab.toast).toContainText("Couldn’t open");
   await expect.poll(async () => (await lab.state()).playing).toBe(true);
   expect((await lab.state()).scenario).toBe("raft-election");
 });
@@ -143,7 +143,7 @@ test("a file of 50 MB does not freeze the page", async ({ page }) => {
     return longest;
   });
   test.info().annotations.push({ type: "longest pause", description: `${stood.toFixed(0)} ms` });
-  await expect(lab.toast).toContainText("has 50 MB; scripts and links have 5 MB at most");
+  await expect(lab.toast).toContainText("is 50 MB, which is over the 5 MB limit");
   expect((await lab.state()).scenario).toBe("raft-election");
 });
 

@@ -54,7 +54,7 @@ test.describe("hands by touch", () => {
     await expect(menu).toBeVisible();
     await touch("touchEnd");
     await expect(menu).toBeVisible();
-    await menu.getByRole("menuitem", { name: "Slow" }).tap();
+    await menu.getByRole("menuitem", { name: "Slow down" }).tap();
     await expect(lab.node("n4")).toHaveAccessibleName(/slow/);
     await expect(menu).toBeHidden();
   });
@@ -96,7 +96,7 @@ test.describe("hands by touch", () => {
   test("held messages are delivered from their sheet", async ({ page }) => {
     await (await sheet("Break")).getByRole("button", { name: "Hold", exact: true }).tap();
     await lab.goTo(9.6);
-    await page.getByRole("button", { name: /^Held: \d+/ }).tap();
+    await page.getByRole("button", { name: /^Pending messages \(\d+\)/ }).tap();
     const deliver = page.getByRole("dialog").getByRole("button", { name: /^Deliver/ });
     await expect(deliver.first()).toBeVisible();
     const count = await deliver.count();

@@ -78,7 +78,7 @@ test.describe("hands", () => {
     const [mine, other] = await at();
     const [behind, ahead] = mine > other ? [id, twin] : [twin, id];
     await lab.arrivalOf(behind);
-    await page.getByRole("button", { name: "Let it overtake" }).click();
+    await page.getByRole("button", { name: "Reorder" }).click();
     await expect
       .poll(async () => (await lab.arrivalOf(behind)) - (await lab.arrivalOf(ahead)))
       .toBeLessThanOrEqual(0);
@@ -174,17 +174,17 @@ test.describe("hands", () => {
       await pane.getByLabel(label, { exact: true }).first().fill(text);
       await page.keyboard.press("Enter");
     };
-    await set("Takes", "400ms");
+    await set("Latency", "400ms");
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/changed: n1→n3 400ms/);
     await set("Jitter", "100ms");
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/300ms–500ms/);
-    await set("Loses", "20");
-    await set("Doubles", "10%");
-    await pane.getByRole("radio", { name: "as sent" }).first().check({ force: true });
+    await set("Loss rate", "20");
+    await set("Duplication rate", "10%");
+    await pane.getByRole("radio", { name: "FIFO" }).first().check({ force: true });
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(
       /changed: n1→n3 300ms–500ms, loses 20 %, doubles 10 %, in order/,
     );
-    await pane.getByRole("button", { name: "As the lesson has it" }).click();
+    await pane.getByRole("button", { name: "Reset to default" }).click();
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/changed/);
     const script = await lab.script();
     for (const line of [
@@ -234,7 +234,7 @@ test.describe("hands", () => {
     await menu.getByRole("menuitem", { name: "Crash" }).click();
     await expect.poll(() => status("n5")).toBe("crashed");
     await lab.node("n5").click({ button: "right" });
-    await menu.getByRole("menuitem", { name: "Restart with an empty disk" }).click();
+    await menu.getByRole("menuitem", { name: "Wipe disk and restart" }).click();
     await expect.poll(() => status("n5")).toBe("up");
     expect(await lab.script()).toContain("restart n5 wiped");
   });
@@ -246,10 +246,10 @@ test.describe("hands", () => {
       await pane.getByLabel(label, { exact: true }).fill(text);
       await page.keyboard.press("Enter");
     };
-    await set("For each message and timer", "80ms");
+    await set("Per event", "80ms");
     await expect(lab.node("n4")).toHaveAccessibleName(/slow/);
-    await set("Set it off by", "+250ms");
-    await set("Speed (1 is true)", "1.1");
+    await set("Clock offset", "+250ms");
+    await set("Clock rate (1× is accurate)", "1.1");
     const script = await lab.script();
     for (const line of ["slow n4 80ms", "clock n4 +250ms", "drift n4 1.1"])
       expect(script).toContain(line);
@@ -277,24 +277,24 @@ test.describe("hands", () => {
       .map((node) => node.id);
     await split(`Isolate ${leader}`);
     await expect.poll(async () => (await cut()).length).toBe(5);
-    await split("Ring");
+    await split("Ring topology");
     await expect.poll(async () => (await cut()).length).toBe(5);
     expect((await cut()).every((name) => !name.includes("c1"))).toBe(true);
-    await split(`${leader} deaf`);
+    await split(`${leader} can’t receive`);
     await expect
       .poll(async () => (await cut()).every((name) => new RegExp(`to ${leader} only`).test(name)))
       .toBe(true);
     await split("Split brain");
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
-    await split(`Bridge over ${leader}`);
+    await split(`Bridged by ${leader}`);
     await expect.poll(async () => (await cut()).some((name) => name.includes(leader!))).toBe(false);
     // Any pair, from the list.
     await page.keyboard.press("p");
     await page.keyboard.press("p");
     const dialog = page.getByRole("dialog");
-    await dialog.getByLabel("About").selectOption("n4");
+    await dialog.getByRole("combobox", { name: /^Nodes/ }).selectOption("n4");
     await dialog.getByLabel("and").selectOption("n5");
-    await dialog.getByRole("button", { name: "n4 and n5 apart" }).click();
+    await dialog.getByRole("button", { name: "Cut n4–n5" }).click();
     await expect.poll(cut).toEqual(["Link n4 to n5, cut"]);
     expect(await lab.script()).toContain("partition");
   });

@@ -16,7 +16,7 @@ test.describe("hold: nothing happens but by hand", () => {
 
   test("a whole election, by keyboard alone", async ({ page }) => {
     await page.keyboard.press("g");
-    const list = page.getByRole("list", { name: "To deliver" });
+    const list = page.getByRole("list", { name: "Pending messages" });
     await expect(list).toBeVisible();
     const rows = list.locator("[data-deliver]");
     const names = async () =>
@@ -42,7 +42,7 @@ test.describe("hold: nothing happens but by hand", () => {
       await expect.poll(async () => (await names()).join()).not.toBe(all.join());
       await expect.poll(inList).toBe(true);
     };
-    await take((name) => name.startsWith("Ring electionTimeout of n2"));
+    await take((name) => name.startsWith("Fire now: n2’s election timeout"));
     const role = async (id: string) =>
       (await lab.state()).nodes.find((node) => node.id === id)?.role;
     for (let i = 0; i < 40 && (await role("n2")) !== "leader"; i++)
@@ -59,7 +59,7 @@ test.describe("hold: nothing happens but by hand", () => {
     await lab.goTo(9.3);
     await lab.button("Hold").click();
     await lab.goTo(12);
-    const list = page.getByRole("list", { name: "To deliver" });
+    const list = page.getByRole("list", { name: "Pending messages" });
     const deliver = list.getByRole("button", { name: /^Deliver/ });
     await expect(deliver.nth(1)).toBeVisible();
     const count = await deliver.count();
@@ -73,8 +73,8 @@ test.describe("hold: nothing happens but by hand", () => {
     await deliver.first().focus();
     await page.keyboard.press("Delete");
     await expect(deliver).toHaveCount(count);
-    await page.getByLabel("Only what concerns").selectOption("c1");
-    await expect(list.getByRole("button", { name: /^Ring .* of n3/ })).toHaveCount(0);
+    await page.getByLabel("Filter by node").selectOption("c1");
+    await expect(list.getByRole("button", { name: /^Fire now: n3’s/ })).toHaveCount(0);
     await page.keyboard.press("g");
     await expect(list).toBeHidden();
     const script = await lab.script();
@@ -107,9 +107,9 @@ test.describe("hold: nothing happens but by hand", () => {
     await pane.getByRole("button", { name: "Hold messages" }).first().click();
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/held from n1 to n3/);
     await lab.goTo(9.6);
-    const list = page.getByRole("list", { name: "To deliver" });
+    const list = page.getByRole("list", { name: "Pending messages" });
     await expect(list.getByRole("button", { name: /^Deliver .* from n1 to n3/ })).toHaveCount(1);
-    await pane.getByRole("button", { name: "Release what is held" }).click();
+    await pane.getByRole("button", { name: "Release messages" }).click();
     await expect(list).toBeHidden();
   });
 

@@ -29,9 +29,9 @@ test.describe("the beginning", () => {
     expect((await lab.state()).playing).toBe(false);
     // It was opened: the map says so, and offers to go on with it.
     await expect(home.lesson("raft-election")).toHaveAccessibleName(
-      /After The CAP theorem.*opened\.$/,
+      /Prerequisites: The CAP theorem.*opened\.$/,
     );
-    await expect(page.getByRole("link", { name: /^Go on with/ })).toContainText("leader election");
+    await expect(page.getByRole("link", { name: /^Continue:/ })).toContainText("leader election");
   });
 
   test("the map is walked by arrow keys, with one stop for Tab", async ({ page }) => {
@@ -59,11 +59,11 @@ test.describe("the beginning", () => {
   }) => {
     await home.open();
     await home.show("List");
-    await page.getByLabel("Find a lesson").fill("joint consensus");
+    await page.getByLabel("Search lessons").fill("joint consensus");
     await expect(page.getByRole("link", { name: "Raft: membership changes" })).toBeVisible();
     await expect(page.getByRole("link", { name: "The CAP theorem", exact: true })).toHaveCount(0);
-    await page.getByLabel("Find a lesson").fill("cold fusion");
-    await expect(page.getByText("No lesson speaks of that")).toBeVisible();
+    await page.getByLabel("Search lessons").fill("cold fusion");
+    await expect(page.getByText("No lessons match")).toBeVisible();
     await page.reload();
     await expect(page.getByRole("radio", { name: "List" })).toBeChecked();
   });
@@ -71,11 +71,7 @@ test.describe("the beginning", () => {
   test("learning paths hold built lessons only", async ({ page }) => {
     await home.open();
     await home.show("Learning paths");
-    for (const path of [
-      "A course of twelve weeks",
-      "One lecture",
-      "An evening before a job interview",
-    ])
+    for (const path of ["A twelve-week course", "One lecture", "The night before a job interview"])
       await expect(page.getByRole("heading", { name: path })).toBeVisible();
     for (const link of await page.locator("ol a").all()) {
       const href = (await link.getAttribute("href"))!;
@@ -96,7 +92,7 @@ test.describe("the beginning", () => {
     await expect(home.progress).toContainText("So far: 1 lesson.");
 
     const download = page.waitForEvent("download");
-    await lab.button("Save as a file").click();
+    await lab.button("Export progress").click();
     const saved = readFileSync(await (await download).path(), "utf8");
     expect(JSON.parse(saved)).toEqual({
       netsplit: "progress",
@@ -106,10 +102,10 @@ test.describe("the beginning", () => {
 
     await lab.button("Reset…").click();
     await expect(page.getByRole("dialog")).toBeVisible();
-    await lab.button("Keep it").click();
+    await lab.button("Cancel").click();
     await expect(home.progress).toContainText("So far: 1 lesson.");
     await lab.button("Reset…").click();
-    await lab.button("Forget it").click();
+    await lab.button("Reset").click();
     await expect(home.progress).toContainText("Nothing yet");
 
     await home.addFile("mine.json", saved);
@@ -118,9 +114,9 @@ test.describe("the beginning", () => {
       "bad.json",
       '{"netsplit":"progress","version":1,"done":[{"lesson":"cap","what":"won","id":"x"}]}',
     );
-    await expect(home.progress.getByRole("status")).toContainText("Entry 1 of this progress");
+    await expect(home.progress.getByRole("status")).toContainText("Entry 1 in this progress file");
     await home.addFile("photo.json", "GIF89a");
-    await expect(home.progress.getByRole("status")).toContainText("it is no JSON");
+    await expect(home.progress.getByRole("status")).toContainText("isn’t valid JSON");
     await expect(home.progress).toContainText("So far: 1 lesson.");
   });
 
@@ -135,14 +131,14 @@ test.describe("the beginning", () => {
     await after.getByRole("button", { name: "Break it" }).click();
     await expect(lab.tab("Challenges")).toHaveAttribute("aria-selected", "true");
     await lab.tab("Explain").click();
-    await after.getByRole("link", { name: "Teacher’s sheet" }).click();
+    await after.getByRole("link", { name: "Teaching notes" }).click();
     await expect(page.getByRole("heading", { name: "For the lecture" })).toBeVisible();
     await expect(
       page.getByRole("link", { name: /^Next: / }).and(page.locator(`[href="#/${lesson}"]`)),
     ).toBeVisible();
     await page.goto("./#/nonsense/sheet");
     await expect(page.getByRole("alert")).toContainText("no lesson “nonsense”");
-    await page.getByRole("link", { name: "To all lessons", exact: true }).click();
+    await page.getByRole("link", { name: "All lessons", exact: true }).click();
     await expect(page.getByRole("heading", { name: "Lessons", exact: true })).toBeVisible();
     await page.goto("./#/glossary/nonsense");
     await expect(page.getByRole("alert")).toContainText("no word “nonsense”");
@@ -208,10 +204,10 @@ test.describe("words", () => {
 
   test("can be searched, at both levels", async ({ page }) => {
     await page.goto("./#/glossary");
-    await page.getByLabel("Find a word").fill("quorum");
+    await page.getByLabel("Search the glossary").fill("quorum");
     await expect(page.getByRole("article").first()).toHaveAccessibleName(/majority|CheckQuorum/);
-    await page.getByLabel("Find a word").fill("Gilbert");
-    await expect(page.getByText(/^\d of \d+ words\.$/)).toBeVisible();
+    await page.getByLabel("Search the glossary").fill("Gilbert");
+    await expect(page.getByText(/^\d of \d+ terms\.$/)).toBeVisible();
     await page.getByRole("radio", { name: "Expert" }).check();
     await expect(page.getByText(/Gilbert and Lynch 2002/)).toBeVisible();
   });
@@ -225,7 +221,7 @@ test("a sheet's links open the lesson at each beat, and it prints without the pa
   await expect(page.getByRole("heading", { name: "For the lecture" })).toBeVisible();
   const answers = page.locator("[data-answer]");
   await expect(answers.first()).toBeVisible();
-  await page.getByRole("switch", { name: "With answers" }).click();
+  await page.getByRole("switch", { name: "Include answers" }).click();
   await expect(answers.first()).toBeHidden();
   await page.emulateMedia({ media: "print" });
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeHidden();
@@ -282,7 +278,7 @@ test("nor have the glossary, the sheet and a word's explanation", async ({ page 
   await expect(page.getByRole("article", { name: "lease", exact: true })).toBeVisible();
   await scan("glossary");
   await page.goto("./#/raft-election/sheet");
-  await expect(page.getByRole("heading", { name: "Exam questions" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Practice questions" })).toBeVisible();
   await scan("sheet");
   await page.goto("./#/raft-election/lab");
   const word = page.getByRole("button", { name: "leader", exact: true });

@@ -22,7 +22,7 @@ test("on a phone: a run's operations as bars, in the sheet of events", async ({ 
   await lab.goTo(6);
   await page.getByRole("button", { name: "Events", exact: true }).tap();
   await page.getByRole("tab", { name: "History" }).tap();
-  const history = page.getByRole("region", { name: "History", exact: true });
+  const history = page.getByRole("region", { name: "Client history", exact: true });
   await expect(history.getByRole("list", { name: "Operations of c1" })).toBeVisible();
   const { length } = await page.evaluate(() => window.netsplit.history());
   await expect(history.locator("button[data-operation]")).toHaveCount(length);

@@ -16,7 +16,7 @@ async function parted(page: Page, mode: "CP" | "AP"): Promise<Lab> {
     `set mode ${mode}; partition n1 n2 | n3 n4 n5`,
   );
   await lab.goTo(12);
-  await lab.tab("Verdicts").click();
+  await lab.tab("Checks").click();
   return lab;
 }
 
@@ -29,8 +29,8 @@ test("available during a partition: linearizable goes out, and the page points a
   const lab = await parted(page, "AP");
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
   await expect(model(page, "PRAM")).toHaveAccessibleName("PRAM: yes");
-  await lab.button("Show the operations as bars").click();
-  const history = page.getByRole("region", { name: "History", exact: true });
+  await lab.button("Show client history").click();
+  const history = page.getByRole("region", { name: "Client history", exact: true });
   // What the page accuses really happened: a read that came back with a value that was no longer the newest.
   const operations = await page.evaluate(() => window.netsplit.history());
   const accused = history.locator("button[data-culprit=true]");
@@ -99,7 +99,7 @@ test("an alarm leads to its proof: the very operations that it is about", async 
   const alarm = page.getByRole("alert").filter({ hasText: "Linearizab" });
   await expect(alarm).toBeVisible({ timeout: 60_000 });
   await alarm.getByRole("button", { name: "Show the proof" }).click();
-  const history = page.getByRole("region", { name: "History", exact: true });
+  const history = page.getByRole("region", { name: "Client history", exact: true });
   const accused = history.locator("button[data-culprit=true]");
   await expect(accused.filter({ hasText: "read x → a" })).toHaveCount(1);
   await expect(accused.filter({ hasText: "read x → b" })).toHaveCount(1);
@@ -160,18 +160,19 @@ test("the same history is asked another question, and the examples are one press
   const check = new CheckPage(page);
   await check.open();
   await check.paste(STALE);
-  await page.getByRole("combobox", { name: "Is it" }).selectOption("sequential");
+  await page.getByRole("combobox", { name: "Consistency model" }).selectOption("sequential");
   await check.check();
   await expect(check.verdict.getByRole("heading", { level: 2 }).first()).toContainText("Yes");
   await page.getByRole("button", { name: "A queue that works" }).click();
   await check.check();
-  await expect(check.verdict).toContainText("One order explains every answer");
+  await expect(check.verdict).toContainText("explains every response");
   await page.getByRole("button", { name: "Transactions that see half a change" }).click();
   await check.check();
   await expect(check.verdict.getByRole("heading", { level: 2 }).first()).toContainText("G-single");
-  await expect(
-    page.getByRole("list", { name: "The cycle of dependencies" }).locator("b"),
-  ).toHaveText(["rw", "wr"]);
+  await expect(page.getByRole("list", { name: "Dependency cycle" }).locator("b")).toHaveText([
+    "rw",
+    "wr",
+  ]);
   await expect(check.model("Read committed")).toHaveAccessibleName("Read committed: yes");
 });
 
@@ -179,13 +180,13 @@ test("what a file leaves open is asked or offered, then taken", async ({ page })
   const check = new CheckPage(page);
   await check.open();
   await check.paste("0 :ok :read 0\n0 :fail :cas [0 1]");
-  await page.getByRole("button", { name: "Read it that way" }).click();
+  await page.getByRole("button", { name: "Use this format" }).click();
   await check.check();
-  await page.getByRole("button", { name: "Check with that initial value" }).click();
+  await page.getByRole("button", { name: "Check with this initial value" }).click();
   const answer = check.verdict.getByRole("heading", { level: 2 }).first();
   await expect(answer).toContainText("Yes");
   await expect(page.getByRole("textbox", { name: "Initial value" })).toHaveValue("0");
-  await page.getByRole("combobox", { name: "A failed cas" }).selectOption("mismatch");
+  await page.getByRole("combobox", { name: "A failed CAS" }).selectOption("mismatch");
   await check.check();
   await expect(answer).toContainText("not linearizable");
 });
@@ -205,13 +206,13 @@ test("from a gzipped history with a partition to a proof in one file", async ({ 
   const bars = page.getByRole("group", { name: "Operations as bars" });
   await expect(bars.getByRole("list", { name: "Faults" })).toHaveText("partition");
   const frame = (await bars.boundingBox())!;
-  const accused = bars.getByRole("button", { name: /cannot be explained/ });
+  const accused = bars.getByRole("button", { name: /can’t be explained/ });
   await expect
     .poll(async () => ((await accused.boundingBox())!.x - frame.x) / frame.width)
     .toBeCloseTo(0.5, 1);
   expect(await axeViolations(page)).toEqual([]);
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save as one HTML file" }).click();
+  await page.getByRole("button", { name: "Download report" }).click();
   const file = await page.context().newPage();
   await file.setContent(readFileSync(await (await download).path(), "utf8"));
   await expect(file.getByRole("heading", { level: 1 })).toHaveText("No: not linearizable");
@@ -249,7 +250,7 @@ test("the scan objects to nothing", async ({ page }) => {
   const lab = await parted(page, "AP");
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
   expect(await axeViolations(page)).toEqual([]);
-  await lab.button("Show the operations as bars").click();
+  await lab.button("Show client history").click();
   await expect(page.locator("button[data-culprit=true]").first()).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
   const check = new CheckPage(page);
@@ -267,7 +268,7 @@ test("by keyboard alone: from the palette to a verdict, along its bars", async (
   const { hash } = await lab.state();
   await page.keyboard.press("Control+k");
   const field = page.getByRole("dialog").getByRole("combobox");
-  await field.fill("check a history");
+  await field.fill("consistency checker");
   await page.keyboard.press("Enter");
   const check = new CheckPage(page);
   const example = page.getByRole("button", { name: "A stale read" });
@@ -287,7 +288,7 @@ test("by keyboard alone: from the palette to a verdict, along its bars", async (
   await page.keyboard.press("ArrowRight");
   await expect(check.verdict.locator("button[data-operation='1']")).toBeFocused();
   // The run waited meanwhile.
-  await page.getByRole("link", { name: "Netsplit, the laboratory" }).press("Enter");
+  await page.getByRole("link", { name: "Netsplit home" }).press("Enter");
   await lab.ready("cap");
   await expect(page.getByRole("group", { name: "Stage" })).toBeVisible();
   expect((await lab.state()).hash).toBe(hash);

@@ -34,7 +34,7 @@ test("an election under a partition; a reload keeps the stop, one's caption and 
   await clickUntil(lab, /won term/);
   const elected = await timeOf(lab);
   await page.keyboard.press("Shift+N");
-  await page.getByLabel("Your own caption").fill("Who voted, and why?");
+  await page.getByLabel("Your caption").fill("Who voted, and why?");
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/caption\.\d+=Who/);
   await page.reload();
@@ -52,7 +52,7 @@ test("Figure 8 is led up to the broken promise", async ({ page }) => {
   await present(lab, "raft-replication");
   await page.keyboard.press("8");
   await expect(lab.toast).toContainText("Figure 8");
-  await clickUntil(lab, /Promise broken/);
+  await clickUntil(lab, /Guarantee violated/);
   await expect(page.getByRole("alert")).toContainText("Leader Completeness");
 });
 
@@ -85,7 +85,7 @@ test("CP beside AP stops at AP's stale read, survives a reload, and goes to the 
   await expect(page).toHaveURL(await link.inputValue());
   await page.reload();
   await expect(page.getByRole("alert")).toContainText(/^AP: /);
-  await expect(page.getByLabel("Key numbers")).toHaveCount(2);
+  await expect(page.getByLabel("Metrics")).toHaveCount(2);
   await page.keyboard.press("Shift+Q");
   const code = page.getByRole("img", { name: /QR code/ });
   await expect(code).toBeVisible();
@@ -97,8 +97,8 @@ test("CP beside AP stops at AP's stale read, survives a reload, and goes to the 
 test("the sheet's moments play in a row, to the lesson's end", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum/sheet");
-  await expect(page.getByRole("img", { name: /QR code of scene/ })).toHaveCount(7);
-  await page.getByRole("link", { name: "Present these moments in a row" }).click();
+  await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(7);
+  await page.getByRole("link", { name: "Present these steps" }).click();
   await reader.rests("n1 stores Oslo and sends it to n2 and n3.");
   await page.goto(`${page.url()}&scene=5.3&caption.7.1=Look+at+n4`);
   await expect(page).toHaveURL(/\?scene=5\.3&present=1/);
@@ -109,7 +109,7 @@ test("the sheet's moments play in a row, to the lesson's end", async ({ page }) 
   for (let clicks = 0; clicks < 4; clicks++) await page.keyboard.press("PageDown");
   await expect(page).toHaveURL(/scene=end/);
   await page.reload();
-  await expect(page.getByRole("heading", { name: "Remember this" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
   await expect(page.getByRole("banner")).toHaveCount(0);
 });
 
@@ -125,7 +125,7 @@ test("a preset waits for the click, and neither a field nor a black screen loses
   await lab.goTo(1.6);
   await page.locator("main input").first().press("PageDown");
   await page.locator("#stage").press("b");
-  await expect(page.getByText("The screen is black")).toBeAttached();
+  await expect(page.getByText("The screen is blank")).toBeAttached();
   await page.keyboard.press("b");
   await expect.poll(() => lab.state()).toMatchObject({ time: 2_450_000, playing: false });
 });

@@ -11,19 +11,19 @@ test("two traitors are given their lies in a turn, and the laboratory shows what
   const lab = new Lab(page);
   const reader = new Reader(page);
   const choice = (name: string) => page.getByRole("combobox", { name });
-  const send = page.getByRole("button", { name: "Say this from now on" });
+  const send = page.getByRole("button", { name: "Apply" });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/byzantine-generals?scene=3.3");
   await reader.button("Try it").click();
   await choice("g0 tells g2").press("ArrowDown");
   await choice("g0 tells g2").press("ArrowDown");
   await expect(choice("g0 tells g2")).toHaveValue("retreat");
-  await choice("Traitor").selectOption("g3");
+  await choice("Byzantine node").selectOption("g3");
   await choice("g3 tells g2").selectOption("retreat");
   await send.tap();
   await expect(send).toBeDisabled();
   await lab.goTo(4);
-  await expect(reader.caption).toHaveText("Done!");
+  await expect(reader.caption).toHaveText("Solved!");
 
   await page.goto("./#/byzantine-generals/lab");
   await page.evaluate(() => window.netsplit.do("lie g1>g2 report nothing"));

@@ -94,7 +94,7 @@ test("after one visit the page opens without its network, and runs as it did", a
 
   // Neither diagram was ever drawn with a network.
   await lab.choose("n1");
-  await lab.tab("Statechart").click();
+  await lab.tab("State machine").click();
   await expect(page.locator("svg .statediagram-state").first()).toBeVisible();
   await lab.tab("Sequence").click();
   await expect(page.locator("svg rect.actor").first()).toBeVisible();
@@ -128,7 +128,7 @@ test("a new version is offered, never forced; the run survives it", async ({
   await lab.ready("raft-election");
   await lab.pause();
   await kept(page);
-  const offer = page.getByText("A new version is ready");
+  const offer = page.getByText("A new version is available");
   await expect(offer).toHaveCount(0);
 
   host.released = "\n// the next version";

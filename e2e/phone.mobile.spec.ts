@@ -15,7 +15,7 @@ test("on a phone: the stage on top, the transport under the thumb, instruments a
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
     width,
   );
-  for (const sheet of ["Explain", "Break", "Inspect", "Verdicts", "Events"]) {
+  for (const sheet of ["Explain", "Break", "Inspect", "Checks", "Events"]) {
     await page.getByRole("button", { name: sheet, exact: true }).tap();
     await expect(page.getByRole("dialog")).toBeVisible();
     await page.keyboard.press("Escape");

@@ -15,7 +15,7 @@ test("B blacks the screen and stops the run; any key brings both back and does n
   await lab.open("cap");
   await present(page);
   await lab.play();
-  const black = page.getByText("The screen is black");
+  const black = page.getByText("The screen is blank");
   await page.keyboard.press("b");
   await expect(black).toBeAttached();
   await expect.poll(async () => (await lab.state()).playing).toBe(false);
@@ -41,7 +41,7 @@ test("tools come at the edge or with Shift T, work, and go away by themselves", 
   await lab.open("raft-election");
   await lab.goTo(5);
   await present(page);
-  const tools = page.getByRole("region", { name: "Presenter's tools" });
+  const tools = page.getByRole("region", { name: "Presenter tools" });
   await expect(tools).toHaveCount(0);
   await page.keyboard.press("Shift+T");
   await expect(tools).toBeVisible();
@@ -97,7 +97,7 @@ test("Shift R shows the explanation, Escape closes one thing after the other", a
   await page.keyboard.press("Escape");
   await expect(reading).toHaveCount(0);
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("region", { name: "Presenter's tools" })).toHaveCount(0);
+  await expect(page.getByRole("region", { name: "Presenter tools" })).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(page.locator("[data-spotlight]")).toHaveCount(0);
   await page.keyboard.press("Escape");
@@ -148,7 +148,7 @@ test("nothing in the presentation that the scan objects to", async ({ page }) =>
   await present(page);
   await page.keyboard.press("Shift+R");
   await page.keyboard.press("Shift+T");
-  await expect(page.getByRole("region", { name: "Presenter's tools" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Presenter tools" })).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
 });
 
@@ -199,7 +199,7 @@ test("scenes before a class: a clicker leads through, questions stand large, the
   // The answer alone is left, and why.
   await expect(reader.text.getByRole("button")).toHaveCount(1);
   await page.keyboard.press(".");
-  const black = page.getByText("The screen is black.");
+  const black = page.getByText("The screen is blank.");
   await expect(black).toBeAttached();
   await page.keyboard.press("PageDown");
   await expect(black).toHaveCount(0);

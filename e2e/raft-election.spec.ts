@@ -108,7 +108,7 @@ test.describe("the Raft election lesson", () => {
       .getByRole("listitem")
       .filter({ hasText: "is captain number" })
       .first();
-    await row.getByRole("button", { name: "why?" }).click();
+    await row.getByRole("button", { name: "Why?" }).click();
     await expect(page.getByRole("list", { name: "Events" })).toContainText(/gave|gives|vote|got/);
   });
 
@@ -116,8 +116,8 @@ test.describe("the Raft election lesson", () => {
     await lab.goTo(10);
     const [leader] = await leaders();
     await lab.choose(leader!);
-    await lab.tab("Statechart").click();
-    const chart = page.getByRole("tabpanel", { name: "Statechart" }).locator("svg").first();
+    await lab.tab("State machine").click();
+    const chart = page.getByRole("tabpanel", { name: "State machine" }).locator("svg").first();
     await expect(chart).toBeVisible({ timeout: 20_000 });
     await expect(chart).toContainText("preCandidate");
     await expect(chart).toContainText("AppendEntries");
@@ -140,7 +140,7 @@ test.describe("the Raft election lesson", () => {
   }) => {
     await lab.goTo(8);
     await expect(page.getByRole("article")).toContainText("Ongaro");
-    await page.getByRole("link", { name: "To the scenes" }).first().click();
+    await page.getByRole("link", { name: "Back to lessons" }).first().click();
     await expect(page.getByText("Scene 1 of")).toBeVisible();
   });
 });

@@ -8,7 +8,7 @@ test("my own recording plays, cannot be changed, and comes back by its link", as
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("mine.jsonl", recordingText(SMALL).slice(0, -9));
-  await expect(lab.toast).toContainText("mine.jsonl was not opened: Line 12: this is no JSON");
+  await expect(lab.toast).toContainText("Couldn’t open mine.jsonl. Line 12: this is no JSON");
   await lab.drop("mine.jsonl", recordingText(SMALL));
   await expect(page.getByRole("note")).toContainText("A recording, not a simulation: etcd.");
   await lab.pause();
@@ -40,7 +40,7 @@ test("OpenTelemetry's spans open in the space–time diagram, and play to their 
   await lab.drop("spans.json", readFileSync("src/recording/testing/otlp-spans.jsonl", "utf8"));
   await lab.ready("recording");
   expect((await lab.state()).nodes.map(({ id }) => id)).toEqual(["frontend", "cart", "payment"]);
-  await expect(page.getByRole("tab", { name: "Space–time", selected: true })).toBeVisible();
+  await expect(page.getByRole("tab", { name: "Space-time diagram", selected: true })).toBeVisible();
   // It stands at its end, plays again from its start, and stops by itself.
   const { time: end } = await lab.state();
   await lab.play();
@@ -54,7 +54,7 @@ test("from a lesson's end to the real system, beside its simulation, and on into
 }) => {
   const lab = new Lab(page);
   await page.goto("./#/lock-lease?scene=end");
-  await page.getByRole("navigation", { name: "On a real system" }).getByRole("link").click();
+  await page.getByRole("navigation", { name: "Real-world recordings" }).getByRole("link").click();
   await expect(page.getByRole("note")).toContainText("not a simulation: ZooKeeper");
   await expect(page.getByRole("row", { name: /Both hold the lock/ })).toContainText("never");
   await lab.pause();
@@ -74,7 +74,7 @@ test("from a lesson's end to the real system, beside its simulation, and on into
   await page.reload();
   await expect(page.getByRole("region", { name: "Simulation", exact: true })).toBeVisible();
 
-  await lab.button("Experiment with the simulation").click();
+  await lab.button("Open in the lab").click();
   await expect(page.getByRole("note")).toHaveCount(0);
   await expect(page.getByRole("region", { name: "Simulation", exact: true })).toHaveCount(0);
   await page.evaluate(() => window.netsplit.do("crash carol"));

@@ -26,13 +26,13 @@ for (const size of [
     }
     expect(await axeViolations(page)).toEqual([]);
     await reader.button("Next").tap();
-    await reader.button("Show me").tap();
+    await reader.button("Show answer").tap();
     await reader.button("Try it").tap();
     await expect(reader.text).toContainText("Another two");
     await lab.link("n1", "n2").tap();
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await reader.button("Play").tap();
-    await expect(reader.caption).toHaveText("Done!");
+    await expect(reader.caption).toHaveText("Solved!");
     expect(lab.complaints).toEqual([]);
   });
 

@@ -16,7 +16,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     await page.goto(`./#/${lesson}`);
     const stands = await reader.rests(opening);
     await page.emulateMedia({ reducedMotion: "no-preference" });
-    await reader.button("Again, slower").click();
+    await reader.button("Replay slowly").click();
     await expect(reader.caption).toHaveAttribute("aria-busy", "true");
     expect(await reader.rests(opening)).toEqual(stands);
   });
@@ -41,8 +41,8 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       for (const line of turn!.solution)
         await page.evaluate((text) => window.netsplit.do(text), line);
       await lab.goTo(60);
-      await expect(reader.caption).toHaveText("Done!");
-      await reader.button("To the scene").click();
+      await expect(reader.caption).toHaveText("Solved!");
+      await reader.button("Back to lesson").click();
       await reader.rests(caption);
     });
 
@@ -54,7 +54,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       await expect(page.getByRole("region", { name: "Transport" })).toBeVisible();
       expect(await lab.state()).toMatchObject(beat);
       await lab.goTo(1);
-      await page.getByRole("banner").getByRole("link", { name: "To the scenes" }).click();
+      await page.getByRole("banner").getByRole("link", { name: "Back to lessons" }).click();
       expect(await reader.rests(caption)).toEqual(beat);
       expect(page.url()).toBe(address);
     });

@@ -17,7 +17,9 @@ test("on a phone: a rule is taken away by touch, and the bad run is seen", async
   await last.tap();
   // The sheet makes way for the stage.
   await expect(page.getByRole("dialog")).toBeHidden();
-  await expect(page.getByRole("region", { name: "What happens" })).toContainText("Promise broken");
+  await expect(page.getByRole("region", { name: "What happens" })).toContainText(
+    "Guarantee violated",
+  );
   // And the story is one tap away.
   await page.getByRole("button", { name: "Bad runs", exact: true }).tap();
   await expect(last).toHaveAttribute("aria-current", "step");

@@ -29,14 +29,14 @@ test("a rule is taken away, and the page finds out why it was there", async ({ p
   );
   await bad.go.click();
   await expect(bad.found).toBeVisible(PATIENT);
-  await expect(bad.found).toContainText("Promise broken: Election Safety");
+  await expect(bad.found).toContainText("Guarantee violated: Election Safety");
   const verdict = (await bad.found.locator("p").first().textContent()) ?? "";
   expect(verdict).toMatch(/term \d+/);
   const steps = bad.found.getByRole("listitem");
-  await expect(steps.last()).toContainText("Promise broken");
+  await expect(steps.last()).toContainText("Guarantee violated");
 
   // It plays, and stops where it breaks; what is told is what happens.
-  await bad.found.getByRole("button", { name: "Play it" }).click();
+  await bad.found.getByRole("button", { name: "Replay" }).click();
   await lab.button("Faster").click();
   await lab.button("Faster").click();
   const alarm = page.getByRole("alert").filter({ hasText: "Election Safety" });
@@ -77,7 +77,7 @@ test("taken away as a link or a script, what was found breaks the promise again"
   await bad.go.click();
   await expect(bad.found).toBeVisible(PATIENT);
   await bad.found.getByRole("button", { name: "Copy link" }).click();
-  await expect(bad.found).toContainText("Copied.");
+  await expect(bad.found).toContainText("Link copied.");
   const link = (await page.locator("html").getAttribute("data-copied"))!;
   const download = page.waitForEvent("download");
   await bad.found.getByRole("button", { name: "Save script" }).click();
@@ -102,7 +102,7 @@ test("stopped half-way it keeps what was explored, and claims nothing", async ({
   await bad.stop.click();
   await expect(bad.explored).toBeVisible(PATIENT);
   expect(await bad.runsLookedAt()).toBeGreaterThanOrEqual(seen);
-  await expect(bad.explored).toContainText("Stopped. Nothing was found so far.");
+  await expect(bad.explored).toContainText("Stopped before finding a counterexample.");
   await expect(bad.panel).not.toContainText(/correct|safe\b|proved/i);
 });
 
@@ -111,31 +111,31 @@ test("with all rules on a small search finds nothing, and says what it has looke
 }) => {
   const { bad } = await opened(page);
   await bad.open();
-  await expect(bad.panel).toContainText("All rules are on");
-  await bad.set("How", "Seconds", "2");
-  await bad.set("What may happen", "Crashes", "1");
+  await expect(bad.panel).toContainText("All protocol rules are on");
+  await bad.set("Strategy", "Time limit", "2");
+  await bad.set("Allowed faults", "Crashes", "1");
   await bad.go.click();
   await expect(bad.explored).toBeVisible(PATIENT);
-  await expect(bad.explored).toContainText("Nothing was found in 2 s.");
+  await expect(bad.explored).toContainText("No counterexample was found in 2 s.");
   await expect(bad.explored).toContainText("at most 1 crash,");
   expect(await bad.runsLookedAt()).toBeGreaterThan(0);
-  await expect(bad.explored).toContainText("That is no proof");
+  await expect(bad.explored).toContainText("This isn’t a proof");
 });
 
 test("impossible numbers are refused in a sentence, and nothing is lost", async ({ page }) => {
   const { bad } = await opened(page);
   await bad.open();
-  await bad.set("What may happen", "Crashes", "many");
+  await bad.set("Allowed faults", "Crashes", "many");
   await bad.go.click();
-  await expect(bad.panel.getByRole("alert")).toContainText("Crashes: “many” is no whole number");
-  await bad.set("What may happen", "Crashes", "-2");
+  await expect(bad.panel.getByRole("alert")).toContainText("Crashes: “many” isn’t a whole number");
+  await bad.set("Allowed faults", "Crashes", "-2");
   await bad.go.click();
   await expect(bad.panel.getByRole("alert")).toContainText("“-2” is no number of faults");
-  await bad.set("What may happen", "Crashes", "2");
-  await bad.set("How", "Seconds", "0");
+  await bad.set("Allowed faults", "Crashes", "2");
+  await bad.set("Strategy", "Time limit", "0");
   await bad.go.click();
-  await expect(bad.panel.getByRole("alert")).toContainText("Seconds: “0” is no time to search");
-  await bad.set("How", "Seconds", "1");
+  await expect(bad.panel.getByRole("alert")).toContainText("Time limit: “0” isn’t valid");
+  await bad.set("Strategy", "Time limit", "1");
   await bad.go.click();
   await expect(bad.explored).toContainText("at most 2 crashes", PATIENT);
   await expect(bad.panel.getByRole("alert")).toHaveCount(0);
@@ -147,7 +147,7 @@ test("from this moment on: what was done before stays in what is found", async (
   await lab.goTo(4);
   await lab.run("crash n5");
   await bad.open();
-  await bad.panel.getByRole("radio", { name: "From 4.0 s on" }).check({ force: true });
+  await bad.panel.getByRole("radio", { name: "From current time" }).check({ force: true });
   await bad.go.click();
   await expect(bad.found).toBeVisible(PATIENT);
   await expect(bad.found.getByRole("listitem").filter({ hasText: "crash n5" })).toHaveCount(1);
@@ -173,7 +173,7 @@ test("several workers share the work; one that dies costs a sentence, and the ot
       throw new Error("out of memory");
     });
   });
-  await expect(bad.panel.getByRole("alert")).toContainText("The other 2 go on.");
+  await expect(bad.panel.getByRole("alert")).toContainText("The other 2 are still running.");
   const seen = await bad.count("runs");
   await expect.poll(async () => await bad.count("runs"), PATIENT).toBeGreaterThan(seen);
   await bad.stop.click();
@@ -205,7 +205,7 @@ test("by keyboard alone: from the palette to the last step of the story", async 
   await page.getByRole("dialog").getByRole("combobox").fill("find out why: one vote");
   await page.keyboard.press("Enter");
   await expect(bad.go).toBeVisible();
-  await expect(page.getByRole("heading", { name: "Find a bad run" })).toBeFocused();
+  await expect(page.getByRole("heading", { name: "Find a counterexample" })).toBeFocused();
   for (let i = 0; i < 20 && !(await bad.go.evaluate((e) => e === document.activeElement)); i++)
     await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
@@ -230,8 +230,8 @@ test("the scan objects to nothing", async ({ page }) => {
   await scan(OVERLAY);
   await lab.button("Find out why: one vote per term").click();
   await expect(bad.go).toBeVisible();
-  await bad.set("What may happen", "Crashes", "1");
-  await bad.set("How", "Seed", "1");
+  await bad.set("Allowed faults", "Crashes", "1");
+  await bad.set("Strategy", "Seed", "1");
   await scan();
   await bad.go.click();
   await expect(bad.progress.or(bad.found)).toBeVisible();

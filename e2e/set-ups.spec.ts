@@ -36,7 +36,9 @@ test.describe("what a run consists of", () => {
     expect(await axeViolations(page, { within: OVERLAY })).toEqual([]);
     await servers.getByRole("radio", { name: "3", exact: true }).check({ force: true });
     await page.keyboard.press("Escape");
-    await expect(lab.toast).toContainText("A new run: Servers 3. What you did stays with");
+    await expect(lab.toast).toContainText(
+      "Started a new run: Servers 3. Use your browser’s Back button",
+    );
     await expect.poll(ids).toBe("n1 n2 n3 c1 c2");
     await expect(lab.node("n5")).toHaveCount(0);
     await expect(lab.node("n3")).toBeVisible();
@@ -66,7 +68,7 @@ test.describe("what a run consists of", () => {
     expect(await axeViolations(page, { within: OVERLAY })).toEqual([]);
     await setUps.getByRole("button", { name: /Figure 7/ }).click();
     await expect.poll(ids).toBe("n1 n2 n3 n4 n5 n6 n7 c1 c2");
-    await expect(lab.toast).toContainText("A new run: Figure 7.");
+    await expect(lab.toast).toContainText("Started a new run: Figure 7.");
     await lab.pause();
     await lab.goTo(12);
     await act(page, "crash n7");

@@ -9,7 +9,7 @@ test("one press shows two phases beside three under one partition", async ({ pag
   const table = page.getByRole("region", { name: "Two runs compared" });
   await expect(table).toBeVisible();
   await new Lab(page).goTo(3.2);
-  await expect(table.getByRole("row", { name: /^Two phases/ })).toContainText("none broken");
+  await expect(table.getByRole("row", { name: /^Two phases/ })).toContainText("none violated");
   await expect(table.getByRole("row", { name: /^Three phases/ })).toContainText("not kept: ac1");
 });
 

@@ -33,6 +33,6 @@ test("on a phone the diagram is panned, pinched and tapped", async ({ page }) =>
   await view.enter();
   const at = (await view.event.boundingBox())!;
   await page.touchscreen.tap(at.x + at.width / 2, at.y + at.height / 2);
-  await expect(view.sentence).toContainText("led to it");
+  await expect(view.sentence).toContainText("happened before");
   expect(lab.complaints).toEqual([]);
 });

@@ -41,7 +41,7 @@ test.describe("the space–time diagram", () => {
     await expect.poll(async () => (await view.sight()).lost).toBeGreaterThan(3);
     const sight = await view.sight();
     expect(sight.messages).toBeGreaterThan(40);
-    await view.tool("Fit all").click();
+    await view.tool("Zoom to fit").click();
     await expect.poll(async () => (await view.sight()).bands).toBeGreaterThan(bands);
     await view.tool("Follow").click();
     await page.evaluate(() => window.netsplit.do("hold all"));
@@ -92,9 +92,9 @@ test.describe("the space–time diagram", () => {
     await page.mouse.wheel(0, 200);
     await expect.poll(async () => (await view.sight()).span).toBeGreaterThan(before.span);
     const wide = (await view.sight()).span;
-    await view.tool("Show less time").click();
+    await view.tool("Zoom in").click();
     await expect.poll(async () => (await view.sight()).span).toBeLessThan(wide);
-    await view.tool("Fit all").click();
+    await view.tool("Zoom to fit").click();
     await expect.poll(async () => (await view.sight()).from).toBe(0);
     const all = (await view.sight()).span;
     expect(all).toBeGreaterThanOrEqual(12_000_000);
@@ -136,23 +136,23 @@ test.describe("the space–time diagram", () => {
     const id = Number(await view.event.getAttribute("data-event"));
     await page.keyboard.press("Enter");
     await expect(view.sentence).toHaveText(
-      /: \d+ events? led to it, .+ from it.*, .+ concurrent\.$/,
+      /: \d+ events? happened before, .+ happened after, .+ concurrent\.$/,
     );
     // The log has the same choice when one looks there.
     await lab.tab("Events").click();
     await expect(page.locator('[data-selected="true"]')).toBeVisible();
     await lab.tab("Space").click();
-    await expect(view.sentence).toContainText("led to it");
+    await expect(view.sentence).toContainText("happened before");
     // Pressing the picture where the event stands chooses the same.
     await page.keyboard.press("Escape");
-    await expect(view.sentence).toContainText("Choose an event");
+    await expect(view.sentence).toContainText("Select an event");
     await view.enter();
     expect(Number(await view.event.getAttribute("data-event"))).toBe(id);
     for (let i = 0; i < 3; i++) await page.keyboard.press("ArrowLeft");
     const at = (await view.event.boundingBox())!;
     const chosen = (await view.event.getAttribute("aria-label"))!;
     await page.mouse.click(at.x + at.width / 2, at.y + at.height / 2);
-    await expect(view.sentence).toContainText("led to it");
+    await expect(view.sentence).toContainText("happened before");
     const node = chosen.slice(0, 2);
     await expect(view.sentence).toContainText(node);
   });
@@ -179,14 +179,14 @@ test.describe("the space–time diagram", () => {
     await page.keyboard.press(line === "n1" ? "ArrowDown" : "ArrowUp");
     expect((await name()).slice(0, 2)).not.toBe(line);
     await page.keyboard.press("Enter");
-    await view.tool("Go there").click();
+    await view.tool("Jump to event").click();
     const { time } = await lab.state();
-    await expect(page.getByRole("status").filter({ hasText: "led to it" })).toBeVisible();
+    await expect(page.getByRole("status").filter({ hasText: "happened before" })).toBeVisible();
     expect(time).toBeLessThanOrEqual(9_000_000);
     await view.event.focus();
     await page.keyboard.press("w");
     await expect(lab.tab("Events")).toHaveAttribute("aria-selected", "true");
-    await expect(page.getByText("and so it began")).toBeVisible();
+    await expect(page.getByText("this is where the chain starts")).toBeVisible();
   });
 
   test("what is pointed at in one view is lit in the others", async ({ page }) => {
@@ -252,7 +252,7 @@ test("a lit cone has nothing that the scan objects to", async ({ page }) => {
   await view.open();
   await view.enter();
   await page.keyboard.press("Enter");
-  await expect(view.sentence).toContainText("led to it");
+  await expect(view.sentence).toContainText("happened before");
   const within = 'section[aria-label="The run in other views"]';
   expect(await axeViolations(page, { within })).toEqual([]);
 });

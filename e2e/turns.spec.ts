@@ -17,13 +17,13 @@ test("too late: one goes back in time and does it a moment earlier", async ({ pa
   await lab.goTo(1.32);
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
-  await expect(reader.caption).toContainText("Too late?");
+  await expect(reader.caption).toContainText("That didn’t work.");
 
-  await reader.button("Go back").click();
+  await reader.button("Rewind").click();
   await expect.poll(async () => (await lab.state()).time).toBe(1_220_000);
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
-  await expect(reader.caption).toHaveText("Done!");
+  await expect(reader.caption).toHaveText("Solved!");
   expect(lab.complaints).toEqual([]);
 });
 
@@ -41,7 +41,7 @@ test("what takes an amount: a press chooses the thing, and its amount is set bes
   await expect(speed).toHaveValue("0.5");
   await speed.fill("1");
   await lab.goTo(9);
-  await expect(reader.caption).toHaveText("Done!");
+  await expect(reader.caption).toHaveText("Solved!");
 
   await page.goto("./#/lock-lease?scene=5.3");
   await reader.button("Try it").click();
@@ -58,7 +58,7 @@ test("where a turn asks for a partition, a line on the stage makes one", async (
     `./#/cap?scene=${placeText(lesson, { scene, part: lesson.scenes[scene]!.parts.length - 1 })}`,
   );
   await lab.button("Try it").click();
-  await expect(lab.button("Choose the sides from a list")).toBeVisible();
+  await expect(lab.button("Pick nodes…")).toBeVisible();
   const { x, y, width, height } = (await lab.stage.boundingBox())!;
   await page.mouse.move(x + width * 0.55, y + 8);
   await page.mouse.down();

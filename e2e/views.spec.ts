@@ -13,7 +13,7 @@ test.describe("state tables", () => {
     await lab.open("raft-election");
     await lab.goTo(6);
     await lab.tab("State").first().click();
-    const region = page.getByRole("region", { name: "State of all nodes" });
+    const region = page.getByRole("region", { name: "Node state" });
     await expect(region.getByRole("columnheader", { name: /^On disk/ }).first()).toBeVisible();
     await expect(region.getByRole("columnheader", { name: /^In memory/ }).first()).toBeVisible();
     const row = region.getByRole("row", { name: /^n1/ });
@@ -33,15 +33,13 @@ test.describe("state tables", () => {
     await lab.open("cap");
     await lab.goTo(3);
     await lab.tab("State").first().click();
-    const row = page
-      .getByRole("region", { name: "State of all nodes" })
-      .getByRole("row", { name: /^n3/ });
+    const row = page.getByRole("region", { name: "Node state" }).getByRole("row", { name: /^n3/ });
     await lab.node("n3").focus();
     await page.keyboard.press("Tab");
     await lab.choose("n3");
     await expect(row.getByRole("button", { name: "n3" })).toHaveAttribute("aria-pressed", "true");
     const other = page
-      .getByRole("region", { name: "State of all nodes" })
+      .getByRole("region", { name: "Node state" })
       .getByRole("button", { name: "n4" });
     await other.click();
     await expect(lab.node("n4")).toHaveAttribute("aria-pressed", "true");
@@ -54,26 +52,26 @@ test("the statechart tells the state, the last change and the timers that run", 
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(6);
-  await lab.tab("Statechart").click();
-  await expect(page.getByRole("img", { name: /^Statechart, now in/ })).toBeVisible();
+  await lab.tab("State machine").click();
+  await expect(page.getByRole("img", { name: /^State machine, now in/ })).toBeVisible();
   await expect(page.getByText(/^last change at/)).toBeVisible();
   const timers = page.getByRole("list", { name: /^Running timers of/ });
-  await expect(timers.getByText(/electionTimeout|heartbeat/i).first()).toBeVisible();
+  await expect(timers.getByText(/election timeout|heartbeat/i).first()).toBeVisible();
 });
 
 test("a machine can be tried alone, by giving it timers and messages", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
-  await lab.tab("Statechart").click();
-  await page.getByRole("button", { name: "Try this machine" }).click();
-  const bench = page.getByRole("dialog", { name: /alone$/ });
+  await lab.tab("State machine").click();
+  await page.getByRole("button", { name: "Test in isolation" }).click();
+  const bench = page.getByRole("dialog", { name: /in isolation$/ });
   const press = (name: RegExp) => bench.getByRole("button", { name }).first().click();
-  await press(/^electionTimeout rings/);
+  await press(/^election timeout fires/);
   await expect(bench.getByText(/^sends “PreVote 1” to/)).toBeVisible();
   for (const answer of [/^would vote/, /^would vote/, /^vote for term 1/, /^vote for term 1/])
     await press(answer);
   await expect(bench.getByRole("status")).toContainText("is in leader");
-  await press(/^Start again/);
+  await press(/^Restart/);
   await expect(bench.getByRole("status")).toContainText("is in follower");
   expect(lab.complaints).toEqual([]);
 });
@@ -106,14 +104,14 @@ test.describe("taken elsewhere", () => {
     await lab.goTo(6);
     const { event } = await lab.state();
 
-    const png = await taken(page, /^Stage as PNG/);
+    const png = await taken(page, /^Image \(PNG\)/);
     expect(png.suggestedFilename()).toBe("raft-election-1-at-6s.png");
     expect((await readFile(await png.path())).subarray(1, 4).toString()).toBe("PNG");
     expect((await readFile(await png.path())).readUInt32BE(16)).toBe(
       2 * (await lab.stage.evaluate(({ clientWidth }) => clientWidth)),
     );
 
-    const svg = await textOf(await taken(page, /^Stage as SVG/));
+    const svg = await textOf(await taken(page, /^Image \(SVG\)/));
     const drawn = await page.evaluate((text) => {
       const parsed = new DOMParser().parseFromString(text, "image/svg+xml");
       return {
@@ -129,13 +127,13 @@ test.describe("taken elsewhere", () => {
     for (const word of ["n1", "n2", "n3", "n4", "n5", "leader", "follower", "candidate"])
       expect(drawn.words).toContain(word);
 
-    const lines = (await textOf(await taken(page, /^Trace as JSON lines/))).trimEnd().split("\n");
+    const lines = (await textOf(await taken(page, /^Trace \(JSONL\)/))).trimEnd().split("\n");
     const [header, ...events] = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
     expect(header).toMatchObject({ netsplit: "trace", scenario: "raft-election", events: event });
     expect(header?.["script"]).toContain("at 4s cut n1>n2");
     expect(events).toHaveLength(event);
 
-    const log = await textOf(await taken(page, /^Trace for ShiViz/));
+    const log = await textOf(await taken(page, /^Trace \(ShiViz\)/));
     expect(log).toMatch(/^\n\n(.*\n\S+ \{.*\}\n)+$/);
     expect(lab.complaints).toEqual([]);
   });
@@ -177,18 +175,18 @@ test("the event log is narrowed to words, to a node and to a sort of event", asy
   await lab.goTo(6);
   await lab.tab("Events").click();
   const rows = page.getByRole("list", { name: "Events" }).getByRole("listitem");
-  await page.getByRole("combobox", { name: "Sort of event" }).selectOption("your hands");
+  await page.getByRole("combobox", { name: "Event type" }).selectOption("Your actions");
   await expect(rows).toHaveCount(1);
   await expect(rows).toContainText("crash n3");
-  await page.getByRole("combobox", { name: "Sort of event" }).selectOption("timers");
-  await page.getByRole("combobox", { name: "Node", exact: true }).selectOption("n2");
-  await expect(rows.first()).toContainText("rang");
+  await page.getByRole("combobox", { name: "Event type" }).selectOption({ label: "Timers" });
+  await page.getByRole("combobox", { name: "Filter by node", exact: true }).selectOption("n2");
+  await expect(rows.first()).toContainText(/timer|timeout/);
   for (const text of await rows.allInnerTexts()) expect(text).toContain("n2");
-  await page.getByRole("searchbox", { name: "Find in the log" }).fill("no such word");
-  await expect(page.getByText("Nothing here passes.")).toBeVisible();
+  await page.getByRole("searchbox", { name: "Search the event log" }).fill("no such word");
+  await expect(page.getByText("No events match.")).toBeVisible();
   // A question asked elsewhere is answered, whatever one was looking for.
   await lab.caption.getByRole("button", { name: "why?" }).click();
-  await expect(page.getByRole("searchbox", { name: "Find in the log" })).toHaveValue("");
+  await expect(page.getByRole("searchbox", { name: "Search the event log" })).toHaveValue("");
   await expect(page.getByRole("button", { name: /^Why\?/, expanded: true })).toBeVisible();
 });
 
@@ -198,11 +196,11 @@ test("curves show what a run has measured beside what was published, where a les
   const lab = new Lab(page);
   await lab.open("quorum");
   await lab.goTo(20);
-  await lab.tab("Curves").click();
-  const curves = page.getByRole("region", { name: "Curves" });
+  await lab.tab("Charts").click();
+  const curves = page.getByRole("region", { name: "Charts" });
   const seen = curves.getByRole("figure").first();
   await expect(seen).toContainText("WARS");
-  await seen.getByText("Numbers").click();
+  await seen.getByText("Data table").click();
   await expect(seen.getByRole("row").nth(1)).toContainText(/\d/);
   await seen.getByRole("img").hover();
   await expect(seen.getByRole("list")).toContainText(/\d %/);
@@ -214,7 +212,7 @@ test("curves show what a run has measured beside what was published, where a les
     [],
   );
   await lab.open("cap");
-  await expect(lab.tab("Curves")).toHaveCount(0);
+  await expect(lab.tab("Charts")).toHaveCount(0);
   await expect(lab.tab("Events")).toHaveAttribute("aria-selected", "true");
   expect(lab.complaints).toEqual([]);
 });
@@ -251,9 +249,9 @@ test("a verdict answers “Why?” with the rule, also when no alarm is shown", 
     "fig arrives late. All three accept that as well, so fig is chosen, too.",
   );
   await page.getByText("Laboratory", { exact: true }).click();
-  await lab.tab("Verdicts").click();
+  await lab.tab("Checks").click();
   await page.getByRole("button", { name: "Why?", exact: true }).first().click();
-  const answer = page.getByRole("dialog", { name: "Why “Agreement” is broken" });
-  await answer.getByRole("button", { name: "Switch it on and watch the same run hold" }).click();
+  const answer = page.getByRole("dialog", { name: "Why “Agreement” was violated" });
+  await answer.getByRole("button", { name: "Replay with this rule on" }).click();
   await expect(page.getByRole("switch", { name: "promise", exact: true })).toBeChecked();
 });

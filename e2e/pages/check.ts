@@ -6,7 +6,7 @@ export class CheckPage {
 
   async open(): Promise<void> {
     await this.page.goto("./#/check");
-    await expect(this.page.getByRole("heading", { name: "Check a history" })).toBeVisible();
+    await expect(this.page.getByRole("heading", { name: "Consistency checker" })).toBeVisible();
   }
 
   get field(): Locator {
@@ -23,12 +23,12 @@ export class CheckPage {
   }
 
   get verdict(): Locator {
-    return this.page.getByRole("region", { name: "The verdict" });
+    return this.page.getByRole("region", { name: "Result", exact: true });
   }
 
   /** The operations that prove a no, as they are listed. */
   get culprits(): Locator {
-    return this.verdict.getByRole("list", { name: "Operations that prove it" }).first();
+    return this.verdict.getByRole("list", { name: "Evidence" }).first();
   }
 
   /** One consistency in the picture of all. */

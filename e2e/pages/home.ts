@@ -25,7 +25,7 @@ export class Home {
 
   async addFile(name: string, content: string): Promise<void> {
     await this.page
-      .getByLabel("A progress file")
+      .getByLabel("Progress file")
       .setInputFiles({ name, mimeType: "application/json", buffer: Buffer.from(content) });
   }
 }

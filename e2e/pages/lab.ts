@@ -267,9 +267,7 @@ export class Lab {
   async copyLink(): Promise<string> {
     await this.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await this.button("Copy link").first().click();
-    await expect(
-      this.page.getByText(/^Copied\. (?:The link opens|Opening the link)/),
-    ).toBeVisible();
+    await expect(this.page.getByText(/^(?:Copied\. The link opens|Link copied\. )/)).toBeVisible();
     return await this.page.getByRole("textbox", { name: "Link to this run" }).inputValue();
   }
 }

@@ -5,15 +5,15 @@ export class BadRuns {
   constructor(readonly page: Page) {}
 
   get panel(): Locator {
-    return this.page.getByRole("region", { name: "Find a bad run" });
+    return this.page.getByRole("region", { name: "Find a counterexample" });
   }
 
   get found(): Locator {
-    return this.panel.getByRole("region", { name: "The bad run" });
+    return this.panel.getByRole("region", { name: "Counterexample", exact: true });
   }
 
   get explored(): Locator {
-    return this.panel.getByRole("region", { name: "What was explored" });
+    return this.panel.getByRole("region", { name: "Search statistics" });
   }
 
   get progress(): Locator {
@@ -30,12 +30,12 @@ export class BadRuns {
 
   /** Opens the panel by its button over the stage. */
   async open(): Promise<void> {
-    await this.page.getByRole("button", { name: "Find a bad run" }).click();
+    await this.page.getByRole("button", { name: "Find a counterexample" }).click();
     await expect(this.go).toBeVisible();
   }
 
   /** A number, in the part of the form that it stands in. */
-  async set(part: "What may happen" | "How", name: string, value: string): Promise<void> {
+  async set(part: "Allowed faults" | "Strategy", name: string, value: string): Promise<void> {
     const field = this.panel.getByRole("textbox", { name, exact: true });
     if (!(await field.isVisible())) await this.panel.getByText(part, { exact: true }).click();
     await field.fill(value);
@@ -53,6 +53,6 @@ export class BadRuns {
   /** How many runs the panel says were looked at, in the end. */
   async runsLookedAt(): Promise<number> {
     const text = (await this.explored.textContent()) ?? "";
-    return Number((/Looked at ([\d,]+) runs?/.exec(text)?.[1] ?? "0").replaceAll(",", ""));
+    return Number((/Explored ([\d,]+) runs?/.exec(text)?.[1] ?? "0").replaceAll(",", ""));
   }
 }

@@ -18,7 +18,7 @@ export class SpacetimeView {
   constructor(readonly page: Page) {}
 
   get diagram(): Locator {
-    return this.page.getByRole("group", { name: "Space–time diagram" });
+    return this.page.getByRole("group", { name: "Space-time diagram" });
   }
 
   get canvas(): Locator {
@@ -27,7 +27,7 @@ export class SpacetimeView {
 
   /** What the diagram says of the chosen event. */
   get sentence(): Locator {
-    return this.page.getByRole("status").filter({ hasText: /led to it|Choose an event/ });
+    return this.page.getByRole("status").filter({ hasText: /happened before|Select an event/ });
   }
 
   get playhead(): Locator {
@@ -40,7 +40,7 @@ export class SpacetimeView {
   }
 
   line(node: string): Locator {
-    return this.diagram.getByRole("button", { name: `Line of ${node}`, exact: true });
+    return this.diagram.getByRole("button", { name: `Timeline for ${node}`, exact: true });
   }
 
   tool(name: string): Locator {
@@ -48,7 +48,7 @@ export class SpacetimeView {
   }
 
   async open(): Promise<void> {
-    await this.page.getByRole("tab", { name: "Space–time" }).click();
+    await this.page.getByRole("tab", { name: "Space-time diagram" }).click();
     await expect(this.canvas).toBeVisible();
   }
 

@@ -15,15 +15,15 @@ export function CheckPage() {
       <header className={styles.header}>
         <a href={lab.address}>
           <ArrowLeft aria-hidden="true" />
-          Netsplit, the laboratory
+          Netsplit home
         </a>
         <LevelSwitch />
         <Button
           look="plain"
-          aria-label={`Colours: ${themeName(theme)}. Change`}
+          aria-label={`Theme: ${themeName(theme)}`}
           onClick={() => lab.setTheme(nextTheme(theme))}
         >
-          {`Colours: ${themeName(theme)}`}
+          {`Theme: ${themeName(theme)}`}
         </Button>
       </header>
       <Check />

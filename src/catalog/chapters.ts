@@ -6,13 +6,13 @@ import type { LessonCard } from "./card.ts";
 
 const CHAPTERS: readonly string[] = [
   "Replication and consistency",
-  "Agreement",
+  "Consensus and commit",
   "Time and order",
-  "Talking over a network",
+  "Communication",
   "Membership and failure detection",
   "Scaling out",
   "Resilience, operations, security",
-  "Frontier",
+  "Emerging topics",
 ];
 
 /** The lessons chapter by chapter; within one they keep their order. */

@@ -25,8 +25,8 @@ export function rejectionReason(
       return world.node(what.node).status === "paused" ? null : `${what.node} is not paused`;
     case "fire": {
       const node = world.node(what.node);
-      if (node.status === "crashed") return `${what.node} is crashed: none of its timers can ring`;
-      if (node.status === "paused") return `${what.node} is paused: none of its timers can ring`;
+      if (node.status === "crashed") return `${what.node} is crashed, so its timers can’t fire`;
+      if (node.status === "paused") return `${what.node} is paused, so its timers can’t fire`;
       if (node.timers.some((timer) => what.timer === null || timer.label === what.timer))
         return null;
       return what.timer === null
@@ -42,7 +42,7 @@ export function rejectionReason(
       return treacheryRejection(world, what.node, what.as);
     case "lie":
       return claimOf(world.node(what.node).lies, what.to, what.topic) === what.claim
-        ? `${what.node} tells ${what.to} that already`
+        ? `${what.node} already tells ${what.to} that`
         : null;
     case "drop":
     case "duplicate":
@@ -67,18 +67,18 @@ function pauseRejection(node: NodeId, status: Status): string | null {
 function clientRejection(client: NodeId, status: Status): string | null {
   if (status === "up") return null;
   return status === "crashed"
-    ? `${client} is crashed and can ask nothing`
-    : `${client} is paused and can ask nothing`;
+    ? `${client} is crashed and can’t send requests`
+    : `${client} is paused and can’t send requests`;
 }
 
 function treacheryRejection(world: World, node: NodeId, as: string | null): string | null {
   if (world.node(node).traitor !== as) return null;
-  return as === null ? `${node} is honest` : `${node} is a traitor already`;
+  return as === null ? `${node} is honest` : `${node} is already Byzantine`;
 }
 
 function messageRejection(world: World, message: MessageId, act: string): string | null {
   const flight = world.flights.get(message);
-  if (!flight) return `m${message} is not on its way at ${printDuration(world.time)}`;
+  if (!flight) return `m${message} is not in flight at ${printDuration(world.time)}`;
   const receiver = world.nodes[flight.to]!.spec.id;
   if (flight.waits === "node") return `m${message} has arrived and waits for ${receiver} to resume`;
   if (flight.waits === "turn")

@@ -372,7 +372,7 @@ export class Run {
     const lane = this.laneOf(id);
     if (lane === this.lane)
       throw new ActionError(
-        "this future is on the stage; go over to another one before you delete it",
+        "you’re viewing this branch. Switch to another one before you delete it",
       );
     this.lanes.splice(this.lanes.indexOf(lane), 1);
   }
@@ -404,7 +404,7 @@ export class Run {
 
   private laneOf(id: number): Lane {
     const lane = this.lanes.find((each) => each.id === id);
-    if (!lane) throw new ActionError(`there is no future with the number ${id}`);
+    if (!lane) throw new ActionError(`there is no branch ${id}`);
     return lane;
   }
 

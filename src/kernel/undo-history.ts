@@ -73,8 +73,8 @@ export class UndoHistory {
   /** Does again what was undone last. @throws ActionError */
   redo(): void {
     const change = this.toRedo;
-    if (!change) throw new ActionError("there is nothing to do again");
-    this.run.adopt(change.after, change.to, `do ${change.what} again`);
+    if (!change) throw new ActionError("there is nothing to redo");
+    this.run.adopt(change.after, change.to, `redo ${change.what}`);
     this.run.seekStep(change.step);
     this.undone.pop();
   }

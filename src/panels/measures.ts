@@ -13,28 +13,28 @@ export interface Measure {
 export const MEASURES: readonly Measure[] = [
   {
     label: "messages",
-    help: "Messages sent so far, between all nodes.",
+    help: "Total messages sent by all nodes.",
     of: (counters) => count(counters["sent"]),
   },
   {
     label: "bytes",
-    help: "What these messages take, written as JSON.",
+    help: "Total size of those messages, encoded as JSON.",
     of: (counters) => size(counters["bytes"] ?? 0),
   },
   {
     label: "lost",
-    help: "Messages that never arrived: lost, cut off, or nobody there.",
+    help: "Messages that never arrived because of packet loss, a cut link, or a crashed recipient.",
     of: (counters) =>
       count((counters["lost"] ?? 0) + (counters["cut"] ?? 0) + (counters["refused"] ?? 0)),
   },
   {
     label: "answered",
-    help: "Client operations that had their effect and were answered.",
+    help: "Client operations that took effect and got a response.",
     of: (counters) => count(counters["ok"]),
   },
   {
     label: "mean latency",
-    help: "How long answered operations took, on average.",
+    help: "Average time to complete a successful operation.",
     of: (counters) => {
       const ok = counters["ok"] ?? 0;
       return ok === 0 ? "–" : `${Number(((counters["latency"] ?? 0) / ok / 1_000).toFixed(1))} ms`;
@@ -42,12 +42,12 @@ export const MEASURES: readonly Measure[] = [
   },
   {
     label: "failed",
-    help: "Client operations that certainly had no effect: refused, or reads without an answer.",
+    help: "Client operations that definitely had no effect: rejected requests and unanswered reads.",
     of: (counters) => count(counters["failed"]),
   },
   {
     label: "outcome unknown",
-    help: "Client operations that may have had their effect, or not: no clear answer came.",
+    help: "Client operations that got no clear response, so they may or may not have taken effect.",
     of: (counters) => count(counters["unknown"]),
   },
 ];

@@ -4,6 +4,7 @@ import { linked, type Manifest } from "../wire/manifest.ts";
 import type { Run } from "./run.ts";
 import { isCut, overTcpIf, partitionLine, resetLines } from "./scripts.ts";
 import type { Target } from "./target.ts";
+import { timerName } from "../text/timer-name.ts";
 
 export interface Act {
   readonly kind:
@@ -35,7 +36,10 @@ export interface Act {
 }
 
 /** What a stall is, wherever one is offered. */
-export const STALL = "As over TCP: messages wait at their sender and arrive after the heal";
+export const STALL = "As in TCP, messages wait at the sender and arrive after the link heals";
+
+/** The help text for holding messages. */
+export const HOLD = "Held messages wait at the end of the link until you deliver them";
 
 /** How slow a node becomes by one press, in ms. */
 const SLOW = 50;
@@ -67,9 +71,9 @@ function nodeActs(id: string, run: Run, manifest: Manifest): readonly Act[] {
           kind: "isolate",
           label: "Isolate",
           line: alone,
-          help: "Nobody hears it, it hears nobody",
+          help: "Cuts all of this node’s links",
         },
-        ...stallActs(manifest, [["Isolate over TCP", overTcpIf(true, alone)]]),
+        ...stallActs(manifest, [["Isolate (TCP mode)", overTcpIf(true, alone)]]),
       ]
     : [];
   if (node.status === "crashed") {
@@ -77,9 +81,9 @@ function nodeActs(id: string, run: Run, manifest: Manifest): readonly Act[] {
       { kind: "restart", label: "Restart", line: `restart ${id}` },
       {
         kind: "wipe",
-        label: "Restart with an empty disk",
+        label: "Wipe disk and restart",
         line: `restart ${id} wiped`,
-        help: "It has lost its disk too",
+        help: "Restarts the node with no saved state",
       },
       ...isolate,
     ];
@@ -91,21 +95,21 @@ function nodeActs(id: string, run: Run, manifest: Manifest): readonly Act[] {
           kind: "pause",
           label: "Pause",
           line: `pause ${id}`,
-          help: "It freezes and keeps its state, as in a stop-the-world collection",
+          help: "Freezes the node but keeps its state, like a long garbage collection pause",
         }
       : { kind: "resume", label: "Resume", line: `resume ${id}` },
     node.slow === 0
       ? {
           kind: "slow",
-          label: "Slow",
+          label: "Slow down",
           line: `slow ${id} ${SLOW}ms`,
-          help: `It takes ${SLOW} ms for each message and each timer`,
+          help: `The node takes ${SLOW} ms to process each message or timer`,
         }
-      : { kind: "slow", label: "At full speed", line: `slow ${id} 0ms` },
+      : { kind: "slow", label: "Restore speed", line: `slow ${id} 0ms` },
     ...isolate,
     ...treacheryActs(id, node.traitor, manifest),
     ...(node.status === "up" ? node.timers : []).map(({ label }): Act => {
-      return { kind: "fire", label: `Ring ${label}`, line: `fire ${id} ${label}` };
+      return { kind: "fire", label: `Fire ${timerName(label)}`, line: `fire ${id} ${label}` };
     }),
     ...(node.status === "up" ? node.timers : []).flatMap(({ label }) =>
       (manifest.receivers?.[label] ?? [])
@@ -117,7 +121,8 @@ function nodeActs(id: string, run: Run, manifest: Manifest): readonly Act[] {
         })),
     ),
     ...(node.status === "up" ? chancesOf(id, manifest) : []).map(({ timer, action }): Act => {
-      return { kind: "fire", label: `Let it ${action}`, line: `fire ${id} ${timer}` };
+      const label = action.charAt(0).toUpperCase() + action.slice(1);
+      return { kind: "fire", label, line: `fire ${id} ${timer}` };
     }),
   ];
 }
@@ -139,11 +144,11 @@ function treacheryActs(id: string, traitor: string | null, manifest: Manifest): 
     .filter((each) => each.id !== traitor)
     .map((each): Act => {
       const line = `traitor ${id} ${each.id}`;
-      return { kind: "traitor", label: `Traitor: ${each.label}`, line, help: each.help };
+      return { kind: "traitor", label: `Make Byzantine: ${each.label}`, line, help: each.help };
     });
   return traitor === null
     ? acts
-    : [{ kind: "traitor", label: "Honest again", line: `traitor ${id} honest` }, ...acts];
+    : [{ kind: "traitor", label: "Make honest", line: `traitor ${id} honest` }, ...acts];
 }
 
 function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly Act[] {
@@ -159,8 +164,8 @@ function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly 
   const name = both ? `${a}-${b}` : ways.map(([from, to]) => `${from}>${to}`).join("");
   const acts: Act[] = [
     whole
-      ? { kind: "heal", label: both ? "Heal both ways" : "Heal", line: `heal ${name}` }
-      : { kind: "cut", label: both ? "Cut both ways" : "Cut", line: `cut ${name}` },
+      ? { kind: "heal", label: "Heal link", line: `heal ${name}` }
+      : { kind: "cut", label: "Cut link", line: `cut ${name}` },
   ];
   for (const [from, to] of both ? ways : []) {
     const cut = isCut(run, from, to);
@@ -173,7 +178,7 @@ function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly 
   }
   const open = both ? ways.filter(([from, to]) => !isCut(run, from, to)) : [];
   acts.push(
-    ...stallActs(manifest, whole ? [] : [[both ? "Stall both ways" : "Stall", `stall ${name}`]]),
+    ...stallActs(manifest, whole ? [] : [["Stall link", `stall ${name}`]]),
     ...stallActs(
       manifest,
       open.map(([from, to]) => [`Stall ${from} → ${to}`, `stall ${from}>${to}`]),
@@ -186,11 +191,11 @@ function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly 
       kind,
       label: held ? `Release ${from} → ${to}` : `Hold ${from} → ${to}`,
       line: `${kind} ${from}>${to}`,
-      help: "Held messages wait at their end until a hand delivers them",
+      help: HOLD,
     });
   }
   const reset = resetOf(run, a, b);
-  if (reset !== null) acts.push({ kind: "reset", label: "As the lesson has it", line: reset });
+  if (reset !== null) acts.push({ kind: "reset", label: "Reset to default", line: reset });
   return acts;
 }
 
@@ -215,10 +220,8 @@ function messageActs(flight: FlightFrame, run: Run): readonly Act[] {
     { kind: "deliver", label: "Deliver now", line: `deliver m${id}` },
     { kind: "drop", label: "Drop", line: `drop m${id}` },
     { kind: "duplicate", label: "Duplicate", line: `duplicate m${id}` },
-    ...(overtake === null
-      ? []
-      : [{ kind: "overtake" as const, label: "Let it overtake", ...overtake }]),
-    { kind: "back", label: "Back to its start", line: `move m${id} 0%` },
+    ...(overtake === null ? [] : [{ kind: "overtake" as const, label: "Reorder", ...overtake }]),
+    { kind: "back", label: "Move back to sender", line: `move m${id} 0%` },
   ];
 }
 
@@ -240,6 +243,6 @@ function overtakeLine(
   if (!ahead) return null;
   return {
     line: `delay m${id} -${arrives - ahead.arrives + 1}us`,
-    help: `It arrives just before m${ahead.id}`,
+    help: `Makes it arrive just before m${ahead.id}`,
   };
 }

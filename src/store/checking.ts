@@ -81,17 +81,17 @@ export class HistoryCheck {
   async open(file: File): Promise<void> {
     if (file.size > LARGEST) {
       const size = `${Math.round(file.size / 1_000_000)} MB`;
-      const sentence = `${file.name} has ${size}; histories have ${LARGEST / 1_000_000} MB at most, so it was not read.`;
+      const sentence = `${file.name} is ${size}, which is over the ${LARGEST / 1_000_000} MB limit for histories.`;
       this.state.setState({ refusal: { line: 0, sentence } });
       return;
     }
     try {
       const text = await textOf(file);
       if (text !== null) return this.write(text, file.name);
-      const sentence = `${file.name} unpacks to more than ${LARGEST / 1_000_000} MB, so it was not read.`;
+      const sentence = `${file.name} is over the ${LARGEST / 1_000_000} MB limit when decompressed.`;
       this.state.setState({ refusal: { line: 0, sentence } });
     } catch {
-      this.state.setState({ refusal: { line: 0, sentence: `${file.name} could not be read.` } });
+      this.state.setState({ refusal: { line: 0, sentence: `Couldn’t read ${file.name}.` } });
     }
   }
 

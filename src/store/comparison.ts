@@ -79,7 +79,7 @@ export class Comparison {
 
   #fail(why: string): void {
     if (this.#over) return;
-    this.side.toast(`The run beside cannot be shown: ${why}`, "wrong");
+    this.side.toast(`Couldn’t show the second run: ${why}`, "wrong");
     this.#end();
   }
 

@@ -11,12 +11,12 @@ export async function explainBreak(lab: Lab, monitor: string): Promise<Explanati
       worker.onmessage = ({ data }) => resolve(data as SearchReply);
       worker.onerror = (event) => {
         event.preventDefault?.();
-        reject(new Error("The run could not be examined."));
+        reject(new Error("Couldn’t analyze this run."));
       };
       worker.postMessage({ do: "explain", script: text, monitor });
     });
     if (reply.is === "explained") return reply.why;
-    throw new Error(reply.is === "refused" ? reply.why : "The run could not be examined.");
+    throw new Error(reply.is === "refused" ? reply.why : "Couldn’t analyze this run.");
   } finally {
     worker.terminate();
   }

@@ -13,7 +13,7 @@ export const MAX_FILE = 5 * 1024 * 1024;
 const HEAD = 512 * 1024;
 
 const expected = (): string =>
-  "Netsplit opens scripts (their first line is like “scenario cap”), recordings, traces that it has exported, ShiViz logs, OpenTelemetry spans as JSON, and texts with a Netsplit link in them.";
+  "Netsplit opens scripts (which start with a line like “scenario cap”), recordings, its own exported traces, ShiViz logs, OpenTelemetry spans in JSON, and text files that contain a Netsplit link.";
 
 /** Why a file was not opened, in one or two sentences. */
 export class FileError extends Error {
@@ -34,7 +34,7 @@ export async function scriptIn(file: Blob): Promise<Found> {
   if (/^\s*\{/.test(head) && !isRecordingFile(head) && !isOtlp(head)) return scriptOfTrace(head);
   if (file.size > MAX_FILE) {
     throw new FileError(
-      `This file has ${megabytes(file.size)}; scripts and links have ${megabytes(MAX_FILE)} at most, so it was not read.`,
+      `This file is ${megabytes(file.size)}, which is over the ${megabytes(MAX_FILE)} limit for scripts and links.`,
     );
   }
   const text = file.size > HEAD ? withoutMark(await file.text()) : head;
@@ -53,12 +53,12 @@ async function recordingIn(text: string): Promise<string | null> {
     return recordingOfTrace(text);
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
-    throw new FileError(`This trace was not opened: ${error.message}.`);
+    throw new FileError(`Couldn’t open this trace: ${error.message}.`);
   }
 }
 
 function unknown(): FileError {
-  return new FileError(`This is no file of Netsplit's. ${expected()}`);
+  return new FileError(`This file type isn’t supported. ${expected()}`);
 }
 
 /** The script in a trace's header, its first line: `{"netsplit":"trace","version":1,"script":"…"}`. */
@@ -69,19 +69,19 @@ function scriptOfTrace(head: string): Found {
     header = JSON.parse(line);
   } catch {
     throw new FileError(
-      `This file begins like a trace, but its first line cannot be read. ${expected()}`,
+      `This file looks like a trace, but its first line is invalid. ${expected()}`,
     );
   }
   const { netsplit, version, script } = header as Record<string, unknown>;
   if (netsplit !== "trace") throw unknown();
   if (typeof script !== "string" || !isScript(script)) {
-    throw new FileError("This trace's first line carries no script, so its run cannot be played.");
+    throw new FileError("This trace can’t be replayed because its first line has no script.");
   }
   if (version === 1) return { script, note: null };
   const format = JSON.stringify(version)?.slice(0, 40) ?? "none";
   return {
     script,
-    note: `This trace is of format ${format}, and this page writes format 1: its run is played from the script in it, its events are not read.`,
+    note: `This trace uses format ${format}, but this version of Netsplit uses format 1. The run is replayed from its script, and its events are ignored.`,
   };
 }
 

@@ -36,7 +36,7 @@ export class Judge {
       onReply?.(reply);
     };
     const breakDown = (why: string): void => {
-      receive({ is: "refused", line: 0, sentence: `The judge has stopped working (${why}).` });
+      receive({ is: "refused", line: 0, sentence: `The checker stopped working (${why}).` });
       if (this.#worker === worker) this.stop();
     };
     worker.onmessage = ({ data }) => receive(data as JudgeReply);

@@ -21,14 +21,14 @@ export function createLanes(
   return {
     async undo(): Promise<void> {
       const { undo } = simulation.live.getState().undo;
-      if (undo === null) return toast("There is nothing to undo.");
+      if (undo === null) return toast("Nothing to undo.");
       await attempt({ do: "undo" }, `Undone: ${undo}`);
     },
 
     async redo(): Promise<void> {
       const { redo } = simulation.live.getState().undo;
-      if (redo === null) return toast("There is nothing to do again.");
-      await attempt({ do: "redo" }, `Done again: ${redo}`);
+      if (redo === null) return toast("Nothing to redo.");
+      await attempt({ do: "redo" }, `Redone: ${redo}`);
     },
 
     async switchLane(id: number): Promise<void> {

@@ -29,7 +29,7 @@ export function ownCaption(lab: Lab): { readonly text: string; set(text: string)
     set(next) {
       if (Object.keys(others).length >= MOST_CAPTIONS)
         return lab.toast(
-          `A link carries at most ${MOST_CAPTIONS} captions: remove one first.`,
+          `A link can hold at most ${MOST_CAPTIONS} captions. Remove one first.`,
           "wrong",
         );
       const changed: Captions = next.trim() === "" ? others : { ...others, [at]: next.trim() };

@@ -30,7 +30,7 @@ export function fitsLink(text: string, packed: string): boolean {
 /** Reads back what {@link pack} wrote. @throws LinkError */
 export async function unpack(packed: string): Promise<string> {
   if (packed.length > MAX_LINK) {
-    throw new LinkError("This link is longer than any that Netsplit makes, so it was not opened.");
+    throw new LinkError("This link is too long to be a Netsplit link.");
   }
   if (packed === "" || !/^[\w-]+$/.test(packed)) throw damaged();
   const bytes = bytesOf(packed);
@@ -53,7 +53,7 @@ export async function unpack(packed: string): Promise<string> {
   }
   // Stops the unpacking; whatever that answers is of no interest any more.
   reader.cancel().catch(() => undefined);
-  throw new LinkError("This link unpacks to more than a run can be, so it was not opened.");
+  throw new LinkError("The run in this link is too large to open.");
 }
 
 function bytesOf(packed: string): Uint8Array<ArrayBuffer> {
@@ -66,5 +66,5 @@ function bytesOf(packed: string): Uint8Array<ArrayBuffer> {
 }
 
 function damaged(): LinkError {
-  return new LinkError("This link is damaged or cut short, so its run could not be read.");
+  return new LinkError("This link is damaged or incomplete, so its run can’t be opened.");
 }

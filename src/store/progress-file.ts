@@ -15,23 +15,24 @@ export function printProgress(done: readonly Done[]): string {
 
 /** @throws ProgressFileError naming what is wrong and where */
 export function readProgress(text: string): readonly Done[] {
-  if (text.length > LONGEST) throw new ProgressFileError("This file is too long to be progress.");
+  if (text.length > LONGEST)
+    throw new ProgressFileError("This file is too large to be a progress file.");
   const { netsplit, version, done } = asObject(text);
   if (netsplit !== "progress")
     throw new ProgressFileError(
-      "This file holds no progress of Netsplit: it lacks “netsplit”: “progress”.",
+      "This isn’t a Netsplit progress file. It’s missing “netsplit”: “progress”.",
     );
   if (version !== PROGRESS_VERSION)
     throw new ProgressFileError(
-      `This progress is of version ${short(version)}; this page reads version ${PROGRESS_VERSION}.`,
+      `This progress file is version ${short(version)}, but Netsplit reads version ${PROGRESS_VERSION}.`,
     );
-  if (!Array.isArray(done)) throw new ProgressFileError("This progress has no list “done”.");
+  if (!Array.isArray(done)) throw new ProgressFileError("This progress file has no “done” list.");
   if (done.length > MOST_DONE)
     throw new ProgressFileError(
-      `This progress lists ${done.length} entries; ${MOST_DONE} is the most that is read.`,
+      `This progress file has ${done.length} entries, but the limit is ${MOST_DONE}.`,
     );
   for (const [at, entry] of done.entries()) {
-    const why = whyInvalid(entry, () => `Entry ${at + 1} of this progress (${short(entry)})`);
+    const why = whyInvalid(entry, () => `Entry ${at + 1} in this progress file (${short(entry)})`);
     if (why !== null) throw new ProgressFileError(why);
   }
   return done as readonly Done[];
@@ -43,10 +44,10 @@ function asObject(text: string): Record<string, unknown> {
     value = JSON.parse(text);
   } catch (error) {
     const where = error instanceof Error ? error.message.replace(/\.$/, "") : "";
-    throw new ProgressFileError(`This file is no progress, for it is no JSON (${where}).`);
+    throw new ProgressFileError(`This progress file isn’t valid JSON (${where}).`);
   }
   if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw new ProgressFileError("This file is no progress: it holds no object.");
+    throw new ProgressFileError("This progress file doesn’t contain a JSON object.");
   return value as Record<string, unknown>;
 }
 

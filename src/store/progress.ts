@@ -45,16 +45,16 @@ const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
 /** Why something is no entry, in a sentence about its place; null when it is one. */
 export function whyInvalid(value: unknown, place: () => string = () => ""): string | null {
-  if (typeof value !== "object" || value === null) return `${place()} is no entry.`;
+  if (typeof value !== "object" || value === null) return `${place()} isn’t a valid entry.`;
   const { lesson, what, id, stars } = value as Record<string, unknown>;
   if (typeof lesson !== "string" || !ID.test(lesson))
-    return `${place()} has no lesson's id as “lesson”.`;
+    return `${place()} has no valid lesson ID in “lesson”.`;
   if (!ACHIEVEMENTS.some((entry) => entry === what))
-    return `${place()} has none of ${ACHIEVEMENTS.join(", ")} as “what”.`;
-  if (typeof id !== "string" || !ID.test(id)) return `${place()} has no id.`;
+    return `${place()} needs one of ${ACHIEVEMENTS.join(", ")} in “what”.`;
+  if (typeof id !== "string" || !ID.test(id)) return `${place()} has no valid ID.`;
   if (stars === undefined) return null;
   const fits = typeof stars === "number" && Number.isInteger(stars) && stars >= 0;
-  return fits && stars <= STARS ? null : `${place()} has stars other than 0 to ${STARS}.`;
+  return fits && stars <= STARS ? null : `${place()} must have 0 to ${STARS} stars.`;
 }
 
 /** The same entries, each once and with its best stars, in the order in which they were first done. */

@@ -20,7 +20,7 @@ export function createQueries(simulation: Simulation, page: StoreApi<Page>) {
     const reply = await simulation.request(request);
     if (reply.is === is) return reply as ReplyOf<K>;
     const refusal = refusalIn(reply);
-    throw new Error(refusal ? asSentence(refusal) : "The simulation gave another answer.");
+    throw new Error(refusal ? asSentence(refusal) : "The simulation sent an unexpected response.");
   };
 
   /** The recording up to the playhead: its text, and packed for a link. @throws Error with a sentence */
@@ -48,7 +48,7 @@ export function createQueries(simulation: Simulation, page: StoreApi<Page>) {
       const { text } = await read({ do: "record", ahead }, "recording");
       const packed = await pack(text);
       if (!fitsLink(text, packed))
-        throw new Error("This run is too long for a link: save its script instead.");
+        throw new Error("This run is too long for a link. Save its script instead.");
       let { compared } = page.getState();
       if (compared && "lane" in compared.beside)
         compared = {

@@ -133,7 +133,7 @@ export class Reading {
   get caption(): string {
     const { lesson, scene, part, captions } = this.state.getState();
     const parts = lesson?.scenes[scene]?.parts.slice(0, part + 1);
-    if (!parts) return "That was the lesson.";
+    if (!parts) return "Lesson complete";
     const own = this.lab.page.getState().presenter ? captions[this.beat!] : undefined;
     return own ?? parts.findLast((each) => each.is === "beat")?.caption ?? "";
   }

@@ -136,7 +136,7 @@ export class BadRunSearch {
       end();
       if (this.#asked !== lesson) return;
       this.#asked = null;
-      this.state.setState({ refusal: `The search could not begin (${why}).` });
+      this.state.setState({ refusal: `The search couldn’t start (${why}).` });
     };
     worker.onmessage = ({ data }) => {
       const reply = data as SearchReply;
@@ -352,7 +352,9 @@ export class BadRunSearch {
     if (shortening && best && found.interventions >= best.interventions) return false;
     this.state.setState({ found });
     if (this.#watchers === 0)
-      this.lab.toast(`A bad run was found. ${found[wordingFor(this.lab.page.getState().level)]}`);
+      this.lab.toast(
+        `Found a counterexample. ${found[wordingFor(this.lab.page.getState().level)]}`,
+      );
     return true;
   }
 
@@ -360,8 +362,8 @@ export class BadRunSearch {
     const left = this.#pool?.searching ?? 0;
     const rest =
       left === 0
-        ? "None is left; what was explored is kept."
-        : plural(left, "The other one goes on.", "The other {n} go on.");
+        ? "No workers are left, but the results so far are saved."
+        : plural(left, "The other one is still running.", "The other {n} are still running.");
     const { losses } = this.state.getState();
     const lost =
       losses.length === 0

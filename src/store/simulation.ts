@@ -94,7 +94,7 @@ export class Simulation {
     this.page.setState({
       captions,
       trouble: 0,
-      notice: `${why} It was started again, and this run stands where it stood.`,
+      notice: `${why} It restarted, and your run was restored.`,
     });
   }
 

@@ -60,39 +60,39 @@ export function splitsOf(
     split(
       "isolate",
       `Isolate ${hub}`,
-      `Nobody hears ${hub} any more, and ${hub} hears nobody.`,
+      `${hub} can’t send or receive any messages.`,
       partitionLine([[hub], all.filter((id) => id !== hub)]),
     ),
     split(
       "split-brain",
       "Split brain",
-      "Two halves that cannot hear each other, with clients on both sides where there are any.",
+      "Splits the network in half, with any clients divided between the two sides.",
       partitionLine([left, right]),
     ),
     split(
       "bridge",
-      `Bridge over ${bridge}`,
-      `Two halves that cannot hear each other; ${bridge} hears both.`,
+      `Bridged by ${bridge}`,
+      `Splits the network in half, but ${bridge} can still reach both sides.`,
       servers.length < 3 ? null : partitionLine([without(left), without(right)]),
     ),
     split(
       "ring",
-      "Ring",
-      "Every server hears only its two neighbours.",
+      "Ring topology",
+      "Each server can reach only its two neighbors.",
       servers.length < 4 || servers.length > MOST_CUTS ? null : cuts(ringCuts(servers, cutPair)),
     ),
     pick === undefined
       ? null
       : split(
           "all-but-one",
-          `${hub} and ${pick} apart`,
-          `Everyone hears everyone, only ${hub} and ${pick} do not hear each other.`,
+          `Cut ${hub}–${pick}`,
+          `Cuts only the link between ${hub} and ${pick}.`,
           cuts([cutPair(hub, pick)]),
         ),
     split(
       "deaf",
-      `${hub} deaf`,
-      `Everyone hears ${hub}, but ${hub} hears nobody: every way to it is cut.`,
+      `${hub} can’t receive`,
+      `${hub} can still send messages, but every message to it is lost.`,
       cuts(all.filter((id) => has(id, hub)).map((id) => `cut ${id}>${hub}`)),
     ),
   ];

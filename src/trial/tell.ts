@@ -3,6 +3,7 @@ import type { Effect, EffectParams, Message, NodeId } from "../kernel/behavior.t
 import { describeOperation, printValue } from "../kernel/operation.ts";
 import type { NodeSpec, Scenario } from "../kernel/scenario.ts";
 import { tellSpan } from "../kernel/time.ts";
+import { timerName } from "../text/timer-name.ts";
 
 /** A value longer than this is told by its name alone. */
 const SHORT = 24;
@@ -30,14 +31,14 @@ export function tellEffects(
       case "restartTimer":
         return params.label === ""
           ? []
-          : [`sets a timer: ${params.label}, ${tellSpan(params.delay)}`];
+          : [`sets the ${timerName(params.label)} for ${tellSpan(params.delay)}`];
       case "cancelTimer":
       case "note":
         return [];
       case "persist":
         return [`writes to disk: ${Object.entries(params).map(tellEntry).join(", ")}`];
       case "call":
-        return [`asks: ${describeOperation(params.operation)}`];
+        return [`requests ${describeOperation(params.operation)}`];
       case "return":
         return [tellReturn(params)];
     }

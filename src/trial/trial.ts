@@ -19,6 +19,7 @@ import { MILLISECOND, tellSpan, type Micros } from "../kernel/time.ts";
 import type { Chart } from "../kernel/view.ts";
 import { examplesFor, fitted, type Examples } from "./examples.ts";
 import { tellEffects, tellNotes } from "./tell.ts";
+import { timerName } from "../text/timer-name.ts";
 
 /** What can come next. */
 export interface Offer {
@@ -182,7 +183,7 @@ export class Alone {
         const left = Math.max(0, due - moment.time);
         return {
           by: "timer",
-          label: `${label} rings`,
+          label: `${timerName(label)} fires`,
           about: `after ${tellSpan(left)}`,
           event,
           timer: id,

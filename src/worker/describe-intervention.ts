@@ -5,6 +5,7 @@ import { topicCards } from "../kernel/lies.ts";
 import type { Scenario } from "../kernel/scenario.ts";
 import { printIntervention } from "../kernel/script-text.ts";
 import { tellSpan } from "../kernel/time.ts";
+import { timerName } from "../text/timer-name.ts";
 
 /** Of more names than this a sentence says a few. */
 const MANY = 12;
@@ -24,8 +25,8 @@ export function describeIntervention(
   switch (what.do) {
     case "crash":
       return atLevels(
-        `${what.node} falls asleep and forgets all that it has not written down.`,
-        `${what.node} crashes: memory and timers are lost, its disk stays.`,
+        `${what.node} falls asleep and forgets everything it didn’t write down.`,
+        `${what.node} crashes, losing its memory and timers but keeping its disk.`,
       );
     case "restart":
       return what.wiped
@@ -39,34 +40,34 @@ export function describeIntervention(
           );
     case "pause":
       return atLevels(
-        `${what.node} stands still, as if time had stopped for it.`,
-        `${what.node}'s process is paused; its clock runs on.`,
+        `${what.node} freezes like a statue.`,
+        `${what.node} is paused, but its clock keeps running.`,
       );
     case "resume":
       return atLevels(
-        `${what.node} goes on and catches up.`,
-        `${what.node} resumes; what queued up is handled now, late.`,
+        `${what.node} unfreezes and catches up.`,
+        `${what.node} resumes and processes its backlog.`,
       );
     case "cut":
       return what.link.both
         ? same(`The link between ${what.link.from} and ${what.link.to} is cut.`)
         : atLevels(
             `${what.link.to} can no longer hear ${what.link.from}.`,
-            `The direction from ${what.link.from} to ${what.link.to} is cut; the other one still delivers.`,
+            `The link from ${what.link.from} to ${what.link.to} is cut in that direction.`,
           );
     case "stall":
       return tellStall(what);
     case "heal":
       return same(
         what.link === null
-          ? "Every link works again."
+          ? "All links work again."
           : what.link.both
             ? `The link between ${what.link.from} and ${what.link.to} works again.`
             : `${what.link.to} can hear ${what.link.from} again.`,
       );
     case "partition":
       return atLevels(
-        `The network falls apart. Neither side hears the other: ${sides(what.groups, " here, ")} there.`,
+        `The network splits into groups that can’t talk to each other: ${sides(what.groups, "; ")}.`,
         `A partition separates ${sides(what.groups, " from ")}.`,
       );
     case "hold":
@@ -75,80 +76,87 @@ export function describeIntervention(
     case "slow":
       return same(
         what.by === 0
-          ? `${what.node} is as quick as ever again.`
-          : `${what.node} becomes slow: ${tellSpan(what.by)} for each thing that it handles.`,
+          ? `${what.node} is back to full speed.`
+          : `${what.node} slows down and takes ${tellSpan(what.by)} to handle each event.`,
       );
     case "traitor": {
       const kind = scenario.treacheries?.find((each) => each.id === what.as);
-      return same(
-        kind ? `${what.node} turns traitor: ${kind.label}.` : `${what.node} is honest again.`,
-      );
+      return kind
+        ? atLevels(
+            `${what.node} stops playing fair: ${kind.label}.`,
+            `${what.node} turns Byzantine: ${kind.label}.`,
+          )
+        : same(`${what.node} is honest again.`);
     }
     case "lie": {
       const topic = topicCards(scenario).find(({ id }) => id === what.topic);
       const claim = topic?.claims.find(({ id }) => id === what.claim)?.label ?? what.claim;
       return same(
-        `About ${topic?.label ?? what.topic}, ${what.node} now tells ${what.to}: ${claim}.`,
+        `${what.node} now tells ${what.to} “${claim}” about ${topic?.label ?? what.topic}.`,
       );
     }
     case "latency":
-      return same(`From now on messages ${on(what.link)} take another time on their way.`);
+      return atLevels(
+        `Messages ${on(what.link)} now travel at a different speed.`,
+        `The latency ${on(what.link)} changes.`,
+      );
     case "loss":
       return same(
         what.share === 0
-          ? `Nothing is lost ${on(what.link)} any more.`
-          : `From now on ${percent(what.share)} of the messages ${on(what.link)} are lost.`,
+          ? `Messages ${on(what.link)} are no longer lost at random.`
+          : `From now on, ${percent(what.share)} of messages ${on(what.link)} are lost.`,
       );
     case "duplication":
       return same(
         what.share === 0
-          ? `Nothing is doubled ${on(what.link)} any more.`
-          : `From now on ${percent(what.share)} of the messages ${on(what.link)} arrive twice.`,
+          ? `Messages ${on(what.link)} are no longer duplicated.`
+          : `From now on, ${percent(what.share)} of messages ${on(what.link)} arrive twice.`,
       );
     case "order":
       return same(
         what.order === "fifo"
-          ? `Messages ${on(what.link)} arrive in the order in which they were sent.`
-          : `Messages ${on(what.link)} may overtake each other.`,
+          ? `Messages ${on(what.link)} now arrive in the order they were sent.`
+          : `Messages ${on(what.link)} can now arrive out of order.`,
       );
     case "drop":
-      return same(`${nameOf(what.message)} is lost.`);
+      return same(`${nameOf(what.message)} is dropped.`);
     case "duplicate":
-      return same(`${nameOf(what.message)} is doubled: it will arrive twice.`);
+      return same(`${nameOf(what.message)} is duplicated.`);
     case "deliver":
-      return same(`${nameOf(what.message)} is delivered at once.`);
+      return same(`${nameOf(what.message)} is delivered immediately.`);
     case "delay":
       return same(
         what.by < 0
-          ? `${nameOf(what.message)} is hastened by ${tellSpan(-what.by)}.`
+          ? `${nameOf(what.message)} will arrive ${tellSpan(-what.by)} sooner.`
           : `${nameOf(what.message)} is delayed by ${tellSpan(what.by)}.`,
       );
     case "move":
-      return same(`${nameOf(what.message)} is put at ${percent(what.to)} of its way.`);
+      return same(
+        `${nameOf(what.message)} is moved to ${percent(what.to)} of the way along its link.`,
+      );
     case "clock":
       return same(
         what.offset < 0
-          ? `${what.node}'s clock is ${tellSpan(-what.offset)} slow from now on.`
-          : `${what.node}'s clock is ${tellSpan(what.offset)} fast from now on.`,
+          ? `${what.node}’s clock is now ${tellSpan(-what.offset)} behind.`
+          : `${what.node}’s clock is now ${tellSpan(what.offset)} ahead.`,
       );
     case "drift":
       return what.rate === 1_000_000
-        ? same(`${what.node}'s clock runs true again.`)
+        ? same(`${what.node}’s clock runs at the normal rate again.`)
         : atLevels(
             what.rate > 1_000_000
-              ? `${what.node}'s clock runs too fast from now on.`
-              : `${what.node}'s clock runs too slowly from now on.`,
-            `${what.node}'s clock drifts: it runs at ${what.rate / 1_000_000} of true time.`,
+              ? `${what.node}’s clock now runs too fast.`
+              : `${what.node}’s clock now runs too slowly.`,
+            `${what.node}’s clock now runs at ${what.rate / 1_000_000}× the normal rate.`,
           );
-    case "fire":
-      if (what.to !== undefined)
-        return same(`${what.node}'s timer “${what.timer}” fires now, and it sends to ${what.to}.`);
+    case "fire": {
+      const timer = what.timer === null ? "next timer" : timerName(what.timer);
+      const sends = what.to === undefined ? "" : `, and it sends to ${what.to}`;
       return atLevels(
-        `${what.node}'s egg timer rings early.`,
-        what.timer === null
-          ? `${what.node}'s next timer fires now, before it is due.`
-          : `${what.node}'s timer “${what.timer}” fires now, before it is due.`,
+        `${what.node}’s timer goes off now${sends}.`,
+        `${what.node}’s ${timer} fires now${sends}.`,
       );
+    }
     case "set": {
       const knob = scenario.knobs.find((each) => each.id === what.knob);
       const value = knob?.values.find((each) => each.value === what.value);
@@ -160,11 +168,13 @@ export function describeIntervention(
       const rule = scenario.rules.find((each) => each.id === what.rule);
       const label = rule ? rule.label : what.rule;
       return same(
-        what.on ? `The rule “${label}” is switched on.` : `The rule “${label}” is switched off.`,
+        what.on ? `The rule “${label}” is turned on.` : `The rule “${label}” is turned off.`,
       );
     }
     case "client":
-      return same(`${what.client} is asked to ${describeOperation(what.operation)}.`);
+      return same(
+        `${what.client} is told to send a request: ${describeOperation(what.operation)}.`,
+      );
     default:
       return same(`${printIntervention(what satisfies never)}.`);
   }
@@ -174,22 +184,24 @@ function tellStall(what: Extract<Intervention, { do: "stall" }>): Told {
   const where =
     "groups" in what
       ? `A partition separates ${sides(what.groups, " from ")}`
-      : `The ${what.link.both ? "link" : "direction"} ${on(what.link)} stalls`;
-  const limit = what.timeout === undefined ? "" : `, for ${tellSpan(what.timeout)} at most`;
+      : `The ${what.link.both ? "link" : "connection"} ${on(what.link)} stalls`;
+  const limit = what.timeout === undefined ? "" : ` for up to ${tellSpan(what.timeout)}`;
   return atLevels(
     `${where}. Messages wait at their senders${limit}.`,
-    `${where}. TCP keeps what is sent and retransmits it${limit}.`,
+    `${where}. TCP buffers messages and retransmits them${limit}.`,
   );
 }
 
 function tellHolding({ do: verb, link }: Extract<Intervention, { do: "hold" | "release" }>): Told {
   const holds = verb === "hold";
   if (link === "timers")
-    return same(holds ? "Timers wait until they are let go." : "Timers wait no longer.");
+    return same(
+      holds ? "Timers now wait for you to fire them." : "Timers fire automatically again.",
+    );
   return same(
     holds
-      ? `Messages ${on(link)} wait until they are let go.`
-      : `Messages ${on(link)} wait no longer.`,
+      ? `Messages ${on(link)} now wait for you to deliver them.`
+      : `Messages ${on(link)} are delivered automatically again.`,
   );
 }
 
@@ -207,16 +219,16 @@ function on(link: LinkRef | null): string {
 }
 
 function percent(share: number): string {
-  return `${Math.round(share * 1_000) / 10} %`;
+  return `${Math.round(share * 1_000) / 10}%`;
 }
 
-/** The groups of a partition: `n1 and n2 from n3, n4 and n5`. */
+/** The groups of a partition: `n1 and n2 from n3, n4, and n5`. */
 function sides(groups: readonly (readonly string[])[], between: string): string {
   return groups.map(list).join(between);
 }
 
 function list(names: readonly string[]): string {
   if (names.length > MANY)
-    return `${names.slice(0, FEW).join(", ")} and ${names.length - FEW} others`;
-  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+    return `${names.slice(0, FEW).join(", ")}, and ${names.length - FEW} others`;
+  return new Intl.ListFormat("en-US").format(names);
 }

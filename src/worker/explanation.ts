@@ -41,7 +41,7 @@ function tell(suspect: Suspect, scenario: Scenario, { steps }: Pick<Script, "ste
     case "knob": {
       const { label, values } = scenario.knobs.find(({ id }) => id === suspect.knob)!;
       const value = values.find((each) => each.value === suspect.value)?.label ?? suspect.value;
-      const sentence = `“${label}” is set to “${value}”.`;
+      const sentence = `“${label}” is set to “${value}.”`;
       return { simple: sentence, expert: sentence };
     }
     case "intervention":

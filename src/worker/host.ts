@@ -104,7 +104,7 @@ export class Host {
     if (id === null)
       throw new ScriptError(
         0,
-        "the script names no scenario; its first line should be like “scenario cap”",
+        "the script doesn’t name a scenario; start it with a line like “scenario cap”",
       );
     const scenario = await this.library.load(id).catch(() => {
       throw new ActionError("this lesson could not be loaded");
@@ -180,7 +180,7 @@ export class Host {
           return this.frame(true, null);
         }
         const alarm = run.stepForward();
-        if (alarm === false) throw new ActionError("nothing will ever happen again in this run");
+        if (alarm === false) throw new ActionError("there are no more events in this run");
         return this.frame(false, alarm);
       }
       case "visit":
@@ -226,7 +226,7 @@ export class Host {
       case "history":
         if (!run.trace.hasHistory(run.world.lastEvent))
           throw new ActionError(
-            "this history is too long for the page; “netsplit run --history” writes it in the terminal",
+            "this history is too long to show here; export it with “netsplit run --history” in a terminal",
           );
         return { is: "history", operations: historyIn(run) };
       case "plots":
@@ -329,10 +329,10 @@ export class Host {
         ),
       );
     if ("opens" in preset)
-      throw new ActionError(`“${preset.label}” is a run of its own; open its script`);
+      throw new ActionError(`“${preset.label}” starts a new run; open its script instead`);
     const lines = preset.script(run.world);
     if (lines.length === 0)
-      throw new ActionError(`“${preset.label}” makes no sense at this moment: ${preset.help}`);
+      throw new ActionError(`“${preset.label}” isn’t available right now: ${preset.help}`);
     return this.act(lines.join("\n"));
   }
 }
@@ -371,7 +371,7 @@ function differs(script: Script, scenario: Scenario, run: Run): string | null {
     return `This recording was made with version ${script.version} of the lesson; this is version ${scenario.version}, so it may play differently.`;
   }
   if (script.hash !== undefined && script.hash !== run.hash()) {
-    return `This run ends at ${tellTime(run.time)} in another state than the recording did; it plays all the same.`;
+    return `This run’s final state at ${tellTime(run.time)} differs from the recording’s, but you can still play it.`;
   }
   return null;
 }

@@ -177,7 +177,7 @@ function askable(history: History, model: AnyModel): readonly Checker[] {
 
 function pointless(asked: Consistency, history: History, model: AnyModel): string {
   const known = CHECKERS.find((each) => each.consistency === asked);
-  return known?.applies(history, model) ?? `nobody can answer whether it is “${asked}”`;
+  return known?.applies(history, model) ?? `this history can’t be checked for “${asked}”`;
 }
 
 function refusal(error: unknown): JudgeReply {
@@ -189,5 +189,5 @@ function refusal(error: unknown): JudgeReply {
       ...(error.remedy && { remedy: error.remedy }),
     };
   const why = error instanceof Error ? error.message : String(error);
-  return { is: "refused", line: 0, sentence: `The judge has stopped working (${why}).` };
+  return { is: "refused", line: 0, sentence: `The checker stopped working (${why}).` };
 }

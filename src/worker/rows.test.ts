@@ -31,3 +31,24 @@ test("what a run began with is told as nobody's action", () => {
   expect(row).toMatchObject({ kind: "initial", label: "crash n2", weight: "detail" });
   expect(row.simple).toBe("From the start: crash n2.");
 });
+
+function rowOf(kind: TraceEvent["kind"], data: object) {
+  const event = { id: 5, time: 9, kind, node: "n1", peer: null, message: 0, cause: 0, data };
+  return new Rows(chatterScenario()).row(event as unknown as TraceEvent);
+}
+
+test("an action is described in a sentence instead of a script line", () => {
+  expect(rowOf("intervention", { what: { do: "crash", node: "n1" } })).toMatchObject({
+    simple: "You made n1 fall asleep.",
+    expert: "You crashed n1.",
+  });
+  const cut = { do: "cut", link: { from: "n1", to: "n2", both: true } };
+  expect(rowOf("intervention", { what: cut }).expert).toBe("The link between n1 and n2 is cut.");
+});
+
+test("a timer's row doesn't show its code name", () => {
+  expect(rowOf("timer", { label: "electionTimeout" })).toMatchObject({
+    label: "election timeout fires",
+    expert: "n1’s election timeout fired.",
+  });
+});

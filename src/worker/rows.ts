@@ -1,5 +1,6 @@
 /** Trace events as lines that people read: a few words, and a sentence at both levels. */
 import type { Message } from "../kernel/behavior.ts";
+import type { Intervention } from "../kernel/intervention.ts";
 import type { Finding } from "../kernel/monitor.ts";
 import { describeOperation, printValue } from "../kernel/operation.ts";
 import type { Scenario } from "../kernel/scenario.ts";
@@ -8,7 +9,9 @@ import { tellSpan } from "../kernel/time.ts";
 import type { DropReason, TraceEvent, TraceEventOf } from "../kernel/trace.ts";
 import type { MessageView, Narration, Presenter } from "../kernel/view.ts";
 import { plural } from "../text/plural.ts";
+import { timerName } from "../text/timer-name.ts";
 import type { TraceRow } from "../wire/frame.ts";
+import { describeIntervention } from "./describe-intervention.ts";
 
 /** The longest line of script that a sentence quotes, in characters. */
 const MOST = 160;
@@ -39,49 +42,49 @@ const LOST: Readonly<
 > = {
   lost: {
     word: "lost",
-    simple: "It got lost on the way.",
-    expert: "The link's loss took it.",
+    simple: "It went missing along the way.",
+    expert: "The network dropped it.",
   },
   cut: {
     word: "cut off",
-    simple: "The way is cut.",
-    expert: "The direction is cut, and a cut loses messages as it does datagrams.",
+    simple: "The path is cut.",
+    expert: "The link is cut in that direction.",
   },
   crashed: {
-    word: "nobody there",
-    simple: "Nobody was there to take it.",
-    expert: "The receiver is down.",
+    word: "lost: recipient down",
+    simple: "Nobody was awake to get it.",
+    expert: "The recipient is down.",
   },
   hand: {
-    word: "lost",
+    word: "dropped by you",
     simple: "You took it away.",
-    expert: "Dropped by hand.",
+    expert: "You dropped it.",
   },
   timeout: {
     word: "timed out",
-    simple: "It had waited so long that its sender gave up.",
-    expert: "Its connection timed out, with all that waited in it.",
+    simple: "It waited so long that the sender gave up.",
+    expert: "The connection timed out, which discarded its buffered messages.",
   },
   reset: {
-    word: "connection ended",
-    simple: "It was still waiting when one of the two crashed.",
-    expert: "A crash ended its connection, with all that waited in it.",
+    word: "connection reset",
+    simple: "It was still waiting when the sender or the receiver fell asleep.",
+    expert: "A crash reset the connection, which discarded its buffered messages.",
   },
 };
 
 /** Why a message waits at its sender. */
 const STALLED: Readonly<Record<TraceEventOf<"stalled">["data"]["by"], Level>> = {
   link: {
-    simple: "The way is blocked.",
-    expert: "The direction is stalled; TCP keeps the message.",
+    simple: "The path is blocked.",
+    expert: "The link is stalled, so TCP buffers the message.",
   },
   acknowledgements: {
-    simple: "The way back is blocked, so its sender cannot tell what has arrived.",
-    expert: "The way back is stalled. Without acknowledgements TCP sends nothing new.",
+    simple: "The path back is blocked, so the sender can’t tell what has arrived.",
+    expert: "The reverse direction is stalled, and TCP sends nothing new without acknowledgments.",
   },
   backoff: {
-    simple: "The way is free again, but its sender has not tried it yet.",
-    expert: "The link is healed, but TCP's next retransmission is not due yet.",
+    simple: "The path is clear again, but the sender hasn’t tried it yet.",
+    expert: "The link has healed, but TCP’s next retransmission isn’t due yet.",
   },
 };
 
@@ -138,18 +141,18 @@ export class Rows {
         return this.describeWaiting(event);
       case "retransmit": {
         const { waiting, next } = event.data;
-        const tried = `${node} tried again to reach ${event.peer ?? ""}, in vain.`;
+        const tried = `${node} tried again but still couldn’t reach ${event.peer ?? ""}.`;
         const then =
-          next === null ? "It was the last try." : `The next try is in ${tellSpan(next)}.`;
+          next === null ? "That was the last try." : `The next try is in ${tellSpan(next)}.`;
         return {
-          ...plain("retransmits in vain", `${tried} ${then}`),
-          expert: `${node}'s retransmission to ${event.peer ?? ""} is not acknowledged; ${plural(waiting, "{n} message waits", "{n} messages wait")}. ${then}`,
+          ...plain("retransmission fails", `${tried} ${then}`),
+          expert: `${node}’s retransmission to ${event.peer ?? ""} wasn’t acknowledged, and ${plural(waiting, "{n} message is waiting", "{n} messages are waiting")}. ${then}`,
         };
       }
       case "drop": {
         const { label, glyph, tone } = this.messageView(node, event.data.message);
         const why = LOST[event.data.reason];
-        const told = `${node}'s ${label} to ${event.peer ?? ""} was lost.`;
+        const told = `${node}’s ${label} to ${event.peer ?? ""} was lost.`;
         return {
           label: `${label} ${why.word}`,
           simple: `${told} ${why.simple}`,
@@ -160,13 +163,18 @@ export class Rows {
           at: event.data.at,
         };
       }
-      case "timer":
-        return plain(`${event.data.label} rings`, `${node}'s ${event.data.label} rang.`);
+      case "timer": {
+        const name = timerName(event.data.label);
+        return {
+          ...plain(`${name} fires`, `${node}’s ${name} fired.`),
+          simple: `${node}’s timer went off.`,
+        };
+      }
       case "mode": {
         const { from, to } = event.data;
         const told =
           from === ""
-            ? plain(to, `${node} begins as ${to}.`)
+            ? plain(to, `${node} starts as ${to}.`)
             : plain(`${from} → ${to}`, `${node} went from ${from} to ${to}.`);
         return { ...told, mode: event.data };
       }
@@ -177,11 +185,8 @@ export class Rows {
         );
       case "crash":
         return {
-          ...plain(
-            "crash",
-            `${node} crashed: what it had in mind is gone, what it wrote down stays.`,
-          ),
-          expert: `${node} crashed: memory and timers are lost, its disk stays.`,
+          ...plain("crash", `${node} fell asleep and forgot everything it didn’t write down.`),
+          expert: `${node} crashed. It lost its memory and timers but kept its disk.`,
           weight: "event",
         };
       case "restart":
@@ -189,8 +194,8 @@ export class Rows {
           ...plain(
             "restart",
             event.data.wiped
-              ? `${node} is back, but everything it wrote down is gone.`
-              : `${node} is back and reads what it wrote down.`,
+              ? `${node} woke up, but everything it wrote down is gone.`
+              : `${node} woke up and read what it wrote down.`,
           ),
           expert: event.data.wiped
             ? `${node} restarted with an empty disk.`
@@ -199,21 +204,23 @@ export class Rows {
         };
       case "pause":
         return {
-          ...plain("paused", `${node} stands still; what comes for it waits.`),
-          expert: `${node}'s process is paused: its timers and messages queue up, its clock runs on.`,
+          ...plain("paused", `${node} is frozen like a statue, so its messages have to wait.`),
+          expert: `${node} is paused. Its clock keeps running while messages and timers queue up.`,
           weight: "event",
         };
       case "resume":
         return {
-          ...plain("resumed", `${node} goes on and catches up.`),
-          expert: `${node} resumed; what queued up is handled now, late.`,
+          ...plain("resumed", `${node} can move again and is catching up.`),
+          expert: `${node} resumed and is processing its backlog.`,
           weight: "event",
         };
-      case "call":
-        return plain(
-          `asks ${describeOperation(event.data.operation)}`,
-          `${node} asks: ${describeOperation(event.data.operation)}.`,
-        );
+      case "call": {
+        const asked = describeOperation(event.data.operation);
+        return {
+          ...plain(`requests ${asked}`, `${node} asked for “${asked}.”`),
+          expert: `${node} sent a request: ${asked}.`,
+        };
+      }
       case "return":
         return {
           ...this.describeReturn(event),
@@ -231,8 +238,8 @@ export class Rows {
         if (isInitial(event)) return plain(text, `From the start: ${text}.`);
         return {
           ...(this.scenario.recorded
-            ? plain(text, `Done to the real system: ${text}.`)
-            : plain(`you: ${text}`, `You did: ${text}.`)),
+            ? plain(text, `On the real system: ${text}.`)
+            : { label: `you: ${text}`, ...describeAction(event.data.what, this.scenario) }),
           weight: "event",
           intervention: event.data.what.do,
         };
@@ -260,9 +267,9 @@ export class Rows {
         };
       case "fault":
         return {
-          label: "fault",
-          simple: `${node} broke down by itself: a mistake in its program.`,
-          expert: `${node}'s protocol machine threw: ${event.data.error}.`,
+          label: "protocol error",
+          simple: `${node} stopped working because of a mistake in its program.`,
+          expert: `${node}’s protocol code threw an error: ${event.data.error}.`,
           weight: "turn",
         };
     }
@@ -285,9 +292,9 @@ export class Rows {
     const { label, mark, control, glyph, tone } = this.messageView(sender, event.data.message);
     const sentence = {
       send: `${sender} sent ${label} to ${receiver}.`,
-      duplicate: `The network made a copy of ${sender}'s ${label} to ${receiver}.`,
+      duplicate: `The network made a copy of ${sender}’s ${label} to ${receiver}.`,
       deliver: `${receiver} got ${label} from ${sender}.`,
-      held: `${sender}'s ${label} has come to ${receiver} and waits for your hand.`,
+      held: `${sender}’s ${label} reached ${receiver} and is waiting for you to deliver it.`,
     }[event.kind];
     const copied = event.kind === "duplicate" ? { of: event.data.of } : {};
     const marked = event.kind === "send" && mark !== undefined ? { mark } : {};
@@ -297,15 +304,15 @@ export class Rows {
 
   private describeWaiting(event: TraceEventOf<"stalled"> | TraceEventOf<"resent">): Told {
     const { label, glyph, tone } = this.messageView(event.node!, event.data.message);
-    const message = `${event.node!}'s ${label} to ${event.peer!}`;
+    const message = `${event.node!}’s ${label} to ${event.peer!}`;
     if (event.kind === "resent") {
-      const told = `${message} sets out again, ${tellSpan(event.data.waited)} after it was sent.`;
-      const expert = `A retransmission gets through: ${told}`;
+      const told = `${message} was sent again after waiting ${tellSpan(event.data.waited)}.`;
+      const expert = `${message} was retransmitted successfully after ${tellSpan(event.data.waited)}.`;
       return { ...plain(`${label} resent`, told), expert, glyph, tone };
     }
     const why = STALLED[event.data.by];
-    const waits = plain(`${label} waits`, `${message} waits. ${why.simple}`);
-    return { ...waits, expert: `${message} waits. ${why.expert}`, glyph, tone };
+    const waits = plain(`${label} waits`, `${message} is waiting. ${why.simple}`);
+    return { ...waits, expert: `${message} is waiting. ${why.expert}`, glyph, tone };
   }
 
   private describeReturn(event: TraceEventOf<"return">): Told {
@@ -324,13 +331,13 @@ export class Rows {
           operation.f === "read"
             ? {
                 label: `${asked} = ${shown}`,
-                simple: `${node} read ${operation.key ?? ""} = ${shown}, after ${after}.`,
-                expert: `${node} read ${operation.key ?? ""} = ${shown}, acknowledged after ${after}.`,
+                simple: `${node} asked${operation.key === undefined ? "" : ` for ${operation.key}`} and got ${shown}.`,
+                expert: `${node} read ${operation.key === undefined ? "" : `${operation.key} = `}${shown} in ${after}.`,
               }
             : {
                 label: `${asked} done`,
-                simple: `${node}'s ${asked} is done, after ${after}.`,
-                expert: `${node}'s ${asked} is done, acknowledged after ${after}.`,
+                simple: `${node} asked for “${asked},” and it worked.`,
+                expert: `${node}’s request “${asked}” succeeded in ${after}.`,
               };
         return { ...told, weight: "event", tone: "client" };
       }
@@ -338,26 +345,40 @@ export class Rows {
         if (answered === false)
           return {
             label: `${asked} unanswered`,
-            simple: `${node} asked “${asked}” and got no answer${reason}.`,
-            expert: `${node}'s ${asked} timed out after ${after}${reason}; it certainly had no effect.`,
+            simple: `${node} asked for “${asked}” but didn’t get an answer${reason}.`,
+            expert: `${node}’s request “${asked}” timed out after ${after}${reason}. It had no effect.`,
             weight: "event",
           };
         // Where the client does not say whether anybody answered, it is no refusal that we know of.
         return {
           label: `${asked} ${answered === true ? "refused" : "failed"}`,
-          simple: `${node} asked “${asked}” in vain${reason}.`,
-          expert: `${node}'s ${asked} failed after ${after}${reason}${isSpan ? "" : "; it certainly had no effect"}.`,
+          simple: `${node} asked for “${asked},” but it didn’t work${reason}.`,
+          expert: `${node}’s request “${asked}” failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
           weight: "event",
         };
       case "unknown":
         return {
           label: answered === true ? `${asked} outcome unknown` : `${asked} unanswered`,
-          simple: `${node} asked “${asked}” and never learned whether it happened${reason}.`,
-          expert: `${node}'s ${asked} ended without a definite answer after ${after}${reason}; it may have had its effect, may still, or never.`,
+          simple: `${node} asked for “${asked}” but never found out if it worked${reason}.`,
+          expert: `${node}’s request “${asked}” got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
           weight: "event",
         };
     }
   }
+}
+
+/** Describes an action. A crash, restart, pause, or resume gets a short sentence because the next row explains its effect. */
+function describeAction(what: Intervention, scenario: Scenario): Level {
+  if (what.do === "crash")
+    return { simple: `You made ${what.node} fall asleep.`, expert: `You crashed ${what.node}.` };
+  if (what.do === "restart")
+    return { simple: `You woke ${what.node} up.`, expert: `You restarted ${what.node}.` };
+  if (what.do === "pause")
+    return { simple: `You froze ${what.node}.`, expert: `You paused ${what.node}.` };
+  if (what.do === "resume")
+    return { simple: `You unfroze ${what.node}.`, expert: `You resumed ${what.node}.` };
+  const { simple, expert } = describeIntervention(what, scenario, (id) => `Message m${id}`);
+  return { simple: clipped(simple), expert: clipped(expert) };
 }
 
 function isInitial(event: TraceEvent): boolean {
@@ -366,16 +387,17 @@ function isInitial(event: TraceEvent): boolean {
 
 /** A title may be a name (“Election safety”) or a sentence (“No key is lost”), so it stands apart. */
 function leadOf(title: string, verdict: Finding["verdict"], promised: boolean): string {
-  if (verdict === "holds") return `Kept again: ${title}.`;
-  if (verdict === "unknown" && promised) return `Not decided: ${title}.`;
-  return promised ? `Promise broken: ${title}.` : `Not promised, and not kept: ${title}.`;
+  if (verdict === "holds") return `Holds again: ${title}.`;
+  if (verdict === "unknown" && promised) return `Inconclusive: ${title}.`;
+  if (verdict === "unknown") return `Not guaranteed: ${title}.`;
+  return promised ? `Guarantee violated: ${title}.` : `Violated (expected in this mode): ${title}.`;
 }
 
 /** The trace has its reasons in English; `{0}` is the node that was asked. */
 function tellReason({ reason, coordinator }: Readonly<Record<string, unknown>>): string {
   if (typeof reason !== "string") return "";
   // A real system's error may end with a full stop of its own.
-  return `: ${reason.replace("{0}", String(coordinator)).replace(/\.$/, "")}`;
+  return ` (${reason.replace("{0}", String(coordinator)).replace(/\.$/, "")})`;
 }
 
 function plain(label: string, sentence: string): Told {

@@ -150,7 +150,7 @@ function namesOf(events: readonly TraceEvent[], rows: Rows): (message: MessageId
   for (const event of events) {
     if (event.kind !== "send" && event.kind !== "duplicate") continue;
     const { label } = rows.messageView(event.node ?? "", event.data.message);
-    names.set(event.message, `${event.node ?? ""}'s “${label}” to ${event.peer ?? ""}`);
+    names.set(event.message, `${event.node ?? ""}’s “${label}” to ${event.peer ?? ""}`);
   }
   return (message) => names.get(message) ?? `m${message}`;
 }

@@ -72,7 +72,7 @@ function Told({ live }: { readonly live: Lab }) {
       {caption}{" "}
       {cut && (
         <Button small onClick={() => void live.tryTo("heal")}>
-          Repair the network
+          Heal the network
         </Button>
       )}
     </p>

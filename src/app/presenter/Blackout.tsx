@@ -25,7 +25,7 @@ export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
   }, [lab, onEnd]);
   return (
     <div role="status" className={styles.black}>
-      <span className="hidden">The screen is black. Any key brings the picture back.</span>
+      <span className="hidden">The screen is blank. Press any key to bring it back.</span>
     </div>
   );
 }

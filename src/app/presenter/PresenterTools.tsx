@@ -42,7 +42,7 @@ export function PresenterTools({ children, onUnused }: Props) {
     };
   }, [onUnused]);
   return (
-    <div ref={bar} role="region" aria-label="Presenter's tools" className={styles.tools}>
+    <div ref={bar} role="region" aria-label="Presenter tools" className={styles.tools}>
       {recording ? (
         <RunBar />
       ) : (

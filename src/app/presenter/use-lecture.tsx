@@ -47,13 +47,13 @@ export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
   ])[] = [
     ["Explanation", "Shift R", BookOpen, () => setExplained(!explained), explained],
     ["Spotlight", "Shift L", Lightbulb, () => setLit(!lit), lit],
-    ["Black", "B", Square, () => setBlack(true)],
+    ["Blank screen", "B", Square, () => setBlack(true)],
     ["QR code", "Shift Q", QrCode, open("join")],
-    ["Caption and link", "Shift N", Pencil, open("prepare")],
+    ["Edit caption", "Shift N", Pencil, open("prepare")],
     ...(document.fullscreenEnabled
       ? [["Full screen", "Shift F", Maximize, switchFullScreen] as const]
       : []),
-    ["Leave the presentation", "F", Minimize2, () => lab.page.setState({ presenter: false })],
+    ["Exit presentation", "F", Minimize2, () => lab.page.setState({ presenter: false })],
   ];
   const close = (set: (on: boolean) => void): KeyAct => ({ down: () => set(false) });
   const table: typeof keys = {

@@ -132,13 +132,12 @@ export class Attempt {
   #unfit(): string | null {
     const { script, lane } = this.run;
     const setUp = this.#setUp;
-    if (script.seed !== setUp.seed)
-      return `it begins with seed ${script.seed}, the challenge with ${setUp.seed}`;
+    if (script.seed !== setUp.seed) return `it uses seed ${script.seed} instead of ${setUp.seed}`;
     if (!sameSettings(script.knobs, setUp.knobs) || !sameSettings(script.rules, setUp.rules))
-      return "it begins with other settings than the challenge";
+      return "it starts with different settings";
     const lines = counted({ ...script, steps: lane.steps });
     for (const [key, count] of counted(setUp))
-      if ((lines.get(key) ?? 0) < count) return "it lacks what the challenge begins with";
+      if ((lines.get(key) ?? 0) < count) return "it’s missing the challenge’s setup";
     return null;
   }
 }

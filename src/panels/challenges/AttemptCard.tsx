@@ -32,12 +32,12 @@ export function AttemptCard() {
   const trouble =
     unfit === null
       ? null
-      : `This run is no attempt at the challenge: ${unfit}. Start again for one that is.`;
+      : `This run doesn’t count toward the challenge because ${unfit}. Try again from the start.`;
   const verdict =
     met === null
       ? ""
-      : plural(met.actions, "Done with {n} action.", "Done with {n} actions.") +
-        (star ? " That earns the star." : "");
+      : plural(met.actions, "Solved in {n} action.", "Solved in {n} actions.") +
+        (star ? " You earned a star!" : "");
   return (
     <section aria-label="Challenge" className={styles.card} inert={phone}>
       <header>
@@ -48,7 +48,7 @@ export function AttemptCard() {
         <Button
           look="plain"
           small
-          aria-label="Leave the challenge"
+          aria-label="Exit challenge"
           onClick={() => {
             challenges.leave();
             lab.setPanel("challenges");
@@ -86,7 +86,7 @@ export function AttemptCard() {
             {!star && (
               <Button onClick={() => void challenges.begin(rule)}>
                 <Star aria-hidden="true" />
-                {plural(best, "Again, with {n} action", "Again, with {n} actions")}
+                {plural(best, "Try it in {n} action", "Try it in {n} actions")}
               </Button>
             )}
             <Button
@@ -115,17 +115,17 @@ export function AttemptCard() {
             onClick={() => void challenges.begin(rule)}
           >
             <RotateCcw aria-hidden="true" />
-            Start again
+            Try again
           </Button>
         )}
         <Button look="plain" onClick={() => void challenges.showRecord(rule)}>
           <Play aria-hidden="true" />
-          See the search’s run
+          Show solution
         </Button>
         {!met && (
           <Button look="plain" onClick={() => void lab.findOutWhy(rule)}>
             <SearchCode aria-hidden="true" />
-            Let the search try
+            Find a solution
           </Button>
         )}
         <span role="status" className={styles.quiet}>

@@ -27,8 +27,8 @@ export function Challenges() {
     <ScrollRegion label="Challenges" className={styles.challenges}>
       <h2>Break it</h2>
       <p>
-        Without one of its rules, break a promise with your own hands. The shortest run that the
-        search has found is the record to beat.
+        Turn off one protocol rule, then try to violate a guarantee. Can you do it in as few actions
+        as the shortest known solution?
       </p>
       <ul className={styles.list}>
         {rules.map(({ id, label }) => {
@@ -38,7 +38,7 @@ export function Challenges() {
             <li key={id}>
               <button type="button" onClick={() => begin(id, record)}>
                 <span>
-                  {`Without “${label}”`}
+                  {`Turn off “${label}”`}
                   <small>{recordText(record)}</small>
                 </span>
                 {entry && <Medal star={(entry.stars ?? 0) > 0} />}
@@ -52,10 +52,10 @@ export function Challenges() {
 }
 
 function recordText(record: SearchRecord | undefined): string {
-  if (!record) return "Nobody has found a bad run yet. Let the search try.";
+  if (!record) return "No counterexample is known yet. Try searching for one.";
   const { length } = record.actions;
-  if (length === 0) return "A promise breaks by itself. Watch it.";
-  return plural(length, "The record: {n} action.", "The record: {n} actions.");
+  if (length === 0) return "A guarantee is violated without any help from you. Just watch.";
+  return plural(length, "Best: {n} action.", "Best: {n} actions.");
 }
 
 /** What has been done of it: a mark, and a star where it was done as well as the search. */
@@ -64,7 +64,7 @@ function Medal({ star }: { readonly star: boolean }) {
   return (
     <span className={styles.medal} data-star={star}>
       <Icon aria-hidden="true" />
-      <span className="hidden">{star ? "Done with a star" : "Done"}</span>
+      <span className="hidden">{star ? "Solved with a star" : "Solved"}</span>
     </span>
   );
 }

@@ -20,19 +20,19 @@ export function challengeText(record: SearchRecord, manifest: Manifest): Challen
   } = manifest.rules.find(({ id }) => id === record.rule)!;
   const promise = manifest.promises.find(({ id }) => id === record.breaks);
   return {
-    title: `Without “${label}”`,
+    title: `Turn off “${label}”`,
     goal: plural(
       record.actions.length,
-      `The rule “${label}” is off. Break a promise with your own hands. The search needed {n} action: that is the record to beat.`,
-      `The rule “${label}” is off. Break a promise with your own hands. The search needed {n} actions: that is the record to beat.`,
+      `The rule “${label}” is off. Try to violate a guarantee. The best known solution takes {n} action.`,
+      `The rule “${label}” is off. Try to violate a guarantee. The best known solution takes {n} actions.`,
     ),
     hints: [
       simple,
-      `What the search broke is “${promise?.title ?? record.breaks}”: ${promise?.simple ?? ""}`,
-      ...record.actions.slice(0, 1).map((action) => `The search began like this: ${action}`),
+      `The best known solution violates “${promise?.title ?? record.breaks}”: ${promise?.simple ?? ""}`,
+      ...record.actions.slice(0, 1).map((action) => `The solution starts like this: ${action}`),
     ],
     done: {
-      simple: `A promise is broken, and the rule would have kept it. ${simple}`,
+      simple: `You broke a guarantee! The rule would have stopped that. ${simple}`,
       expert: [expert, known].filter(Boolean).join(" "),
     },
   };

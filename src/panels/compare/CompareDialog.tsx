@@ -23,10 +23,10 @@ export function CompareDialog() {
     <Dialog title="Compare two runs" onClose={() => lab.setOverlay(null)}>
       <div className={styles.form}>
         <p>
-          A second run stands beside this one under the same clock. It has the same seed and the
-          same script: whatever you do on the left happens on the right too.
+          A second run plays next to this one, with the same clock, seed, and script. Whatever you
+          do on the left also happens on the right.
         </p>
-        <h3>Another setting</h3>
+        <h3>Different setting</h3>
         <dl className={styles.settings}>
           {choices.settings.map((group) => (
             <div key={group.label}>
@@ -43,18 +43,18 @@ export function CompareDialog() {
             </dd>
           </div>
         </dl>
-        <h3>Another future of this run</h3>
+        <h3>Different branch</h3>
         {choices.lanes.length === 0 ? (
           <p className={styles.quiet}>
-            There is none yet. Go back in time and do something else: the old future stays and can
-            be compared with the new one.
+            There are no other branches yet. Rewind and do something different to create one, then
+            compare it with the original.
           </p>
         ) : (
           <Choices choices={choices.lanes} onChoose={start} />
         )}
         {choices.lessons.length > 0 && (
           <>
-            <h3>Another lesson with the same nodes</h3>
+            <h3>Different protocol</h3>
             <Choices choices={choices.lessons} onChoose={start} />
           </>
         )}

@@ -30,7 +30,7 @@ export function CompareTable(props: {
                   {label}
                 </th>
               ))}
-              <th scope="col">promises</th>
+              <th scope="col">guarantees</th>
             </tr>
           </thead>
           <tbody>
@@ -71,7 +71,7 @@ function Promises({ run }: { readonly run: Run }) {
   if (broken.length === 0) {
     return (
       <span className={styles.kept}>
-        <Check aria-hidden="true" /> none broken
+        <Check aria-hidden="true" /> none violated
       </span>
     );
   }
@@ -80,7 +80,7 @@ function Promises({ run }: { readonly run: Run }) {
       {broken.map(({ id, promised }) => (
         <li key={id} className={promised ? styles.broken : styles.given}>
           {promised ? <X aria-hidden="true" /> : null}
-          {promised ? "broken" : "not promised, and not kept"}: {nameOf(id)}
+          {promised ? "violated" : "violated (expected in this mode)"}: {nameOf(id)}
         </li>
       ))}
     </ul>

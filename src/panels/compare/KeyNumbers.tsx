@@ -17,7 +17,7 @@ export function KeyNumbers({ run: { readings, counters } }: { readonly run: Run 
     ...MEASURES.map(({ label, of }) => ({ label, tone: undefined, text: of(counters), unit: "" })),
   ];
   return (
-    <dl aria-label="Key numbers" className={styles.numbers}>
+    <dl aria-label="Metrics" className={styles.numbers}>
       {numbers.slice(0, SHOWN).map(({ label, tone, text, unit }) => (
         <div key={label}>
           <dt>{label}</dt>

@@ -45,12 +45,12 @@ export function choicesOf(
     };
   });
   return {
-    settings: [...knobs, { label: "Rules", choices: rules }].filter(
+    settings: [...knobs, { label: "Protocol rules", choices: rules }].filter(
       (group) => group.choices.length > 0,
     ),
     lanes: lanes
       .filter((lane) => !lane.current)
-      .map((lane) => ({ beside: { lane: lane.id }, left: "this future", right: lane.label })),
+      .map((lane) => ({ beside: { lane: lane.id }, left: "this branch", right: lane.label })),
     lessons: lessons
       .filter((card) => card.id !== manifest.scenario)
       .map((card) => ({

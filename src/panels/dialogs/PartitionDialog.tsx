@@ -35,8 +35,8 @@ export function PartitionDialog() {
   const parted = partitionLine(letters.map(on));
   const line = parted === null ? null : overTcpIf(overTcp, parted);
   const choices = [
-    ...letters.map((letter) => ({ value: letter, label: `Side ${letter}` })),
-    { value: EVERY, label: "Hears all" },
+    ...letters.map((letter) => ({ value: letter, label: `Group ${letter}` })),
+    { value: EVERY, label: "Connected to all" },
   ];
   const close = (): void => lab.setOverlay(null);
   return (
@@ -53,14 +53,14 @@ export function PartitionDialog() {
       >
         <OverTcp />
         <ReadyMade onDone={close} />
-        <h3>Or every node takes a side</h3>
+        <h3>Or assign nodes to groups</h3>
         <div className={styles.sides}>
           {fewOf(cards, 20, null).map(({ id }) => (
             <div key={id}>
               <strong>{id}</strong>
               <span>{nodes.get(id)?.view.role ?? ""}</span>
               <Segmented
-                name={`Side of ${id}`}
+                name={`Group for ${id}`}
                 choices={choices}
                 value={sides[id] ?? EVERY}
                 onChange={(side) => setSides({ ...sides, [id]: side })}
@@ -71,12 +71,12 @@ export function PartitionDialog() {
         <OfCrowd shown={fewOf(cards, 20, null).length} all={cards.length} />
         {count < most && (
           <Button small onClick={() => setCount(count + 1)}>
-            One side more
+            Add group
           </Button>
         )}
         <p className={styles.line}>
           {line === null ? (
-            "Two sides need somebody on each."
+            "At least two groups need a node."
           ) : (
             <code>{line.length > 2_000 ? `${line.slice(0, 200)} …` : line}</code>
           )}
@@ -104,11 +104,11 @@ function ReadyMade({ onDone }: { readonly onDone: () => void }) {
   if (!manifest) return null;
   const splits = splitsOf(manifest, run, centre, other);
   return (
-    <section aria-label="Ready-made" className={styles.ready}>
-      <h3>Ready-made</h3>
+    <section aria-label="Partition presets" className={styles.ready}>
+      <h3>Partition presets</h3>
       <div className={styles.about}>
         <label>
-          About{" "}
+          Nodes{" "}
           <select value={centre} onChange={(event) => setCentre(event.target.value)}>
             {ids.map((id) => (
               <option key={id}>{id}</option>

@@ -31,12 +31,12 @@ export function CauseChain({ event }: { readonly event: number }) {
         {chain.length > LONGEST
           ? plural(
               chain.length - LONGEST,
-              "and {n} step more, back to the beginning",
-              "and {n} steps more, back to the beginning",
+              "and {n} more step back to the start",
+              "and {n} more steps back to the start",
             )
           : recording
-            ? "the recording does not say what led to that"
-            : "and so it began"}
+            ? "the recording doesn’t show what caused this"
+            : "this is where the chain starts"}
       </li>
     </ol>
   );

@@ -132,10 +132,10 @@ export function EventLog() {
     <div className={styles.events}>
       <div className={styles.bar}>
         <Switch on={details} onChange={setDetails}>
-          Every detail
+          Verbose
         </Switch>
         <Switch on={follow} onChange={setFollow}>
-          Follow the run
+          Auto-scroll
         </Switch>
         <FilterBar filter={filter} onChange={setFilter} />
         <span className={styles.count}>{plural(list.length, "{n} event", "{n} events")}</span>
@@ -155,10 +155,10 @@ export function EventLog() {
         {list.length === 0 && (
           <p className={styles.none}>
             {isNarrow(filter) && rows.all.length > 0
-              ? "Nothing here passes. Try fewer words, all nodes, or every sort of event."
+              ? "No events match. Try a shorter search or clear the filters."
               : rows.all.length === 0
-                ? "Nothing has happened yet. Press Space to begin."
-                : "Only details so far. Switch on “Every detail” to see them."}
+                ? "Nothing has happened yet. Press Space to start."
+                : "There are only low-level events so far. Turn on “Verbose” to see them."}
           </p>
         )}
         <ol

@@ -54,7 +54,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         aria-label={`Why? ${row.label}`}
         onClick={props.onWhy}
       >
-        why?
+        Why?
       </button>
     </div>
   );

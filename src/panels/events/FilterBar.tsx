@@ -17,14 +17,14 @@ export function FilterBar({ filter, onChange }: FilterBarProps) {
         <Search aria-hidden="true" />
         <input
           type="search"
-          aria-label="Find in the log"
-          placeholder="Find…"
+          aria-label="Search the event log"
+          placeholder="Search…"
           value={filter.text}
           onChange={(event) => onChange({ ...filter, text: event.target.value })}
         />
       </label>
       <select
-        aria-label="Sort of event"
+        aria-label="Event type"
         value={filter.sort}
         onChange={(event) => onChange({ ...filter, sort: event.target.value as Sort })}
       >
@@ -35,11 +35,11 @@ export function FilterBar({ filter, onChange }: FilterBarProps) {
         ))}
       </select>
       <select
-        aria-label="Node"
+        aria-label="Filter by node"
         value={filter.node ?? ""}
         onChange={(event) => onChange({ ...filter, node: event.target.value || null })}
       >
-        <option value="">all nodes</option>
+        <option value="">All nodes</option>
         {nodes.map(({ id }) => (
           <option key={id}>{id}</option>
         ))}

@@ -2,21 +2,21 @@ import type { TraceRow } from "../../wire/frame.ts";
 
 /** Sorts of events that the log can be narrowed to. */
 export const SORTS = [
-  { id: "all", label: "everything", kinds: null },
+  { id: "all", label: "All", kinds: null },
   {
     id: "messages",
-    label: "messages",
+    label: "Messages",
     kinds: ["send", "duplicate", "deliver", "drop", "held", "stalled", "retransmit", "resent"],
   },
   {
     id: "states",
-    label: "states and disks",
+    label: "State changes",
     kinds: ["boot", "mode", "persist", "crash", "restart", "pause", "resume"],
   },
-  { id: "timers", label: "timers", kinds: ["timer"] },
-  { id: "clients", label: "clients", kinds: ["call", "return"] },
-  { id: "hands", label: "your hands", kinds: ["intervention"] },
-  { id: "judges", label: "judges", kinds: ["verdict", "remark", "fault"] },
+  { id: "timers", label: "Timers", kinds: ["timer"] },
+  { id: "clients", label: "Clients", kinds: ["call", "return"] },
+  { id: "hands", label: "Your actions", kinds: ["intervention"] },
+  { id: "judges", label: "Checks", kinds: ["verdict", "remark", "fault"] },
 ] as const satisfies readonly {
   readonly id: string;
   readonly label: string;

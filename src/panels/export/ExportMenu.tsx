@@ -10,7 +10,7 @@ export function ExportMenu() {
   return (
     <Flyout
       name="Export"
-      button={{ look: "plain", small: true, title: "Save pictures and traces of this run" }}
+      button={{ look: "plain", small: true, title: "Save images and traces of this run" }}
       face={
         <>
           <Download aria-hidden="true" />
@@ -35,8 +35,8 @@ export function ExportMenu() {
             </li>
           ))}
           <li className={styles.note}>
-            The space–time diagram and a stretch as Mermaid text are saved from their own tabs; the
-            script from “Copy link”.
+            Export the space-time and sequence diagrams from their own tabs. To get the script, use
+            “Share.”
           </li>
         </ul>
       )}

@@ -16,26 +16,26 @@ export interface Export {
 export const EXPORTS: readonly Export[] = [
   {
     id: "png",
-    label: "Stage as PNG",
-    help: "with caption and legend, sharp enough for slides",
+    label: "Image (PNG)",
+    help: "High resolution, with the caption and legend",
     run: (lab) => saveSlide(lab, "png"),
   },
   {
     id: "svg",
-    label: "Stage as SVG",
-    help: "the same without pixels, for print",
+    label: "Image (SVG)",
+    help: "The same image in vector format, for print",
     run: (lab) => saveSlide(lab, "svg"),
   },
   {
     id: "trace",
-    label: "Trace as JSON lines",
-    help: "every event up to now; opens here again",
+    label: "Trace (JSONL)",
+    help: "Every event so far, in a file that Netsplit can reopen",
     run: (lab) => saveTrace(lab, "trace", "jsonl"),
   },
   {
     id: "shiviz",
-    label: "Trace for ShiViz",
-    help: "a log with vector clocks, read by its default expression",
+    label: "Trace (ShiViz)",
+    help: "A log with vector clocks, in ShiViz’s default format",
     run: (lab) => saveTrace(lab, "shiviz", "shiviz.log"),
   },
 ];
@@ -43,7 +43,7 @@ export const EXPORTS: readonly Export[] = [
 /** Does it, and says how it went. */
 export function exportNow(lab: Lab, what: Export): void {
   what.run(lab).then(
-    () => lab.toast(`${what.label}: saved.`),
+    () => lab.toast(`${what.label} saved.`),
     (error: unknown) => lab.toast(error instanceof Error ? error.message : String(error), "wrong"),
   );
 }

@@ -45,7 +45,8 @@ export function DropTarget() {
         <FileDown aria-hidden="true" />
         <p>Drop a script or trace to open it</p>
         <small>
-          Also a recording, a ShiViz log, OpenTelemetry spans, or a text with a Netsplit link in it
+          You can also drop a recording, a ShiViz log, OpenTelemetry spans, or a text file that
+          contains a Netsplit link
         </small>
       </div>
     </div>

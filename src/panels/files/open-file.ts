@@ -11,11 +11,11 @@ export async function openFile(lab: Lab, file: File): Promise<void> {
     const { script, note } = await scriptIn(file);
     const refusal = await lab.open({ script });
     if (refusal === null) {
-      lab.toast(`${file.name} is open.`);
+      lab.toast(`Opened ${file.name}.`);
       if (note !== null) lab.page.setState({ notice: note });
-    } else lab.toast(`${file.name} was not opened: ${asSentence(refusal)}`, "wrong");
+    } else lab.toast(`Couldn’t open ${file.name}. ${asSentence(refusal)}`, "wrong");
   } catch (error) {
-    const why = error instanceof FileError ? error.message : "This file could not be read.";
+    const why = error instanceof FileError ? error.message : "Couldn’t read this file.";
     lab.toast(why, "wrong");
   }
 }

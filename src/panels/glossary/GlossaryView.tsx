@@ -33,27 +33,25 @@ export function GlossaryView({ term: asked }: { readonly term: string | null }) 
       <div className={styles.page}>
         <h1>Glossary</h1>
         <label>
-          <span className="hidden">Find a word</span>
+          <span className="hidden">Search the glossary</span>
           <input
             type="search"
-            placeholder="Find a word…"
+            placeholder="Search the glossary"
             value={wanted}
             onChange={(event) => setWanted(event.target.value)}
           />
         </label>
-        {failed && (
-          <p role="alert">The glossary could not be fetched. Reload the page to try again.</p>
-        )}
+        {failed && <p role="alert">Couldn’t load the glossary. Reload the page to try again.</p>}
         {words && asked !== null && !named && !searching && (
           <p role="alert">
-            {`The glossary has no word “${asked.slice(0, 60)}”. All that it has stand below.`}
+            {`“${asked.slice(0, 60)}” isn’t in the glossary. All terms are listed below.`}
           </p>
         )}
         <p role="status" className={styles.small}>
           {searching &&
             (shown.length === 0
-              ? "No word of the glossary speaks of that."
-              : `${shown.length} of ${words?.terms.length ?? 0} words.`)}
+              ? "No terms match your search."
+              : `${shown.length} of ${words?.terms.length ?? 0} terms.`)}
         </p>
         {words &&
           (searching ? (
@@ -126,7 +124,7 @@ function Entry({ term, words, named }: EntryProps) {
         )}
         {uses.length > 0 && (
           <>
-            In the lessons{" "}
+            Lessons:{" "}
             {uses.map(({ id, title }, i) => (
               <span key={id}>
                 {i > 0 && ", "}

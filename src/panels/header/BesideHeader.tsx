@@ -22,11 +22,11 @@ export function BesideHeader() {
       label: "Glossary",
       here: place.is === "glossary" && place.term === null,
     },
-    { href: linkTo(CHECK, null), label: "Check a history", here: place.is === "check" },
+    { href: linkTo(CHECK, null), label: "Consistency checker", here: place.is === "check" },
   ];
   return (
     <header className={styles.header}>
-      <a className={styles.logo} href="#/" aria-label="Netsplit, to all lessons">
+      <a className={styles.logo} href="#/" aria-label="Netsplit home">
         <Logo />
         <span>Netsplit</span>
       </a>
@@ -41,8 +41,8 @@ export function BesideHeader() {
         {place.is === "glossary" && <LevelSwitch />}
         <Button
           look="plain"
-          aria-label={`Colours: ${themeName(theme)}. Change`}
-          title={`Colours: ${themeName(theme)}`}
+          aria-label={`Theme: ${themeName(theme)}`}
+          title={`Theme: ${themeName(theme)}`}
           onClick={() => lab.setTheme(nextTheme(theme))}
         >
           <Theme aria-hidden="true" />

@@ -17,7 +17,7 @@ export function LessonsDrawer() {
 
 export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
   const open = usePage((page) => page.lesson);
-  if (lessons.length === 0) return <p className={styles.none}>No lesson is built yet.</p>;
+  if (lessons.length === 0) return <p className={styles.none}>There are no lessons yet.</p>;
   return (
     <div className={styles.list}>
       {chapters().map((chapter) => (
@@ -37,7 +37,7 @@ export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
                   </strong>
                   <span>{card.promise}</span>
                   {card.realWorld.length > 0 && (
-                    <small>{`As in ${card.realWorld.slice(0, 4).join(", ")}`}</small>
+                    <small>{`Used in: ${card.realWorld.slice(0, 4).join(", ")}`}</small>
                   )}
                 </a>
               </li>
@@ -46,24 +46,24 @@ export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
         </section>
       ))}
       <section>
-        <h3>Beside the lessons</h3>
+        <h3>Tools</h3>
         <ul>
           <li>
             <a href="#/" onClick={onChoose}>
-              <strong>All lessons on a map</strong>
-              <span>What builds on what, learning paths, and how far you are.</span>
+              <strong>Lesson map</strong>
+              <span>See prerequisites, learning paths, and your progress.</span>
             </a>
           </li>
           <li>
             <a href={linkTo(GLOSSARY, null)} onClick={onChoose}>
               <strong>Glossary</strong>
-              <span>Every word that the lessons use.</span>
+              <span>Definitions of the terms used in the lessons.</span>
             </a>
           </li>
           <li>
             <a href={linkTo(CHECK, null)} onClick={onChoose}>
-              <strong>Check a history</strong>
-              <span>Did your own system keep its promise? Paste what its clients saw.</span>
+              <strong>Consistency checker</strong>
+              <span>Paste a client history from your own system to check its guarantees.</span>
             </a>
           </li>
         </ul>

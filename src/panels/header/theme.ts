@@ -6,5 +6,5 @@ export function nextTheme(theme: Theme): Theme {
 
 /** A theme in a word. */
 export function themeName(theme: Theme): string {
-  return theme === "auto" ? "auto" : theme === "light" ? "light" : "dark";
+  return theme === "auto" ? "System" : theme === "light" ? "Light" : "Dark";
 }

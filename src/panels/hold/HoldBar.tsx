@@ -17,7 +17,7 @@ export function HoldBar() {
       onClick={() => lab.page.setState({ sheet: "hold" })}
     >
       <Hand aria-hidden="true" />
-      {`Held: ${count} to deliver by hand`}
+      {`Pending messages (${count})`}
     </button>
   );
 }

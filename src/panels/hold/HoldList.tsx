@@ -7,6 +7,7 @@ import { Button } from "../parts/Button.tsx";
 import { Mark } from "../parts/Mark.tsx";
 import { brief } from "../times.ts";
 import styles from "./Hold.module.css";
+import { timerName } from "../../text/timer-name.ts";
 
 /** More rows than this are only counted. */
 const MOST = 100;
@@ -81,28 +82,28 @@ export function HoldList() {
   return (
     <section aria-labelledby={heading} className={styles.hold}>
       <header>
-        <h2 id={heading}>By your hand</h2>
+        <h2 id={heading}>Pending messages</h2>
         <span className={styles.count}>{all.length}</span>
         <select
-          aria-label="Only what concerns"
+          aria-label="Filter by node"
           value={about ?? ""}
           onChange={(event) => setAbout(event.target.value === "" ? null : event.target.value)}
         >
-          <option value="">all nodes</option>
+          <option value="">All nodes</option>
           {cards.map(({ id }) => (
             <option key={id}>{id}</option>
           ))}
         </select>
         <Button
           small
-          title={isHolding(run) ? "Release everything (G)" : "Release everything"}
+          title={isHolding(run) ? "Resume automatic delivery (G)" : "Resume automatic delivery"}
           onClick={() => void lab.tryTo("release all; release timers")}
         >
-          Release all
+          Resume automatic delivery
         </Button>
       </header>
       {/* It takes the focus when the last row is gone. */}
-      <ol ref={list} tabIndex={-1} aria-label="To deliver">
+      <ol ref={list} tabIndex={-1} aria-label="Pending messages">
         {rows.map((row, at) => (
           <Row
             key={row.key}
@@ -115,7 +116,7 @@ export function HoldList() {
           />
         ))}
       </ol>
-      {rows.length === 0 && <p>Nothing is on its way. Play on, or ring a timer.</p>}
+      {rows.length === 0 && <p>No messages are in flight. Resume playback or fire a timer.</p>}
       {all.length > MOST && <p>{`And ${all.length - MOST} more.`}</p>}
     </section>
   );
@@ -140,7 +141,8 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
   const tabIndex = stop ? 0 : -1;
   const due = row.at - time;
   if (row.is === "timer") {
-    const { label, waits } = row.timer;
+    const { waits } = row.timer;
+    const label = timerName(row.timer.label);
     const when = waits ? `overdue ${brief(-due)}` : `due in ${brief(Math.max(0, due))}`;
     return (
       <li data-waits={waits} onPointerEnter={point} onPointerLeave={() => lab.point(null)}>
@@ -155,7 +157,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
           small
           data-deliver={row.key}
           tabIndex={tabIndex}
-          aria-label={`Ring ${label} of ${row.node}, ${when}`}
+          aria-label={`Fire now: ${row.node}’s ${label}, ${when}`}
           onFocus={() => {
             onFocus();
             point();
@@ -164,7 +166,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
           onKeyDown={onKey}
           onClick={() => onAct("deliver")}
         >
-          Ring now
+          Fire now
         </Button>
       </li>
     );

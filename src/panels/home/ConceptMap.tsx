@@ -43,7 +43,7 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
   };
   const dim = (id: string): boolean => path !== null && !path.has(id);
   return (
-    <nav ref={frame} aria-label="Concept map" className={styles.frame}>
+    <nav ref={frame} aria-label="Lesson map" className={styles.frame}>
       <div className={styles.map} style={{ width: map.width, height: map.height }}>
         {map.bands.map(({ title, y, height }) => (
           <div key={title} className={styles.band} style={{ top: y, height }}>
@@ -106,7 +106,9 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
 /** What screen readers hear in the place of the arrows. */
 function afterWhat(card: LessonCard, cards: readonly LessonCard[]): readonly string[] {
   const before = card.prerequisites.flatMap((id) => cards.find((each) => each.id === id) ?? []);
-  return before.length === 0 ? [] : [`After ${before.map(({ title }) => title).join(", ")}.`];
+  return before.length === 0
+    ? []
+    : [`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`];
 }
 
 /** From the right edge of one box to the left edge of the other, with its head. */

@@ -21,7 +21,7 @@ const CARDS = byChapter(lessons);
 /** What people come for, and the learning path that serves it. */
 const WANTS = [
   { path: "exam", label: "pass an exam in three weeks" },
-  { path: "interview", label: "prepare an interview" },
+  { path: "interview", label: "prepare for an interview" },
   { path: "lecture", label: "give a lecture" },
   { path: "course", label: "teach a course" },
 ] as const;
@@ -43,17 +43,20 @@ export function Home({ cluster }: HomeProps) {
         {cluster}
         <div className={styles.welcome}>
           <h1>Break a distributed system. See why it breaks.</h1>
-          <p>This is a real Raft cluster, running in your browser. Draw a line through it.</p>
+          <p>
+            This is a real Raft cluster running in your browser. Drag across it to split the
+            network.
+          </p>
           {next && (
             <a href={linkTo(next.id, null)} className={styles.next}>
-              {`${done.length > 0 ? "Go on with" : "Start with"} ${next.title}`}
+              {`${done.length > 0 ? "Continue:" : "Start:"} ${next.title}`}
             </a>
           )}
         </div>
       </section>
       <div className={styles.page}>
         <p className={styles.wants}>
-          I want to …
+          I want to…
           {WANTS.map(({ path, label }) => (
             <button
               key={path}
@@ -71,7 +74,7 @@ export function Home({ cluster }: HomeProps) {
           <div className={styles.row}>
             <h2>Lessons</h2>
             <Segmented
-              name="Show the lessons as"
+              name="View"
               choices={[
                 { value: "list", label: "List" },
                 { value: "map", label: "Map" },
@@ -88,22 +91,22 @@ export function Home({ cluster }: HomeProps) {
             <>
               <ConceptMap cards={CARDS} done={done} next={next?.id ?? null} />
               <p className={styles.small}>
-                An arrow leads from a lesson to one that builds on it. Arrow keys walk the map,
-                Enter opens. Lessons that are not built yet are not shown.
+                Arrows point from each lesson to the lessons that build on it. Use the arrow keys to
+                move around the map, and press Enter to open a lesson.
               </p>
             </>
           )}
           {view === "list" && <LessonList cards={CARDS} done={done} />}
           {view === "paths" && <Paths cards={lessons} done={done} first={path} />}
         </section>
-        <section aria-label="Beside the lessons" className={styles.beside}>
+        <section aria-label="Tools" className={styles.beside}>
           <a href={linkTo(GLOSSARY, null)}>
             <strong>Glossary</strong>
-            <span>Every word that the lessons use, for a child and for an expert.</span>
+            <span>Definitions of the terms used in the lessons, from simple to expert.</span>
           </a>
           <a href={linkTo(CHECK, null)}>
-            <strong>Check a history</strong>
-            <span>Did your own system keep its promise? Paste what its clients saw.</span>
+            <strong>Consistency checker</strong>
+            <span>Paste a client history from your own system to check its guarantees.</span>
           </a>
         </section>
         <ProgressTools done={done} />

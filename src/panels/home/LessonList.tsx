@@ -45,10 +45,10 @@ export function LessonList({ cards, done }: LessonListProps) {
   return (
     <>
       <label className={styles.search}>
-        <span className="hidden">Find a lesson</span>
+        <span className="hidden">Search lessons</span>
         <input
           type="search"
-          placeholder="Find a lesson: a word, a term, a system…"
+          placeholder="Search lessons"
           value={words}
           onChange={(event) => setWords(event.target.value)}
         />
@@ -57,7 +57,7 @@ export function LessonList({ cards, done }: LessonListProps) {
         {words.trim() === ""
           ? `${cards.length} lessons.`
           : shown.length === 0
-            ? "No lesson speaks of that. Try the glossary, or another word."
+            ? "No lessons match. Try another search or check the glossary."
             : `${shown.length} of ${cards.length} lessons.`}
       </p>
       {chapters.map((chapter) => (
@@ -81,12 +81,13 @@ export function LessonList({ cards, done }: LessonListProps) {
                       <span className="hidden">, {mark.says}</span>
                       <p>{card.promise}</p>
                       <small>
-                        {card.realWorld.length > 0 && `${`As in ${card.realWorld.join(", ")}.`} `}
-                        {because.length > 0 && `${`Speaks of ${because.join(", ")}.`} `}
+                        {card.realWorld.length > 0 &&
+                          `${`Used in: ${card.realWorld.join(", ")}.`} `}
+                        {because.length > 0 && `${`Covers: ${because.join(", ")}.`} `}
                         <span aria-hidden="true">
-                          {mark.is !== "new" && `${`You: ${mark.says}.`} `}
+                          {mark.is !== "new" && `${`Progress: ${mark.says}.`} `}
                         </span>
-                        <a href={linkToSheet(card.id)}>Teacher’s sheet</a>
+                        <a href={linkToSheet(card.id)}>Teaching notes</a>
                       </small>
                     </div>
                   </li>

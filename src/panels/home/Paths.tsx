@@ -52,7 +52,7 @@ export function Paths({ cards, done, first }: PathsProps) {
                             <span className="hidden">, {mark.says}</span>
                             {" · "}
                             <a href={linkToSheet(card.id)}>
-                              sheet
+                              Teaching notes
                               <span className="hidden"> {`for ${card.title}`}</span>
                             </a>
                           </span>
@@ -67,8 +67,8 @@ export function Paths({ cards, done, first }: PathsProps) {
               <p className={styles.small}>
                 {plural(
                   path.missing,
-                  "One more part of this path waits for its lessons to be built.",
-                  "{n} more parts of this path wait for their lessons to be built.",
+                  "One more part of this path has no lessons yet.",
+                  "{n} more parts of this path have no lessons yet.",
                 )}
               </p>
             )}

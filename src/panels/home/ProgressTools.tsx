@@ -24,12 +24,12 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
       const gained = progress.list.getState().length - before.length;
       setStatus(
         gained === 0
-          ? `${chosen.name} was read: nothing in it was new. What was there stays.`
-          : `${chosen.name} was read: ${gained} new. What was there stays.`,
+          ? `Imported ${chosen.name}. It had no new progress.`
+          : `Imported ${chosen.name} and added ${gained} new to your existing progress.`,
       );
     } catch (error) {
       setStatus(
-        error instanceof ProgressFileError ? error.message : `${chosen.name} could not be read.`,
+        error instanceof ProgressFileError ? error.message : `Couldn’t read ${chosen.name}.`,
       );
     }
     if (file.current) file.current.value = "";
@@ -39,8 +39,8 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
       <h2 id="progress">Your progress</h2>
       <p>
         {done.length === 0
-          ? "Nothing yet. What you do in the lessons is noted here, in this browser only."
-          : `${sumUp(done)} It is kept in this browser only.`}
+          ? "Nothing yet. Your progress is saved in this browser only."
+          : `${sumUp(done)} Your progress is saved in this browser only.`}
       </p>
       <div className={styles.tools}>
         <Button
@@ -50,14 +50,14 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
             setStatus(`Saved as ${FILE}.`);
           }}
         >
-          Save as a file
+          Export progress
         </Button>
-        <Button onClick={() => file.current?.click()}>Add from a file…</Button>
+        <Button onClick={() => file.current?.click()}>Import progress…</Button>
         <input
           ref={file}
           type="file"
           accept=".json,application/json"
-          aria-label="A progress file"
+          aria-label="Progress file"
           hidden
           onChange={(event) => void take(event.target.files?.[0])}
         />
@@ -69,21 +69,21 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
         {status}
       </p>
       {asking && (
-        <Dialog title="Forget your progress?" onClose={() => setAsking(false)}>
+        <Dialog title="Reset your progress?" onClose={() => setAsking(false)}>
           <div className={styles.ask}>
-            <p>{`${sumUp(done)} This cannot be undone; a file that you saved can be added again.`}</p>
+            <p>{`${sumUp(done)} You can’t undo this, but you can import a file that you exported earlier.`}</p>
             <div className={styles.tools}>
               <Button
                 onClick={() => {
                   progress.reset();
                   setAsking(false);
-                  setStatus("Your progress is forgotten.");
+                  setStatus("Your progress was reset.");
                 }}
               >
-                Forget it
+                Reset
               </Button>
               <Button look="act" data-first onClick={() => setAsking(false)}>
-                Keep it
+                Cancel
               </Button>
             </div>
           </div>
@@ -99,5 +99,5 @@ function sumUp(done: readonly Done[]): string {
     ...(lessons === 0 ? [] : [plural(lessons, "{n} lesson", "{n} lessons")]),
     ...challengesIn(done),
   ];
-  return `So far: ${parts.length === 0 ? "first steps" : parts.join(", ")}.`;
+  return `So far: ${parts.length === 0 ? "just getting started" : parts.join(", ")}.`;
 }

@@ -49,9 +49,9 @@ test("chapters stand in the order in which one begins, unknown ones at the end, 
   const of = (id: string, chapter: string): LessonCard => ({ ...card(id), chapter });
   const mixed = [
     of("x", "Elsewhere"),
-    of("c", "Agreement"),
+    of("c", "Consensus and commit"),
     of("b", "Time and order"),
-    of("a", "Agreement"),
+    of("a", "Consensus and commit"),
     of("y", "Nowhere"),
   ];
   expect(byChapter(mixed).map(({ id }) => id)).toEqual(["c", "a", "b", "x", "y"]);

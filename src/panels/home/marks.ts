@@ -17,10 +17,10 @@ export function markOf(list: readonly Done[], lesson: string): Mark {
   const finished = count("lesson") > 0;
   const parts = [
     ...(finished ? ["finished"] : scenes > 0 ? [plural(scenes, "{n} scene", "{n} scenes")] : []),
-    ...(turns > 0 ? [plural(turns, "{n} turn taken", "{n} turns taken")] : []),
+    ...(turns > 0 ? [plural(turns, "{n} exercise completed", "{n} exercises completed")] : []),
     ...challengesIn(done),
   ];
-  if (done.length === 0) return { is: "new", says: "not opened yet" };
+  if (done.length === 0) return { is: "new", says: "Not started" };
   return {
     is: finished || count("challenge") > 0 ? "done" : "begun",
     says: parts.length === 0 ? "opened" : parts.join(", "),

@@ -7,7 +7,7 @@ export function Cells({ cells }: { readonly cells: NodeFrame["view"]["cells"] })
   return (
     <section>
       <h3>
-        Contents <small>framed: settled</small>
+        Data <small>Outlined entries are final</small>
       </h3>
       <ol className={styles.cells}>
         {cells.map((cell, at) => (

@@ -32,7 +32,8 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
   });
   const set = (change: Partial<ClientRequest>): void => setRequest({ ...request, ...change });
   const operation = operations.find((each) => each.f === request.f) ?? operations[0];
-  if (!operation) return <p className={styles.quiet}>Clients here act by themselves.</p>;
+  if (!operation)
+    return <p className={styles.quiet}>Clients in this lesson send their own requests.</p>;
   const takes = (name: "key" | "value"): boolean => operation.arguments.includes(name);
   const send = async (): Promise<void> => {
     const value = request.value.trim();

@@ -1,5 +1,5 @@
 import { RotateCcw } from "lucide-react";
-import { isHeld, STALL } from "../../store/acts.ts";
+import { HOLD, isHeld, STALL } from "../../store/acts.ts";
 import { duration, writeLatency } from "../../store/latency.ts";
 import { isCut, isStalled, percent, readMoment, resetLines } from "../../store/scripts.ts";
 import { useLab, usePage } from "../lab-context.ts";
@@ -66,18 +66,18 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
           <small className={styles.bad}>{isStalled(run, from, to) ? "stalled" : "cut"}</small>
         )}
         {held && <small> held</small>}
-        {reset !== null && <small> changed by hand</small>}
+        {reset !== null && <small> modified</small>}
       </h3>
       {is && (
         <div className={styles.amounts}>
-          <Latency from={from} to={to} label="Takes" />
+          <Latency from={from} to={to} label="Latency" />
           <Amount
-            label={latency.tail ? "Tail" : "Jitter"}
+            label={latency.tail ? "Tail latency" : "Jitter"}
             text={`${latency.tail ? "+" : "±"}${duration(latency.jitter)}`}
             hint="20ms"
             onText={(text) => {
               const jitter = readMoment(text.replace(/^[±+]/, ""));
-              if (jitter === null) lab.toast("Write a time such as 20ms.", "wrong");
+              if (jitter === null) lab.toast("Enter a duration, such as 20ms.", "wrong");
               else act(`latency ${link} ${writeLatency({ ...latency, jitter })}`);
             }}
             min={0}
@@ -87,7 +87,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
             write={(part) => duration(Math.round((latency.middle * part) / 100 / 1_000) * 1_000)}
           />
           <Amount
-            label="Loses"
+            label="Loss rate"
             text={percent(is.loss)}
             hint="5%"
             onText={(text) => act(`loss ${link} ${share(text)}`)}
@@ -96,7 +96,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
             write={asShare}
           />
           <Amount
-            label="Doubles"
+            label="Duplication rate"
             text={percent(is.duplication)}
             hint="5%"
             onText={(text) => act(`duplication ${link} ${share(text)}`)}
@@ -105,11 +105,11 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
             write={asShare}
           />
           <Segmented
-            name="Order"
+            name="Ordering"
             showName
             choices={[
-              { value: "any", label: "may overtake" },
-              { value: "fifo", label: "as sent" },
+              { value: "any", label: "Unordered" },
+              { value: "fifo", label: "FIFO" },
             ]}
             value={is.order}
             onChange={(order) => act(`order ${link} ${order}`)}
@@ -118,24 +118,20 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
       )}
       <div className={styles.buttons}>
         <Button small onClick={() => act(`${cut ? "heal" : "cut"} ${link}`)}>
-          {cut ? "Heal this way" : "Cut this way"}
+          {`${cut ? "Heal" : "Cut"} ${from} → ${to}`}
         </Button>
         {stalls && !cut && (
           <Button small title={STALL} onClick={() => act(`stall ${link}`)}>
-            Stall this way
+            {`Stall ${from} → ${to}`}
           </Button>
         )}
-        <Button
-          small
-          title="Held messages wait at their end until a hand delivers them"
-          onClick={() => act(`${held ? "release" : "hold"} ${link}`)}
-        >
-          {held ? "Release what is held" : "Hold messages"}
+        <Button small title={HOLD} onClick={() => act(`${held ? "release" : "hold"} ${link}`)}>
+          {held ? "Release messages" : "Hold messages"}
         </Button>
         {reset !== null && (
           <Button small onClick={() => act(reset)}>
             <RotateCcw aria-hidden="true" />
-            As the lesson has it
+            Reset to default
           </Button>
         )}
       </div>

@@ -9,7 +9,7 @@ export function EventInspector({ id }: { readonly id: number }) {
   const lab = useLab();
   const wording = useWording();
   const row = useRun((run) => run.rows.find(id));
-  if (!row) return <p className={styles.quiet}>This event belongs to another future.</p>;
+  if (!row) return <p className={styles.quiet}>This event is on another branch.</p>;
   return (
     <>
       <header className={styles.head}>
@@ -21,11 +21,11 @@ export function EventInspector({ id }: { readonly id: number }) {
       </p>
       <div className={styles.buttons}>
         <Button small onClick={() => void lab.visit(id)}>
-          Go to this moment
+          Jump to event
         </Button>
         {row.node !== null && (
           <Button small onClick={() => lab.select({ is: "node", id: row.node ?? "" })}>
-            {`Look inside ${row.node}`}
+            {`Inspect ${row.node}`}
           </Button>
         )}
       </div>

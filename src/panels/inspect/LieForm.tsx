@@ -31,7 +31,7 @@ export function LieForm({ only }: LieFormProps) {
   };
   return (
     <form
-      aria-label="Lies"
+      aria-label="Forge messages"
       className={styles.lies}
       onSubmit={(event) => {
         event.preventDefault();
@@ -41,7 +41,7 @@ export function LieForm({ only }: LieFormProps) {
       <div className={styles.form}>
         {liars.length > 1 && (
           <label>
-            <span>Traitor</span>
+            <span>Byzantine node</span>
             <select
               value={liar}
               onChange={({ target }) => choose({ ...chosen, liar: target.value })}
@@ -97,7 +97,7 @@ export function LieForm({ only }: LieFormProps) {
           })}
       </div>
       <Button look="act" type="submit" disabled={lines.length === 0}>
-        Say this from now on
+        Apply
       </Button>
       {lines.length > 0 && <small>{lines.join("; ")}</small>}
     </form>

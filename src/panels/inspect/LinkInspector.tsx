@@ -36,24 +36,24 @@ export function LinkInspector({ from, to }: Ends) {
       </header>
       {recording ? (
         <p className={styles.quiet}>
-          A recording’s links cannot be changed. Each message says how long it took.
+          You can’t change links in a recording. Inspect a message to see its latency.
         </p>
       ) : (
         <>
           <div className={styles.buttons}>
             <Button small onClick={() => void lab.tryTo(`cut ${from}-${to}`)}>
               <Scissors aria-hidden="true" />
-              Cut both ways
+              Cut link
             </Button>
             {stalls && (
               <Button small title={STALL} onClick={() => void lab.tryTo(`stall ${from}-${to}`)}>
                 <Timer aria-hidden="true" />
-                Stall both ways
+                Stall link
               </Button>
             )}
             <Button small onClick={() => void lab.tryTo(`heal ${from}-${to}`)}>
               <Undo2 aria-hidden="true" />
-              Heal both ways
+              Heal link
             </Button>
           </div>
           {exists(from, to) && <Direction from={from} to={to} />}

@@ -30,28 +30,28 @@ export function MessageInspector({ id }: { readonly id: number }) {
       </header>
       <dl className={styles.fields}>
         <div>
-          <dt>from, to</dt>
+          <dt>Route</dt>
           <dd>
             {from} → {to}
           </dd>
         </div>
         <div>
-          <dt>sent</dt>
+          <dt>Sent</dt>
           <dd>{seconds(flight.sent)}</dd>
         </div>
         <div>
-          <dt>{waits === null ? "arrives" : "waits for"}</dt>
+          <dt>{waits === null ? "Arrives" : "Waiting for"}</dt>
           <dd>
             {waits === null
               ? `${seconds(flight.arrives)} (in ${brief(Math.max(0, flight.arrives - time))})`
-              : { hand: "your hand", node: to, retransmission: "a retransmission" }[waits]}
+              : { hand: "you to deliver it", node: to, retransmission: "a retransmission" }[waits]}
           </dd>
         </div>
       </dl>
       {isInReach(flight) && (
         <div className={styles.amounts}>
           <Amount
-            label="How far"
+            label="Progress"
             text={`${far}%`}
             hint="40%"
             onText={(text) =>
@@ -66,7 +66,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </div>
       )}
       <Acts
-        name="Act on this message"
+        name="Actions for this message"
         acts={manifest ? actsOn({ is: "message", id }, run, manifest) : []}
       />
       {isInReach(flight) && (
@@ -75,7 +75,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
             Delay by
           </Button>
           <select
-            aria-label="How long to delay it"
+            aria-label="Delay duration"
             value={delay}
             onChange={(event) => setDelay(Number(event.target.value))}
           >
@@ -88,7 +88,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </div>
       )}
       <section>
-        <h3>It says</h3>
+        <h3>Payload</h3>
         <dl className={styles.fields}>
           {view.fields.map((field) => (
             <div key={field.name}>
@@ -100,7 +100,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
       </section>
       <div className={styles.buttons}>
         <Button small onClick={() => lab.askWhy(flight.cause)}>
-          Why was it sent?
+          Show cause
         </Button>
       </div>
     </>
@@ -124,7 +124,7 @@ function Gone({ id }: { readonly id: number }) {
   const wording = useWording();
   const about: TraceRow[] = rows.all.filter((row) => row.message === id);
   const last = about.at(-1);
-  if (!last) return <p className={styles.quiet}>{`Message m${id} is not on its way now.`}</p>;
+  if (!last) return <p className={styles.quiet}>{`Message m${id} isn’t in flight right now.`}</p>;
   return (
     <>
       <header className={styles.head}>

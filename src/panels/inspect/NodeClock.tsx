@@ -58,20 +58,20 @@ export function NodeClock({ node }: { readonly node: NodeFrame }) {
   const offset = clockOffset(node, time);
   return (
     <section>
-      <h3>Its own clock</h3>
+      <h3>Local clock</h3>
       <dl className={styles.fields}>
         <div>
-          <dt>shows</dt>
+          <dt>Time</dt>
           <dd>{seconds(time + offset)}</dd>
         </div>
         <div>
-          <dt>away from true time</dt>
+          <dt>Offset</dt>
           <dd>{`${offset > 0 ? "+" : ""}${brief(offset)}`}</dd>
         </div>
       </dl>
       <div className={styles.amounts}>
-        <ClockOffset node={node} label="Set it off by" />
-        <ClockSpeed node={node} label="Speed (1 is true)" />
+        <ClockOffset node={node} label="Clock offset" />
+        <ClockSpeed node={node} label="Clock rate (1× is accurate)" />
       </div>
     </section>
   );

@@ -60,7 +60,7 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
       {/* Timers and slowness have their own places below. */}
       {acts && (
         <Acts
-          name={`Act on ${id}`}
+          name={`Actions for ${id}`}
           acts={actsOn({ is: "node", id }, run, manifest).filter(
             ({ kind }) => kind !== "fire" && kind !== "slow",
           )}
@@ -68,14 +68,14 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
       )}
       {acts && client && (
         <section>
-          <h3>Send by hand</h3>
+          <h3>Send a request</h3>
           <ClientForm clients={[id]} />
         </section>
       )}
       {acts && manifest.topics?.some(({ from }) => from.includes(id)) && (
         <section>
           <h3>
-            Lie by hand <small>what it tells to whom</small>
+            Forge messages <small>choose what each node is told</small>
           </h3>
           <LieForm key={id} only={[id]} />
         </section>

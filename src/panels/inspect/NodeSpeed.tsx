@@ -10,11 +10,11 @@ export function NodeSpeed({ node }: { readonly node: NodeFrame }) {
   return (
     <section>
       <h3>
-        Its speed <small>one thing after another</small>
+        Processing time <small>one event at a time</small>
       </h3>
       <div className={styles.amounts}>
         <Amount
-          label="For each message and timer"
+          label="Per event"
           text={duration(node.slow)}
           hint="50ms"
           onText={(text) => void lab.tryTo(`slow ${node.id} ${text}`)}

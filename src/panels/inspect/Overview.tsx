@@ -17,7 +17,8 @@ export function Overview() {
   return (
     <>
       <p className={styles.quiet}>
-        Click a node, a link or a message on the stage to look inside it, or choose a node here.
+        Pick a node below, or right-click or long-press a node, link, or message on the canvas and
+        choose “Inspect.”
       </p>
       <ul className={styles.nodes}>
         {few.map((card) => {
@@ -44,7 +45,7 @@ export function Overview() {
       <OfCrowd shown={few.length} all={cards.length} />
       {clients.length > 0 && !recording && (
         <section>
-          <h2 className={styles.title}>Send by hand</h2>
+          <h2 className={styles.title}>Send a request</h2>
           <ClientForm clients={clients.map((card) => card.id)} />
         </section>
       )}

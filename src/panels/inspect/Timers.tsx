@@ -4,6 +4,7 @@ import { useLab, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { brief } from "../times.ts";
 import styles from "./Inspect.module.css";
+import { timerName } from "../../text/timer-name.ts";
 
 /** The alarms that a node has set, running down. */
 export function Timers({ node }: { readonly node: NodeFrame }) {
@@ -17,16 +18,17 @@ export function Timers({ node }: { readonly node: NodeFrame }) {
         {node.timers.map((timer) => {
           const left = Math.max(0, timer.due - time);
           const share = left / Math.max(1, timer.due - timer.set);
+          const name = timerName(timer.label);
           return (
             <li key={`${timer.label} ${timer.due}`}>
-              <span>{timer.label}</span>
-              <meter min={0} max={1} value={share} aria-label={`${timer.label} runs down`} />
+              <span>{name}</span>
+              <meter min={0} max={1} value={share} aria-label={`Time left on ${name}`} />
               <span className={styles.number}>{brief(Math.round(left / 1_000) * 1_000)}</span>
               <Button
                 look="plain"
                 small
-                aria-label={`Let ${timer.label} ring now`}
-                title="Ring now"
+                aria-label={`Fire ${name} now`}
+                title="Fire now"
                 onClick={() => void lab.tryTo(`fire ${node.id} ${timer.label}`)}
               >
                 <BellRing aria-hidden="true" />

@@ -20,7 +20,7 @@ export function Answer({ of, lattice, operations, running, onShow }: AnswerProps
   const proof = of.verdict === null && of.answer === "no" ? provenBy(lattice, of) : null;
   const verdict = of.verdict ?? proof?.verdict ?? null;
   return (
-    <section aria-label={`${of.title}, the answer`} className={styles.answer}>
+    <section aria-label={`Result for ${of.title}`} className={styles.answer}>
       <h3 data-answer={of.answer}>
         <Sign aria-hidden="true" />
         {of.title}
@@ -30,10 +30,10 @@ export function Answer({ of, lattice, operations, running, onShow }: AnswerProps
         {of[wording]} <small>{of.source}</small>
       </p>
       {of.answer === "yes" && of.verdict === null && (
-        <p className={styles.quiet}>It follows from something stronger that holds.</p>
+        <p className={styles.quiet}>This holds because a stronger model holds.</p>
       )}
       {proof && (
-        <p className={styles.quiet}>{`It would imply “${proof.title}”, and that is broken:`}</p>
+        <p className={styles.quiet}>{`This model implies “${proof.title},” which is violated:`}</p>
       )}
       {verdict !== null && verdict[wording] !== "" && (
         <p className={styles.finding} data-answer={verdict.answer}>

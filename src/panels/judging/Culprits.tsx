@@ -16,7 +16,7 @@ export function Culprits({ verdict, operations, onShow }: CulpritsProps) {
     (id) => operations.find((op) => op.id === id) ?? [],
   );
   return (
-    <ol aria-label="Operations that prove it" className={styles.culprits}>
+    <ol aria-label="Evidence" className={styles.culprits}>
       {culprits.map((op) => (
         <li key={op.id} data-accused={op.id === verdict.last}>
           <Button small title="Show this operation" onClick={() => onShow(op)}>

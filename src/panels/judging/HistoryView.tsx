@@ -26,21 +26,21 @@ export function HistoryView() {
   const lattice = standing?.lattice ?? [];
   const chosen = chosenOf(lattice, question);
   if (failed !== null) return <p className={styles.empty}>{failed}</p>;
-  if (!standing) return <p className={styles.empty}>Judging…</p>;
+  if (!standing) return <p className={styles.empty}>Checking…</p>;
   const { operations, of } = standing.excerpt;
   if (operations.length === 0)
-    return <p className={styles.empty}>No client has asked for anything yet.</p>;
+    return <p className={styles.empty}>No client has sent a request yet.</p>;
   const verdict = chosen ? proofOf(lattice, chosen) : null;
   const faults = recording?.disturbances
     .filter(({ from }) => from <= time)
     .map(({ label, ...span }) => ({ label, from: 0, to: null, time: span }));
   return (
-    <div ref={here} role="region" aria-label="History" className={styles.history}>
+    <div ref={here} role="region" aria-label="Client history" className={styles.history}>
       <div className={styles.head}>
         {chosen ? (
           <>
             <label className={styles.question}>
-              <span>Is it</span>
+              <span>Consistency model</span>
               <select
                 value={chosen.consistency}
                 onChange={(event) => lab.setQuestion(event.target.value as Consistency)}
@@ -58,7 +58,7 @@ export function HistoryView() {
           </>
         ) : (
           <p className={styles.sentence}>
-            No model knows these operations, so they are not judged.
+            These operations don’t match any data type, so they can’t be checked.
           </p>
         )}
         {of > operations.length && (
@@ -85,9 +85,9 @@ export function HistoryView() {
 }
 
 const KEPT = {
-  yes: "Yes: every answer so far can be explained. Numbers on the bars are an order that does.",
+  yes: "Yes. Every response so far is valid in the order numbered on the bars.",
   no: "No.",
-  unknown: "That is not known.",
+  unknown: "Unknown.",
 } as const;
 
 /** The run's playhead over the bars. It follows every frame, past React. */

@@ -25,7 +25,7 @@ export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
           />
         ))}
       </svg>
-      <ul aria-label="Consistency models, the strongest first">
+      <ul aria-label="Consistency models, strongest first">
         {lattice.map((each) => {
           const { left, top } = placeOf(each);
           const Sign = SIGN[each.answer];

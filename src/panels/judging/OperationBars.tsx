@@ -176,8 +176,8 @@ function describeBar({ op, culprit, order }: Bar, accused: boolean): string {
     );
   }
   if (lineOf(op) > 0) parts.push(`line ${lineOf(op)}`);
-  if (culprit !== null) parts.push(`number ${culprit} of what proves it`);
-  if (accused) parts.push("the answer that cannot be explained");
-  if (order !== null) parts.push(`number ${order} in the order that explains everything`);
+  if (culprit !== null) parts.push(`number ${culprit} in the evidence`);
+  if (accused) parts.push("the response that can’t be explained");
+  if (order !== null) parts.push(`number ${order} in a valid order`);
   return parts.join(", ");
 }

@@ -27,14 +27,14 @@ export function RunLattice() {
       {failed !== null && <p className={styles.quiet}>{failed}</p>}
       {standing && lattice.length === 0 && (
         <p className={styles.quiet}>
-          There is no client history to judge here. Consistency models are about shared data, and
-          clients have asked for something else.
+          There’s no client history to check. Consistency models apply to shared data, and these
+          clients make other kinds of requests.
         </p>
       )}
       {lattice.length > 0 && standing?.completed === 0 && (
         <p className={styles.quiet}>
-          No client has had an answer yet. Which consistency models a run has shows in what clients
-          are told.
+          No client has received a response yet. Consistency is checked against the responses that
+          clients get.
         </p>
       )}
       {standing && chosen && standing.completed > 0 && (
@@ -61,7 +61,7 @@ export function RunLattice() {
             className={styles.open ?? ""}
             onClick={() => lab.showProof(chosen.consistency)}
           >
-            Show the operations as bars
+            Show client history
           </Button>
         </>
       )}

@@ -14,7 +14,7 @@ export function Tried({ verdict, operations }: TriedProps) {
   const tried = verdict.tried?.filter((order) => order.length > 0) ?? [];
   if (tried.length === 0) return null;
   return (
-    <section aria-label="Orders that were tried" className={styles.tried}>
+    <section aria-label="Orders tried" className={styles.tried}>
       {tried.map((order, i) => {
         const left = (verdict.culprits ?? []).filter((id) => !order.includes(id));
         return (

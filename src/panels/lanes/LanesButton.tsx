@@ -12,8 +12,8 @@ export function LanesButton() {
       look="plain"
       small
       aria-haspopup="dialog"
-      aria-label={`${count} futures of this run`}
-      title="The futures of this run: go over, name, compare, delete"
+      aria-label={`Branches (${count})`}
+      title="Switch, rename, compare, or delete branches"
       onClick={() => lab.setOverlay("lanes")}
     >
       <GitFork aria-hidden="true" />

@@ -6,6 +6,7 @@ import { Button } from "../parts/Button.tsx";
 import { Dialog } from "../parts/Dialog.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Lanes.module.css";
+import { plural } from "../../text/plural.ts";
 
 /** Every future of this run: go over to it, name it, compare it, let it go. */
 export function LanesDialog() {
@@ -16,10 +17,11 @@ export function LanesDialog() {
   const lanes = told.map((lane) => (lane.current ? { ...lane, end: played } : lane));
   const end = Math.max(1, ...lanes.map((lane) => lane.end));
   return (
-    <Dialog title="Futures of this run" onClose={() => lab.setOverlay(null)}>
+    <Dialog title="Branches" onClose={() => lab.setOverlay(null)}>
       <div className={styles.lanes}>
         <p>
-          An action in the past begins a new future. The old one stays here, and can be returned to.
+          When you rewind and do something different, you create a new branch. You can switch back
+          to the old one at any time.
         </p>
         <ul>
           {lanes.toReversed().map((lane) => (
@@ -39,9 +41,9 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
       <Name key={lane.label} lane={lane} />
       <span className={styles.about}>
         {[
-          lane.parent === null ? "from the start" : `parts at ${seconds(lane.from)}`,
+          lane.parent === null ? "from the start" : `branched at ${seconds(lane.from)}`,
           `played to ${seconds(lane.end)}`,
-          count === 0 ? "nothing done" : `${count} done by hand`,
+          count === 0 ? "no actions" : plural(count, "{n} action", "{n} actions"),
         ].join(", ")}
       </span>
       <span className={styles.bar} aria-hidden="true">
@@ -54,7 +56,7 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
       </span>
       <span className={styles.buttons}>
         {lane.current ? (
-          <strong>on the stage</strong>
+          <strong>Current branch</strong>
         ) : (
           <>
             <Button
@@ -64,14 +66,14 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
                 lab.setOverlay(null);
               }}
             >
-              Go there
+              Switch to branch
             </Button>
             <Button
               small
               onClick={() => {
                 lab.compare({
                   beside: { lane: lane.id },
-                  left: "this future",
+                  left: "this branch",
                   right: lane.label,
                 });
                 lab.setOverlay(null);
@@ -83,8 +85,8 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
             <Button
               small
               look="plain"
-              aria-label={`Delete the future ${lane.label}`}
-              title="Delete this future"
+              aria-label={`Delete branch: ${lane.label}`}
+              title="Delete branch"
               onClick={() => void lab.dropLane(lane.id)}
             >
               <Trash2 aria-hidden="true" />
@@ -111,8 +113,8 @@ function Name({ lane }: { readonly lane: LaneFrame }) {
       }}
     >
       <input
-        aria-label={`Name of the future ${lane.label}`}
-        title="Write over it to give it a name"
+        aria-label={`Branch name: ${lane.label}`}
+        title="Type to rename this branch"
         maxLength={60}
         value={name}
         onChange={(event) => setName(event.target.value)}

@@ -16,7 +16,7 @@ export function JoinDialog() {
     <Dialog title="Open this on your phone" onClose={() => lab.setOverlay(null)}>
       <div className={styles.join}>
         {error !== null && <p role="alert">{error}</p>}
-        {hash !== null && <QrCode hash={hash} label="QR code of what is on the screen" />}
+        {hash !== null && <QrCode hash={hash} label="QR code for the current view" />}
         {hash !== null && address.length <= TYPED && <p>{address}</p>}
       </div>
     </Dialog>

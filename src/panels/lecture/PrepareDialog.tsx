@@ -20,14 +20,14 @@ export function PrepareDialog() {
   const inScenes = usePage((page) => page.place.is === "scenes");
   const playList = useStore(reading.state, (state) => state.playList);
   const [status, setStatus] = useState(
-    "The link opens the presentation here, with your captions. A bookmark does the same.",
+    "This link opens the presentation at this step, with your captions. You can also bookmark it.",
   );
   const { hash, error } = useLink("lecturer");
   const address = hash === null ? "" : addressOf(hash);
   const caption = ownCaption(lab);
   const close = (): void => lab.setOverlay(null);
   return (
-    <Dialog title="Prepare the lecture" onClose={close}>
+    <Dialog title="Presentation settings" onClose={close}>
       <form
         className={styles.prepare}
         onSubmit={(event) => {
@@ -37,7 +37,7 @@ export function PrepareDialog() {
       >
         {caption && (
           <label>
-            Your own caption for this stop
+            Your caption for this step
             <input
               data-first
               maxLength={LONGEST_CAPTION}
@@ -48,7 +48,7 @@ export function PrepareDialog() {
         )}
         {inScenes && (
           <Switch on={playList} onChange={(on) => reading.state.setState({ playList: on })}>
-            Play only the moments on the teacher’s sheet
+            Play only the steps in the teaching notes
           </Switch>
         )}
         <label>
@@ -59,7 +59,7 @@ export function PrepareDialog() {
         <div>
           <Button
             disabled={hash === null}
-            onClick={() => void copied(address, "The link is copied.").then(setStatus)}
+            onClick={() => void copied(address, "Link copied.").then(setStatus)}
           >
             <Copy aria-hidden="true" />
             Copy link

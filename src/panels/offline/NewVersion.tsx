@@ -12,7 +12,7 @@ export function NewVersion() {
   return (
     <div role="status" className={styles.offer}>
       <RefreshCw aria-hidden="true" />
-      <p>A new version is ready. Reload when you like: your run stays open.</p>
+      <p>A new version is available. Reloading won’t lose your run.</p>
       <Button look="act" small onClick={() => void reloadIntoRun(lab)}>
         Reload
       </Button>

@@ -147,7 +147,7 @@ function Numbers({ plot }: { readonly plot: Plot }) {
   );
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>Numbers</summary>
+      <summary>Data table</summary>
       {open && (
         <table>
           <thead>

@@ -9,10 +9,9 @@ import styles from "./Plots.module.css";
 export function Plots() {
   const plots = usePlots();
   if (!plots) return null;
-  if (plots.length === 0)
-    return <p className={styles.quiet}>Nothing is measured as a curve here.</p>;
+  if (plots.length === 0) return <p className={styles.quiet}>This lab has no charts.</p>;
   return (
-    <ScrollRegion label="Curves" className={styles.plots}>
+    <ScrollRegion label="Charts" className={styles.plots}>
       {plots.map((plot) => (
         <Curves key={plot.id} plot={plot} />
       ))}

@@ -19,8 +19,8 @@ export function About({ recording }: { readonly recording: RecordingFacts }) {
           {date && `, recorded ${date}`}
         </p>
         {what && <p>{what}</p>}
-        <Section heading="What one would guess" paragraphs={[guess]} />
-        <Section heading="What was seen" paragraphs={[seen]} />
+        <Section heading="Expected" paragraphs={[guess]} />
+        <Section heading="Observed" paragraphs={[seen]} />
         {differences && <Differences {...differences} product={recording.product} />}
         {settings.length > 0 && (
           <>
@@ -63,12 +63,12 @@ type DifferencesProps = NonNullable<RecordingFacts["differences"]> & { readonly 
 function Differences({ rows, paragraphs, product }: DifferencesProps) {
   return (
     <>
-      <h3>Beside the simulation</h3>
+      <h3>Compared with the simulation</h3>
       <table className={styles.differences}>
         <thead>
           <tr>
             <th scope="col">
-              <span className="hidden">What is measured</span>
+              <span className="hidden">Metric</span>
             </th>
             <th scope="col">{product}</th>
             <th scope="col">Simulation</th>

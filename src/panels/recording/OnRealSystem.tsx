@@ -13,7 +13,7 @@ interface OnRealSystemProps {
 export function OnRealSystem({ lesson, but }: OnRealSystemProps) {
   const recordings = recordingsOf(lesson).filter(({ title }) => title !== but);
   if (recordings.length === 0) return null;
-  const heading = but === undefined ? "On a real system" : "Other recordings";
+  const heading = but === undefined ? "Real-world recordings" : "Other recordings";
   return (
     <nav aria-label={heading} className={styles.list}>
       <p>{heading}</p>

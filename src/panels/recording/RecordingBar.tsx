@@ -15,7 +15,7 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
   return (
     <div role="group" aria-label="Controls" className={styles.bar}>
       <p>
-        <strong>{recording.title}</strong> A recording cannot be changed or searched.
+        <strong>{recording.title}</strong> You can’t change or search a recording.
       </p>
       {twinned && (
         <>
@@ -25,14 +25,14 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
             onClick={() => lab.compare(compared ? null : BESIDE_TWIN)}
           >
             <Columns2 aria-hidden="true" />
-            Beside the simulation
+            Compare with simulation
           </Button>
           <Button small onClick={() => void lab.openTwin()}>
-            Experiment with the simulation
+            Open in the lab
           </Button>
         </>
       )}
-      {!twinned && card && <a href={linkToLaboratory(card.id)}>To the simulation</a>}
+      {!twinned && card && <a href={linkToLaboratory(card.id)}>Open in the lab</a>}
     </div>
   );
 }

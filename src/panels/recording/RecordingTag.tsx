@@ -9,7 +9,7 @@ export function RecordingTag({ recording }: { readonly recording: RecordingFacts
       <strong>{`A recording, not a simulation: ${systemOf(recording)}.`}</strong>{" "}
       <span>
         {isStretched(recording) && `Messages are slowed to ${roughly(recording.stretch)}.`}
-        {!recording.timed && "Times only show the order."}
+        {!recording.timed && "Times show only the order of events."}
       </span>
     </p>
   );

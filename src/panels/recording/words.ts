@@ -20,7 +20,8 @@ export function isStretched({ timed, usual }: RecordingFacts): boolean {
 /** How far the times on the page are the recorded ones. */
 export function timesOf(recording: RecordingFacts): string {
   const { timed, usual, stretch } = recording;
-  if (!timed) return "The source has no times. Those on this page only show what came first.";
+  if (!timed)
+    return "The source has no timestamps, so the times on this page show only the order of events.";
   if (!isStretched(recording)) return "";
-  return `A fast message took about ${roughly(usual!)}. The stage shows it for ${roughly(stretch)}, so an answer may set out while its request is still drawn. The log and the diagrams have the recorded times.`;
+  return `A fast message took about ${roughly(usual!)}. The canvas shows it for ${roughly(stretch)}, so a response may leave while its request still appears to be in flight. The event log and diagrams use the recorded times.`;
 }

@@ -23,30 +23,30 @@ export function Reference({ lesson, section }: ReferenceProps) {
     return (
       <main className={styles.reference}>
         <article className={styles.page}>
-          <h1>No such reference</h1>
+          <h1>Lesson not found</h1>
           <p role="alert">{`There is no lesson “${lesson.slice(0, 60)}”.`}</p>
           <p>
-            <a href="#/">To all lessons</a>
+            <a href="#/">All lessons</a>
           </p>
         </article>
       </main>
     );
   const ways = (
     <>
-      <a href={linkTo(lesson, null)}>The lesson</a>
-      <a href={linkToLaboratory(lesson)}>Its laboratory</a>
+      <a href={linkTo(lesson, null)}>Open lesson</a>
+      <a href={linkToLaboratory(lesson)}>Open lab</a>
     </>
   );
   return (
     <main className={styles.reference}>
       <article className={styles.page}>
         <header>
-          <p className={styles.kind}>Reference for experts</p>
+          <p className={styles.kind}>Deep dive</p>
           <h1>{card.title}</h1>
           <nav aria-label="About this lesson">{ways}</nav>
         </header>
         <OnRealSystem lesson={lesson} />
-        <Part fallback={<p>Turning to the page…</p>}>
+        <Part fallback={<p>Loading…</p>}>
           <Sections fetched={text} section={section} />
         </Part>
 

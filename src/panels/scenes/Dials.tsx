@@ -13,8 +13,8 @@ export function Dials({ tools }: { readonly tools: readonly string[] }) {
   if (node && (may("clock") || may("drift")))
     return (
       <div className={inspect.amounts} role="group" aria-label={node.id}>
-        {may("clock") && <ClockOffset node={node} label={`${node.id}’s clock, set off by`} />}
-        {may("drift") && <ClockSpeed node={node} label={`Speed of ${node.id}’s clock`} />}
+        {may("clock") && <ClockOffset node={node} label={`Clock offset for ${node.id}`} />}
+        {may("drift") && <ClockSpeed node={node} label={`Clock rate for ${node.id}`} />}
       </div>
     );
   if (chosen?.is !== "link" || !may("latency")) return null;
@@ -26,7 +26,7 @@ export function Dials({ tools }: { readonly tools: readonly string[] }) {
   return (
     <div className={inspect.amounts} role="group" aria-label={`${from} – ${to}`}>
       {ways.map((way) => (
-        <Latency key={way.from} {...way} label={`${way.from} → ${way.to} takes`} />
+        <Latency key={way.from} {...way} label={`Latency ${way.from} → ${way.to}`} />
       ))}
     </div>
   );

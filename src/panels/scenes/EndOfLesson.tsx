@@ -17,10 +17,10 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
   return (
     <>
       <p className={styles.where}>{lesson.title}</p>
-      <h2>Remember this</h2>
+      <h2>Key takeaways</h2>
       <Text html={lesson.remember} />
       {id !== null && <OnRealSystem lesson={id} />}
-      <h2>Exam questions</h2>
+      <h2>Practice questions</h2>
       {lesson.exam.map(({ question, answer }) => (
         <details key={question} className={styles.exam}>
           <summary>
@@ -32,7 +32,7 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
       {id !== null && (
         <p>
           <a className={styles.further} href={linkToReference(id)}>
-            Reference for experts
+            Deep dive
           </a>
         </p>
       )}

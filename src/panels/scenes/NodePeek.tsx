@@ -23,7 +23,7 @@ export function NodePeek({ acts }: NodePeekProps) {
     <section
       className={styles.peek}
       data-right={place && place.x < 0.5}
-      aria-label={`Inside ${node}`}
+      aria-label={`Inspect ${node}`}
     >
       <button
         type="button"

@@ -4,6 +4,8 @@ import { useStore } from "zustand";
 import { useLab, usePhase, useRun } from "../lab-context.ts";
 import styles from "./SceneCaption.module.css";
 import { useReading } from "./use-reading.ts";
+import { clickWord } from "./click-word.ts";
+import { Text } from "./Text.tsx";
 
 interface SceneCaptionProps {
   /** A lecturer's buttons; null while nothing is presented. */
@@ -48,16 +50,16 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
         </button>
         {!over && (
           <button type="button" className={styles.again} onClick={() => void reading.again()}>
-            Again, slower
+            Replay slowly
           </button>
         )}
         {over ? (
           <button type="button" className={styles.again} onClick={() => void reading.goTo(0)}>
-            From the beginning
+            Restart lesson
           </button>
         ) : asks ? (
           <button type="button" className={styles.back} onClick={next}>
-            Show me
+            Show answer
           </button>
         ) : (
           <button type="button" className={styles.next} onClick={next}>
@@ -80,6 +82,7 @@ function TurnSteps() {
   const reading = useReading();
   const standing = useStore(reading.state, ({ turn }) => turn?.standing ?? null);
   const ends = useStore(reading.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
+  const task = useStore(reading.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.task);
   const began = useStore(reading.state, ({ turn }) => turn?.began ?? 0);
   const late = useRun((run) => ends !== undefined && run.time > ends);
   const passed = useRun((run) => Math.min(1, (run.time - began) / ((ends ?? run.end) - began)));
@@ -91,17 +94,22 @@ function TurnSteps() {
   }, [failed, lab]);
   const acted = failed && reading.lastAction !== null;
   const told = met
-    ? "Done!"
+    ? "Solved!"
     : failed
       ? acted
-        ? "Too late? Go back and do it a moment earlier, or do something else."
-        : "Nothing was done. Start again, and act while the run plays."
+        ? "That didn’t work. Try again."
+        : "You didn’t change anything. Try again."
       : playing
-        ? "The run plays. Act whenever you like."
-        : "Do something, then let the run go on.";
+        ? "Running. You can act at any time."
+        : `Make your move, then ${clickWord().toLowerCase()} Play.`;
   return (
     <div className={styles.under}>
-      <p className={styles.caption} role="status">
+      {!met && !failed && task !== undefined && (
+        <div className={styles.task}>
+          <Text html={task} />
+        </div>
+      )}
+      <p className={met || failed ? styles.caption : styles.prompt} role="status">
         {told}
       </p>
       <div className={styles.left} data-done={met} aria-hidden="true">
@@ -110,16 +118,16 @@ function TurnSteps() {
       <div className={styles.steps}>
         <button type="button" className={styles.back} onClick={() => void reading.restore()}>
           <ChevronLeft aria-hidden="true" />
-          To the scene
+          Back to lesson
         </button>
         {failed ? (
           <button type="button" className={styles.again} onClick={() => void reading.showHow()}>
-            Show me how
+            Show solution
           </button>
         ) : (
           <button type="button" className={styles.again} onClick={() => void reading.takeTurn()}>
             <RotateCcw aria-hidden="true" />
-            Start again
+            Try again
           </button>
         )}
         {met ? (
@@ -129,7 +137,7 @@ function TurnSteps() {
         ) : failed ? (
           <button type="button" className={styles.next} onClick={() => void reading.goBack()}>
             <RotateCcw aria-hidden="true" />
-            {acted ? "Go back" : "Start again"}
+            {acted ? "Rewind" : "Try again"}
           </button>
         ) : (
           <button type="button" className={styles.next} onClick={() => lab.toggle()}>

@@ -22,7 +22,7 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
   };
   return (
     <header className={styles.header}>
-      <a className={styles.home} href="#/" aria-label="Netsplit, to all lessons">
+      <a className={styles.home} href="#/" aria-label="Netsplit home">
         <Logo />
       </a>
       <h1>{lesson?.title ?? title}</h1>

@@ -36,7 +36,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
       <aside ref={pane} className={styles.pane} aria-label="Explanation">
         {brief ? (
           <>
-            <h2>Remember this</h2>
+            <h2>Key takeaways</h2>
             <Text html={lesson.remember} />
           </>
         ) : (
@@ -75,7 +75,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
       {turn && <Figures />}
       {level === "expert" && !brief && id !== null && (
         <p className={styles.reference}>
-          <a href={linkToReference(id)}>Reference for experts</a>
+          <a href={linkToReference(id)}>Deep dive</a>
         </p>
       )}
     </aside>

@@ -12,33 +12,34 @@ import { Part } from "../parts/Part.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 import { useReading } from "./use-reading.ts";
+import { clickWord } from "./click-word.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
 const LieForm = lazy(() =>
   import("../inspect/LieForm.tsx").then((file) => ({ default: file.LieForm })),
 );
 
-/** What a tool on the stage asks of a hand. */
+/** The instruction for each tool that is used on the canvas. */
 const HOW: Readonly<Record<string, string>> = {
-  cut: "Press a link to cut it.",
-  stall: "Press a link to stall it.",
-  "stall |": "Draw a line between the nodes to stall the links across it.",
-  heal: "Press a link that is cut to repair it.",
-  crash: "Press a node to crash it.",
-  restart: "Press a node that is down to restart it.",
-  pause: "Press a node to pause it.",
-  resume: "Press a paused node to let it go on.",
-  partition: "Draw a line between the nodes.",
-  fire: "Press a node to let its timer ring.",
-  "fire to": "Press a node and choose to whom it sends.",
-  deliver: "Press a message to deliver it at once.",
-  drop: "Press a message to lose it.",
-  duplicate: "Press a message to double it.",
-  traitor: "Press a node to make it a traitor.",
-  latency: "Press a link to change how long its messages take.",
-  clock: "Press a node to set its clock.",
-  drift: "Press a node to change the speed of its clock.",
-  slow: "Press a node to make it slow.",
+  cut: "Click a link to cut it.",
+  stall: "Click a link to stall it.",
+  "stall |": "Drag between nodes to stall the links you cross.",
+  heal: "Click a cut link to heal it.",
+  crash: "Click a node to crash it.",
+  restart: "Click a crashed node to restart it.",
+  pause: "Click a node to pause it.",
+  resume: "Click a paused node to resume it.",
+  partition: "Drag between nodes to partition the network.",
+  fire: "Click a node to fire its timer.",
+  "fire to": "Click a node, then pick a recipient.",
+  deliver: "Click a message to deliver it now.",
+  drop: "Click a message to drop it.",
+  duplicate: "Click a message to duplicate it.",
+  traitor: "Click a node to make it Byzantine.",
+  latency: "Click a link to change its latency.",
+  clock: "Click a node to set its clock.",
+  drift: "Click a node to change its clock rate.",
+  slow: "Click a node to slow it down.",
 };
 
 /** The reader's own turn: one line that says what to bring about, and the tools that it takes. */
@@ -115,7 +116,7 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Turn }) {
   const clients = manifest.nodes.filter(({ id, kind }) => kind === "client" && shown.has(id));
   const hints = tools.flatMap((tool) => {
     const chance = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
-    if (chance) return `Press a node to let it ${chance.action}.`;
+    if (chance) return `Click a node to have it ${chance.action}.`;
     return HOW[tool] ?? HOW[tool.split(" ")[0]!] ?? [];
   });
   return (
@@ -146,12 +147,12 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Turn }) {
         </Part>
       )}
       {tools.includes("heal") && (
-        <Button onClick={() => void lab.tryTo("heal")}>Repair all links</Button>
+        <Button onClick={() => void lab.tryTo("heal")}>Heal all links</Button>
       )}
       {(tools.includes("partition") || tools.includes("stall |")) && (
-        <Button onClick={() => lab.setOverlay("partition")}>Choose the sides from a list</Button>
+        <Button onClick={() => lab.setOverlay("partition")}>Pick nodes…</Button>
       )}
-      {hints.length > 0 && <p>{hints.join(" ")}</p>}
+      {hints.length > 0 && <p>{hints.join(" ").replaceAll("Click", clickWord())}</p>}
       <Part>
         <Dials tools={tools} />
       </Part>

@@ -19,19 +19,19 @@ export function FindBadRun() {
   }, []);
   const { found, phase } = searching;
   return (
-    <ScrollRegion label="Find a bad run" className={styles.search}>
+    <ScrollRegion label="Find a counterexample" className={styles.search}>
       <h2 ref={heading} tabIndex={-1}>
-        Find a bad run
+        Find a counterexample
       </h2>
       <p className={styles.quiet}>
-        {`Plays thousands of runs, each with other faults at other moments, until one breaks a promise: ${promises.map(({ title }) => title).join(", ")}.`}
+        {`Tries thousands of runs with different faults and timing until one violates a guarantee: ${promises.map(({ title }) => title).join(", ")}.`}
       </p>
       <Settings />
       {found === null || phase !== "over" ? (
         <SearchForm searching={searching} />
       ) : (
         <details>
-          <summary>Search again, otherwise</summary>
+          <summary>Change settings and search again</summary>
           <SearchForm searching={searching} />
         </details>
       )}

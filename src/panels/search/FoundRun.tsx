@@ -36,17 +36,17 @@ export function FoundRun({ found, searching }: FoundRunProps) {
   const now = showing ? story.steps.findLastIndex((step) => step.at <= time) : -1;
   const name = scriptName(lesson ?? "netsplit", searching.choices?.seed ?? 1);
   return (
-    <section aria-label="The bad run" className={styles.found}>
+    <section aria-label="Counterexample" className={styles.found}>
       <h3>
         <OctagonAlert aria-hidden="true" />
-        {found.promised ? "Promise broken" : "Not promised, and not kept"}: {found.title}
+        {found.promised ? "Guarantee violated" : "Violated (expected in this mode)"}: {found.title}
       </h3>
       <p className={styles.verdict}>{found[wording]}</p>
       <p className={styles.quiet}>
         {[
           interventions === 0
-            ? "Nothing is done to it"
-            : plural(interventions, "{n} intervention", "{n} interventions"),
+            ? "No actions needed"
+            : plural(interventions, "{n} action", "{n} actions"),
           plural(events, "{n} event", "{n} events"),
         ].join(", ")}
         {over && explored
@@ -73,7 +73,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
           }}
         >
           <Play aria-hidden="true" />
-          Play it
+          Replay
         </Button>
         {searching.own && (
           <Button onClick={() => void search.back()}>
@@ -99,7 +99,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
           Save script
         </Button>
         {over && interventions > 1 && (
-          <Button onClick={() => search.searchOn()}>Search on for a shorter one</Button>
+          <Button onClick={() => search.searchOn()}>Find a shorter one</Button>
         )}
       </div>
       <p role="status" className={styles.quiet}>

@@ -20,19 +20,19 @@ interface MethodCard {
 
 const methods = (): Readonly<Record<Method, MethodCard>> => ({
   both: {
-    label: "Both",
-    word: "both",
-    help: "Random walks first; where the lesson is small enough, then every order that there is.",
+    label: "Auto",
+    word: "auto",
+    help: "Starts with random runs, then tries every order of events if the system is small enough.",
   },
   walks: {
-    label: "Random walks",
-    word: "random walks",
-    help: "Each run draws its own faults and moments. Finds deep disasters, proves nothing.",
+    label: "Random",
+    word: "random",
+    help: "Picks faults and timing at random. It can find deep bugs, but it can’t prove there are none.",
   },
   exhaustive: {
     label: "Exhaustive",
     word: "exhaustive",
-    help: "Every order of events, the shortest first. Finds the shortest disaster, where it ends in time.",
+    help: "Tries every order of events, shortest first. Given enough time, it finds the shortest counterexample.",
   },
 });
 
@@ -49,7 +49,7 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
   if (!choices) {
     return (
       <p role="status" className={styles.quiet}>
-        {searching.refusal ?? "Fetching the search…"}
+        {searching.refusal ?? "Loading…"}
       </p>
     );
   }
@@ -84,16 +84,16 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
           name="Search"
           choices={[
             { value: "start", label: "From the start" },
-            { value: "now", label: `From ${seconds(time, 1)} on`, title: "From this moment" },
+            { value: "now", label: "From current time", title: `Start at ${seconds(time, 1)}` },
           ]}
           value={choices.from}
           onChange={(from) => search.choose({ from })}
         />
         <details>
           <summary>
-            <span>What may happen</span> <small>{tellAllowance(choices.allowance)}</small>
+            <span>Allowed faults</span> <small>{tellAllowance(choices.allowance)}</small>
           </summary>
-          <div role="group" aria-label="At most so many of each" className={styles.numbers}>
+          <div role="group" aria-label="Maximum" className={styles.numbers}>
             {ALLOWANCES.filter(({ key }) => traitors || key !== "betrayals").map(
               ({ key, label, help }) =>
                 field(key, label, choices.allowance[key as keyof Allowance], help),
@@ -102,14 +102,14 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
         </details>
         <details>
           <summary>
-            <span>How</span>{" "}
+            <span>Strategy</span>{" "}
             <small>
               {`${known[choices.method].word}, ${choices.seconds} s, seed ${choices.seed}`}
             </small>
           </summary>
           <Segmented
             wide
-            name="Method"
+            name="Strategy"
             choices={(Object.keys(known) as Method[]).map((value) => ({
               value,
               label: known[value].label,
@@ -119,8 +119,8 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
           />
           <p className={styles.quiet}>{known[choices.method].help}</p>
           <div className={styles.numbers}>
-            {field("seconds", "Seconds", choices.seconds, "How long it may search")}
-            {field("seed", "Seed", choices.seed, "Another seed draws other runs")}
+            {field("seconds", "Time limit", choices.seconds, "How long to search, in seconds")}
+            {field("seed", "Seed", choices.seed, "A different seed tries different runs")}
           </div>
         </details>
       </fieldset>

@@ -10,9 +10,9 @@ const POLITE = 10_000;
 /** What it is at. */
 function doing(phase: NonNullable<Searching["progress"]>["phase"]): string {
   return {
-    walks: "Walking at random…",
+    walks: "Trying random runs…",
     exhaustive: "Trying every order…",
-    shrinking: "Found one; making it shorter…",
+    shrinking: "Found one. Shortening it…",
   }[phase];
 }
 
@@ -32,10 +32,10 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
             <small>
               {[
                 plural(workers, "{n} worker", "{n} workers"),
-                ...(shortening ? ["for a shorter one"] : []),
+                ...(shortening ? ["looking for a shorter one"] : []),
                 ...(progress?.best == null
                   ? []
-                  : [plural(progress.best, "now {n} intervention", "now {n} interventions")]),
+                  : [plural(progress.best, "best so far: {n} action", "best so far: {n} actions")]),
               ].join(", ")}
             </small>
           </p>
@@ -48,15 +48,15 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
             <Count name="runs" value={numeral(explored?.runs ?? 0)} />
             <Count name="states" value={numeral(explored?.states ?? 0)} />
             <Count
-              name="states a second"
+              name="states per second"
               value={numeral(Math.round((explored?.states ?? 0) / Math.max(wall, 0.25)))}
             />
             <Count
-              name="steps a second"
+              name="steps per second"
               value={numeral(Math.round((explored?.steps ?? 0) / Math.max(wall, 0.25)))}
             />
             {explored !== null && explored.depth > 0 && (
-              <Count name="all tried to depth" value={numeral(explored.depth)} />
+              <Count name="exhaustive to depth" value={numeral(explored.depth)} />
             )}
             <Count name="time" value={`${wall.toFixed(0)} of ${choices.seconds} s`} />
           </dl>
@@ -68,14 +68,14 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
         </p>
       ))}
       {phase === "over" && (found === null || shortening) && (
-        <section aria-label="What was explored" className={styles.nothing}>
+        <section aria-label="Search statistics" className={styles.nothing}>
           <h3>{sentence}</h3>
           {explored && choices && (
             <p>
               {plural(
                 explored.runs,
-                `Looked at {n} run and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in all, with ${tellAllowance(choices.allowance)}.`,
-                `Looked at {n} runs and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in all, with ${tellAllowance(choices.allowance)}.`,
+                `Explored {n} run and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${tellAllowance(choices.allowance)}.`,
+                `Explored {n} runs and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${tellAllowance(choices.allowance)}.`,
               )}
               {explored.depth > 0 &&
                 ` ${`Every order of events was tried to a depth of ${numeral(explored.depth)}.`}`}
@@ -84,8 +84,8 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
           {found === null && (
             <p className={styles.quiet}>
               {explored?.complete
-                ? "Under one seed every order of events within this allowance was tried. Of more faults, longer runs and other timings that says nothing."
-                : "That is no proof: a bad run may lie where nobody has looked. Allow more, search longer, or take another seed."}
+                ? "The search tried every order of events for this seed and these fault limits. More faults, longer runs, or different timing could still cause a violation."
+                : "This isn’t a proof, because the search may have missed a counterexample. Allow more faults, search longer, or try another seed."}
             </p>
           )}
         </section>
@@ -105,15 +105,15 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
 }
 
 function endOf({ found, stopped, shortening, took, choices }: Searching): string {
-  if (found !== null && !shortening) return `Found a run that breaks “${found.title}”.`;
+  if (found !== null && !shortening) return `Found a run that violates “${found.title}.”`;
   if (stopped)
     return shortening
-      ? "Stopped. No shorter one was found so far."
-      : "Stopped. Nothing was found so far.";
+      ? "Stopped before finding a shorter one."
+      : "Stopped before finding a counterexample.";
   const seconds = Math.round(Math.min(took / 1_000, choices?.seconds ?? 0));
   return shortening
     ? `No shorter one was found in ${seconds} s.`
-    : `Nothing was found in ${seconds} s.`;
+    : `No counterexample was found in ${seconds} s.`;
 }
 
 function Count({ name, value }: { readonly name: string; readonly value: string }) {

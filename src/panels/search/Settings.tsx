@@ -25,7 +25,7 @@ export function Settings() {
       {changed.length > 0 && <p className={styles.quiet}>{changed.join(", ")}.</p>}
       {off.length > 0 ? (
         <p>
-          Without{" "}
+          Turned off:{" "}
           {off.map((rule, i) => (
             <span key={rule.id}>
               {i > 0 && ", "}
@@ -37,11 +37,11 @@ export function Settings() {
       ) : (
         <p>
           {manifest.rules.length > 0
-            ? "All rules are on, so that no promise should break. Take one away to learn what it is for:"
-            : "This lesson has no rules to take away."}
+            ? "All protocol rules are on, so every guarantee should hold. Turn one off to see why it’s needed:"
+            : "This lesson has no protocol rules to turn off."}
         </p>
       )}
-      <div role="group" aria-label="Rules to take away" className={styles.rules}>
+      <div role="group" aria-label="Rules to turn off" className={styles.rules}>
         {manifest.rules.map((rule) => {
           const kept = settings.rules[rule.id] !== false;
           return (
@@ -49,10 +49,10 @@ export function Settings() {
               key={rule.id}
               small
               pressed={!kept}
-              title={kept ? "Take this rule away" : "Keep this rule again"}
+              title={kept ? "Turn off" : "Turn on"}
               onClick={() => void lab.tryTo(`rule ${rule.id} ${kept ? "off" : "on"}`)}
             >
-              {`without ${rule.label}`}
+              {rule.label}
             </Button>
           );
         })}

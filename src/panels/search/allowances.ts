@@ -14,25 +14,25 @@ export const ALLOWANCES: readonly AllowanceCard[] = [
   {
     key: "crashes",
     label: "Crashes",
-    help: "A node goes down and forgets all but its disk; it may come back.",
+    help: "A node crashes and loses everything that isn’t on disk. It may restart.",
     text: (count) => plural(count, "{n} crash", "{n} crashes"),
   },
   {
     key: "cuts",
     label: "Cuts",
-    help: "A link is cut, one way or both.",
+    help: "A link is cut in one or both directions.",
     text: (count) => plural(count, "{n} cut", "{n} cuts"),
   },
   {
     key: "partitions",
     label: "Partitions",
-    help: "The network falls into parts.",
+    help: "The network splits into groups.",
     text: (count) => plural(count, "{n} partition", "{n} partitions"),
   },
   {
     key: "pauses",
     label: "Pauses",
-    help: "A node stands still for a while, as in a garbage collection.",
+    help: "A node freezes for a while, as in a garbage collection pause.",
     text: (count) => plural(count, "{n} pause", "{n} pauses"),
   },
   {
@@ -43,39 +43,39 @@ export const ALLOWANCES: readonly AllowanceCard[] = [
   },
   {
     key: "duplicates",
-    label: "Doubled messages",
+    label: "Duplicate messages",
     help: "A single message arrives twice.",
-    text: (count) => plural(count, "{n} doubled message", "{n} doubled messages"),
+    text: (count) => plural(count, "{n} duplicate message", "{n} duplicate messages"),
   },
   {
     key: "delays",
     label: "Delayed messages",
-    help: "A single message takes longer, so that others overtake it.",
+    help: "A single message is delayed, so later ones can arrive first.",
     text: (count) => plural(count, "{n} delayed message", "{n} delayed messages"),
   },
   {
     key: "drifts",
-    label: "Drifting clocks",
-    help: "A node's clock runs too fast or too slowly.",
+    label: "Clock drift",
+    help: "A node’s clock runs fast or slow.",
     text: (count) => plural(count, "{n} drifting clock", "{n} drifting clocks"),
   },
   {
     key: "fires",
     label: "Early timers",
-    help: "A timer rings before it is due.",
+    help: "A timer fires early.",
     text: (count) => plural(count, "{n} early timer", "{n} early timers"),
   },
   {
     key: "requests",
     label: "Requests",
-    help: "A client is asked for an operation.",
+    help: "A client sends a request.",
     text: (count) => plural(count, "{n} request", "{n} requests"),
   },
   {
     key: "betrayals",
-    label: "Betrayals",
-    help: "A node turns traitor and says something else than it should.",
-    text: (count) => plural(count, "{n} betrayal", "{n} betrayals"),
+    label: "Byzantine faults",
+    help: "A node turns Byzantine and sends false messages.",
+    text: (count) => plural(count, "{n} Byzantine fault", "{n} Byzantine faults"),
   },
 ];
 
@@ -85,6 +85,6 @@ export function tellAllowance(allowance: Allowance): string {
     text(allowance[key]),
   );
   const last = parts.pop();
-  if (last === undefined) return "nothing but what the nodes do by themselves";
-  return parts.length === 0 ? `at most ${last}` : `at most ${parts.join(", ")} and ${last}`;
+  if (last === undefined) return "no faults or extra requests";
+  return `at most ${new Intl.ListFormat("en-US").format([...parts, last])}`;
 }

@@ -32,8 +32,9 @@ export function Sequence() {
   };
   const copy = (): void => {
     navigator.clipboard.writeText(text).then(
-      () => lab.toast("The diagram’s text is copied."),
-      () => lab.toast("The browser did not allow copying. Select the text instead.", "wrong"),
+      () => lab.toast("Mermaid text copied."),
+      () =>
+        lab.toast("Your browser blocked copying. Select the text and copy it yourself.", "wrong"),
     );
   };
   return (
@@ -42,7 +43,7 @@ export function Sequence() {
         <Moment label="From" value={from} onSet={setFrom} />
         <Moment label="to" value={to} onSet={setTo} />
         <Button small onClick={latest}>
-          The last 3 s
+          Last 3 seconds
         </Button>
         <span className={styles.quiet}>
           {count > MOST
@@ -51,12 +52,12 @@ export function Sequence() {
         </span>
         <Button small className={styles.copy ?? ""} onClick={copy}>
           <Copy aria-hidden="true" />
-          Copy as Mermaid text
+          Copy as Mermaid
         </Button>
       </div>
       <ScrollRegion label="Sequence diagram and its text" className={styles.both}>
         {count === 0 ? (
-          <p className={styles.quiet}>Nothing arrived or was lost in this stretch.</p>
+          <p className={styles.quiet}>No messages were delivered or lost in this time range.</p>
         ) : (
           <Picture text={text} />
         )}
@@ -108,7 +109,7 @@ function Picture({ text }: { readonly text: string }) {
     };
   }, [text, dark]);
   if (svg === null) return <p className={styles.quiet}>Drawing…</p>;
-  if (svg === "") return <p className={styles.quiet}>This stretch could not be drawn.</p>;
+  if (svg === "") return <p className={styles.quiet}>Couldn’t draw this time range.</p>;
   return (
     <div
       role="img"

@@ -27,7 +27,7 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
                 playList: true,
               })}
             >
-              Present these moments in a row
+              Present these steps
             </a>
           </p>
           <Text html={playList(lesson.lecture, lesson, id)} />
@@ -38,10 +38,10 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
         <SceneOnPaper key={scene.title} scene={scene} number={i + 1} id={id} />
       ))}
       <section data-answer>
-        <h2>Remember this</h2>
+        <h2>Key takeaways</h2>
         <Text html={lesson.remember} />
       </section>
-      <h2>Exam questions</h2>
+      <h2>Practice questions</h2>
       <ol className={styles.exam}>
         {lesson.exam.map(({ question, answer }) => (
           <li key={question}>
@@ -68,7 +68,7 @@ function SceneOnPaper({ scene: { title, parts, turn }, number, id }: SceneOnPape
   let beats = 0;
   return (
     <section className={styles.scene}>
-      <QrCode hash={linkToScene(id, `${number}.1`)} label={`QR code of scene ${number}`} />
+      <QrCode hash={linkToScene(id, `${number}.1`)} label={`QR code for scene ${number}`} />
       <h3>{`${number}. ${title}`}</h3>
       {parts.map((part) => {
         if (part.is === "question") return <Asked key={part.ask} question={part} />;

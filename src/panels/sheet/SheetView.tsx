@@ -18,10 +18,10 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
     return (
       <main className={styles.sheet}>
         <div className={styles.page}>
-          <h1>No such lesson</h1>
-          <p role="alert">{`There is no lesson “${lesson.slice(0, 60)}”, and so no sheet for it.`}</p>
+          <h1>Lesson not found</h1>
+          <p role="alert">{`There is no lesson “${lesson.slice(0, 60)}”.`}</p>
           <p>
-            <a href="#/">To all lessons</a>
+            <a href="#/">All lessons</a>
           </p>
         </div>
       </main>
@@ -34,14 +34,14 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
       <div className={styles.page}>
         <header className={styles.head}>
           <div>
-            <p className={styles.small}>{`Teacher’s sheet · ${card.chapter}`}</p>
+            <p className={styles.small}>{`Teaching notes · ${card.chapter}`}</p>
             <h1>{card.title}</h1>
             <p>{card.promise}</p>
           </div>
           <div className={styles.acts}>
-            <a href={linkTo(lesson, null)}>Open the lesson</a>
+            <a href={linkTo(lesson, null)}>Open lesson</a>
             <Switch on={answers} onChange={setAnswers}>
-              With answers
+              Include answers
             </Switch>
             <Button onClick={() => window.print()}>
               <Printer aria-hidden="true" />
@@ -51,18 +51,18 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
         </header>
         <p className={styles.small}>
           {before.length > 0 &&
-            `${`Comes after: ${before.map(({ title }) => title).join(", ")}.`} `}
-          {card.realWorld.length > 0 && `As in ${card.realWorld.join(", ")}. `}
-          Each link opens the lesson at that moment. F5 presents it in full screen, a clicker leads
-          on.
+            `${`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`} `}
+          {card.realWorld.length > 0 && `Used in: ${card.realWorld.join(", ")}. `}
+          Each link opens the lesson at that step. Press F5 to present in full screen, and use a
+          clicker to advance.
         </p>
         <div className={styles.text}>
-          <Part fallback={<p>Turning to the sheet…</p>}>
+          <Part fallback={<p>Loading…</p>}>
             <SceneSheet fetched={scenes} id={lesson} />
           </Part>
         </div>
-        <nav aria-label="After this sheet" className={styles.after}>
-          <a href={linkTo(lesson, null)}>Open the lesson</a>
+        <nav aria-label="Related pages" className={styles.after}>
+          <a href={linkTo(lesson, null)}>Open lesson</a>
           {after.map((each) => (
             <a key={each.id} href={linkTo(each.id, null)}>
               {`Next: ${each.title}`}

@@ -23,7 +23,7 @@ export function ConeSentence({ counts }: { readonly counts: ConeCounts | null })
             <strong>{nameOf(row)}</strong>: {coneSentence(counts)}
           </>
         ) : (
-          <span className={styles.quiet}>Choose an event to see what led to it.</span>
+          <span className={styles.quiet}>Select an event to see its causal history.</span>
         )}
       </p>
       {counts && row && (
@@ -32,7 +32,7 @@ export function ConeSentence({ counts }: { readonly counts: ConeCounts | null })
             Why?
           </Button>
           <Button small look="chip" onClick={() => void lab.visit(row.id)}>
-            Go there
+            Jump to event
           </Button>
         </>
       )}

@@ -57,17 +57,17 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
     const svg = await diagram.current.svg();
     const { svgFile } = await import("../export/svg-file.ts");
     save(nameOf(lab, "space-time.svg"), svgFile(svg));
-    lab.toast("Space–time diagram: saved.");
+    lab.toast("Space-time diagram saved.");
   };
   return (
     <div className={styles.spacetime}>
       <div className={styles.bar}>
-        <div role="group" aria-label="What the diagram shows" className={styles.tools}>
+        <div role="group" aria-label="Diagram controls" className={styles.tools}>
           <Button
             small
             look="plain"
-            aria-label="Show more time"
-            title="Show more time ( − )"
+            aria-label="Zoom out"
+            title="Zoom out ( − )"
             onClick={() => diagram.current?.zoomBy(STEP)}
           >
             <ZoomOut aria-hidden="true" />
@@ -75,8 +75,8 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
           <Button
             small
             look="plain"
-            aria-label="Show less time"
-            title="Show less time ( + )"
+            aria-label="Zoom in"
+            title="Zoom in ( + )"
             onClick={() => diagram.current?.zoomBy(1 / STEP)}
           >
             <ZoomIn aria-hidden="true" />
@@ -84,17 +84,17 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
           <Button
             small
             look="plain"
-            title="The whole run ( 0 )"
+            title="Zoom to fit ( 0 )"
             onClick={() => diagram.current?.fit()}
           >
             <Maximize2 aria-hidden="true" />
-            Fit all
+            Zoom to fit
           </Button>
           <Button
             small
             look="plain"
             pressed={follow}
-            title="Keep the playhead in sight"
+            title="Keep the playhead in view"
             onClick={() => diagram.current?.setFollow(!follow)}
           >
             <LocateFixed aria-hidden="true" />

@@ -1,15 +1,15 @@
 /** The words for a cone of happened-before. Pure. */
-import { plural } from "../../text/plural.ts";
+import { numeral, plural } from "../../text/plural.ts";
 import type { TraceRow } from "../../wire/frame.ts";
 import type { ConeCounts } from "./ConeSentence.tsx";
 
-/** `34 events led to it, 120 follow from it, 18 are concurrent.` */
+/** `34 events happened before, 120 happened after, 18 are concurrent.` */
 export function coneSentence({ past, future, concurrent }: ConeCounts): string {
   return [
-    past === 0 ? "nothing led to it" : plural(past, "{n} event led to it", "{n} events led to it"),
-    future === 0
-      ? "nothing follows from it yet"
-      : plural(future, "{n} follows from it", "{n} follow from it"),
+    past === 0
+      ? "nothing happened before"
+      : plural(past, "{n} event happened before", "{n} events happened before"),
+    future === 0 ? "nothing has happened after" : `${numeral(future)} happened after`,
     concurrent === 0
       ? "none are concurrent."
       : plural(concurrent, "{n} is concurrent.", "{n} are concurrent."),

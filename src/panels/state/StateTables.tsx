@@ -8,6 +8,7 @@ import styles from "./StateTables.module.css";
 import { tablesOf, type Held, type HeldCell, type Row, type Table } from "./tables.ts";
 import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import { useBefore } from "./use-before.ts";
+import { timerName } from "../../text/timer-name.ts";
 
 /** What every node holds, side by side; what the last step changed is marked. */
 export function StateTables() {
@@ -17,7 +18,7 @@ export function StateTables() {
   const few = fewOf(cards, 50, chosen);
   const before = useBefore();
   return (
-    <ScrollRegion label="State of all nodes" className={styles.state}>
+    <ScrollRegion label="Node state" className={styles.state}>
       {tablesOf(few, nodes, before).map((table) => (
         <KindTable key={table.kind} table={table} />
       ))}
@@ -44,7 +45,7 @@ function KindTable({ table }: { readonly table: Table }) {
           </th>
           {contents.length > 0 && (
             <th colSpan={contents.length} scope="colgroup" className={styles.first}>
-              Contents
+              Data
             </th>
           )}
           {durable.length > 0 && (
@@ -54,7 +55,7 @@ function KindTable({ table }: { readonly table: Table }) {
           )}
           {volatile.length > 0 && (
             <th colSpan={volatile.length} scope="colgroup" className={styles.first}>
-              In memory <small>gone with a crash</small>
+              In memory <small>lost in a crash</small>
             </th>
           )}
           <th rowSpan={2} scope="col" className={styles.first}>
@@ -200,14 +201,14 @@ function Mark({ held, children }: { readonly held: Held; readonly children: Reac
 }
 
 function wasText(was: string | null): string {
-  return was === null ? "was not there" : `was: ${was}`;
+  return was === null ? "previously empty" : `was: ${was}`;
 }
 
 function Clock({ node }: { readonly node: NodeFrame }) {
   const time = useRun((run) => run.time);
   const { local, since, rate } = node.clock;
   const offset = local + Math.round(((time - since) * rate) / 1_000_000) - time;
-  if (offset === 0 && rate === 1_000_000) return <span className={styles.none}>true</span>;
+  if (offset === 0 && rate === 1_000_000) return <span className={styles.none}>accurate</span>;
   const speed = rate === 1_000_000 ? "" : `, × ${rate / 1_000_000}`;
   return <>{`${offset > 0 ? "+" : ""}${brief(offset)}${speed}`}</>;
 }
@@ -219,9 +220,9 @@ function TimersOf({ node }: { readonly node: NodeFrame }) {
     <ul>
       {node.timers.map(({ label, due, waits }) => (
         <li key={`${label} ${due}`}>
-          {label}{" "}
+          {timerName(label)}{" "}
           <span>
-            {waits ? "waits" : brief(Math.max(0, Math.round((due - time) / 1_000) * 1_000))}
+            {waits ? "held" : brief(Math.max(0, Math.round((due - time) / 1_000) * 1_000))}
           </span>
         </li>
       ))}

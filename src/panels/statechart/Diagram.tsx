@@ -42,10 +42,10 @@ export function Diagram({ text, mode, name }: DiagramProps) {
       for (const group of lit) group.classList.remove(styles.live ?? "");
     };
   }, [mode, svg]);
-  if (failed) return <p className={styles.quiet}>This chart could not be drawn.</p>;
+  if (failed) return <p className={styles.quiet}>Couldn’t draw this diagram.</p>;
   if (svg === null) return <p className={styles.quiet}>Drawing…</p>;
   return (
-    <ScrollRegion ref={place} label="Statechart" className={styles.picture}>
+    <ScrollRegion ref={place} label="State machine" className={styles.picture}>
       <div
         role="img"
         aria-label={name}

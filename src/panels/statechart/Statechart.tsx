@@ -9,6 +9,7 @@ import { Part } from "../parts/Part.tsx";
 import { chartText, modeName } from "./chart-text.ts";
 import { Diagram } from "./Diagram.tsx";
 import styles from "./Statechart.module.css";
+import { timerName } from "../../text/timer-name.ts";
 
 const TryMachine = lazy(() =>
   import("./TryMachine.tsx").then((file) => ({ default: file.TryMachine })),
@@ -25,13 +26,14 @@ export function Statechart() {
   const chart = card && charts[card.kind];
   const node = useRun((run) => (card ? run.nodes.get(card.id) : undefined));
   const [trying, setTrying] = useState(false);
-  if (!card || !chart) return <p className={styles.quiet}>No node here has a statechart.</p>;
+  if (!card || !chart)
+    return <p className={styles.quiet}>No node in this lab has a state machine diagram.</p>;
   const mode = node?.mode ?? "";
   return (
     <div className={styles.chart}>
       <div className={styles.bar}>
         <label>
-          <span>Machine of</span>
+          <span>State machine for</span>
           <select
             value={card.id}
             onChange={(event) => lab.select({ is: "node", id: event.target.value })}
@@ -43,7 +45,7 @@ export function Statechart() {
         </label>
         <span>
           is in{" "}
-          <strong>{node && (mode === "" ? "no state: it is down" : modeName(chart, mode))}</strong>
+          <strong>{node && (mode === "" ? "no state (crashed)" : modeName(chart, mode))}</strong>
         </span>
         <Button
           small
@@ -52,7 +54,7 @@ export function Statechart() {
             setTrying(true);
           }}
         >
-          Try this machine
+          Test in isolation
         </Button>
         <LastTransition node={card.id} />
         {node && <RunningTimers node={node} />}
@@ -61,11 +63,11 @@ export function Statechart() {
         key={card.kind}
         text={chartText(chart)}
         mode={mode}
-        name={`Statechart, now in ${mode === "" ? "no state" : modeName(chart, mode)}`}
+        name={`State machine, now in ${mode === "" ? "no state" : modeName(chart, mode)}`}
       />
       {trying && (
-        <Dialog title={`${card.id} alone`} from="wide" onClose={() => setTrying(false)}>
-          <Part fallback={<p className={styles.quiet}>Fetching the machine…</p>}>
+        <Dialog title={`${card.id} in isolation`} from="wide" onClose={() => setTrying(false)}>
+          <Part fallback={<p className={styles.quiet}>Loading…</p>}>
             <TryMachine node={card.id} chart={chart} />
           </Part>
         </Dialog>
@@ -84,14 +86,14 @@ function RunningTimers({ node }: { readonly node: NodeFrame }) {
         const left = Math.max(0, due - time);
         return (
           <li key={`${label} ${due}`}>
-            <span>{label}</span>
+            <span>{timerName(label)}</span>
             <meter
               min={0}
               max={1}
               value={left / Math.max(1, due - set)}
-              aria-label={`${label} runs down`}
+              aria-label={`Time left on ${timerName(label)}`}
             />
-            <span>{waits ? "waits" : brief(Math.round(left / 1_000) * 1_000)}</span>
+            <span>{waits ? "held" : brief(Math.round(left / 1_000) * 1_000)}</span>
           </li>
         );
       })}

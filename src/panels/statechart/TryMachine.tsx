@@ -43,16 +43,16 @@ export function TryMachine(props: TryMachineProps) {
     nodeAlone(lesson, props.node, lab.page.getState().shown.settings),
   );
   return (
-    <Part fallback={<p className={styles.wait}>Fetching the machine…</p>}>
+    <Part fallback={<p className={styles.wait}>Loading…</p>}>
       <Bench fetched={fetched} {...props} />
     </Part>
   );
 }
 
 const GROUPS: readonly { readonly by: Offer["by"]; readonly title: string }[] = [
-  { by: "timer", title: "A timer rings" },
-  { by: "request", title: "Somebody asks for" },
-  { by: "message", title: "A message comes" },
+  { by: "timer", title: "Fire a timer" },
+  { by: "request", title: "Send a request" },
+  { by: "message", title: "Deliver a message" },
 ];
 
 interface BenchProps extends TryMachineProps {
@@ -64,7 +64,7 @@ function Bench({ fetched, node, chart }: BenchProps) {
   const { mode, knows, offers, reactions } = useSelector(actor, ({ context }) => context.trial);
   const state = modeName(chart, mode);
   return (
-    <section aria-label={`The machine of ${node}, alone`} className={styles.trial}>
+    <section aria-label={`State machine for ${node}, in isolation`} className={styles.trial}>
       <div className={styles.bar}>
         <span role="status">
           {`${node} is in `}
@@ -73,15 +73,15 @@ function Bench({ fetched, node, chart }: BenchProps) {
         </span>
         <Button small onClick={() => actor.send({ type: "begin" })}>
           <RotateCcw aria-hidden="true" />
-          Start again
+          Restart
         </Button>
-        <span>No network, no other nodes: you decide what comes.</span>
+        <span>There’s no network and no other nodes. You choose each input.</span>
       </div>
       <div className={styles.bench}>
         <div className={styles.chart}>
-          <Diagram text={chartText(chart)} mode={mode} name={`Statechart, now in ${state}`} />
+          <Diagram text={chartText(chart)} mode={mode} name={`State machine, now in ${state}`} />
         </div>
-        <ScrollRegion label="What can come" className={styles.offers}>
+        <ScrollRegion label="Inputs" className={styles.offers}>
           {GROUPS.map(({ by, title }) => {
             const these = offers.filter((offer) => offer.by === by);
             if (these.length === 0) return null;
@@ -112,7 +112,7 @@ function Bench({ fetched, node, chart }: BenchProps) {
 function Reactions({ node, all }: { readonly node: string; readonly all: readonly Reaction[] }) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <ol aria-label={`What ${node} does`} reversed tabIndex={0} className={styles.reactions}>
+    <ol aria-label="Outputs" reversed tabIndex={0} className={styles.reactions}>
       {all.toReversed().map(({ cause, notes, effects }, i) => (
         <li key={all.length - i}>
           <strong>{cause}</strong>
@@ -120,7 +120,7 @@ function Reactions({ node, all }: { readonly node: string; readonly all: readonl
             <p key={note}>{note}</p>
           ))}
           <ul>
-            {effects.length === 0 && notes.length === 0 && <li>sends and writes nothing</li>}
+            {effects.length === 0 && notes.length === 0 && <li>no messages or disk writes</li>}
             {effects.map((effect) => (
               <li key={effect}>{effect}</li>
             ))}

@@ -20,11 +20,11 @@ export function Verdicts() {
   const recording = useRecording();
   const verdicts = useRun((run) => run.verdicts);
   return (
-    <ScrollRegion label="Verdicts" className={styles.verdicts}>
+    <ScrollRegion label="Checks" className={styles.verdicts}>
       <p className={styles.quiet}>
         {recording
-          ? "Of a real system, only what its clients were told can be judged."
-          : "Judges check every promise after every step of the run."}
+          ? "For a real system, only the responses that its clients received can be checked."
+          : "Every guarantee is checked after every step of the run."}
       </p>
       <ul>
         {promises.map((promise) => (
@@ -47,9 +47,9 @@ const ICONS = { holds: Check, violated: X, unknown: CircleHelp } as const;
 
 function wordOf(verdict: keyof typeof ICONS, promised: boolean): string {
   return {
-    holds: promised ? "kept so far" : "kept so far, not promised",
-    violated: promised ? "broken" : "broken, not promised",
-    unknown: promised ? "not decided" : "nothing was promised",
+    holds: promised ? "Holds so far" : "Holds, but not guaranteed",
+    violated: promised ? "Violated" : "Violated (expected in this mode)",
+    unknown: promised ? "Inconclusive" : "Not guaranteed",
   }[verdict];
 }
 
@@ -80,13 +80,13 @@ function Verdict({ promise, verdict }: VerdictProps) {
       {!promised && finding.verdict !== "unknown" && (
         <p className={styles.quiet}>
           {finding.verdict === "violated"
-            ? "When this happened, the settings did not promise it."
-            : "Under the present settings the system does not promise this."}
+            ? "The settings at the time didn’t guarantee this."
+            : "The system doesn’t guarantee this with the current settings."}
         </p>
       )}
       {finding[wording] !== undefined && <p className={styles.finding}>{finding[wording]}</p>}
       {events.length > 0 && (
-        <div role="group" aria-label="What proves it" className={styles.evidence}>
+        <div role="group" aria-label="Evidence" className={styles.evidence}>
           {events.map((event) => {
             const row = rows.find(event);
             return (
@@ -118,7 +118,7 @@ function Counters() {
   if (Object.keys(counters).length === 0) return null;
   return (
     <section>
-      <h2>Counted so far</h2>
+      <h2>Metrics</h2>
       <dl>
         {MEASURES.filter(({ label }) => label !== unknown).map(({ label, help, of }) => (
           <div key={label} title={help}>

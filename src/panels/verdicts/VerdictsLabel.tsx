@@ -8,10 +8,10 @@ export function VerdictsLabel() {
   );
   return (
     <>
-      Verdicts
+      Checks
       {broken && (
         <span className={styles.dot}>
-          <span className="hidden">, a promise is broken</span>
+          <span className="hidden">, guarantee violated</span>
         </span>
       )}
     </>

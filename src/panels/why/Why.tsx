@@ -30,7 +30,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
       <p className={styles.cause}>
         {main
           ? main[wording]
-          : "This run breaks the promise whichever single thing is left out: several causes together."}
+          : "There’s no single cause. The guarantee is still violated if you remove any one fault."}
       </p>
       {facts.length > 0 && (
         <ol>
@@ -46,14 +46,12 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
       )}
       {main && (
         <Button look="act" onClick={() => void watch(main)}>
-          {main.is === "rule"
-            ? "Switch it on and watch the same run hold"
-            : "Watch the same run without it"}
+          {main.is === "rule" ? "Replay with this rule on" : "Replay without this fault"}
         </Button>
       )}
       {others.length > 0 && (
         <p className={styles.others}>
-          {`It would also have held without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((each) => each[wording]).join(" ")}`}
+          {`The guarantee would also hold without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((each) => each[wording]).join(" ")}`}
         </p>
       )}
     </div>

@@ -19,11 +19,11 @@ export function WhyDialog() {
   const close = (): void => lab.setOverlay(null);
   const last =
     brokenPromise(run)?.id === explained ? run.alarm?.event : broken?.finding.events?.at(-1);
-  const title = promises.find(({ id }) => id === broken?.id)?.title ?? "the promise";
+  const title = promises.find(({ id }) => id === broken?.id)?.title ?? "the guarantee";
   if (!asked) return null;
   return (
-    <Dialog title={`Why “${title}” is broken`} onClose={close}>
-      <Part fallback={<p role="status">Playing the run without each suspect…</p>}>
+    <Dialog title={`Why “${title}” was violated`} onClose={close}>
+      <Part fallback={<p role="status">Replaying the run without each possible cause…</p>}>
         <AskedWhy
           asked={asked}
           onShow={(fact) => {
@@ -42,7 +42,7 @@ export function WhyDialog() {
               lab.askWhy(last);
             }}
           >
-            Show the whole chain of events
+            Show causal chain
           </Button>
         </p>
       )}

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "agents",
   title: "Agents",
-  chapter: "Frontier",
+  chapter: "Emerging topics",
   promise: "Agents bid for a job. Get it done once, with one final state, and right.",
   prerequisites: ["client-server", "exactly-once"],
   realWorld: ["Agent2Agent (A2A)"],

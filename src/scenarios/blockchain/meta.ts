@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "blockchain",
   title: "Blockchain: the longest chain",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "Strangers agree on one chain by luck and work alone; you take back a payment that was made.",
   prerequisites: [],

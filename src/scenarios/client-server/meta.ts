@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "client-server",
   title: "RPC, timeouts, and retries",
-  chapter: "Talking over a network",
+  chapter: "Communication",
   promise:
     "Ask, wait, ask again: how programs talk to each other, and how asking twice can bring everything to a halt.",
   prerequisites: [],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "consensus-impossibility",
   title: "The FLP impossibility result",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "Nothing fails and nothing is lost, and three nodes never agree. A coin gets them out.",
   prerequisites: ["two-generals", "paxos"],
   realWorld: ["Raft", "Paxos", "HoneyBadgerBFT"],

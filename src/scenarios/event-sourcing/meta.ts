@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "event-sourcing",
   title: "Event sourcing",
-  chapter: "Talking over a network",
+  chapter: "Communication",
   promise:
     "Store what happened, and compute the rest. How an outbox keeps database and queue in step, and how long catching up takes.",
   prerequisites: ["publish-subscribe"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "exactly-once",
   title: "Exactly-once semantics",
-  chapter: "Talking over a network",
+  chapter: "Communication",
   promise: "Pay once, hear nothing, ask again: is it paid twice, once or not at all?",
   prerequisites: [],
   realWorld: ["Stripe’s API", "Kafka producers", "NFS", "AWS APIs", "card payments"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "leader-election",
   title: "Leader election: bully and ring",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "Two ways to choose a leader, what each costs, and what breaks them.",
   prerequisites: [],
   realWorld: ["VRRP", "Token Ring", "Elasticsearch (before 7)"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "lock-lease",
   title: "Locks, leases, and fencing tokens",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "A lock that comes back by itself, a holder who has slept too long, and a number that saves the day.",
   prerequisites: [],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "message-queue",
   title: "Message queues",
-  chapter: "Talking over a network",
+  chapter: "Communication",
   promise:
     "Hand work over to a queue, let workers die with it in their hands, and see why none of it is lost and some is done twice.",
   prerequisites: ["exactly-once"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "multi-paxos",
   title: "Multi-Paxos",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "Let one leader fill a whole log, see one gap hold up 500 commands, and find out how small a quorum may be.",
   prerequisites: ["paxos"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "paxos",
   title: "Paxos: choosing one value",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "Several ask, more than half must agree, and once a value is chosen nobody can choose another one.",
   prerequisites: [],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "pbft",
   title: "PBFT",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "Four replicas keep one log although one of them lies, even if that one is the leader.",
   prerequisites: ["byzantine-generals", "raft-replication"],
   realWorld: ["Tendermint", "BFT-SMaRt", "Hyperledger Fabric"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "publish-subscribe",
   title: "Publish/subscribe",
-  chapter: "Talking over a network",
+  chapter: "Communication",
   promise:
     "Publish an event once for many readers, and see how one crashed consumer stops nine healthy ones.",
   prerequisites: ["message-queue"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "raft-election",
   title: "Raft: leader election",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "Five servers choose one leader, and never two in the same term.",
   prerequisites: ["cap"],
   realWorld: ["etcd", "Consul", "CockroachDB", "Kafka (KRaft)"],

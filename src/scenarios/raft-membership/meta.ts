@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "raft-membership",
   title: "Raft: membership changes",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "Servers come and go while the cluster works, and there are never two clusters.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "MongoDB"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "raft-reads",
   title: "Raft: linearizable reads",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "Three ways to read from a cluster, and what each of them trusts in.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "YugabyteDB"],

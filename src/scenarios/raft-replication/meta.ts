@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "raft-replication",
   title: "Raft: log replication",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise: "What a majority has written down stays, no matter who leads next.",
   prerequisites: ["raft-election"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "RabbitMQ quorum queues"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "saga",
   title: "Sagas",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "Book a trip step by step, and cancel if a step fails. Nobody waits for a lock, but others see what is half done.",
   prerequisites: ["two-phase-commit", "exactly-once"],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "three-phase-commit",
   title: "Three-phase commit",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "One more phase, and a crashed coordinator blocks nobody. But a partition can commit here and abort there.",
   prerequisites: ["two-phase-commit"],

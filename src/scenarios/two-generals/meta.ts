@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "two-generals",
   title: "Two generals",
-  chapter: "Talking over a network",
+  chapter: "Communication",
   promise:
     "Two must act together, and messages get lost. Why no number of confirmations is enough.",
   prerequisites: [],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "two-phase-commit",
   title: "Two-phase commit",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "All of them do it or none does, and you see who pays for that while the coordinator is down.",
   prerequisites: [],

@@ -3,7 +3,7 @@ import type { LessonCard } from "../../kernel/card.ts";
 export default {
   id: "zab",
   title: "Zab: ZooKeeper’s atomic broadcast",
-  chapter: "Agreement",
+  chapter: "Consensus and commit",
   promise:
     "Crash a leader with two changes under way, and see why ZooKeeper never keeps the second without the first.",
   prerequisites: ["multi-paxos"],

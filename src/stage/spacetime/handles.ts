@@ -84,11 +84,11 @@ export class Handles {
     help.hidden = true;
     help.id = "spacetime-keys";
     help.textContent =
-      "Left and right walk along the line, up and down to the next one. Enter chooses, W asks why. Plus and minus zoom, 0 shows everything, Shift with left and right pans.";
+      "Use the left and right arrow keys to move along a timeline, and up and down to switch nodes. Enter selects an event, and W shows its cause. Plus and minus zoom, 0 zooms to fit, and Shift with left or right pans.";
     this.events.append(help);
     this.#current.tabIndex = 0;
     this.#current.hidden = false;
-    this.#current.setAttribute("aria-label", "Events, walk with the arrow keys");
+    this.#current.setAttribute("aria-label", "Events, navigate with the arrow keys");
   }
 
   /** The event that the keyboard stands on; null while it stands elsewhere. */
@@ -107,7 +107,7 @@ export class Handles {
         const button = document.createElement("button");
         button.type = "button";
         button.textContent = id;
-        button.setAttribute("aria-label", `Line of ${id}`);
+        button.setAttribute("aria-label", `Timeline for ${id}`);
         button.dataset["track"] = id;
         const target: Target = { is: "node", id };
         button.addEventListener("click", () => this.uses.select(target));

@@ -125,7 +125,7 @@ export function drawSpans(ctx: Brush, view: View): BandLabel[] {
       const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
       if (layout.pitch < NAMED_PITCH || room - x0 < LEAST_NAME) continue;
       const row = chronicle.rows[span.endPlace < 0 ? span.place : span.endPlace]!;
-      const text = row.label.replace(/^asks /, "");
+      const text = row.label.replace(/^requests /, "");
       const x = Math.max(x0, layout.left) + 1;
       const wide = ctx.measureText(text).width;
       if (x < worded || x + wide > room) continue;

@@ -52,7 +52,7 @@ class MountedSpacetime implements Spacetime {
   ) {
     this.#root.className = styles["spacetime"] ?? "";
     this.#root.setAttribute("role", "group");
-    this.#root.setAttribute("aria-label", "Space–time diagram");
+    this.#root.setAttribute("aria-label", "Space-time diagram");
     this.#canvas.className = styles["canvas"] ?? "";
     this.#canvas.setAttribute("aria-hidden", "true");
     this.#handles = this.#makeHandles();

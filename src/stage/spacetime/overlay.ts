@@ -139,8 +139,8 @@ function nameSides(ctx: Brush, { layout, palette }: View, x: number): void {
   ctx.fillStyle = palette.ink;
   ctx.lineWidth = 4;
   for (const [align, text, at] of [
-    ["right", "led to it ◂", x - 14],
-    ["left", "▸ follows from it", x + 14],
+    ["right", "Happened before ◂", x - 14],
+    ["left", "▸ Happened after", x + 14],
   ] as const) {
     ctx.textAlign = align;
     ctx.strokeText(text, at, layout.bottom - 8);

@@ -4,25 +4,25 @@ import type { LearningPath } from "../path.ts";
 export const paths: readonly LearningPath[] = [
   {
     id: "course",
-    title: "A course of twelve weeks",
-    promise: "For a term at a university: two lessons a week, theory and breaking in turn.",
+    title: "A twelve-week course",
+    promise: "A university course with two lessons a week, alternating theory and experiments.",
     steps: [
       {
         when: "Week 1",
-        title: "Talking over a network",
-        text: "What a client knows when no answer comes, and how to do a thing exactly once.",
+        title: "Communication",
+        text: "What a client knows when it gets no response, and how to process a request exactly once.",
         lessons: ["client-server", "exactly-once", "two-generals"],
       },
       {
         when: "Week 2",
         title: "Queues and streams",
-        text: "Work that must not be lost, and events that must not change their order.",
+        text: "How to avoid losing work and keep events in order.",
         lessons: ["message-queue", "publish-subscribe", "event-sourcing", "caching"],
       },
       {
         when: "Week 3",
         title: "Time and order",
-        text: "What happened before what, without a clock that all could trust.",
+        text: "How to order events without a shared clock.",
         lessons: [
           "lamport-clocks",
           "vector-clocks",
@@ -33,14 +33,14 @@ export const paths: readonly LearningPath[] = [
       },
       {
         when: "Week 4",
-        title: "Replication, and what a partition costs",
-        text: "Shut the door in all three modes, and look at the verdicts and at the milliseconds.",
+        title: "Replication and the cost of a partition",
+        text: "Partition the network in all three modes, then compare guarantees and latency.",
         lessons: ["cap", "consistency-models"],
       },
       {
         when: "Week 5",
         title: "Quorums and repair",
-        text: "Overlapping majorities, versions and what reads may return.",
+        text: "Overlapping majorities, versions, and what a read can return.",
         lessons: [
           "quorum",
           "session-guarantees",
@@ -55,37 +55,37 @@ export const paths: readonly LearningPath[] = [
       {
         when: "Week 6",
         title: "Electing a leader",
-        text: "Terms and votes; take each rule away and see which promise falls.",
+        text: "Terms and votes. Turn off each protocol rule and see which guarantee is violated.",
         lessons: ["leader-election", "raft-election"],
       },
       {
         when: "Week 7",
         title: "Replicating a log",
-        text: "Why a majority’s entry stays: Figures 7 and 8 of the Raft paper, by hand.",
+        text: "Why committed entries survive. Work through Figures 7 and 8 of the Raft paper.",
         lessons: ["raft-replication", "paxos", "multi-paxos", "zab"],
       },
       {
         when: "Week 8",
-        title: "Changing members, reading without writing",
-        text: "The bug of 2015, joint consensus, ReadIndex and leases under bent clocks.",
+        title: "Membership changes and linearizable reads",
+        text: "The 2015 membership bug, joint consensus, ReadIndex, and leases under clock drift.",
         lessons: ["raft-membership", "raft-reads"],
       },
       {
         when: "Week 9",
         title: "Transactions across servers",
-        text: "What transactions see of each other, atomic commitment, its blocking, and what sagas do instead.",
+        text: "Isolation levels, atomic commit and why it blocks, and sagas as an alternative.",
         lessons: ["isolation", "two-phase-commit", "three-phase-commit", "saga", "lock-lease"],
       },
       {
         when: "Week 10",
-        title: "Traitors, and the impossible",
-        text: "Agreement among liars, and why no protocol always decides.",
+        title: "Byzantine faults and impossibility",
+        text: "How to agree when nodes lie, and why no protocol can always decide.",
         lessons: ["byzantine-generals", "pbft", "blockchain", "consensus-impossibility"],
       },
       {
         when: "Week 11",
         title: "Scaling out",
-        text: "Who is alive, who has which data, and who does the work.",
+        text: "Which nodes are alive, where the data lives, and who does the work.",
         lessons: [
           "failure-detection",
           "swim",
@@ -108,24 +108,24 @@ export const paths: readonly LearningPath[] = [
   {
     id: "lecture",
     title: "One lecture",
-    promise: "For ninety minutes in front of a class: two things break, and everybody sees why.",
+    promise: "A 90-minute class in which two systems break and everyone sees why.",
     steps: [
       {
         when: "40 minutes",
-        title: "The door shuts",
-        text: "CP, AP and CA under one partition. Let the class say beforehand what each side will answer.",
+        title: "A network partition",
+        text: "CP, AP, and CA under the same partition. Ask the class to predict how each side will respond.",
         lessons: ["cap"],
       },
       {
         when: "40 minutes",
         title: "Two leaders?",
-        text: "An election, a split vote, an isolated leader; then a vote that was not written down.",
+        text: "An election, a split vote, an isolated leader, and a vote that was never saved to disk.",
         lessons: ["raft-election"],
       },
       {
-        when: "10 minutes, and homework",
-        title: "What became of the log",
-        text: "Figure 7 plays while questions are asked; Figure 8 goes home with the class.",
+        when: "10 minutes, plus homework",
+        title: "What happens to the log",
+        text: "Play Figure 7 while you take questions, and assign Figure 8 as homework.",
         lessons: ["raft-replication"],
       },
     ],
@@ -134,12 +134,12 @@ export const paths: readonly LearningPath[] = [
     id: "exam",
     title: "An exam in three weeks",
     promise:
-      "Two or three lessons a day, ten minutes each. Answer the exam questions at the end of each lesson before you read the answers.",
+      "Do two or three ten-minute lessons a day. Try the practice questions at the end of each lesson before you read the answers.",
     steps: [
       {
         when: "Week 1, first half",
-        title: "Messages, time and order",
-        text: "What silence means, what happened before what, and why clocks cannot tell.",
+        title: "Messages, time, and order",
+        text: "What a timeout tells you, how to order events, and why clocks aren’t enough.",
         lessons: [
           "client-server",
           "two-generals",
@@ -153,7 +153,7 @@ export const paths: readonly LearningPath[] = [
       {
         when: "Week 1, second half",
         title: "Replication and consistency",
-        text: "What a client may read, and what it costs. Prove R + W > N on paper.",
+        text: "What a client can read, and what it costs. Prove on paper why R + W > N works.",
         lessons: [
           "cap",
           "consistency-models",
@@ -168,8 +168,8 @@ export const paths: readonly LearningPath[] = [
       },
       {
         when: "Week 2, first half",
-        title: "A leader, and consensus with Raft",
-        text: "Draw the log of each server after every scene, then compare.",
+        title: "Leader election and consensus with Raft",
+        text: "Draw each server’s log after every scene, then check your drawing.",
         lessons: [
           "leader-election",
           "raft-election",
@@ -180,20 +180,20 @@ export const paths: readonly LearningPath[] = [
       },
       {
         when: "Week 2, second half",
-        title: "Agreement in other ways",
+        title: "Other consensus and commit protocols",
         text: "Which failures does each protocol survive, and when does it block?",
         lessons: ["paxos", "isolation", "two-phase-commit", "byzantine-generals", "blockchain"],
       },
       {
         when: "Week 3, first half",
-        title: "Who is there, and who is in charge",
-        text: "A slow server and a dead one look the same: find out what follows.",
+        title: "Failure detection and coordination",
+        text: "A slow server looks just like a crashed one. Find out why that matters.",
         lessons: ["failure-detection", "swim", "gossip", "split-brain", "lock-lease"],
       },
       {
         when: "Week 3, second half",
         title: "Scale and failure",
-        text: "Then go through all exam questions once more, without the lessons.",
+        text: "Finish by reviewing all the practice questions without the lessons.",
         lessons: [
           "consistent-hashing",
           "sharding",
@@ -209,68 +209,67 @@ export const paths: readonly LearningPath[] = [
   },
   {
     id: "interview",
-    title: "An evening before a job interview",
-    promise:
-      "For people with five hours: the questions that are asked, with a run behind each answer.",
+    title: "The night before a job interview",
+    promise: "Five hours of common interview questions, with a simulation to back up each answer.",
     steps: [
       {
         when: "45 minutes",
         title: "“Explain CAP. And what about latency?”",
-        text: "Say why “two out of three” misleads, and what CP costs with every link up.",
+        text: "Explain why “two out of three” is misleading, and what CP costs even without a partition.",
         lessons: ["cap"],
       },
       {
         when: "30 minutes",
-        title: "“How would you choose N, R and W?”",
+        title: "“How would you choose N, R, and W?”",
         text: "Overlap, sloppy quorums, and why R + W > N alone is not linearizable.",
         lessons: ["quorum", "consistent-hashing"],
       },
       {
         when: "45 minutes",
         title: "“How does Raft elect a leader?”",
-        text: "Terms, one vote, majorities; what PreVote and CheckQuorum are for.",
+        text: "Terms, votes, and majorities, plus why PreVote and CheckQuorum exist.",
         lessons: ["raft-election"],
       },
       {
         when: "45 minutes",
         title: "“When is an entry committed?”",
-        text: "The log repairs itself; an old entry on a majority is not committed yet.",
+        text: "How logs are repaired, and why an old entry on a majority may not be committed yet.",
         lessons: ["raft-replication"],
       },
       {
         when: "30 minutes",
         title: "“Can I read from a follower?”",
-        text: "Four ways to read, what each trusts in, and the stale read that follows.",
+        text: "Four ways to read, what each one assumes, and how each can return stale data.",
         lessons: ["raft-reads"],
       },
       {
         when: "15 minutes",
         title: "“How do you lock something safely?”",
-        text: "Leases end while their holder sleeps; fencing tokens.",
+        text: "A lease can expire while its holder is paused, so you need fencing tokens.",
         lessons: ["lock-lease"],
       },
       {
         when: "15 minutes",
         title: "“Which isolation level does your database have?”",
-        text: "Snapshots lose no update, and yet two doctors leave at once: write skew.",
+        text: "Snapshot isolation prevents lost updates but allows write skew: two doctors go off call at the same time.",
         lessons: ["isolation"],
       },
       {
         when: "15 minutes",
         title: "“What can go wrong with a cache?”",
-        text: "An old value that comes late and stays, and a hundred queries for one key.",
+        text: "Stale values that stick around, and a hundred queries for the same key.",
         lessons: ["caching"],
       },
       {
         when: "30 minutes",
         title: "“How would you scale this?”",
-        text: "Shards and their hot keys; why the slowest of a hundred servers decides.",
+        text: "Shards, hot keys, and why the slowest of a hundred servers sets your latency.",
         lessons: ["sharding", "scatter-gather"],
       },
       {
         when: "30 minutes",
         title: "“Design a rate limiter.”",
-        text: "Windows and token buckets at the door; bulkheads and load shedding behind it.",
+        text: "Windows and token buckets at the gateway, with bulkheads and load shedding behind it.",
         lessons: ["microservices", "api-gateway"],
       },
     ],

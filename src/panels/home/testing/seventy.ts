@@ -2,14 +2,14 @@
 import type { LessonCard } from "../../../catalog/card.ts";
 
 const CHAPTERS: readonly (readonly [title: string, lessons: number])[] = [
-  ["Talking over a network", 7],
+  ["Communication", 7],
   ["Time and order", 6],
   ["Replication and consistency", 14],
-  ["Agreement", 17],
+  ["Consensus and commit", 17],
   ["Membership and failure detection", 5],
   ["Scaling out", 8],
   ["Resilience, operations, security", 9],
-  ["Frontier", 4],
+  ["Emerging topics", 4],
 ];
 
 const WORDS = ["Clocks", "Quorums", "Leases", "Snapshots", "Rings", "Votes", "Queues", "Gossip"];

@@ -49,11 +49,11 @@ export function Check() {
   return (
     <main className={styles.check} data-over={over}>
       <div className={styles.columns}>
-        <section aria-label="The history" className={styles.given}>
-          <h1>Check a history</h1>
+        <section aria-label="History to check" className={styles.given}>
+          <h1>Consistency checker</h1>
           <p>
-            Did a system keep its promise? Paste what its clients asked and were told, or drop a
-            file here. <strong>It is judged in your browser; nothing leaves it.</strong>
+            Does your system meet its guarantees? Paste its clients’ requests and responses, or drop
+            a file here. <strong>The check runs in your browser, and nothing is uploaded.</strong>
           </p>
           <HistoryField check={check} checking={checking} field={field} />
           <Choices check={check} checking={checking} />

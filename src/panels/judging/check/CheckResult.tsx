@@ -24,7 +24,7 @@ interface CheckResultProps {
   readonly onFollow: (reading: Reading) => void;
 }
 
-const HEAD = { yes: "Yes", no: "No", unknown: "Not known" } as const;
+const HEAD = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
 
 /** The verdict and what proves it: in a sentence, as lines of the file, as bars, and beside all that could be asked. */
 export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
@@ -34,10 +34,10 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   const [shown, setShown] = useState<number | null>(null);
   if (!result) {
     return (
-      <section aria-label="The verdict" className={styles.result}>
+      <section aria-label="Result" className={styles.result}>
         <p className={styles.quiet}>
-          The verdict comes here: yes with an order that explains everything, no with the operations
-          that prove it, or not known. Never a guess.
+          The result appears here: yes, with a valid order; no, with the operations that prove it;
+          or unknown. The checker never guesses.
         </p>
       </section>
     );
@@ -53,7 +53,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
     if (lineOf(op) > 0) onLine(lineOf(op));
   };
   return (
-    <section aria-label="The verdict" className={styles.result}>
+    <section aria-label="Result" className={styles.result}>
       <div role="status">
         <h2 data-answer={verdict.answer}>
           <Sign aria-hidden="true" />
@@ -66,8 +66,8 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
         <p className={styles.sentence}>
           {verdict[wording] === ""
             ? verdict.witness
-              ? "One order explains every answer; the numbers on the bars are it."
-              : "Every answer can be explained."
+              ? "The order numbered on the bars explains every response."
+              : "Every response is valid."
             : verdict[verdict.cycle ? "simple" : wording]}
         </p>
       </div>
@@ -76,8 +76,8 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
           {suggestion.sentence}
           <Button small onClick={() => onFollow(suggestion.reading)}>
             {suggestion.reading.initial === undefined
-              ? "Check it that way"
-              : "Check with that initial value"}
+              ? "Check with this model"
+              : "Check with this initial value"}
           </Button>
         </p>
       )}
@@ -103,19 +103,19 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
         <p className={styles.quiet}>
           {excerpt.of > excerpt.operations.length &&
             `${`${excerpt.operations.length} of ${numeral(excerpt.of)} operations are shown.`} `}
-          {`${verdict.explored === 0 ? "Judged without a search" : `${numeral(verdict.explored)} states looked at`} in ${(took / 1_000).toFixed(2)} s.`}
+          {`${verdict.explored === 0 ? "Checked without a search" : `Explored ${numeral(verdict.explored)} states`} in ${(took / 1_000).toFixed(2)} s.`}
         </p>
         <Button
           small
           onClick={() => save("verdict.html", new Blob([report], { type: "text/html" }))}
         >
           <Download aria-hidden="true" />
-          Save as one HTML file
+          Download report
         </Button>
       </div>
       {lattice && chosen && lattice.length > 1 && (
         <>
-          <h2>All that can be asked of it</h2>
+          <h2>All models</h2>
           <Lattice lattice={lattice} chosen={chosen.consistency} running={false} onChoose={ask} />
           <Answer
             of={chosen}
@@ -135,7 +135,7 @@ function Lines({ quotes }: { readonly quotes: readonly Quote[] }) {
   if (quotes.length === 0) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <pre aria-label="Their lines" role="region" tabIndex={0} className={styles.lines}>
+    <pre aria-label="Source lines" role="region" tabIndex={0} className={styles.lines}>
       {quotes.map(({ line, text, accused }) => (
         <span key={line} data-accused={accused}>
           <b>{line}</b>

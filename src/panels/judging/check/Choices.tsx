@@ -22,11 +22,11 @@ export function Choices({ check, checking }: ChoicesProps) {
         <>
           <p className={styles.found}>
             <strong>{understood.format}</strong>:{" "}
-            {plural(understood.operations, "{n} operation", "{n} operations")} of{" "}
+            {plural(understood.operations, "{n} operation", "{n} operations")} from{" "}
             {plural(understood.processes, "{n} process.", "{n} processes.")} {understood.note}
           </p>
           <label>
-            <span>It is</span>
+            <span>Data type</span>
             <select
               value={model}
               disabled={judging}
@@ -52,7 +52,7 @@ export function Choices({ check, checking }: ChoicesProps) {
           </label>
           {model === "cas-register" && (
             <label>
-              <span>A failed cas</span>
+              <span>A failed CAS</span>
               <select
                 value={reading.failedCas ?? "no-effect"}
                 disabled={judging}
@@ -62,13 +62,13 @@ export function Choices({ check, checking }: ChoicesProps) {
                   })
                 }
               >
-                <option value="no-effect">did not happen</option>
+                <option value="no-effect">had no effect</option>
                 <option value="mismatch">found another value (etcd, 2014)</option>
               </select>
             </label>
           )}
           <label>
-            <span>Is it</span>
+            <span>Consistency model</span>
             <select
               value={question ?? understood.questions[0]}
               disabled={judging}
@@ -95,8 +95,8 @@ export function Choices({ check, checking }: ChoicesProps) {
         <p role="status" className={styles.quiet}>
           {busy === "reading" && "Reading…"}
           {busy === "judging" &&
-            (progress ? `Placed ${progress.placed} of ${progress.of} at most…` : "Judging…")}
-          {busy === "comparing" && "Asking everything else…"}
+            (progress ? `Placed ${progress.placed} of ${progress.of} at most…` : "Checking…")}
+          {busy === "comparing" && "Checking the other models…"}
           {checking.stopped && "Stopped."}
         </p>
       </div>

@@ -10,7 +10,7 @@ interface CycleProps {
 /** Transactions below each other, each with an arrow to the one that must come after it. The last leads back to the first. */
 export function Cycle({ cycle, operations }: CycleProps) {
   return (
-    <ol aria-label="The cycle of dependencies" className={styles.cycle}>
+    <ol aria-label="Dependency cycle" className={styles.cycle}>
       {cycle.map(({ from, to, kind, reason }) => {
         const op = operations.find(({ id }) => id === from);
         return (

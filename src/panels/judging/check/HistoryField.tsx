@@ -36,7 +36,7 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
           <FolderOpen aria-hidden="true" />
           Open a file…
         </Button>
-        <span className={styles.quiet}>or an example:</span>
+        <span className={styles.quiet}>or try an example:</span>
         {EXAMPLES.map((example) => (
           <Button key={example.id} small onClick={() => check.write(example.text)}>
             {example.label}
@@ -51,7 +51,7 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
           aria-describedby={refusal === null ? undefined : "history-refusal"}
           spellCheck={false}
           wrap="off"
-          placeholder={`Jepsen’s and Maelstrom’s logs, EDN, JSON or CSV,\nElle’s transactions, Porcupine’s histories,\netcd’s robustness reports, Netsplit’s JSON:\n\n${SAMPLE}`}
+          placeholder={`Jepsen’s and Maelstrom’s logs, EDN, JSON, or CSV,\nElle’s transactions, Porcupine’s histories,\netcd’s robustness reports, Netsplit’s JSON:\n\n${SAMPLE}`}
           value={text}
           onChange={(event) => check.write(event.target.value)}
         />
@@ -59,10 +59,10 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
         <p className={styles.file}>
           <FileText aria-hidden="true" />
           <span>
-            <strong>{name ?? "A long text"}</strong>, {(text.length / 1_000_000).toFixed(1)} million
+            <strong>{name ?? "Pasted text"}</strong>, {(text.length / 1_000_000).toFixed(1)} million
             characters
           </span>
-          <Button small look="plain" aria-label="Take it away" onClick={() => check.write("")}>
+          <Button small look="plain" aria-label="Clear" onClick={() => check.write("")}>
             <X aria-hidden="true" />
           </Button>
         </p>
@@ -73,7 +73,7 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
           {refusal.sentence}
           {remedy && (
             <Button small onClick={() => check.choose(remedy)}>
-              Read it that way
+              Use this format
             </Button>
           )}
         </p>

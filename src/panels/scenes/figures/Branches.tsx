@@ -67,7 +67,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
       >
         {before > 0 && (
           <text className={styles.before} x={0} y={0.8 * em}>
-            ← {before} before
+            ← {before} earlier
           </text>
         )}
         {placed.map((each) => {
@@ -168,7 +168,7 @@ function linesOf(names: readonly string[], width: number): readonly string[] {
   return lines;
 }
 
-const STATES = { open: ", secret", gone: ", followed by nobody" } as const;
+const STATES = { open: ", secret", gone: ", abandoned" } as const;
 
 function sentenceOf(block: TreeBlock, { blocks }: Tree): string {
   const parent = blocks.find(({ id }) => id === block.parent);

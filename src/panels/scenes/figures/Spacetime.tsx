@@ -95,7 +95,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
                       ? [`receives from ${from}`]
                       : [],
                 )
-                .join(", ") || "an event of its own"
+                .join(", ") || "local event"
             }`}
           </li>
         ))}

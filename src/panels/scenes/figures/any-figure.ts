@@ -47,7 +47,7 @@ function contents(run: Run, manifest: Manifest, staged: Staged): Table {
   const columns = [...found].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
   return {
     is: "table",
-    title: "What each node has",
+    title: "Node state",
     columns,
     rows: holding.map(({ id, status, view }) => ({
       label: id,
@@ -75,7 +75,7 @@ function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   const { from, to } = staged.span;
   return {
     is: "times",
-    title: "Who was what, and when",
+    title: "Roles over time",
     from,
     to,
     lines: nodes.map(({ id, kind }) => {
@@ -104,7 +104,7 @@ function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   const rows = past(run);
   return {
     is: "times",
-    title: "From request to answer",
+    title: "Request timeline",
     from,
     to,
     lines: clients.map(({ id }) => {
@@ -129,7 +129,7 @@ function spanOf(call: TraceRow, end: TraceRow | undefined): TimeLines["lines"][n
   return {
     from: call.time,
     to: end?.time ?? null,
-    text: (end ?? call).label.replace(/^asks /, ""),
+    text: (end ?? call).label.replace(/^requests /, ""),
     tone: failed ? "traitor" : "client",
     ...(end ? {} : { state: "open" as const }),
   };

@@ -42,7 +42,7 @@ export function spacetime(
   for (const event of events) event.lit ||= light === null || light.nodes.includes(event.node);
   return {
     is: "spacetime",
-    title: "Each dot is an event, each arrow a message",
+    title: "Dots are events, and arrows are messages",
     ...span,
     processes: cast.map((id) => ({ id, down: downtimes(past(run), id) })),
     events,
@@ -64,7 +64,7 @@ export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime 
   const figure = spacetime(run, manifest, staged);
   return {
     ...figure,
-    title: "What each one’s own clock shows",
+    title: "Each node’s local clock",
     events: figure.events.map(({ mark: _, ...event }) => {
       const { local, since, rate } = run.nodes.get(event.node)!.clock;
       if (since > event.at) return event;
