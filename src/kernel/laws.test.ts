@@ -450,7 +450,7 @@ describe("nodes", () => {
       run.act({ at: run.time, what: { do: "restart", node: "n1", wiped: false } }),
     ).toThrow("n1 is running");
     expect(() => run.act({ at: run.time, what: { do: "drop", message: 9_999 } })).toThrow(
-      "m9999 is not on its way at 1s",
+      "m9999 is not in flight at 1s",
     );
     expect(run.hash()).toBe(hash);
     expect(run.lanes).toHaveLength(1);

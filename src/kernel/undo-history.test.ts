@@ -132,7 +132,7 @@ describe("lanes", () => {
     expect(() => run.dropLane(second.id)).toThrow(ActionError);
     run.dropLane(1);
     expect(run.lanes).toEqual([second]);
-    expect(() => run.dropLane(1)).toThrow("there is no future with the number 1");
+    expect(() => run.dropLane(1)).toThrow("there is no branch 1");
   });
 });
 

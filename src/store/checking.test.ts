@@ -82,7 +82,7 @@ describe("checking a history", () => {
     await check.open(file);
     expect(now().text).toBe("mine");
     expect(now().refusal?.sentence).toBe(
-      "huge.log has 60 MB; histories have 50 MB at most, so it was not read.",
+      "huge.log is 60 MB, which is over the 50 MB limit for histories.",
     );
   });
 });

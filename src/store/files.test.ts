@@ -29,7 +29,7 @@ describe("a file is opened", () => {
   test("as a trace of another format, and says so", async () => {
     const found = await scriptIn(new Blob([`${header({ version: 2 })}\n`]));
     expect(found.script).toBe(RECORDING);
-    expect(found.note).toMatch(/of format 2.*writes format 1/);
+    expect(found.note).toMatch(/uses format 2.*uses format 1/);
   });
 
   test("as a text with a link in it", async () => {
@@ -47,17 +47,17 @@ describe("a file is refused in a sentence", () => {
   };
 
   test("that says what was expected", async () => {
-    await expectRefused("", /empty.*first line is like “scenario cap”/);
-    await expectRefused("# Notes\n\nMilk, bread.", /no file of Netsplit's.*scripts/);
-    await expectRefused("%PDF-1.7\u0000\u0001", /no file of Netsplit's/);
-    await expectRefused("crash n1\n", /no file of Netsplit's/);
+    await expectRefused("", /empty.*a line like “scenario cap”/);
+    await expectRefused("# Notes\n\nMilk, bread.", /file type isn’t supported.*scripts/);
+    await expectRefused("%PDF-1.7\u0000\u0001", /file type isn’t supported/);
+    await expectRefused("crash n1\n", /file type isn’t supported/);
   });
 
   test("when it only looks like a trace", async () => {
-    await expectRefused('{"netsplit":"trace"', /first line cannot be read/);
-    await expectRefused('{"name":"something else"}\n', /no file of Netsplit's/);
-    await expectRefused(`${header({ script: 7 })}\n`, /carries no script/);
-    await expectRefused(`${header({ script: "crash n1" })}\n`, /carries no script/);
+    await expectRefused('{"netsplit":"trace"', /first line is invalid/);
+    await expectRefused('{"name":"something else"}\n', /file type isn’t supported/);
+    await expectRefused(`${header({ script: 7 })}\n`, /has no script/);
+    await expectRefused(`${header({ script: "crash n1" })}\n`, /has no script/);
   });
 
   test("when the link in it is damaged", async () => {
@@ -91,7 +91,7 @@ describe("a large file", () => {
   test("is refused by its size, and hardly read", async () => {
     const file = new Watched([padding(50)]);
     await expect(scriptIn(file)).rejects.toThrow(
-      "This file has 50 MB; scripts and links have 5 MB",
+      "This file is 50 MB, which is over the 5 MB limit",
     );
     expect(file.read).toBeLessThan(1024 * 1024);
   });

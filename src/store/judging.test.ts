@@ -66,7 +66,7 @@ describe("the line to a judge", () => {
     new Judge(() => bench).ask(READ, (reply) => heard.push(reply));
     bench.onerror?.({ message: "out of memory" } as ErrorEvent);
     expect(heard).toEqual([
-      { is: "refused", line: 0, sentence: "The judge has stopped working (out of memory)." },
+      { is: "refused", line: 0, sentence: "The checker stopped working (out of memory)." },
     ]);
   });
 });

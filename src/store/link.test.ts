@@ -22,7 +22,7 @@ describe("a run in a link", () => {
   test("cut short anywhere it says so and nothing else", async () => {
     const packed = await pack(SCRIPT);
     for (let length = 0; length < packed.length - 1; length += 7) {
-      await expect(unpack(packed.slice(0, length))).rejects.toThrow(/damaged or cut short/);
+      await expect(unpack(packed.slice(0, length))).rejects.toThrow(/damaged or incomplete/);
     }
   });
 
@@ -32,12 +32,12 @@ describe("a run in a link", () => {
   });
 
   test("too long, it is not looked at", async () => {
-    await expect(unpack("A".repeat(MAX_LINK + 1))).rejects.toThrow(/longer than any/);
+    await expect(unpack("A".repeat(MAX_LINK + 1))).rejects.toThrow(/too long/);
   });
 
   test("unpacking to too much, it is given up on the way", async () => {
     const bomb = await pack("x".repeat(MAX_TEXT * 16));
     expect(bomb.length).toBeLessThan(MAX_LINK);
-    await expect(unpack(bomb)).rejects.toThrow(/more than a run can be/);
+    await expect(unpack(bomb)).rejects.toThrow(/too large to open/);
   });
 });

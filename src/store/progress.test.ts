@@ -131,18 +131,18 @@ describe("progress", () => {
 
 describe("a progress file from elsewhere", () => {
   it.each([
-    ["", /no JSON/],
-    ["[1]", /no object/],
-    ['{"a":1}', /lacks “netsplit”/],
-    ['{"netsplit":"progress","version":9,"done":[]}', /version 9; this page reads version 1/],
-    ['{"netsplit":"progress","version":1}', /no list “done”/],
+    ["", /isn’t valid JSON/],
+    ["[1]", /doesn’t contain a JSON object/],
+    ['{"a":1}', /missing “netsplit”/],
+    ['{"netsplit":"progress","version":9,"done":[]}', /version 9, but Netsplit reads version 1/],
+    ['{"netsplit":"progress","version":1}', /no “done” list/],
     [
       '{"netsplit":"progress","version":1,"done":[{"lesson":"cap","what":"opened","id":"cap"},{"lesson":"cap","what":"won","id":"x"}]}',
       /^Entry 2 .*“what”\.$/,
     ],
     [
       '{"netsplit":"progress","version":1,"done":[{"lesson":"cap","what":"challenge","id":"x","stars":9}]}',
-      /^Entry 1 .*stars other than 0 to 3\.$/,
+      /^Entry 1 .*must have 0 to 3 stars\.$/,
     ],
     [
       '{"netsplit":"progress","version":1,"done":[{"lesson":"../x","what":"tour","id":"x"}]}',
@@ -152,9 +152,9 @@ describe("a progress file from elsewhere", () => {
       `{"netsplit":"progress","version":1,"done":[${Array(MOST_DONE + 1)
         .fill("1")
         .join()}]}`,
-      /the most that is read/,
+      /the limit is 4000/,
     ],
-    [" ".repeat(1_000_001), /too long/],
+    [" ".repeat(1_000_001), /too large/],
   ])("is refused in one sentence: %.60s", (text, why) => {
     expect(() => readProgress(text)).toThrow(ProgressFileError);
     expect(() => readProgress(text)).toThrow(why);

@@ -46,7 +46,13 @@ const NOTHING: SearchReply = { is: "nothing", explored: EXPLORED };
 
 function found(interventions: number): SearchReply {
   const script = `scenario cap\nseed ${8 + interventions}\nat 1s crash n1\nuntil 2s\nhash 0123456789abcdef\n`;
-  const told = { script, interventions, at: 2_000_000, simple: "It broke." } as Told;
+  const told = {
+    script,
+    interventions,
+    at: 2_000_000,
+    simple: "Oops.",
+    expert: "It broke.",
+  } as Told;
   return { is: "found", found: told, explored: EXPLORED };
 }
 
@@ -321,11 +327,13 @@ describe("the search on the page", () => {
     await search.start();
     benches[0]!.onerror?.({ message: "out of memory" } as ErrorEvent);
     expect(search.state.getState().losses).toEqual([
-      "A search worker has stopped working (out of memory). The other one goes on.",
+      "A search worker has stopped working (out of memory). The other one is still running.",
     ]);
     expect(search.state.getState().phase).toBe("searching");
     benches[1]!.onerror?.({ message: "out of memory" } as ErrorEvent);
-    expect(search.state.getState().losses[1]).toContain("None is left; what was explored is kept.");
+    expect(search.state.getState().losses[1]).toContain(
+      "No workers are left, but the results so far are saved.",
+    );
     expect(search.state.getState().phase).toBe("over");
   });
 
@@ -340,7 +348,7 @@ describe("the search on the page", () => {
     leave();
     search.searchOn();
     benches[1]!.send(found(2));
-    expect(did).toEqual(["toast A bad run was found. It broke."]);
+    expect(did).toEqual(["toast Found a counterexample. It broke."]);
   });
 
   test("another lesson begins anew, and ends what was searched for the one before", async () => {

@@ -5,6 +5,7 @@ test.each([
   ["electionTimeout", "election timeout"],
   ["timeout", "timeout"],
   ["heartbeat", "heartbeat timer"],
+  ["thinkTime", "think timer"],
   ["giveUp", "give up timer"],
   ["lease-end", "lease end timer"],
 ])("the timer %s is called “%s”", (label, name) => {

@@ -3,6 +3,7 @@ export function timerName(label: string): string {
   const words = label
     .replaceAll(/([a-z\d])([A-Z])/g, "$1 $2")
     .replaceAll(/[-_]/g, " ")
-    .toLowerCase();
+    .toLowerCase()
+    .replace(/ time$/, "");
   return /\b(timeout|timer)$/.test(words) ? words : `${words} timer`;
 }

@@ -42,7 +42,7 @@ test("a Raft server that nobody hears becomes a candidate, and the leader with t
       trial,
       trial.offers.find((offer) => label.test(offer.label))!,
     );
-  const candidate = press(alone.begin(), /^electionTimeout rings/);
+  const candidate = press(alone.begin(), /^election timeout fires/);
   expect(candidate.mode).toBe("candidate");
   expect(candidate.reactions.at(-1)!.effects).toEqual(
     expect.arrayContaining([

@@ -24,7 +24,7 @@ test("of a crowd's sides a few are named", () => {
   const groups = [side(1), side(501)];
   const told = describeIntervention({ do: "partition", groups }, chatterScenario(), String);
   expect(told.expert).toBe(
-    "A partition separates n1, n2, n3 and 497 others from n501, n502, n503 and 497 others.",
+    "A partition separates n1, n2, n3, and 497 others from n501, n502, n503, and 497 others.",
   );
 });
 
@@ -34,5 +34,5 @@ test("a partition names its sides", () => {
     ["n3", "n4", "n5"],
   ];
   const told = describeIntervention({ do: "partition", groups }, chatterScenario(), String);
-  expect(told.expert).toBe("A partition separates n1 and n2 from n3, n4 and n5.");
+  expect(told.expert).toBe("A partition separates n1 and n2 from n3, n4, and n5.");
 });

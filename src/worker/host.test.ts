@@ -251,7 +251,7 @@ test("a recording opens again at its end with the same hash, and says so when it
   });
   expect(forged).toMatchObject({
     is: "opened",
-    notice: expect.stringContaining("another state") as string,
+    notice: expect.stringContaining("differs from the recording") as string,
   });
   const older = await host().answer({
     do: "open",
@@ -275,7 +275,7 @@ test("a violation stops the run, names the two leaders, and can be stepped back 
   const stopped = await frame({ do: "advance", to: 30 * SECOND });
   expect(stopped.alarm).toMatchObject({ kind: "violation" });
   expect(stopped.alarm!.expert).toMatch(
-    /^Promise broken: Election Safety\. (n\d) and (n\d) were both elected leader in term \d+\.$/,
+    /^Guarantee violated: Election Safety\. (n\d) and (n\d) were both elected leader in term \d+\.$/,
   );
   expect(stopped.time).toBeLessThan(30 * SECOND);
   const finding = mirror.frame.verdicts!.find(
@@ -309,7 +309,7 @@ test("a machine that throws stops the run: told with its cause, and one step bac
   }
   expect(mirror.frame.alarm).toMatchObject({
     kind: "fault",
-    expert: "n4's protocol machine threw: index 7 is out of range.",
+    expert: "n4’s protocol code threw an error: index 7 is out of range.",
   });
   expect(mirror.nodes.get("n4")!.status).toBe("crashed");
   const fault = mirror.rows.find((row) => row.kind === "fault")!;
@@ -347,7 +347,7 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     expect([redone.hash, redone.time]).toEqual([after.hash, after.time]);
     expect(await ask({ do: "redo" })).toMatchObject({
       is: "refused",
-      why: "there is nothing to do again",
+      why: "there is nothing to redo",
     });
   });
 
@@ -493,7 +493,7 @@ describe("what is chosen before the start", () => {
     });
     expect(await asked.answer({ do: "preset", id: "full" })).toMatchObject({
       is: "refused",
-      why: "“Full disks” is a run of its own; open its script",
+      why: "“Full disks” starts a new run; open its script instead",
     });
   });
 

@@ -40,7 +40,7 @@ describe("a bad run is told", () => {
   });
 
   test("under the settings that it starts with, where they are not the lesson’s own", () => {
-    expect(story.settings).toEqual(["Workload: off", "without reads write back"]);
+    expect(story.settings).toEqual(["Automatic requests: Off", "without reads write back"]);
   });
 
   test("in the order of time, each step at both levels, the operations that prove it among them", () => {
@@ -52,8 +52,8 @@ describe("a bad run is told", () => {
         expect(sentence).not.toMatch(/undefined|null|NaN/);
       }
     const proof = story.steps.filter((step) => step.kind === "proof").map((step) => step.simple);
-    expect(proof.join(" ")).toContain("c2 read x = b");
-    expect(proof.join(" ")).toContain("c2 read x = a");
+    expect(proof.join(" ")).toContain("c2 asked for x and got b");
+    expect(proof.join(" ")).toContain("c2 asked for x and got a");
   });
 
   test("who stood by is left out: the story is made of what led to it", () => {

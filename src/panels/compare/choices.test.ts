@@ -55,7 +55,7 @@ test("a run can stand beside each other setting, each of its futures and each ot
     },
   ]);
   expect(choices.lanes).toEqual([
-    { beside: { lane: 1 }, left: "this future", right: "before you crash n1" },
+    { beside: { lane: 1 }, left: "this branch", right: "before you crash n1" },
   ]);
   expect(choices.lessons).toEqual([
     { beside: { changes: { scenario: "raft-election" } }, left: "CAP", right: "Raft" },

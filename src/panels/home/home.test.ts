@@ -61,7 +61,7 @@ test("chapters stand in the order in which one begins, unknown ones at the end, 
 });
 
 test("marks say in words what they show", () => {
-  expect(markOf([], "a")).toEqual({ is: "new", says: "not opened yet" });
+  expect(markOf([], "a")).toEqual({ is: "new", says: "Not started" });
   expect(markOf([opened("a")], "a")).toEqual({ is: "begun", says: "opened" });
   expect(markOf([opened("a"), met("a")], "a")).toEqual({
     is: "done",
@@ -72,7 +72,10 @@ test("marks say in words what they show", () => {
   expect(markOf([scene], "a")).toEqual({ is: "begun", says: "1 scene" });
   const all: Done = { lesson: "a", what: "lesson", id: "a" };
   const turn: Done = { lesson: "a", what: "turn", id: "1" };
-  expect(markOf([scene, turn, all], "a")).toEqual({ is: "done", says: "finished, 1 turn taken" });
+  expect(markOf([scene, turn, all], "a")).toEqual({
+    is: "done",
+    says: "finished, 1 exercise completed",
+  });
 });
 
 test("lessons are found by words of their card and by terms of their texts", () => {

@@ -29,25 +29,25 @@ describe("the numbers of a search", () => {
   });
 
   test.each([
-    [{ crashes: "many" }, "Crashes: “many” is no whole number"],
-    [{ drops: "" }, "Lost messages: “” is no whole number"],
-    [{ fires: "1.5" }, "Early timers: “1.5” is no whole number"],
-    [{ seconds: "0" }, "Seconds: “0” is no time to search"],
-    [{ seconds: "-3" }, "Seconds: “-3” is no time to search"],
-    [{ seconds: "9999999" }, "write 1 to 3600"],
-    [{ seconds: " " }, "is no time to search"],
-    [{ seed: "-1" }, "Seed: “-1” is no seed"],
-    [{ seed: "seven" }, "Seed: “seven” is no seed"],
-    [{ seed: "12345678901234567890123" }, "“12345678901234567890…” is no seed"],
+    [{ crashes: "many" }, "Crashes: “many” isn’t a whole number"],
+    [{ drops: "" }, "Lost messages: “” isn’t a whole number"],
+    [{ fires: "1.5" }, "Early timers: “1.5” isn’t a whole number"],
+    [{ seconds: "0" }, "Time limit: “0” isn’t valid"],
+    [{ seconds: "-3" }, "Time limit: “-3” isn’t valid"],
+    [{ seconds: "9999999" }, "Enter 1 to 3600"],
+    [{ seconds: " " }, "isn’t valid"],
+    [{ seed: "-1" }, "Seed: “-1” isn’t valid"],
+    [{ seed: "seven" }, "Seed: “seven” isn’t valid"],
+    [{ seed: "12345678901234567890123" }, "“12345678901234567890…” isn’t valid"],
   ])("%j is refused in a sentence that names the field", (draft, sentence) => {
     expect(readNumbers(CHOICES, draft)).toContain(sentence);
   });
 });
 
 test("an allowance is told in words, what may not happen left out", () => {
-  expect(tellAllowance(NONE)).toBe("nothing but what the nodes do by themselves");
+  expect(tellAllowance(NONE)).toBe("no faults or extra requests");
   expect(tellAllowance({ ...NONE, crashes: 1 })).toBe("at most 1 crash");
   expect(tellAllowance({ ...NONE, crashes: 1, cuts: 2, fires: 3 })).toBe(
-    "at most 1 crash, 2 cuts and 3 early timers",
+    "at most 1 crash, 2 cuts, and 3 early timers",
   );
 });

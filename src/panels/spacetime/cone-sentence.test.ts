@@ -3,13 +3,13 @@ import { coneSentence, nameOf } from "./cone-sentence.ts";
 
 test("a cone is told in a sentence", () => {
   expect(coneSentence({ event: 1, past: 34, future: 1_200, concurrent: 18 })).toBe(
-    "34 events led to it, 1,200 follow from it, 18 are concurrent.",
+    "34 events happened before, 1,200 happened after, 18 are concurrent.",
   );
   expect(coneSentence({ event: 1, past: 1, future: 1, concurrent: 1 })).toBe(
-    "1 event led to it, 1 follows from it, 1 is concurrent.",
+    "1 event happened before, 1 happened after, 1 is concurrent.",
   );
   expect(coneSentence({ event: 1, past: 0, future: 0, concurrent: 0 })).toBe(
-    "nothing led to it, nothing follows from it yet, none are concurrent.",
+    "nothing happened before, nothing has happened after, none are concurrent.",
   );
 });
 

@@ -102,14 +102,14 @@ function Bench({ fetched, node, chart }: BenchProps) {
             );
           })}
         </ScrollRegion>
-        <Reactions node={node} all={reactions} />
+        <Reactions all={reactions} />
       </div>
     </section>
   );
 }
 
 /** What the node has done so far, the latest first. */
-function Reactions({ node, all }: { readonly node: string; readonly all: readonly Reaction[] }) {
+function Reactions({ all }: { readonly all: readonly Reaction[] }) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <ol aria-label="Outputs" reversed tabIndex={0} className={styles.reactions}>
