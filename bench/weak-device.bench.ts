@@ -84,7 +84,7 @@ async function visit(phone: BrowserContext, lesson: string, rate: number): Promi
 
   await page.goto(`${built.address}#/${lesson}/laboratory`);
   await page.waitForFunction(() => window.netsplit.state()?.scenario !== undefined);
-  await page.getByRole("region", { name: "Transport" }).waitFor();
+  await page.getByRole("region", { name: "Playback controls" }).waitFor();
   await page.evaluate(async () => {
     await window.netsplit.seek(10_000_000);
     window.netsplit.play();

@@ -10,7 +10,7 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   await lab.goTo(6);
   await page.evaluate(() => window.netsplit.do("partition n1 n2 | n3 n4 n5"));
   await lab.goTo(9);
-  await lab.choose("n1");
+  await lab.inspect(lab.node("n1"));
   const scan = async (what: string, within?: string) => {
     expect(await axeViolations(page, within === undefined ? {} : { within }), what).toEqual([]);
   };

@@ -153,7 +153,7 @@ test.describe("the CAP lesson", () => {
     await lab.open("cap");
     await page.evaluate(() => window.netsplit.do("set workload off"));
     await lab.goTo(1);
-    await lab.choose("c1");
+    await lab.inspect(lab.node("c1"));
     await lab.tab("Inspect").click();
     const form = page.getByRole("tabpanel", { name: "Inspect" });
     await form
@@ -197,7 +197,7 @@ test.describe("the CAP lesson", () => {
       .first()
       .click();
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut from n1 to n3 only/);
-    await lab.choose("n4");
+    await lab.inspect(lab.node("n4"));
     await pane.getByRole("button", { name: "Pause", exact: true }).click();
     await expect(lab.node("n4")).toHaveAccessibleName(/paused/);
     await lab.goTo(3);

@@ -175,7 +175,7 @@ test.describe("in a frame", () => {
         [
           page.locator("#stage"),
           lab.caption,
-          page.getByRole("region", { name: "Transport" }),
+          page.getByRole("region", { name: "Playback controls" }),
           page.getByRole("link", { name: /Open in Netsplit/ }),
         ].map(async (part) => (await part.boundingBox())!),
       );

@@ -5,6 +5,7 @@
 import { expect, test } from "@playwright/test";
 import type { SceneLesson } from "../src/kernel/teaching/scenes.ts";
 import { Lab } from "./pages/lab.ts";
+import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -53,7 +54,7 @@ for (const lesson of LESSONS) {
 
     await test.step("opens calm", async () => {
       await expect(page.getByRole("tab")).toHaveCount(0);
-      await expect(page.getByRole("region", { name: "Transport" })).toHaveCount(0);
+      await expect(page.getByRole("region", { name: "Playback controls" })).toHaveCount(0);
       await expect(
         page.locator("main").getByRole("button", { name: /^(Back|Replay|Next)/ }),
       ).toHaveCount(3);
@@ -68,6 +69,9 @@ for (const lesson of LESSONS) {
       await lab.goTo(6);
       await expect(lab.stage).toHaveScreenshot([lesson, "look.png"]);
     });
+
+    await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));
+    await test.step("its lab fits on a phone", () => expectPhoneFirstScreen(lab));
     expect(lab.complaints).toEqual([]);
   });
 }

@@ -240,7 +240,7 @@ test.describe("hands", () => {
   });
 
   test("a slow node, a wrong clock and a fast one", async ({ page }) => {
-    await lab.choose("n4");
+    await lab.inspect(lab.node("n4"));
     const pane = page.getByRole("region", { name: "Inspector" });
     const set = async (label: string, text: string) => {
       await pane.getByLabel(label, { exact: true }).fill(text);

@@ -19,7 +19,7 @@ test("on a phone lessons are listed, the map is there too, and words are explain
   await fits();
   await home.lesson("raft-election").tap();
   await page.getByRole("button", { name: "Student" }).tap();
-  await page.getByRole("button", { name: "Laboratory" }).tap();
+  await page.getByRole("button", { name: "Lab" }).tap();
   await lab.ready("raft-election");
   await page
     .getByRole("navigation", { name: "Instruments" })

@@ -20,7 +20,7 @@ for (const lesson of ["cap", "raft-election"]) {
         await lab.goTo(9.4);
         for (const place of [
           page.getByRole("group", { name: "Stage" }),
-          page.getByRole("region", { name: "Transport" }),
+          page.getByRole("region", { name: "Playback controls" }),
           lab.caption,
         ]) {
           await expect(place).toBeInViewport();

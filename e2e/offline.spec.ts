@@ -93,7 +93,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   await expect(page.getByRole("heading", { name: "The guarantee" })).toBeVisible();
 
   // Neither diagram was ever drawn with a network.
-  await lab.choose("n1");
+  await lab.inspect(lab.node("n1"));
   await lab.tab("State machine").click();
   await expect(page.locator("svg .statediagram-state").first()).toBeVisible();
   await lab.tab("Sequence").click();

@@ -52,7 +52,7 @@ test("tools come at the edge or with Shift T, work, and go away by themselves", 
   await expect(tools).toBeVisible();
   const bar = (await tools.boundingBox())!;
   expect((await page.locator("#stage").boundingBox())!.y).toBeGreaterThanOrEqual(bar.height);
-  await lab.choose("n5");
+  await lab.inspect(lab.node("n5"));
   await page.keyboard.press("c");
   await expect
     .poll(async () => (await lab.state()).nodes.find(({ id }) => id === "n5")!.status)
@@ -121,7 +121,7 @@ for (const [width, height] of [
     const parts = [
       page.locator("#stage"),
       lab.caption,
-      page.getByRole("region", { name: "Transport" }),
+      page.getByRole("region", { name: "Playback controls" }),
     ];
     const [stage, caption, transport] = await Promise.all(
       parts.map(async (part) => (await part.boundingBox())!),

@@ -19,7 +19,7 @@ test.describe("the Raft election lesson", () => {
     const [first] = await leaders();
     expect(first).toBeDefined();
     await expect(lab.node(first!)).toHaveAccessibleName(/leader, term \d+/);
-    await lab.choose(first!);
+    await lab.inspect(lab.node(first!));
     await page.keyboard.press("c");
     await expect(lab.node(first!)).toHaveAccessibleName(/down/);
     await lab.goTo(20);
@@ -115,7 +115,7 @@ test.describe("the Raft election lesson", () => {
   test("a statechart from the machine itself, with its live state", async ({ page }) => {
     await lab.goTo(10);
     const [leader] = await leaders();
-    await lab.choose(leader!);
+    await lab.inspect(lab.node(leader!));
     await lab.tab("State machine").click();
     const chart = page.getByRole("tabpanel", { name: "State machine" }).locator("svg").first();
     await expect(chart).toBeVisible({ timeout: 20_000 });
@@ -126,7 +126,7 @@ test.describe("the Raft election lesson", () => {
   test("the inspector tells disk from memory, timers and the clock", async ({ page }) => {
     await lab.goTo(10);
     const [leader] = await leaders();
-    await lab.choose(leader!);
+    await lab.inspect(lab.node(leader!));
     await lab.tab("Inspect").click();
     const pane = page.getByRole("tabpanel", { name: "Inspect" });
     for (const word of ["currentTerm", "votedFor", "log", "commitIndex", "heartbeatInterval"])

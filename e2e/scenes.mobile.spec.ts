@@ -50,7 +50,7 @@ test("a tap on “Next” does not follow the reader to another page", async ({ 
     addEventListener("click", () => (location.hash = "#/quorum/lab"), { once: true }),
   );
   await reader.button("Next").tap();
-  await expect(page.getByRole("region", { name: "Transport" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Playback controls" })).toBeVisible();
   await expect.poll(() => page.evaluate(() => window.netsplit.state()?.scenario)).toBe("quorum");
   await expect(page).toHaveURL(/#\/quorum\/lab/);
 });

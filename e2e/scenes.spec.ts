@@ -50,8 +50,8 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       const address = page.url();
       await page.reload();
       const beat = await reader.rests(caption);
-      await reader.button("Laboratory").click();
-      await expect(page.getByRole("region", { name: "Transport" })).toBeVisible();
+      await reader.button("Lab").click();
+      await expect(page.getByRole("region", { name: "Playback controls" })).toBeVisible();
       expect(await lab.state()).toMatchObject(beat);
       await lab.goTo(1);
       await page.getByRole("banner").getByRole("link", { name: "Back to lessons" }).click();

@@ -25,7 +25,7 @@ test.describe("what a run consists of", () => {
   }) => {
     await lab.goTo(4);
     await act(page, "crash n5");
-    await lab.choose("n5");
+    await lab.inspect(lab.node("n5"));
     await lab.goTo(5);
     const { hash } = await lab.state();
     await lab.button("Settings").click();

@@ -36,7 +36,7 @@ test.describe("state tables", () => {
     const row = page.getByRole("region", { name: "Node state" }).getByRole("row", { name: /^n3/ });
     await lab.node("n3").focus();
     await page.keyboard.press("Tab");
-    await lab.choose("n3");
+    await lab.inspect(lab.node("n3"));
     await expect(row.getByRole("button", { name: "n3" })).toHaveAttribute("aria-pressed", "true");
     const other = page
       .getByRole("region", { name: "Node state" })
@@ -248,7 +248,7 @@ test("a verdict answers “Why?” with the rule, also when no alarm is shown", 
   await new Reader(page).rests(
     "fig arrives late. All three accept that as well, so fig is chosen, too.",
   );
-  await page.getByText("Laboratory", { exact: true }).click();
+  await page.getByText("Lab", { exact: true }).click();
   await lab.tab("Checks").click();
   await page.getByRole("button", { name: "Why?", exact: true }).first().click();
   const answer = page.getByRole("dialog", { name: "Why “Agreement” was violated" });

@@ -77,7 +77,7 @@ export class Lab {
 
   async play(): Promise<void> {
     await this.page
-      .getByRole("region", { name: "Transport" })
+      .getByRole("region", { name: "Playback controls" })
       .getByRole("button", { name: "Play", exact: true })
       .click();
   }
@@ -87,7 +87,7 @@ export class Lab {
     await expect(this.page.locator("#stage")).toHaveAttribute("aria-busy", "false");
     if ((await this.state()).playing)
       await this.page
-        .getByRole("region", { name: "Transport" })
+        .getByRole("region", { name: "Playback controls" })
         .getByRole("button", { name: "Pause", exact: true })
         .click();
     await expect.poll(async () => (await this.state()).playing).toBe(false);
@@ -114,22 +114,19 @@ export class Lab {
 
   // ── Hands on the stage ────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws a line from the stage's top to its bottom, between two groups of nodes. */
+  /** Draws a line from the top of the canvas to its bottom, between two groups of nodes. */
   async drawPartition(left: readonly string[], right: readonly string[]): Promise<void> {
-    await this.button("Partition").click();
-    const stage = await boxOf(this.page.getByRole("group", { name: "Stage" }));
-    const edge = async (ids: readonly string[]) =>
-      await Promise.all(ids.map(async (id) => boxOf(this.node(id))));
+    const stage = await boxOf(this.stage);
+    const boxes = (ids: readonly string[]) => Promise.all(ids.map((id) => boxOf(this.node(id))));
     const x =
-      (Math.max(...(await edge(left)).map((box) => box.x + box.width)) +
-        Math.min(...(await edge(right)).map((box) => box.x))) /
+      (Math.max(...(await boxes(left)).map((box) => box.x + box.width)) +
+        Math.min(...(await boxes(right)).map((box) => box.x))) /
       2;
-    await this.page.mouse.move(x, stage.y + 8);
+    // The line runs upward, because the main setting may cover the top edge.
+    await this.page.mouse.move(x, stage.y + stage.height - 8);
     await this.page.mouse.down();
-    await this.page.mouse.move(x, stage.y + stage.height / 2, { steps: 6 });
-    await this.page.mouse.move(x, stage.y + stage.height - 8, { steps: 6 });
+    await this.page.mouse.move(x, stage.y + 8, { steps: 12 });
     await this.page.mouse.up();
-    await this.page.keyboard.press("Escape");
   }
 
   /** The middle of something on the stage, in client coordinates. */
@@ -179,7 +176,7 @@ export class Lab {
   }
 
   get stage(): Locator {
-    return this.page.getByRole("group", { name: "Stage" });
+    return this.page.getByRole("group", { name: "Canvas", exact: true });
   }
 
   /** When a message arrives, in seconds, as its inspector says. */
@@ -194,7 +191,7 @@ export class Lab {
 
   /** The script of the run up to here, as the share dialog shows it. */
   async script(): Promise<string> {
-    await this.button("Copy link").click();
+    await this.button("Share").click();
     const dialog = this.page.getByRole("dialog");
     const text = await dialog.locator("pre").first().textContent();
     await this.page.keyboard.press("Escape");
@@ -202,19 +199,53 @@ export class Lab {
     return text ?? "";
   }
 
-  /** Clicks a node on the stage. */
-  async choose(id: string): Promise<void> {
-    await this.node(id).click();
+  /** Opens the inspector on a node, link, or message through its context menu. */
+  async inspect(target: Locator): Promise<void> {
+    await target.focus();
+    await this.page.keyboard.press("ContextMenu");
+    await this.page.getByRole("menuitem", { name: "Inspect" }).press("Enter");
+    await expect(this.page.getByRole("region", { name: "Inspector" })).toBeVisible();
   }
 
-  /** Turns a knob to the value of that name. */
+  /** Chooses a value of the main setting. */
   async turn(value: string): Promise<void> {
-    const radio = this.page
-      .getByRole("group", { name: "Controls" })
-      .getByRole("radio", { name: value, exact: true })
-      .first();
-    await radio.check({ force: true });
+    const radio = this.page.locator("[data-main-setting]").getByRole("radio", { name: value });
+    await radio.check();
     await expect(radio).toBeChecked();
+  }
+
+  /** Opens “More tools” unless it's open already. */
+  async moreTools(): Promise<void> {
+    const button = this.button("More tools");
+    if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+    await expect(this.page.getByRole("region", { name: "Tools", exact: true })).toBeVisible();
+  }
+
+  /** Opens a panel under “More tools”, such as Faults or Settings. On a phone it's a sheet. */
+  async openPanel(name: string): Promise<void> {
+    await this.moreTools();
+    const tools = this.page.getByRole("region", { name: "Tools", exact: true });
+    await this.tab(name)
+      .or(tools.getByRole("button", { name, exact: true }))
+      .first()
+      .click();
+  }
+
+  /** Opens one of the drawer's views, such as the event log. */
+  async openView(name: string): Promise<void> {
+    await this.moreTools();
+    const sheet = this.button(/^(Panels|Dashboard)$/);
+    await expect(sheet.or(this.tab(name))).toBeVisible();
+    if (await sheet.isVisible()) await sheet.click();
+    await this.tab(name).click();
+  }
+
+  get rightNow(): Locator {
+    return this.page.getByRole("region", { name: "Right now" });
+  }
+
+  get metrics(): Locator {
+    return this.page.getByLabel("Headline metrics");
   }
 
   /** Types a line of script into the palette. */
@@ -261,12 +292,12 @@ export class Lab {
   }
 
   /**
-   * Presses “Copy link” and reads the address where it stands to be read. Not from the clipboard: browsers of other tests
+   * Clicks “Share” and reads the address where it stands to be read. Not from the clipboard: browsers of other tests
    * share it.
    */
   async copyLink(): Promise<string> {
     await this.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await this.button("Copy link").first().click();
+    await this.button("Share").click();
     await expect(this.page.getByText(/^(?:Copied\. The link opens|Link copied\. )/)).toBeVisible();
     return await this.page.getByRole("textbox", { name: "Link to this run" }).inputValue();
   }

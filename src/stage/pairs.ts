@@ -309,10 +309,10 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
 function changes(is: Conditions, usual: Conditions): string {
   const parts: string[] = [];
   if (is.latency !== usual.latency) parts.push(is.latency.replace("..", "–"));
-  if (is.loss !== usual.loss) parts.push(`loses ${`${Math.round(is.loss * 100)} %`}`);
+  if (is.loss !== usual.loss) parts.push(`${Math.round(is.loss * 100)}% loss`);
   if (is.duplication !== usual.duplication)
-    parts.push(`doubles ${`${Math.round(is.duplication * 100)} %`}`);
-  if (is.order !== usual.order) parts.push(is.order === "fifo" ? "in order" : "any order");
+    parts.push(`${Math.round(is.duplication * 100)}% duplicated`);
+  if (is.order !== usual.order) parts.push(is.order === "fifo" ? "FIFO" : "unordered");
   return parts.join(", ");
 }
 

@@ -1,4 +1,3 @@
-import { Check, CircleHelp, X } from "lucide-react";
 import { lazy } from "react";
 import type { VerdictFrame } from "../../wire/frame.ts";
 import type { PromiseCard } from "../../wire/manifest.ts";
@@ -8,6 +7,8 @@ import { Button } from "../parts/Button.tsx";
 import { seconds } from "../times.ts";
 import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import { Part } from "../parts/Part.tsx";
+import { shortNumber, unitText } from "../over-stage/Readings.tsx";
+import { VERDICT_ICONS, verdictLabel } from "./status.ts";
 import styles from "./Verdicts.module.css";
 
 const RunLattice = lazy(() =>
@@ -35,22 +36,12 @@ export function Verdicts() {
           />
         ))}
       </ul>
+      <Metrics />
       <Part>
         <RunLattice />
       </Part>
-      <Counters />
     </ScrollRegion>
   );
-}
-
-const ICONS = { holds: Check, violated: X, unknown: CircleHelp } as const;
-
-function wordOf(verdict: keyof typeof ICONS, promised: boolean): string {
-  return {
-    holds: promised ? "Holds so far" : "Holds, but not guaranteed",
-    violated: promised ? "Violated" : "Violated (expected in this mode)",
-    unknown: promised ? "Inconclusive" : "Not guaranteed",
-  }[verdict];
 }
 
 interface VerdictProps {
@@ -64,7 +55,7 @@ function Verdict({ promise, verdict }: VerdictProps) {
   const level = usePage((page) => page.level);
   const rows = usePage((page) => page.shown.rows);
   const finding = verdict?.finding ?? { verdict: "unknown" as const };
-  const Icon = ICONS[finding.verdict];
+  const Icon = VERDICT_ICONS[finding.verdict];
   const promised = verdict?.promised ?? true;
   const events = (finding.events ?? []).slice(0, 8);
   return (
@@ -72,7 +63,7 @@ function Verdict({ promise, verdict }: VerdictProps) {
       <h2>
         <Icon aria-hidden="true" />
         {promise.title}
-        <span className={styles.word}>{wordOf(finding.verdict, promised)}</span>
+        <span className={styles.word}>{verdictLabel(finding.verdict, promised)}</span>
       </h2>
       <p>
         {promise.simple} {level === "expert" && <small>{promise.source}</small>}
@@ -111,15 +102,23 @@ function Verdict({ promise, verdict }: VerdictProps) {
   );
 }
 
-function Counters() {
+/** The lesson's own metrics, followed by the counters that every run has. */
+function Metrics() {
+  const readings = useRun((run) => run.readings);
   const counters = useRun((run) => run.counters);
   // A capture does not say how large its messages are as JSON.
   const unknown = useRecording() && "bytes";
   if (Object.keys(counters).length === 0) return null;
   return (
-    <section>
+    <section aria-label="All metrics">
       <h2>Metrics</h2>
       <dl>
+        {readings.map(({ id, label, value, unit }) => (
+          <div key={id}>
+            <dt>{label}</dt>
+            <dd>{value === null ? "–" : shortNumber(value) + unitText(unit)}</dd>
+          </div>
+        ))}
         {MEASURES.filter(({ label }) => label !== unknown).map(({ label, help, of }) => (
           <div key={label} title={help}>
             <dt>{label}</dt>
