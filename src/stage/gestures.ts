@@ -153,6 +153,12 @@ export function listen(surface: HTMLElement, hand: Hand): Gestures {
     signal,
     passive: false,
   });
+  // Chromium would treat a quick stroke as a fling, and then swallow the next tap to stop it.
+  surface.addEventListener(
+    "touchmove",
+    (event) => press && !hand.scrolls() && event.cancelable && event.preventDefault(),
+    { signal, passive: false },
+  );
   surface.addEventListener(
     "contextmenu",
     (event) => {
