@@ -17,7 +17,7 @@ import { StageView } from "./StageView.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 
 /** The room that {@link LabOverlay} takes at the canvas's edges, in CSS pixels. */
-const INSETS = { desk: { top: 72, bottom: 52 }, phone: { top: 76, bottom: 30 } };
+const INSETS = { desk: { top: 72, bottom: 68 }, phone: { top: 74, bottom: 44 } };
 
 /** The canvas and everything that lies over it. */
 export function StageBox({ legend = true }: { readonly legend?: boolean }) {

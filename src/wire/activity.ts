@@ -26,12 +26,17 @@ export interface Period {
   readonly to: Micros;
 }
 
+interface OpenRequest {
+  readonly client: string;
+  readonly began: Micros;
+}
+
 export interface RequestActivity {
   readonly succeeded: readonly TraceRow[];
   /** Requests that were refused, failed, or timed out. */
   readonly failed: readonly TraceRow[];
-  /** Requests that had been waiting too long at the end of the period. */
-  readonly stuck: readonly { readonly client: string; readonly began: Micros }[];
+  /** Requests that were still waiting at the end of the period, either too long or after their message was lost. */
+  readonly stuck: readonly OpenRequest[];
 }
 
 /** Returns the rows of a period that lie at or before the playhead. */
@@ -76,13 +81,32 @@ export function requestsIn(
       waitingSince.map((began) => ({ client: id, began })),
     ),
   ];
+  const lost = lostRequests(run, { from: period.to - stuckAfter, to: period.to }, open);
+  const isStuck = (request: OpenRequest): boolean =>
+    period.to - request.began > stuckAfter || lost.has(`${request.client} ${request.began}`);
   return {
     succeeded: finished.filter(({ outcome }) => outcome === "ok"),
     failed: finished.filter(({ outcome }) => outcome !== "ok"),
-    stuck: open.filter(
-      ({ client, began }) => period.to - began > stuckAfter && !intruders.includes(client),
-    ),
+    stuck: open.filter((request) => isStuck(request) && !intruders.includes(request.client)),
   };
+}
+
+/** Returns the sender and send time (`c1 4000000`) of each message that a waiting client lost or had stalled during a period. */
+function lostRequests(
+  run: RunSnapshot,
+  period: Period,
+  open: readonly OpenRequest[],
+): ReadonlySet<string> {
+  const clients = new Set(open.map(({ client }) => client));
+  const { all } = run.rows;
+  const losses = (clients.size === 0 ? [] : rowsIn(run, "all", period)).filter(
+    ({ kind, node }) => (kind === "drop" || kind === "stalled") && clients.has(node!),
+  );
+  return new Set(
+    losses.map(
+      ({ node, cause }) => `${node} ${all[firstWhere(all, ({ id }) => id >= cause)]?.time}`,
+    ),
+  );
 }
 
 /** Counts the messages of a period that arrived, that were lost, and that a stalled link held back. */

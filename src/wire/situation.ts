@@ -143,21 +143,31 @@ function effectOnRequests(
   const count = `${scope.intro}, ${succeeded.length} of ${plural(total, "{n} request", "{n} requests")} ${wording === "simple" ? "worked" : "succeeded"}.`;
   if (succeeded.length === total) return allSucceeded(run, guide, scope, faults, wording, count);
 
-  const longest = stuck.toSorted((a, b) => a.began - b.began)[0];
-  const evidence =
-    failed.at(-1)?.[wording] ??
-    `${longest!.client} has been waiting for ${((run.time - longest!.began) / 1_000_000).toFixed(1)} seconds.`;
+  const evidence = failed.at(-1)?.[wording] ?? longestWait(run, guide, stuck);
   const facts = [count, evidence];
   // Some systems turn down a request now and then without any fault: a transaction aborts, or a rate limit applies.
   if (faults.length === 0 && total - succeeded.length <= Math.max(1, total / 2))
     return { outcome: "degraded", facts };
-  const unserved = unservedClients({ succeeded, failed, stuck });
+  const unserved =
+    faults.length === 0 && stuck.length === 0 ? [] : unservedClients({ succeeded, failed, stuck });
   if (unserved.length === 0)
-    return { outcome: "degraded", headline: "Some requests didn’t get through", facts };
+    return {
+      outcome: "degraded",
+      headline: succeeded.length > 0 ? "Some requests failed" : "Recent requests failed",
+      facts,
+    };
   const state = failed.some(({ node }) => unserved.includes(node!))
     ? `${unserved.length === 1 ? "isn’t" : "aren’t"} being served`
     : `${unserved.length === 1 ? "is" : "are"} stuck waiting`;
   return { outcome: "failing", headline: `${listNames(unserved)} ${state}`, facts };
+}
+
+function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["stuck"]): string {
+  const { client, began } = stuck.reduce((a, b) => (a.began <= b.began ? a : b));
+  const waited = run.time - began;
+  return waited > guide.stuckAfter!
+    ? `${client} has been waiting for ${(waited / 1_000_000).toFixed(1)} seconds.`
+    : `A request from ${client} didn’t arrive, and ${client} is still waiting for an answer.`;
 }
 
 /** Returns the clients with failed or stuck requests and no success to show since those began. */

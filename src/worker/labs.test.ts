@@ -144,7 +144,16 @@ describe.each(scenarioIds)("the %s lab", (id) => {
         .map((node) => `crash ${node}`)
         .join("; "),
     );
-    await session.play(session.guide.window + (session.guide.stuckAfter ?? 0));
+    // Sparse traffic can delay the first request that runs into the outage.
+    const { length } = rowsIn(session.run, "all", { from: 0, to: session.run.time });
+    const hasTried = (): boolean =>
+      session.run.rows.all.slice(length).some(({ kind }) => kind === "drop");
+    if (session.guide.requests) {
+      await session.timeUntil(hasTried, session.guide.window);
+      const hasDropped = (): boolean => session.metrics[0]!.tone !== "good";
+      expect(await session.timeUntil(hasDropped, RESPONSE_TIME)).toBeLessThan(Infinity);
+    }
+    await session.play(session.guide.window);
     expect(session.metrics[0]!.tone).not.toBe("good");
     expect(session.situation().outcome).not.toBe("working");
   });

@@ -92,3 +92,12 @@ test("a violated guarantee is still mentioned after it has left the window", asy
   expect(lab.situation().facts).toContain("“Linearizability” was violated earlier.");
   expect(lab.situation().outcome).not.toBe("working");
 });
+
+test("a request whose message is lost counts as stuck right away", async () => {
+  await lab.act("set workload off");
+  await lab.play(2 * SECOND);
+  await lab.act("crash n1; client c1 read x");
+  await lab.play(0.1 * SECOND);
+  expect(lab.situation().headline).toBe("c1 is stuck waiting");
+  expect(lab.metrics[0]!.value).toBeLessThan(100);
+});

@@ -51,6 +51,8 @@ export interface Traffic {
   readonly knob: string;
   /** The setting's values from least traffic to most. */
   readonly values: readonly string[];
+  /** Follows the value on the slider, where the value is a bare number: `per second`. */
+  readonly unit?: string;
   /** Another on/off setting that must be on for any traffic to flow. The slider's lowest position turns it off. */
   readonly gate?: string;
 }

@@ -9,11 +9,15 @@ export function Guarantees() {
   const level = usePage((page) => page.level);
   const verdicts = useRun((run) => run.verdicts);
   if (guarantees.length === 0) return null;
+  const isViolated = (id: string): number =>
+    Number(verdicts.some((check) => check.id === id && check.finding.verdict === "violated"));
+  // A long list scrolls, so the violated ones come first.
+  const sorted = guarantees.toSorted((a, b) => isViolated(b.id) - isViolated(a.id));
   return (
     <section aria-label="Guarantees" className={styles.guarantees}>
       <h2>Guarantees</h2>
       <ul>
-        {guarantees.map(({ id, title, simple, source }) => {
+        {sorted.map(({ id, title, simple, source }) => {
           const { finding, promised = true } = verdicts.find((check) => check.id === id) ?? {};
           const verdict = finding?.verdict ?? "unknown";
           const Icon = VERDICT_ICONS[verdict];

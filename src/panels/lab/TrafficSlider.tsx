@@ -7,13 +7,13 @@ export function TrafficSlider() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const knobs = useRun((run) => run.settings.knobs);
-  const { knob = "", values = [], gate } = manifest?.lab?.traffic ?? {};
+  const { knob = "", values = [], gate, unit } = manifest?.lab?.traffic ?? {};
   const choices = manifest?.knobs.find(({ id }) => id === knob)?.values ?? [];
   const isGated = gate !== undefined && knobs[gate] === "off";
   const stops = [
     ...(gate === undefined ? [] : [{ label: "Off", lines: [`set ${gate} off`] }]),
     ...values.map((value) => ({
-      label: choices.find((choice) => choice.value === value)?.label ?? value,
+      label: withUnit(choices.find((choice) => choice.value === value)?.label ?? value, unit),
       lines: [
         ...(isGated ? [`set ${gate} on`] : []),
         ...(isGated && knobs[knob] === value ? [] : [`set ${knob} ${value}`]),
@@ -42,4 +42,8 @@ export function TrafficSlider() {
       />
     </label>
   );
+}
+
+function withUnit(label: string, unit: string | undefined): string {
+  return unit !== undefined && /^\d/.test(label) ? `${label} ${unit}` : label;
 }

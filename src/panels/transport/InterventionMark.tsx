@@ -63,13 +63,15 @@ export function InterventionMark({ group, left, isButton }: Props) {
   const [first, ...more] = group.actions;
   if (!first) return null;
   const Icon = ICONS[first.do] ?? Waves;
-  const mends = group.actions.every(({ do: verb }) => MENDING.has(verb));
+  const faults = group.actions.filter(({ do: verb }) => !NEUTRAL.has(verb));
+  const mends = faults.every(({ do: verb }) => MENDING.has(verb));
+  const tone = faults.length === 0 ? "neutral" : mends ? "repair" : "fault";
   const texts = group.actions.map((each) => each.text);
   const last = group.actions.at(-1) ?? first;
   const face = more.length === 0 ? <Icon aria-hidden="true" /> : group.actions.length;
   if (!isButton)
     return (
-      <span aria-hidden="true" className={styles.mark} data-mends={mends} style={{ left }}>
+      <span aria-hidden="true" className={styles.mark} data-tone={tone} style={{ left }}>
         {face}
       </span>
     );
@@ -77,7 +79,7 @@ export function InterventionMark({ group, left, isButton }: Props) {
     <button
       type="button"
       className={styles.mark}
-      data-mends={mends}
+      data-tone={tone}
       style={{ left }}
       aria-label={`${texts.join("; ")}, at ${seconds(group.at)}`}
       title={`${seconds(group.at)}\n${texts.join("\n")}`}
@@ -89,3 +91,4 @@ export function InterventionMark({ group, left, isButton }: Props) {
 }
 
 const MENDING: ReadonlySet<string> = new Set(["heal", "restart", "resume", "release"]);
+const NEUTRAL: ReadonlySet<string> = new Set(["client", "fire", "set"]);

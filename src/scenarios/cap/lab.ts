@@ -20,6 +20,24 @@ export const lab: LabGuide = {
   explanations: [
     {
       settings: { mode: "CP" },
+      down: "replica",
+      text: {
+        five: "Three of the five friends have to be awake and talking. If the friend you call is asleep, you wait a while and then call another.",
+        student:
+          "In CP mode, each request needs a [majority](term:majority), three of the five replicas. A client whose own replica is down has to time out before it tries another.",
+      },
+    },
+    {
+      settings: { mode: "AP" },
+      down: "replica",
+      text: {
+        five: "Any friend who’s awake answers right away, even with an old plan. If your friend is asleep, you wait a while and then call another.",
+        student:
+          "In AP mode, any running replica answers from its own copy, even if it’s stale. A client whose own replica is down has to time out before it tries another.",
+      },
+    },
+    {
+      settings: { mode: "CP" },
       text: {
         five: "These friends are careful. They only answer after three of the five have talked it over.",
         student:

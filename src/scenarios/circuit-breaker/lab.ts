@@ -8,7 +8,12 @@ export const lab: LabGuide = {
       "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while.",
   },
   mainSetting: { rule: "breaker" },
-  traffic: { knob: "load", values: ["30%", "50%", "60%", "70%", "150%"], gate: "workload" },
+  traffic: {
+    knob: "load",
+    unit: "load",
+    values: ["30%", "50%", "60%", "70%", "150%"],
+    gate: "workload",
+  },
   requests: { "*": ["request"] },
   window: 3 * SECOND,
   stuckAfter: 3 * SECOND,

@@ -8,7 +8,12 @@ export const lab: LabGuide = {
       "A [load balancer](term:load-balancer), lb, sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
   },
   mainSetting: { knob: "algorithm" },
-  traffic: { knob: "load", values: ["30%", "50%", "70%", "80%", "90%", "95%"], gate: "workload" },
+  traffic: {
+    knob: "load",
+    unit: "load",
+    values: ["30%", "50%", "70%", "80%", "90%", "95%"],
+    gate: "workload",
+  },
   requests: { "*": ["request"] },
   window: 4 * SECOND,
   stuckAfter: 8 * SECOND,
