@@ -1,4 +1,4 @@
-/** Drives the laboratory in the frame by messages alone, as any page may. */
+/** Drives the lab in the frame by messages alone, as any page may. */
 
 const frame = document.querySelector("iframe");
 const byId = (id) => document.getElementById(id);
@@ -6,7 +6,7 @@ const waiting = new Map();
 let last = 0;
 let playing = false;
 
-/** Asks the laboratory; rejects with its sentence. */
+/** Asks the lab; rejects with its sentence. */
 function ask(call, ...args) {
   const id = ++last;
   frame.contentWindow.postMessage({ netsplit: 1, id, call, args }, "*");
@@ -30,7 +30,7 @@ async function begin() {
   await ask("on", "frame", "alarm", "open");
   show(await ask("state"));
   for (const button of document.querySelectorAll(".buttons button")) button.disabled = false;
-  tell({ message: "The laboratory is ready." });
+  tell({ message: "The lab is ready." });
 }
 
 function tell({ message }) {

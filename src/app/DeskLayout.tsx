@@ -13,21 +13,24 @@ import { ChallengeDock, ToolColumn } from "./instruments.tsx";
 import { RunBar } from "./RunBar.tsx";
 import { Stages } from "./Stages.tsx";
 import { useMedia } from "./use-media.ts";
+import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 
 const Explain = lazy(() =>
   import("../panels/explain/Explain.tsx").then((file) => ({ default: file.Explain })),
 );
 const Drawer = lazy(() => import("./Drawer.tsx").then((file) => ({ default: file.Drawer })));
 
-const PANE = { min: 280, max: 680 };
+const PANE = { min: 260, max: 680 };
 
 /** The lab on a wide screen: the canvas, the playback bar below it, and the explanation on the right. “More tools” adds a column and a drawer. */
 export function DeskLayout() {
   const projector = useMedia("(max-width: 1180px)");
+  const small = useMedia("(max-width: 940px)");
   const moreTools = usePage((page) => page.moreTools);
   const hasColumn = usePage(showsToolColumn);
+  const roomy = useRoomyCanvas();
   const [pane, setPane] = useState<number | null>(null);
-  const width = pane ?? (projector ? 310 : 380);
+  const width = pane ?? (small ? PANE.min : projector ? 310 : 380);
   return (
     <div className={styles.desk}>
       <main className={styles.lab}>
@@ -72,7 +75,7 @@ export function DeskLayout() {
         <div className={styles.paneBody}>
           <HoldDock />
           <Part>
-            <Explain legend={hasColumn} />
+            <Explain legend={!roomy} />
           </Part>
         </div>
       </aside>

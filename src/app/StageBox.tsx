@@ -10,26 +10,26 @@ import { Toaster } from "../panels/over-stage/Toaster.tsx";
 import { RecordingTag } from "../panels/recording/RecordingTag.tsx";
 import { InHand } from "../panels/toolbar/InHand.tsx";
 import { MANY_LINKS } from "../stage/pairs.ts";
-import { showsToolColumn } from "../store/page.ts";
 import styles from "./App.module.css";
 import { MenuOnStage } from "./MenuOnStage.tsx";
 import { StageView } from "./StageView.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
+import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 
 /** The room that {@link LabOverlay} takes at the canvas's edges, in CSS pixels. */
-const INSETS = { desk: { top: 72, bottom: 68 }, phone: { top: 74, bottom: 44 } };
+const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 74, bottom: 44 } };
 
 /** The canvas and everything that lies over it. */
 export function StageBox({ legend = true }: { readonly legend?: boolean }) {
   const loading = useInPhase("loading");
   const recording = useRecording();
-  const phone = useMedia(PHONE);
+  const roomy = useRoomyCanvas();
   // A presentation reports a violation in its caption, and shows the metrics of two runs under their canvases.
   const presenter = usePage((page) => page.presenter);
   const compared = usePage((page) => page.compared !== null);
   const embedded = usePage((page) => page.embed !== null);
   const isLab = !presenter && !compared && !embedded && !recording;
-  const insets = isLab ? INSETS[phone ? "phone" : "desk"] : undefined;
+  const insets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
   return (
     <>
       {!presenter && <AlarmBanner />}
@@ -42,7 +42,7 @@ export function StageBox({ legend = true }: { readonly legend?: boolean }) {
       >
         {!isLab && !(presenter && compared) && <Readings />}
         {recording && <RecordingTag recording={recording} />}
-        {isLab && <LabOverlay phone={phone} />}
+        {isLab && <LabOverlay legend={roomy} />}
         <StageView insets={insets} />
         <InHand />
         {!isLab && legend && <Legend />}
@@ -55,11 +55,10 @@ export function StageBox({ legend = true }: { readonly legend?: boolean }) {
 }
 
 /** The main setting and the headline metrics along the top of the canvas, and the hint and the legend along the bottom. */
-function LabOverlay({ phone }: { readonly phone: boolean }) {
+function LabOverlay({ legend }: { readonly legend: boolean }) {
+  const phone = useMedia(PHONE);
   const touch = useMedia("(pointer: coarse)");
   const links = usePage((page) => page.manifest?.links);
-  // The explanation pane shows the legend while the canvas is narrow.
-  const hasColumn = usePage(showsToolColumn);
   if (links === undefined) return null;
   return (
     <div className={styles.overlay}>
@@ -70,7 +69,7 @@ function LabOverlay({ phone }: { readonly phone: boolean }) {
       <div className={styles.overlayBottom}>
         {/* The manifest lists each link once per direction. */}
         <GestureHint touch={touch} showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS} />
-        {!phone && !hasColumn && <Legend />}
+        {legend && <Legend />}
       </div>
     </div>
   );

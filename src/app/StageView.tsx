@@ -10,7 +10,7 @@ import { showStage } from "./show-stage.ts";
 /**
  * Mounts the canvas. The store sends it every frame, so React only provides its element.
  *
- * @param insets room to keep free of nodes. Pass a constant, because a new object remounts the canvas.
+ * @param insets room to keep free of nodes.
  */
 export function StageView({ insets }: { readonly insets?: Insets | undefined }) {
   const lab = useLab();
@@ -18,13 +18,22 @@ export function StageView({ insets }: { readonly insets?: Insets | undefined }) 
     ({ place, presenter, embed }) => place.is === "lesson" && !presenter && embed === null,
   );
   const place = useRef<HTMLDivElement>(null);
+  const mounted = useRef({ insets, redraw: (): void => undefined });
+  useEffect(() => {
+    mounted.current.insets = insets;
+    mounted.current.redraw();
+  }, [insets]);
   useEffect(() => {
     const element = place.current;
     if (!element) return;
-    const { stage, quit } = showStage(
+    const { stage, redraw, quit } = showStage(
       element,
       lab,
-      { live: lab.live, manifest: () => lab.page.getState().manifest, insets },
+      {
+        live: lab.live,
+        manifest: () => lab.page.getState().manifest,
+        insets: () => mounted.current.insets,
+      },
       {
         act: (line) =>
           void lab.tryTo(line).then((done) => done && hasInspector && recordGesture(line)),
@@ -39,11 +48,12 @@ export function StageView({ insets }: { readonly insets?: Insets | undefined }) 
         menu: (target, at) => lab.openMenu(target, at),
       },
     );
+    mounted.current.redraw = redraw;
     const withdraw = lab.offerPicture(stage);
     return () => {
       withdraw();
       quit();
     };
-  }, [lab, insets, hasInspector]);
+  }, [lab, hasInspector]);
   return <div ref={place} className={styles.stage} />;
 }

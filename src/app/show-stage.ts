@@ -16,7 +16,7 @@ export interface Shown {
   readonly live: StoreApi<Run>;
   manifest(): Manifest | null;
   /** Room to keep free of nodes, for what lies over the canvas. */
-  readonly insets?: Insets | undefined;
+  insets?(): Insets | undefined;
 }
 
 /** The parts of the page's state that a stage shows. */
@@ -41,7 +41,7 @@ export function showStage(
   lab: Lab,
   shown: Shown,
   handlers: StageHandlers,
-): { readonly stage: Stage; readonly quit: () => void } {
+): { readonly stage: Stage; readonly redraw: () => void; readonly quit: () => void } {
   const { taps } = lab;
   const stage = mountStage(element, handlers, taps);
   const casting = new Casting();
@@ -61,6 +61,7 @@ export function showStage(
   const playing = lab.playback.store.subscribe(draw);
   return {
     stage,
+    redraw: draw,
     quit() {
       mounted = false;
       for (const each of listening) each();
@@ -82,6 +83,7 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
   const since = staged?.since ?? null;
   // An event that is chosen elsewhere is lit here too, but what hands act on stays what they chose here.
   const lit = page.pointed ?? (page.selected?.is === "event" ? page.selected : null);
+  const insets = shown.insets?.();
   const actsDirectly = !taught && shown.live === lab.live && !manifest.recording;
   return {
     manifest,
@@ -108,7 +110,7 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
     reducedMotion: page.reducedMotion,
     presenter: page.presenter || staged !== null,
     projected: page.presenter,
-    ...(shown.insets && { insets: shown.insets }),
+    ...(insets && { insets }),
     ...(staged ? { insets: page.presenter ? PROJECTED_INSETS : SCENE_INSETS, exact: true } : {}),
   };
 }

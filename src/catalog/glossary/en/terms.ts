@@ -779,16 +779,16 @@ export const terms: readonly Term[] = [
   {
     id: "history",
     term: "history",
-    about: "The laboratory",
+    about: "The lab",
     simple: "Who asked what when, and what the answer was.",
-    expert: "The sequence of invocations and responses that a judge orders.",
+    expert: "The sequence of invocations and responses that a consistency checker tries to order.",
     related: ["outcome-unknown"],
   },
   {
     id: "invariant",
     term: "invariant",
     also: ["monitor"],
-    about: "The laboratory",
+    about: "The lab",
     simple: "A promise that somebody watches all the time.",
     expert: "A predicate over the run, folded step by step; a violation names nodes and events.",
     related: ["rule"],
@@ -796,20 +796,22 @@ export const terms: readonly Term[] = [
   {
     id: "rule",
     term: "rule",
-    also: ["knob"],
-    about: "The laboratory",
+    also: ["protocol rule"],
+    about: "The lab",
     simple:
-      "A knob chooses among ways that are all right; a rule switched off is a mistake on purpose.",
+      "One of the things that the computers always do to stay out of trouble. Turn it off to see what goes wrong.",
     expert:
-      "A setting of the scenario; a named guard of the protocol. With all rules on, the protocol is correct.",
+      "A named part of the protocol that you can turn off. With every rule on, the protocol is correct.",
     related: ["invariant"],
   },
   {
     id: "seed",
     term: "seed",
-    about: "The laboratory",
-    simple: "The number from which all chance of a run is drawn: the same number, the same run.",
-    expert: "A draw is a function of the seed, whose luck it is, when and for what.",
+    about: "The lab",
+    simple:
+      "A number that decides every roll of the dice. With the same number, the same things happen again.",
+    expert:
+      "The number that determines every random choice in a run. The same seed and the same actions replay the same run.",
     related: ["rule"],
   },
 ];
