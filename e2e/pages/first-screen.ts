@@ -24,7 +24,7 @@ export function measureFirstScreen(page: Page): Promise<FirstScreen> {
     )
       .filter((control) => !control.closest("[data-node], [data-link], [data-message], p, li"))
       .filter(isOnScreen)
-      .map((control) => control.closest("fieldset, label") ?? control);
+      .map((control) => control.closest("fieldset") ?? control);
     const overlays = all("[data-main-setting], #stage dl > div, #stage p > span, #stage li")
       .filter(isOnScreen)
       .map((overlay) => overlay.getBoundingClientRect());

@@ -7,7 +7,7 @@ import type { LabGuide } from "../kernel/teaching/lab-guide.ts";
 import type { SearchRecord } from "../kernel/teaching/record.ts";
 import type { Chart, LegendEntry } from "../kernel/view.ts";
 
-export type { LabGuide, LeveledText, Traffic } from "../kernel/teaching/lab-guide.ts";
+export type { LabGuide } from "../kernel/teaching/lab-guide.ts";
 export type { SearchRecord } from "../kernel/teaching/record.ts";
 export type { Chart, ChartState } from "../kernel/view.ts";
 

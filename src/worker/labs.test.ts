@@ -92,27 +92,40 @@ describe.each(scenarioIds)("the %s lab", (id) => {
     }
   });
 
-  test("sends a request for every click on a client, and more requests at more traffic", async () => {
-    const { guide } = await open();
+  test("sends a request for every click on a client", async () => {
+    const unsent: string[] = [];
     for (const client of clientsOf(await open())) {
-      const { requests } = guide;
       const session = await open();
-      for (const _ of requests![client] ?? requests!["*"]!) {
-        await session.act(`client ${client} ${nextRequest(session.run, guide, client)}`);
-        await session.play(SECOND);
+      const { guide } = session;
+      for (const _ of guide.requests![client] ?? guide.requests!["*"]!) {
+        const request = nextRequest(session.run, guide, client)!;
+        const { event } = session.run;
+        await session.act(`client ${client} ${request}`);
+        const isSent = (): boolean =>
+          session.run.rows.all.some(
+            ({ id, kind, node, label }) =>
+              id > event && kind === "call" && node === client && label.includes(request),
+          );
+        // A client that is busy sends the request after its current one.
+        if ((await session.timeUntil(isSent, 6 * SECOND)) === Infinity)
+          unsent.push(`${client} ${request}`);
       }
     }
+    expect(unsent).toEqual([]);
+  });
+
+  test("has more traffic at higher positions of the slider", async () => {
+    const { knob = "", values = [] } = (await open()).guide.traffic ?? {};
     const counts: number[] = [];
-    for (const value of guide.traffic?.values ?? []) {
-      const session = await open(`scenario ${id}\nseed 1\n`);
-      if (session.run.settings.knobs[guide.traffic!.knob] !== value)
-        await session.act(`set ${guide.traffic!.knob} ${value}`);
+    for (const value of values) {
+      const session = await open();
+      if (session.run.settings.knobs[knob] !== value) await session.act(`set ${knob} ${value}`);
       await session.play(30 * SECOND);
       counts.push(activitySince(session, 0));
     }
     // Neighboring values can be too close to tell apart in one short run.
-    for (const [i, count] of counts.entries())
-      if (i > 0) expect(count, counts.join(", ")).toBeGreaterThan(counts[Math.max(0, i - 2)]!);
+    const rises = counts.slice(1).every((count, i) => count > counts[Math.max(0, i - 1)]!);
+    expect(rises, counts.join(", ")).toBe(true);
   });
 
   test("names a crash or a cut immediately, and shows its effect within three seconds", async () => {

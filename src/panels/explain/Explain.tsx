@@ -55,13 +55,18 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
         <ScrollRegion ref={scroller} label="Explanation" className={styles.body}>
           {guide && lesson !== null && (
             <>
-              <section aria-label="This system" className={styles.about}>
+              <section aria-label="This system">
                 <h2>This system</h2>
                 <GuideText text={textFor(level, guide.about)} />
-                {legend && <Legend />}
               </section>
               <RightNow guide={guide}>{caption && <Caption />}</RightNow>
               <Guarantees />
+              {legend && (
+                <section className={styles.legend}>
+                  <h2>Legend</h2>
+                  <Legend />
+                </section>
+              )}
               <TryThis guide={guide} />
               <div className={styles.further}>
                 {level === "expert" && (

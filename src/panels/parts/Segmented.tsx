@@ -26,9 +26,15 @@ export function Segmented<T extends string>(props: SegmentedProps<T>) {
   const [shown, choose] = useEager(props.value);
   return (
     <fieldset
+      aria-label={props.name}
       className={`${styles.segmented} ${props.wide ? styles.wide : ""} ${props.prominent ? styles.prominent : ""}`}
     >
-      <legend className={props.showName ? styles.name : "hidden"}>{props.name}</legend>
+      {/* WebKit puts a <legend> on its own line, even in a flex container. */}
+      {props.showName && (
+        <span aria-hidden="true" className={styles.name}>
+          {props.name}
+        </span>
+      )}
       <div className={styles.choices}>
         {props.choices.map((choice) => (
           <label key={choice.value} className={styles.choice} title={choice.title}>
