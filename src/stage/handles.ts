@@ -387,11 +387,13 @@ function change(shown: Shown, handle: Handle): void {
   shown.handle = handle;
 }
 
-/** A button either acts, and then says what it does, or selects, and then says whether it's selected. */
+/** A button that acts says what it does and marks its selection as current. One that only selects is a toggle. */
 function describe(button: HTMLElement, { action, pressed }: Handle): void {
   button.removeAttribute(action ? "aria-pressed" : "aria-description");
   if (action) button.setAttribute("aria-description", `Press to ${action}`);
   else button.setAttribute("aria-pressed", String(pressed));
+  if (action && pressed) button.setAttribute("aria-current", "true");
+  else button.removeAttribute("aria-current");
 }
 
 function place(button: HTMLElement, { at, width, height, angle }: Handle): void {
