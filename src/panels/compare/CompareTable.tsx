@@ -6,6 +6,7 @@ import type { Run } from "../../store/run.ts";
 import { useLab, useRun } from "../lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { Button } from "../parts/Button.tsx";
+import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import styles from "./Compare.module.css";
 
 /** What the two runs have cost and given so far, in two lines. */
@@ -18,7 +19,7 @@ export function CompareTable(props: {
   const right = useStore(props.companion.shown);
   return (
     <section aria-label="Two runs compared" className={styles.compare}>
-      <div className={styles.scroll}>
+      <ScrollRegion label="Results" className={styles.scroll}>
         <table>
           <thead>
             <tr>
@@ -56,7 +57,7 @@ export function CompareTable(props: {
             </tr>
           </tbody>
         </table>
-      </div>
+      </ScrollRegion>
       <Button small onClick={() => lab.compare(null)}>
         <X aria-hidden="true" />
         Stop comparing
