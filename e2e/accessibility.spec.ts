@@ -14,14 +14,24 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   const scan = async (what: string, within?: string) => {
     expect(await axeViolations(page, within === undefined ? {} : { within }), what).toEqual([]);
   };
-  await scan("explain");
-  for (const tab of ["Inspect", "Checks", "Space", "State", "State machine", "Sequence"]) {
-    await lab.tab(tab).first().click();
+  await scan("inspector");
+  await lab.moreTools();
+  await scan("more tools");
+  for (const tab of [
+    "Faults",
+    "Settings",
+    "Checks",
+    "Space",
+    "Node state",
+    "State machine",
+    "Sequence",
+  ]) {
+    await lab.tab(tab).click();
     await scan(tab, PANELS);
   }
   for (const [button, dialog] of [
     ["Compare two runs", "Compare two runs"],
-    ["Copy link", "Share this run"],
+    ["Share", "Share this run"],
   ] as const) {
     await lab.button(button).click();
     await expect(page.getByRole("dialog")).toBeVisible();
@@ -32,9 +42,6 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   await lab.button("Export").click();
   await scan("export", OVERLAY);
   await page.keyboard.press("Escape");
-  await lab.button(/^Troubles/).click();
-  await scan("troubles", OVERLAY);
-  await page.keyboard.press("Escape");
   await lab.goTo(7);
   await page.evaluate(() => window.netsplit.do("crash n2"));
   await lab.button("Branches (2)").click();
@@ -44,7 +51,9 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   await expect(page.getByRole("region", { name: "Two runs compared" })).toBeVisible();
   await scan("two runs");
   await lab.button("Stop comparing").first().click();
-  await page.getByRole("button", { name: /^Hold/ }).first().click();
+  await lab.openPanel("Faults");
+  await page.getByRole("switch", { name: "Manual delivery" }).click();
+  await expect(page.getByRole("list", { name: "Pending messages" })).toBeVisible();
   await scan("hold");
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog")).toBeVisible();
@@ -86,7 +95,7 @@ test("no third-party address is asked for anything", async ({ page, baseURL }) =
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);
-  await lab.tab("State machine").click();
+  await lab.openView("State machine");
   await page.waitForTimeout(500);
   const origin = new URL(baseURL!).origin;
   expect(
@@ -117,13 +126,14 @@ test("by keyboard: stage and log are one stop each, dialogs give the focus back,
   await keyboard.press("c");
   await expect(lab.node("n1")).toHaveAccessibleName(/down/);
 
+  await lab.run("go to event log");
   const log = page.getByRole("region", { name: "Event log" });
   await log.focus();
   for (const key of ["ArrowDown", "ArrowDown", "ArrowRight"]) await keyboard.press(key);
   await expect(log.locator(":focus")).toHaveText("Why?");
   await keyboard.press("Tab");
   await expect(log.locator(":focus")).toHaveCount(0);
-  await lab.run("go to verdicts");
+  await lab.run("go to checks");
   await expect(lab.tab("Checks")).toBeFocused();
 });
 

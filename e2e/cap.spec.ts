@@ -54,9 +54,8 @@ test.describe("the CAP lesson", () => {
     expect(
       (await lab.state()).verdicts.find((verdict) => verdict.name === "linearizable")?.verdict,
     ).toBe("holds");
-    await expect(page.getByRole("list", { name: "Events" })).toContainText(
-      /failed|timed out|didn’t work|didn’t get an answer/,
-    );
+    await lab.openView("Event log");
+    await expect(page.getByRole("list", { name: "Events" })).toContainText(/failed|timed out/);
     await lab.button("Heal all").click();
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
   });
@@ -83,7 +82,8 @@ test.describe("the CAP lesson", () => {
     expect(
       (await lab.state()).verdicts.find((verdict) => verdict.name === "linearizable")?.verdict,
     ).toBe("violated");
-    await expect(page.getByRole("list", { name: "Events" })).toContainText("got an old answer");
+    await lab.openView("Event log");
+    await expect(page.getByRole("list", { name: "Events" })).toContainText(/stale/);
     await page.evaluate(() => window.netsplit.do("set workload off"));
     await lab.button("Heal all").click();
     await lab.goTo(26);
@@ -95,7 +95,6 @@ test.describe("the CAP lesson", () => {
   test("by keyboard alone: partition, crash, restart, mode, heal", async ({ page }) => {
     await lab.open("cap");
     await lab.goTo(2);
-    await page.keyboard.press("p");
     await page.keyboard.press("p");
     const dialog = page.getByRole("dialog");
     await expect(dialog).toBeVisible();
@@ -114,7 +113,6 @@ test.describe("the CAP lesson", () => {
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
     await lab.node("n5").focus();
     await page.keyboard.press("Enter");
-    await page.keyboard.press("c");
     await expect
       .poll(async () => (await lab.state()).nodes.find((node) => node.id === "n5")?.status)
       .toBe("crashed");
@@ -128,15 +126,18 @@ test.describe("the CAP lesson", () => {
     await expect(page.getByRole("radio", { name: "AP" })).toBeChecked();
   });
 
-  test("the latency price of CP against AP is on the stage with nothing broken", async ({
+  test("the latency price of CP against AP shows in the metrics with nothing broken", async ({
     page,
   }) => {
     await lab.open("cap");
     await lab.goTo(8);
     await lab.turn("AP");
     await lab.goTo(16);
-    const readings = await page.evaluate(() =>
-      [...document.querySelectorAll("dt")].map(
+    await lab.openPanel("Checks");
+    const terms = page.getByRole("region", { name: "All metrics" }).locator("dt");
+    await expect(terms.first()).toBeVisible();
+    const readings = await terms.evaluateAll((all) =>
+      all.map(
         (term) =>
           [
             term.textContent,
@@ -154,8 +155,7 @@ test.describe("the CAP lesson", () => {
     await page.evaluate(() => window.netsplit.do("set workload off"));
     await lab.goTo(1);
     await lab.inspect(lab.node("c1"));
-    await lab.tab("Inspect").click();
-    const form = page.getByRole("tabpanel", { name: "Inspect" });
+    const form = page.getByRole("region", { name: "Inspector" });
     await form
       .getByRole("button", { name: /send|ask|write/i })
       .first()
@@ -175,8 +175,9 @@ test.describe("the CAP lesson", () => {
   }) => {
     await lab.open("cap");
     await lab.goTo(1);
-    await lab.link("n1", "n3").click();
-    const pane = page.getByRole("tabpanel", { name: "Inspect" });
+    await lab.moreTools();
+    await lab.inspect(lab.link("n1", "n3"));
+    const pane = page.getByRole("region", { name: "Inspector" });
     await expect(pane).toContainText("n1 → n3");
     await pane
       .getByLabel(/^Latency/)

@@ -8,9 +8,12 @@ test("a case is solved from the dashboard, and the next seed begins unsolved", a
   await page.emulateMedia({ reducedMotion: "reduce" });
   await lab.open("observability");
   await lab.goTo(15.1);
-  await page.getByRole("tab", { name: "Dashboard" }).click();
+  await lab.openView("Dashboard");
+  await lab.openPanel("Settings");
   const dashboard = page.getByRole("tabpanel", { name: "Dashboard" });
-  const culprit = page.getByRole("combobox", { name: "Culprit" });
+  const culprit = page
+    .getByRole("region", { name: "Settings" })
+    .getByRole("combobox", { name: "Culprit" });
   await expect(dashboard).toContainText("A bad order: trace");
   await culprit.selectOption("db");
   await expect(dashboard).toContainText("No, db has no bug.");

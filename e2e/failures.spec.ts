@@ -9,6 +9,8 @@ test("a part that cannot be fetched says so in its place, and comes with the sam
 }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
+  await lab.moreTools();
+  await expect(lab.tab("Space")).toBeVisible();
   await context.setOffline(true);
   await page.keyboard.press("?");
   await page.getByRole("alert").getByRole("button", { name: "Close" }).click();

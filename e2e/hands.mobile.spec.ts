@@ -32,8 +32,9 @@ test.describe("hands by touch", () => {
     await touch("touchEnd");
     return intent ?? "";
   };
-  const sheet = async (name: string) => {
-    await lab.button(name).tap();
+  const faults = async () => {
+    await lab.button("More tools").tap();
+    await lab.button("Faults").tap();
     return lab.page.getByRole("dialog");
   };
 
@@ -60,28 +61,29 @@ test.describe("hands by touch", () => {
   });
 
   test("a link stalled by the knife over TCP", async () => {
-    await (await sheet("Break")).getByRole("button", { name: "Cut", exact: true }).tap();
-    await lab.page.getByRole("switch", { name: "Over TCP: messages wait" }).tap();
+    await (await faults()).getByRole("button", { name: "Cut several links" }).tap();
+    await lab.page.getByRole("switch", { name: "TCP mode (delay instead of drop)" }).tap();
     await draw(await lab.placeOf(lab.link("n2", "n5")));
     await expect(lab.link("n2", "n5")).toHaveAccessibleName(/, stalled$/);
   });
 
   test("a link cut one way near its end, and both in its middle", async () => {
-    await (await sheet("Break")).getByRole("button", { name: "Cut", exact: true }).tap();
+    await (await faults()).getByRole("button", { name: "Cut several links" }).tap();
     const [a, b] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n5"))];
     const at = (share: number) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
     await draw(at(0.5));
     await expect(lab.link("n2", "n5")).toHaveAccessibleName(/, cut$/);
     await lab.button("Done").tap();
-    await (await sheet("Break")).getByRole("button", { name: /^Undo/ }).tap();
-    await lab.page.keyboard.press("Escape");
+    await lab.button(/^Undo/).tap();
     await expect(lab.link("n2", "n5")).not.toHaveAccessibleName(/cut/);
   });
 
-  test("lines divide further with a switch on the stage", async ({ page }) => {
+  test("lines divide further with a switch under Faults", async ({ page }) => {
     await page.evaluate(() => window.netsplit.do("partition n1 n2 c1 | n3 n4 n5"));
-    await (await sheet("Break")).getByRole("button", { name: "Partition", exact: true }).tap();
-    await page.getByRole("switch", { name: "Divide further" }).tap();
+    const sheet = await faults();
+    await sheet.getByRole("switch", { name: "Each line adds another partition" }).tap();
+    await sheet.getByRole("button", { name: "Close" }).tap();
+    await expect(sheet).toBeHidden();
     const box = (await lab.stage.boundingBox())!;
     const y = ((await lab.placeOf(lab.node("n1"))).y + (await lab.placeOf(lab.node("n2"))).y) / 2;
     await draw(
@@ -94,7 +96,7 @@ test.describe("hands by touch", () => {
   });
 
   test("held messages are delivered from their sheet", async ({ page }) => {
-    await (await sheet("Break")).getByRole("button", { name: "Hold", exact: true }).tap();
+    await (await faults()).getByRole("switch", { name: "Manual delivery" }).tap();
     await lab.goTo(9.6);
     await page.getByRole("button", { name: /^Pending messages \(\d+\)/ }).tap();
     const deliver = page.getByRole("dialog").getByRole("button", { name: /^Deliver/ });

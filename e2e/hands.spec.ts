@@ -93,7 +93,7 @@ test.describe("hands", () => {
       .toBe(true);
   });
 
-  test("Escape lets a message go where it was; a click only chooses it", async ({ page }) => {
+  test("Escape lets a message go where it was; a click cuts its link", async ({ page }) => {
     const id = await first();
     const before = await hash();
     const from = await lab.placeOf(lab.message(id));
@@ -104,8 +104,8 @@ test.describe("hands", () => {
     await page.mouse.up();
     expect(await hash()).toBe(before);
     await page.mouse.click(from.x, from.y);
-    await expect(lab.message(id)).toHaveAttribute("aria-pressed", "true");
-    expect(await hash()).toBe(before);
+    await expect(lab.button(/^Undo cut /)).toBeVisible();
+    expect(await lab.script()).not.toContain(`m${id}`);
   });
 
   test("a press on a message of a running run opens a hand: the run waits", async ({ page }) => {
@@ -168,7 +168,7 @@ test.describe("hands", () => {
 
   test("a link's five conditions by hand, and back to the lesson's own", async ({ page }) => {
     const before = await hash();
-    await lab.link("n1", "n3").click();
+    await lab.inspect(lab.link("n1", "n3"));
     const pane = page.getByRole("region", { name: "Inspector" });
     const set = async (label: string, text: string) => {
       await pane.getByLabel(label, { exact: true }).first().fill(text);
@@ -182,7 +182,7 @@ test.describe("hands", () => {
     await set("Duplication rate", "10%");
     await pane.getByRole("radio", { name: "FIFO" }).first().check({ force: true });
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(
-      /changed: n1→n3 300ms–500ms, loses 20 %, doubles 10 %, in order/,
+      /changed: n1→n3 300ms–500ms, 20% loss, 10% duplicated, FIFO/,
     );
     await pane.getByRole("button", { name: "Reset to default" }).click();
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/changed/);
@@ -204,11 +204,11 @@ test.describe("hands", () => {
   });
 
   test("a slider sets what it is dragged to, once", async ({ page }) => {
-    await lab.link("n1", "n3").click();
-    const slider = page.getByRole("slider", { name: "Loses, slider" }).first();
+    await lab.inspect(lab.link("n1", "n3"));
+    const slider = page.getByRole("slider", { name: "Loss rate, slider" }).first();
     await slider.focus();
     await page.keyboard.press("End");
-    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/loses 100 %/);
+    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/100% loss/);
     expect((await lab.script()).match(/loss n1>n3/g)).toHaveLength(1);
   });
 
@@ -253,19 +253,17 @@ test.describe("hands", () => {
     const script = await lab.script();
     for (const line of ["slow n4 80ms", "clock n4 +250ms", "drift n4 1.1"])
       expect(script).toContain(line);
-    await lab.button("Troubles").click();
-    await lab.button("Make all well").click();
+    await lab.openPanel("Faults");
+    await lab.button("Clear all faults").click();
     await expect(lab.node("n4")).not.toHaveAccessibleName(/slow/);
+    await lab.openPanel("Inspector");
     await expect(pane).toContainText("0 µs");
   });
 
   test("ready-made splits of any network", async ({ page }) => {
-    const troubles = page.getByRole("group", { name: "Troubles" });
-    const split = async (name: string) => {
-      await lab.button("Troubles").click();
-      await troubles.getByRole("button", { name, exact: true }).click();
-      await expect(troubles).toBeHidden();
-    };
+    await lab.openPanel("Faults");
+    const presets = page.getByRole("region", { name: "Partition presets" });
+    const split = (name: string) => presets.getByRole("button", { name, exact: true }).click();
     const cut = async () =>
       (
         await page
@@ -289,8 +287,7 @@ test.describe("hands", () => {
     await split(`Bridged by ${leader}`);
     await expect.poll(async () => (await cut()).some((name) => name.includes(leader!))).toBe(false);
     // Any pair, from the list.
-    await page.keyboard.press("p");
-    await page.keyboard.press("p");
+    await split("Pick nodes…");
     const dialog = page.getByRole("dialog");
     await dialog.getByRole("combobox", { name: /^Nodes/ }).selectOption("n4");
     await dialog.getByLabel("and").selectOption("n5");
@@ -301,8 +298,8 @@ test.describe("hands", () => {
 
   test("lines divide groups further", async ({ page }) => {
     await lab.drawPartition(["n1", "n2"], ["n3", "n4"]);
-    await lab.button("Partition").click();
-    await page.getByRole("switch", { name: "Divide further" }).click();
+    await lab.openPanel("Faults");
+    await page.getByRole("switch", { name: "Each line adds another partition" }).click();
     const box = (await lab.stage.boundingBox())!;
     const [n3, n4] = [await lab.placeOf(lab.node("n3")), await lab.placeOf(lab.node("n4"))];
     const y = (n3.y + n4.y) / 2;
@@ -319,29 +316,28 @@ test.describe("hands", () => {
   test("random trouble leaves what it does in the script, and all can be made well again", async ({
     page,
   }) => {
-    await lab.button("Troubles").click();
-    await page.getByRole("radio", { name: "Wild" }).check({ force: true });
-    await page.keyboard.press("Escape");
+    await lab.openPanel("Faults");
+    const chaos = page.getByRole("group", { name: "Chaos mode" });
+    await chaos.getByRole("radio", { name: "High" }).check({ force: true });
     for (let i = 0; i < 4; i++) await page.keyboard.press("]");
     await lab.play();
     await expect
       .poll(async () => (await lab.state()).time, { timeout: 25_000 })
       .toBeGreaterThan(16_000_000);
     await lab.pause();
-    const lines = (await lab.script()).split("\n").filter((line) => line.startsWith("at "));
+    const lines = (await lab.script()).split("\n").filter((line) => /^at (?!0s)/.test(line));
     expect(lines.length).toBeGreaterThan(2);
     const then = (await lab.state()).time / 1_000_000;
     const ended = await hash();
     await lab.goTo(9.3);
     await lab.goTo(then);
     expect(await hash()).toBe(ended);
-    await lab.button(/^Troubles/).click();
-    await lab.button("Make all well").click();
+    await lab.button("Clear all faults").click();
     await expect
       .poll(async () => (await lab.state()).nodes.every((node) => node.status === "up"))
       .toBe(true);
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
-    await expect(lab.button("Troubles")).toBeVisible();
+    await expect(chaos.getByRole("radio", { name: "Off" })).toBeChecked();
   });
 
   test("undo and redo give back the very same runs", async ({ page }) => {
@@ -359,6 +355,7 @@ test.describe("hands", () => {
     await expect.poll(hash).toBe(crashed);
     await page.keyboard.press("Control+y");
     await expect.poll(hash).toBe(both);
+    await lab.moreTools();
     await expect(lab.button("Redo")).toBeDisabled();
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
-import { axeViolations, OVERLAY } from "./pages/scan.ts";
+import { axeViolations, OVERLAY, PANELS } from "./pages/scan.ts";
 
 test.describe("hold: nothing happens but by hand", () => {
   // Many steps, each of them a run of its own.
@@ -57,7 +57,8 @@ test.describe("hold: nothing happens but by hand", () => {
     page,
   }) => {
     await lab.goTo(9.3);
-    await lab.button("Hold").click();
+    await lab.openPanel("Faults");
+    await page.getByRole("switch", { name: "Manual delivery" }).click();
     await lab.goTo(12);
     const list = page.getByRole("list", { name: "Pending messages" });
     const deliver = list.getByRole("button", { name: /^Deliver/ });
@@ -102,7 +103,7 @@ test.describe("hold: nothing happens but by hand", () => {
 
   test("one direction of one link is held from its inspector", async ({ page }) => {
     await lab.goTo(9.3);
-    await lab.link("n1", "n3").click();
+    await lab.inspect(lab.link("n1", "n3"));
     const pane = page.getByRole("region", { name: "Inspector" });
     await pane.getByRole("button", { name: "Hold messages" }).first().click();
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/held from n1 to n3/);
@@ -121,11 +122,11 @@ test.describe("hold: nothing happens but by hand", () => {
     const scan = async (what: string, within?: string) => {
       expect(await axeViolations(page, within === undefined ? {} : { within }), what).toEqual([]);
     };
-    await lab.link("n1", "n3").click();
+    await lab.inspect(lab.link("n1", "n3"));
     await scan("held, a link's conditions");
-    await lab.button("Troubles").click();
-    await scan("troubles", OVERLAY);
-    await page.keyboard.press("Escape");
+    await lab.openPanel("Faults");
+    await expect(page.getByRole("switch", { name: "Manual delivery" })).toBeChecked();
+    await scan("faults", PANELS);
     await lab.node("n4").press("ContextMenu");
     await expect(page.getByRole("menu")).toBeVisible();
     await scan("a menu", OVERLAY);

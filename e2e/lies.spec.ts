@@ -27,7 +27,7 @@ test("two traitors are given their lies in a turn, and the laboratory shows what
 
   await page.goto("./#/byzantine-generals/lab");
   await page.evaluate(() => window.netsplit.do("lie g1>g2 report nothing"));
-  await lab.node("g1").click();
+  await lab.inspect(lab.node("g1"));
   await expect(choice("g1 tells g2")).toHaveValue("nothing");
   await choice("g1 tells g2").selectOption("truth");
   await send.click();

@@ -15,27 +15,29 @@ test("on a phone: the stage on top, the transport under the thumb, instruments a
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
     width,
   );
-  for (const sheet of ["Explain", "Break", "Inspect", "Checks", "Events"]) {
+  await expect(lab.rightNow).toBeVisible();
+  await lab.button("More tools").tap();
+  for (const sheet of ["Faults", "Settings", "Inspector", "Checks", "Panels"]) {
     await page.getByRole("button", { name: sheet, exact: true }).tap();
-    await expect(page.getByRole("dialog")).toBeVisible();
+    await expect(page.getByRole("dialog", { name: sheet })).toBeVisible();
     await page.keyboard.press("Escape");
     await expect(page.getByRole("dialog")).toBeHidden();
   }
   expect(lab.complaints).toEqual([]);
 });
 
-test("by touch: choose a node, crash it, play", async ({ page }) => {
+test("by touch: a tap crashes a node, and its inspector restarts it", async ({ page }) => {
   const lab = new Lab(page);
   await page.goto("./#/cap/lab");
   await lab.ready("cap");
   await lab.pause();
   await lab.goTo(2);
   await lab.node("n2").tap();
-  await page.getByRole("button", { name: "Inspect", exact: true }).tap();
-  await page.getByRole("dialog").getByRole("button", { name: "Crash", exact: true }).tap();
-  await expect
-    .poll(async () => (await lab.state()).nodes.find((node) => node.id === "n2")?.status)
-    .toBe("crashed");
+  const status = async () => (await lab.state()).nodes.find((node) => node.id === "n2")?.status;
+  await expect.poll(status).toBe("crashed");
+  await lab.inspect(lab.node("n2"));
+  await page.getByRole("dialog").getByRole("button", { name: "Restart", exact: true }).tap();
+  await expect.poll(status).toBe("up");
 });
 
 test("a partition drawn with a finger", async ({ page }) => {
@@ -44,9 +46,6 @@ test("a partition drawn with a finger", async ({ page }) => {
   await lab.ready("cap");
   await lab.pause();
   await lab.goTo(3);
-  await page.getByRole("button", { name: "Break", exact: true }).tap();
-  await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).tap();
-  await expect(page.getByRole("dialog")).toBeHidden();
   const box = async (id: string) => (await lab.node(id).boundingBox())!;
   const [n1, n2, n3, n4] = [await box("n1"), await box("n2"), await box("n3"), await box("n4")];
   const x = (Math.max(n1.x + n1.width, n2.x + n2.width) + Math.min(n3.x, n4.x)) / 2;
@@ -57,10 +56,11 @@ test("a partition drawn with a finger", async ({ page }) => {
       type,
       touchPoints: y === undefined ? [] : [{ x, y }],
     });
-  await touch("touchStart", stage.y + 4);
-  for (let share = 0.1; share < 1; share += 0.1)
+  // The line runs upward, because the main setting covers the top edge.
+  await touch("touchStart", stage.y + stage.height - 4);
+  for (let share = 0.9; share > 0.05; share -= 0.1)
     await touch("touchMove", stage.y + stage.height * share);
-  await touch("touchMove", stage.y + stage.height - 4);
+  await touch("touchMove", stage.y + 4);
   await touch("touchEnd");
   await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
   await expect(lab.link("n1", "n2")).not.toHaveAccessibleName(/cut/);
@@ -73,13 +73,11 @@ test("a comparison shows both stages above the time line", async ({ page }) => {
   await expect(second.locator("[data-node=n1]")).toBeInViewport();
   await expect(page.getByRole("slider", { name: "Time" })).toBeInViewport();
   const stage = (await second.boundingBox())!;
-  const caption = (await new Lab(page).caption.boundingBox())!;
-  expect(stage.y + stage.height).toBeLessThanOrEqual(caption.y + 1);
+  const playback = (await page.getByRole("region", { name: "Playback controls" }).boundingBox())!;
+  expect(stage.y + stage.height).toBeLessThanOrEqual(playback.y + 1);
 });
 
-test("a touched node is still lit when the finger lifts, and its menu follows", async ({
-  page,
-}) => {
+test("a touched node is still lit when the finger lifts, and then it crashes", async ({ page }) => {
   await page.goto("./#/cap/lab");
   const node = page.locator('[data-node="n2"]');
   const first = await node.evaluateHandle((button) => {
@@ -89,7 +87,7 @@ test("a touched node is still lit when the finger lifts, and its menu follows", 
     return seen;
   });
   await node.tap();
-  await expect(page.getByRole("menu", { name: "n2" })).toBeVisible();
+  await expect(node).toHaveAccessibleName(/down/);
   const clear = "rgba(0, 0, 0, 0)";
   await expect(node).toHaveCSS("background-color", clear);
   expect(["", clear]).not.toContain((await first.jsonValue()).colour);

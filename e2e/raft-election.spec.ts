@@ -14,13 +14,12 @@ test.describe("the Raft election lesson", () => {
   const leaders = async () =>
     (await lab.state()).nodes.filter((node) => node.role === "leader").map((node) => node.id);
 
-  test("a leader is elected; when it crashes another one follows", async ({ page }) => {
+  test("a leader is elected; when it crashes another one follows", async () => {
     await lab.goTo(10);
     const [first] = await leaders();
     expect(first).toBeDefined();
     await expect(lab.node(first!)).toHaveAccessibleName(/leader, term \d+/);
-    await lab.inspect(lab.node(first!));
-    await page.keyboard.press("c");
+    await lab.node(first!).click();
     await expect(lab.node(first!)).toHaveAccessibleName(/down/);
     await lab.goTo(20);
     const [second] = await leaders();
@@ -39,7 +38,10 @@ test.describe("the Raft election lesson", () => {
       .toBe(1);
     await lab.goTo(12.2);
     expect(await leaders()).toEqual([]);
-    await expect(page.getByRole("list", { name: "Events" })).toContainText("cannot win election");
+    await lab.openView("Event log");
+    await expect(page.getByRole("list", { name: "Events" })).toContainText(
+      "can no longer reach a majority",
+    );
     await lab.goTo(25);
     expect(await leaders()).toHaveLength(1);
   });
@@ -48,6 +50,7 @@ test.describe("the Raft election lesson", () => {
     page,
   }) => {
     await lab.goTo(10);
+    await lab.openPanel("Settings");
     await page.getByRole("switch", { name: "one vote per term" }).click();
     await expect(page.getByRole("switch", { name: "one vote per term" })).not.toBeChecked();
     await page.keyboard.press("v");
@@ -61,7 +64,7 @@ test.describe("the Raft election lesson", () => {
     expect(
       (await lab.state()).verdicts.find((verdict) => verdict.name === "election-safety")?.verdict,
     ).toBe("violated");
-    await page.getByRole("button", { name: /step back/i }).click();
+    await banner.getByRole("button", { name: "Rewind" }).click();
     await expect
       .poll(
         async () =>
@@ -74,6 +77,7 @@ test.describe("the Raft election lesson", () => {
   test("scrub back, act, and the old future is still there", async ({ page }) => {
     await lab.goTo(16);
     const hash = (await lab.state()).hash;
+    await lab.moreTools();
     await lab.scrubTo(0.3);
     await expect.poll(async () => (await lab.state()).time).toBeLessThan(12_000_000);
     await lab.run("isolate");
@@ -103,20 +107,21 @@ test.describe("the Raft election lesson", () => {
 
   test("every line of the log answers why, back to its cause", async ({ page }) => {
     await lab.goTo(10);
+    await lab.openView("Event log");
     const row = page
       .getByRole("list", { name: "Events" })
       .getByRole("listitem")
-      .filter({ hasText: "is captain number" })
+      .filter({ hasText: "won term" })
       .first();
     await row.getByRole("button", { name: "Why?" }).click();
-    await expect(page.getByRole("list", { name: "Events" })).toContainText(/gave|gives|vote|got/);
+    await expect(row).toContainText(/because .*vote[^]*election timeout/i);
   });
 
   test("a statechart from the machine itself, with its live state", async ({ page }) => {
     await lab.goTo(10);
     const [leader] = await leaders();
     await lab.inspect(lab.node(leader!));
-    await lab.tab("State machine").click();
+    await lab.openView("State machine");
     const chart = page.getByRole("tabpanel", { name: "State machine" }).locator("svg").first();
     await expect(chart).toBeVisible({ timeout: 20_000 });
     await expect(chart).toContainText("preCandidate");
@@ -127,9 +132,8 @@ test.describe("the Raft election lesson", () => {
     await lab.goTo(10);
     const [leader] = await leaders();
     await lab.inspect(lab.node(leader!));
-    await lab.tab("Inspect").click();
-    const pane = page.getByRole("tabpanel", { name: "Inspect" });
-    for (const word of ["currentTerm", "votedFor", "log", "commitIndex", "heartbeatInterval"])
+    const pane = page.getByRole("region", { name: "Inspector" });
+    for (const word of ["currentTerm", "votedFor", "log", "commitIndex", "heartbeat interval"])
       await expect(pane).toContainText(word);
     await expect(pane).toContainText(/on disk/i);
     await expect(pane).toContainText(/in memory/i);
@@ -139,8 +143,9 @@ test.describe("the Raft election lesson", () => {
     page,
   }) => {
     await lab.goTo(8);
+    await page.getByRole("radio", { name: "Expert" }).check();
     await expect(page.getByRole("article")).toContainText("Ongaro");
-    await page.getByRole("link", { name: "Back to lessons" }).first().click();
+    await page.getByRole("link", { name: "Lesson", exact: true }).click();
     await expect(page.getByText("Scene 1 of")).toBeVisible();
   });
 });

@@ -52,11 +52,18 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       const beat = await reader.rests(caption);
       await reader.button("Lab").click();
       await expect(page.getByRole("region", { name: "Playback controls" })).toBeVisible();
-      expect(await lab.state()).toMatchObject(beat);
+      await expect(page.locator("#stage")).toHaveAttribute("aria-busy", "false");
+      const script = await lab.script();
       await lab.goTo(1);
-      await page.getByRole("banner").getByRole("link", { name: "Back to lessons" }).click();
+      await page.getByRole("banner").getByRole("link", { name: "Lesson", exact: true }).click();
       expect(await reader.rests(caption)).toEqual(beat);
       expect(page.url()).toBe(address);
+
+      // The lab's run was the beat's run, plus a last action that started traffic.
+      const withoutTraffic = script.replace(/^at .*\n(until .*\n)hash .*/m, "$1");
+      await lab.open(lesson);
+      await page.evaluate((text) => window.netsplit.open(text), withoutTraffic);
+      await expect.poll(() => lab.state()).toMatchObject(beat);
     });
     expect(lab.complaints).toEqual([]);
   });

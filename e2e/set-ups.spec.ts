@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
-import { axeViolations, OVERLAY } from "./pages/scan.ts";
+import { axeViolations, PANELS } from "./pages/scan.ts";
 
 const act = (page: Page, script: string) =>
   page.evaluate((line) => window.netsplit.do(line), script);
@@ -28,17 +28,14 @@ test.describe("what a run consists of", () => {
     await lab.inspect(lab.node("n5"));
     await lab.goTo(5);
     const { hash } = await lab.state();
-    await lab.button("Settings").click();
-    const settings = page.getByRole("group", { name: "All settings" });
+    await lab.openPanel("Settings");
+    const settings = page.getByRole("region", { name: "Settings" });
     const servers = settings.getByRole("group", { name: "Servers" });
-    await expect(settings).toContainText("Turning it starts a new run with the same seed.");
+    await expect(settings).toContainText("Changing it starts a new run with the same seed.");
     await expect(settings.getByRole("img", { name: "Starts a new run" })).toHaveCount(3);
-    expect(await axeViolations(page, { within: OVERLAY })).toEqual([]);
+    expect(await axeViolations(page, { within: PANELS })).toEqual([]);
     await servers.getByRole("radio", { name: "3", exact: true }).check({ force: true });
-    await page.keyboard.press("Escape");
-    await expect(lab.toast).toContainText(
-      "Started a new run: Servers 3. Use your browser’s Back button",
-    );
+    await expect(lab.toast).toContainText("Started a new run (Servers: 3). Undo takes you back.");
     await expect.poll(ids).toBe("n1 n2 n3 c1 c2");
     await expect(lab.node("n5")).toHaveCount(0);
     await expect(lab.node("n3")).toBeVisible();
@@ -62,13 +59,13 @@ test.describe("what a run consists of", () => {
     page,
     browser,
   }) => {
-    await lab.button("Troubles").click();
-    const setUps = page.getByRole("region", { name: "Set-ups" });
-    await expect(setUps).toContainText("starts a new run");
-    expect(await axeViolations(page, { within: OVERLAY })).toEqual([]);
+    await lab.openPanel("Faults");
+    const setUps = page.getByRole("region", { name: "Scenarios" });
+    await expect(setUps).toContainText("restarts the simulation");
+    expect(await axeViolations(page, { within: PANELS })).toEqual([]);
     await setUps.getByRole("button", { name: /Figure 7/ }).click();
     await expect.poll(ids).toBe("n1 n2 n3 n4 n5 n6 n7 c1 c2");
-    await expect(lab.toast).toContainText("Started a new run: Figure 7.");
+    await expect(lab.toast).toContainText("Started a new run (Figure 7).");
     await lab.pause();
     await lab.goTo(12);
     await act(page, "crash n7");
@@ -93,6 +90,7 @@ test.describe("what a run consists of", () => {
     await page.keyboard.press("7");
     await expect.poll(ids).toContain("n7");
     await lab.pause();
+    await page.getByRole("radio", { name: "Expert" }).check();
     await page.getByRole("article").getByRole("link", { name: "Figure 8" }).click();
     await expect.poll(ids).toBe("n1 n2 n3 n4 n5 c1 c2");
     await lab.pause();
@@ -112,6 +110,7 @@ test.describe("what a run consists of", () => {
   });
 
   test("three servers stand beside five", async ({ page }) => {
+    await lab.moreTools();
     await lab.button("Compare two runs").click();
     await page.getByRole("dialog").getByRole("button", { name: "Servers: 3" }).click();
     const left = page.getByRole("region", { name: "Servers: 5" });

@@ -4,12 +4,11 @@ import { SpacetimeView } from "./pages/spacetime.ts";
 
 test("on a phone the diagram is panned, pinched and tapped", async ({ page }) => {
   const lab = new Lab(page);
-  const view = new SpacetimeView(page);
+  const view = new SpacetimeView(lab);
   await page.goto("./#/raft-election/lab");
   await lab.ready("raft-election");
   await lab.pause();
   await lab.goTo(12);
-  await page.getByRole("button", { name: "Events", exact: true }).tap();
   await view.open();
   const before = await view.sight();
   const box = (await view.canvas.boundingBox())!;

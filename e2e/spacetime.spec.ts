@@ -22,7 +22,7 @@ test.describe("the space–time diagram", () => {
   let view: SpacetimeView;
   test.beforeEach(async ({ page }) => {
     lab = new Lab(page);
-    view = new SpacetimeView(page);
+    view = new SpacetimeView(lab);
     await lab.open("raft-election");
   });
   test.afterEach(() => {
@@ -139,7 +139,7 @@ test.describe("the space–time diagram", () => {
       /: \d+ events? happened before, .+ happened after, .+ concurrent\.$/,
     );
     // The log has the same choice when one looks there.
-    await lab.tab("Events").click();
+    await lab.tab("Event log").click();
     await expect(page.locator('[data-selected="true"]')).toBeVisible();
     await lab.tab("Space").click();
     await expect(view.sentence).toContainText("happened before");
@@ -185,14 +185,14 @@ test.describe("the space–time diagram", () => {
     expect(time).toBeLessThanOrEqual(9_000_000);
     await view.event.focus();
     await page.keyboard.press("w");
-    await expect(lab.tab("Events")).toHaveAttribute("aria-selected", "true");
+    await expect(lab.tab("Event log")).toHaveAttribute("aria-selected", "true");
     await expect(page.getByText("this is where the chain starts")).toBeVisible();
   });
 
   test("what is pointed at in one view is lit in the others", async ({ page }) => {
     await trouble(lab);
     await view.open();
-    const stage = page.getByRole("group", { name: "Stage" }).locator("canvas");
+    const stage = lab.stage.locator("canvas");
     const drawn = async () => Number(await stage.getAttribute("data-draws"));
     const before = await drawn();
     await view.line("n3").hover();
@@ -200,7 +200,7 @@ test.describe("the space–time diagram", () => {
     await lab.node("n2").hover();
     await expect(view.line("n2")).toHaveAttribute("data-pointed", "");
     await expect(view.line("n3")).not.toHaveAttribute("data-pointed");
-    await lab.tab("Events").click();
+    await lab.tab("Event log").click();
     await lab.node("n2").hover();
     await expect(page.locator('[data-pointed="true"]').first()).toContainText("n2");
     await expect(page.locator('[data-pointed="true"]').filter({ hasText: /^n3/ })).toHaveCount(0);
@@ -235,7 +235,7 @@ for (const lesson of ["cap", "raft-election"]) {
   test(`${lesson}: the picture of a known run is the known picture`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
     const lab = new Lab(page);
-    const view = new SpacetimeView(page);
+    const view = new SpacetimeView(lab);
     await lab.open(lesson);
     await trouble(lab);
     await view.open();
@@ -246,13 +246,13 @@ for (const lesson of ["cap", "raft-election"]) {
 
 test("a lit cone has nothing that the scan objects to", async ({ page }) => {
   const lab = new Lab(page);
-  const view = new SpacetimeView(page);
+  const view = new SpacetimeView(lab);
   await lab.open("raft-election");
   await lab.goTo(4);
   await view.open();
   await view.enter();
   await page.keyboard.press("Enter");
   await expect(view.sentence).toContainText("happened before");
-  const within = 'section[aria-label="The run in other views"]';
+  const within = 'section[aria-label="Other views of the run"]';
   expect(await axeViolations(page, { within })).toEqual([]);
 });

@@ -11,7 +11,7 @@ test("links are stalled by knife, menu and list, and their messages arrive after
   const link = (name: string) => page.getByRole("button", { name: new RegExp(`^Link ${name}`) });
 
   await page.keyboard.press("x");
-  await page.getByRole("switch", { name: "Over TCP: messages wait" }).click();
+  await page.getByRole("switch", { name: "TCP mode (delay instead of drop)" }).click();
   const { x, y } = await lab.placeOf(link("n3 to n4"));
   await page.mouse.click(x, y);
   await expect(link("n3 to n4")).toHaveAccessibleName(/stalled/);
@@ -29,7 +29,6 @@ test("links are stalled by knife, menu and list, and their messages arrive after
   await lab.goTo(13.5);
   expect(await lab.messages()).not.toContain(oldest);
 
-  await page.keyboard.press("p");
   await page.keyboard.press("p");
   await page.getByRole("button", { name: "Split brain" }).click();
   await expect.poll(async () => lab.script()).toMatch(/at 13.5s +stall n\d.* \| /);

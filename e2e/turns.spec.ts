@@ -37,7 +37,7 @@ test("what takes an amount: a press chooses the thing, and its amount is set bes
   await reader.rests("alice looks at her clock: there is time left. She goes on.");
   await reader.button("Try it").click();
   await lab.node("alice").click();
-  const speed = page.getByRole("slider", { name: "Speed of alice’s clock" });
+  const speed = page.getByRole("slider", { name: "Clock rate for alice" });
   await expect(speed).toHaveValue("0.5");
   await speed.fill("1");
   await lab.goTo(9);
@@ -46,7 +46,7 @@ test("what takes an amount: a press chooses the thing, and its amount is set bes
   await page.goto("./#/lock-lease?scene=5.3");
   await reader.button("Try it").click();
   await lab.link("alice", "storage").click();
-  await expect(page.getByRole("slider", { name: "alice → storage takes" })).toBeVisible();
+  await expect(page.getByRole("slider", { name: "Latency alice → storage" })).toBeVisible();
   expect(lab.complaints).toEqual([]);
 });
 

@@ -12,7 +12,7 @@ test.describe("state tables", () => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await lab.goTo(6);
-    await lab.tab("State").first().click();
+    await lab.openView("Node state");
     const region = page.getByRole("region", { name: "Node state" });
     await expect(region.getByRole("columnheader", { name: /^On disk/ }).first()).toBeVisible();
     await expect(region.getByRole("columnheader", { name: /^In memory/ }).first()).toBeVisible();
@@ -23,7 +23,7 @@ test.describe("state tables", () => {
     await expect(row.getByText(/just changed, was: (leader|follower)/)).toBeAttached();
     // What it wrote down survives; what it had in mind is gone.
     await expect(row.getByText(/entry 1, term \d+/).first()).toBeAttached();
-    await lab.button("One event back").click();
+    await lab.button("Step back").click();
     await expect(row.getByText(/just changed, was: (leader|follower)/)).toBeHidden();
     expect(lab.complaints).toEqual([]);
   });
@@ -32,7 +32,7 @@ test.describe("state tables", () => {
     const lab = new Lab(page);
     await lab.open("cap");
     await lab.goTo(3);
-    await lab.tab("State").first().click();
+    await lab.openView("Node state");
     const row = page.getByRole("region", { name: "Node state" }).getByRole("row", { name: /^n3/ });
     await lab.node("n3").focus();
     await page.keyboard.press("Tab");
@@ -42,7 +42,8 @@ test.describe("state tables", () => {
       .getByRole("region", { name: "Node state" })
       .getByRole("button", { name: "n4" });
     await other.click();
-    await expect(lab.node("n4")).toHaveAttribute("aria-pressed", "true");
+    await expect(lab.node("n4")).toHaveAttribute("aria-current", "true");
+    await expect(lab.node("n3")).not.toHaveAttribute("aria-current");
   });
 });
 
@@ -52,7 +53,7 @@ test("the statechart tells the state, the last change and the timers that run", 
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(6);
-  await lab.tab("State machine").click();
+  await lab.openView("State machine");
   await expect(page.getByRole("img", { name: /^State machine, now in/ })).toBeVisible();
   await expect(page.getByText(/^last change at/)).toBeVisible();
   const timers = page.getByRole("list", { name: /^Running timers of/ });
@@ -62,7 +63,7 @@ test("the statechart tells the state, the last change and the timers that run", 
 test("a machine can be tried alone, by giving it timers and messages", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
-  await lab.tab("State machine").click();
+  await lab.openView("State machine");
   await page.getByRole("button", { name: "Test in isolation" }).click();
   const bench = page.getByRole("dialog", { name: /in isolation$/ });
   const press = (name: RegExp) => bench.getByRole("button", { name }).first().click();
@@ -102,6 +103,7 @@ test.describe("taken elsewhere", () => {
     await lab.goTo(4);
     await page.evaluate(() => window.netsplit.do("cut n1>n2"));
     await lab.goTo(6);
+    await lab.moreTools();
     const { event } = await lab.state();
 
     const png = await taken(page, /^Image \(PNG\)/);
@@ -145,6 +147,7 @@ test.describe("taken elsewhere", () => {
     test(`a clip of the stage as ${format}`, async ({ page }) => {
       const lab = new Lab(page);
       await lab.open("cap");
+      await lab.moreTools();
       await lab.button(/^Record$/).click();
       await lab.button(new RegExp(`^${format}`)).click();
       await lab.play();
@@ -162,6 +165,7 @@ test.describe("taken elsewhere", () => {
     });
     const lab = new Lab(page);
     await lab.open("cap");
+    await lab.moreTools();
     await expect(lab.button("Export")).toBeVisible();
     await expect(lab.button(/^Record$/)).toBeHidden();
   });
@@ -173,11 +177,11 @@ test("the event log is narrowed to words, to a node and to a sort of event", asy
   await lab.goTo(4);
   await page.evaluate(() => window.netsplit.do("crash n3"));
   await lab.goTo(6);
-  await lab.tab("Events").click();
+  await lab.openView("Event log");
   const rows = page.getByRole("list", { name: "Events" }).getByRole("listitem");
   await page.getByRole("combobox", { name: "Event type" }).selectOption("Your actions");
   await expect(rows).toHaveCount(1);
-  await expect(rows).toContainText("crash n3");
+  await expect(rows).toContainText("You crashed n3");
   await page.getByRole("combobox", { name: "Event type" }).selectOption({ label: "Timers" });
   await page.getByRole("combobox", { name: "Filter by node", exact: true }).selectOption("n2");
   await expect(rows.first()).toContainText(/timer|timeout/);
@@ -196,7 +200,7 @@ test("curves show what a run has measured beside what was published, where a les
   const lab = new Lab(page);
   await lab.open("quorum");
   await lab.goTo(20);
-  await lab.tab("Charts").click();
+  await lab.openView("Charts");
   const curves = page.getByRole("region", { name: "Charts" });
   const seen = curves.getByRole("figure").first();
   await expect(seen).toContainText("WARS");
@@ -208,12 +212,12 @@ test("curves show what a run has measured beside what was published, where a les
   const before = await seen.getByRole("row").allInnerTexts();
   await lab.goTo(0.1);
   await expect.poll(() => seen.getByRole("row").allInnerTexts()).not.toEqual(before);
-  expect(await axeViolations(page, { within: '[aria-label="The run in other views"]' })).toEqual(
+  expect(await axeViolations(page, { within: '[aria-label="Other views of the run"]' })).toEqual(
     [],
   );
   await lab.open("cap");
   await expect(lab.tab("Charts")).toHaveCount(0);
-  await expect(lab.tab("Events")).toHaveAttribute("aria-selected", "true");
+  await expect(lab.tab("Event log")).toHaveAttribute("aria-selected", "true");
   expect(lab.complaints).toEqual([]);
 });
 
@@ -223,9 +227,9 @@ test("a setting that cannot work is refused with the reason, and stays as it was
   const lab = new Lab(page);
   await lab.open("quorum");
   const { hash } = await lab.state();
-  await lab.button("Settings").click();
+  await lab.openPanel("Settings");
   const answers = page
-    .getByRole("group", { name: "All settings" })
+    .getByRole("region", { name: "Settings" })
     .getByRole("combobox", { name: /^Read quorum/ });
   await answers.selectOption("5");
   await expect(lab.toast).toContainText("N = 3");
@@ -249,9 +253,15 @@ test("a verdict answers “Why?” with the rule, also when no alarm is shown", 
     "fig arrives late. All three accept that as well, so fig is chosen, too.",
   );
   await page.getByText("Lab", { exact: true }).click();
-  await lab.tab("Checks").click();
-  await page.getByRole("button", { name: "Why?", exact: true }).first().click();
+  await lab.openPanel("Checks");
+  await page
+    .getByRole("tabpanel", { name: /^Checks/ })
+    .getByRole("button", { name: "Why?", exact: true })
+    .first()
+    .click();
   const answer = page.getByRole("dialog", { name: "Why “Agreement” was violated" });
   await answer.getByRole("button", { name: "Replay with this rule on" }).click();
+  await expect(answer).toBeHidden();
+  await lab.openPanel("Settings");
   await expect(page.getByRole("switch", { name: "promise", exact: true })).toBeChecked();
 });

@@ -1,5 +1,6 @@
 /** The space–time diagram in a person's verbs. */
 import { expect, type Locator, type Page } from "@playwright/test";
+import type { Lab } from "./lab.ts";
 
 const SECOND = 1_000_000;
 
@@ -15,7 +16,11 @@ export interface Sight {
 }
 
 export class SpacetimeView {
-  constructor(readonly page: Page) {}
+  readonly page: Page;
+
+  constructor(private readonly lab: Lab) {
+    this.page = lab.page;
+  }
 
   get diagram(): Locator {
     return this.page.getByRole("group", { name: "Space-time diagram" });
@@ -48,7 +53,7 @@ export class SpacetimeView {
   }
 
   async open(): Promise<void> {
-    await this.page.getByRole("tab", { name: "Space-time diagram" }).click();
+    await this.lab.openView("Space-time diagram");
     await expect(this.canvas).toBeVisible();
   }
 
