@@ -52,15 +52,29 @@ test("tools come at the edge or with Shift T, work, and go away by themselves", 
   await expect(tools).toBeVisible();
   const bar = (await tools.boundingBox())!;
   expect((await page.locator("#stage").boundingBox())!.y).toBeGreaterThanOrEqual(bar.height);
-  await lab.inspect(lab.node("n5"));
-  await page.keyboard.press("c");
+  await lab.node("n5").click();
   await expect
     .poll(async () => (await lab.state()).nodes.find(({ id }) => id === "n5")!.status)
     .toBe("crashed");
   await expect(tools).toHaveCount(0, { timeout: 20_000 });
 });
 
-test("the spotlight follows the pointer, or the chosen node", async ({ page }) => {
+test("the Faults and Settings flyouts open inside the window", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lab = new Lab(page);
+  await lab.open("cap");
+  await present(page);
+  await page.keyboard.press("Shift+T");
+  for (const [button, name] of [
+    ["Inject faults", "Faults"],
+    ["Settings", "Settings"],
+  ] as const) {
+    await lab.button(button).click();
+    await expect(page.getByRole("group", { name, exact: true })).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test("the spotlight follows the pointer, or the node that has keyboard focus", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await present(page);
@@ -77,7 +91,6 @@ test("the spotlight follows the pointer, or the chosen node", async ({ page }) =
   await page.mouse.move(640, 350);
   expect(await place()).toEqual(["640px", "350px"]);
   await lab.node("n3").focus();
-  await page.keyboard.press("Enter");
   const box = (await lab.node("n3").boundingBox())!;
   const [x] = await place();
   expect(Number.parseFloat(x!)).toBeCloseTo(box.x + box.width / 2, 0);
@@ -157,6 +170,7 @@ test("at 200 % zoom no control is lost or covered", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(6);
+  await lab.moreTools();
   const names = await page
     .locator("header, main, nav")
     .getByRole("button")

@@ -22,15 +22,18 @@ export function Flyout({ name, button, face, children }: FlyoutProps) {
   const [open, setOpen] = useState(false);
   const place = (): void => {
     const around = anchor.current?.getBoundingClientRect();
-    if (!around || !panel.current) return;
-    const left = Math.min(around.left, window.innerWidth - panel.current.offsetWidth - 12);
-    panel.current.style.left = `${Math.max(12, left)}px`;
+    if (!around || !panel.current?.offsetWidth) return;
+    const { style, offsetWidth } = panel.current;
+    const { width } = panel.current.getBoundingClientRect();
+    // A presentation zooms its tools, which also scales every length that is set here.
+    const px = (length: number): string => `${(length * offsetWidth) / width}px`;
+    style.left = px(Math.max(12, Math.min(around.left, window.innerWidth - width - 12)));
     // A button near the bottom of the window opens its panel upward.
     const below = window.innerHeight - around.bottom;
     const up = below < MIN_ROOM && around.top > below;
-    panel.current.style.top = up ? "auto" : `${around.bottom + 6}px`;
-    panel.current.style.bottom = up ? `${window.innerHeight - around.top + 6}px` : "auto";
-    panel.current.style.maxHeight = `${(up ? around.top : below) - 24}px`;
+    style.top = up ? "auto" : px(around.bottom + 6);
+    style.bottom = up ? px(window.innerHeight - around.top + 6) : "auto";
+    style.maxHeight = px((up ? around.top : below) - 24);
   };
   return (
     <span ref={anchor}>
