@@ -19,10 +19,10 @@ test("break it: the search’s run is the record, seen on demand, and met by han
   await lab.open("raft-election");
   const actions = recordOf("durable-vote");
   const card = page.getByRole("region", { name: "Challenge", exact: true });
-  await lab.tab("Challenges").click();
+  await lab.openPanel("Challenges");
   const list = page.getByRole("region", { name: "Challenges", exact: true });
   expect(await axeViolations(page, { within: PANELS })).toEqual([]);
-  const rule = list.getByRole("button", { name: /Without “durable vote”/ });
+  const rule = list.getByRole("button", { name: /Turn off “durable vote”/ });
   await expect(rule).toContainText(`Best: ${actions.length} actions.`);
   await rule.click();
   await expect(card).toContainText("The best known solution takes");
@@ -42,4 +42,17 @@ test("break it: the search’s run is the record, seen on demand, and met by han
   await expect(card).toContainText(`Solved in ${actions.length} actions. You earned a star!`);
   await expect(rule).toContainText("Solved with a star");
   expect(lab.complaints).toEqual([]);
+});
+
+test("on a phone, the challenge card leaves room for Play and Undo", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  const lab = new Lab(page);
+  await lab.open("raft-election");
+  await lab.openPanel("Challenges");
+  await lab.button(/Turn off “durable vote”/).click();
+  await lab.button("Hint").click();
+  await expect(page.getByRole("region", { name: "Playback controls" })).toBeInViewport({
+    ratio: 0.99,
+  });
+  await expect(lab.stage).toBeInViewport({ ratio: 0.99 });
 });

@@ -17,6 +17,7 @@ test.describe("futures", () => {
     const second = (await lab.state()).hash;
     expect(second).not.toBe(first);
 
+    await lab.moreTools();
     await lab.button("Branches (2)").click();
     const dialog = page.getByRole("dialog", { name: "Branches" });
     const name = dialog.getByRole("textbox", { name: "Branch name: before you crash n1" });
@@ -26,7 +27,7 @@ test.describe("futures", () => {
     await expect(named).toContainText("played to 8.000 s");
     await named.getByRole("button", { name: "Switch to branch" }).click();
     await expect.poll(async () => (await lab.state()).hash).toBe(first);
-    await expect(page.getByRole("list", { name: "Futures left behind" })).toContainText(
+    await expect(page.getByRole("list", { name: "Other branches" })).toContainText(
       "after you crash n1",
     );
 
@@ -45,6 +46,7 @@ test.describe("futures", () => {
     await lab.goTo(4);
     await act(page, "crash n1");
     await lab.goTo(7);
+    await lab.moreTools();
     await lab.button("Branches (2)").click();
     await page.getByRole("dialog").getByRole("button", { name: "Compare" }).click();
     const left = page.getByRole("region", { name: "this branch" });
@@ -67,12 +69,14 @@ test.describe("two runs of the same script", () => {
   }) => {
     const lab = new Lab(page);
     await lab.open("cap");
+    await lab.moreTools();
     await lab.button("Compare two runs").click();
     await page.getByRole("dialog").getByRole("button", { name: "AP", exact: true }).click();
     const [left, right] = [
       page.getByRole("region", { name: "CP", exact: true }),
       page.getByRole("region", { name: "AP", exact: true }),
     ];
+    await expect(lab.button("More tools")).toHaveAttribute("aria-expanded", "false");
     await lab.goTo(3);
     await act(page, "partition n1 n2 c1 | n3 n4 n5 c2");
     await lab.goTo(9);
@@ -105,6 +109,8 @@ test.describe("two runs of the same script", () => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await lab.goTo(5);
+    const { hash } = await lab.state();
+    await lab.button("More tools").press("Enter");
     await lab.button("Compare two runs").focus();
     await page.keyboard.press("Enter");
     const choice = page.getByRole("dialog").getByRole("button", { name: "without pre-vote" });
@@ -115,10 +121,30 @@ test.describe("two runs of the same script", () => {
     // The stage beside is for looking: nothing happens there but what happens here.
     await right.getByRole("button", { name: /^Node n3, / }).focus();
     await page.keyboard.press("Enter");
-    await expect(lab.node("n3").first()).toHaveAttribute("aria-pressed", "true");
+    await lab.run("Go to Inspector");
+    await expect(
+      page.getByRole("region", { name: "Inspector" }).getByRole("heading").first(),
+    ).toContainText("n3");
+    expect((await lab.state()).hash).toBe(hash);
     await lab.button("Stop comparing").first().focus();
     await page.keyboard.press("Enter");
     await expect(right).toBeHidden();
+  });
+
+  test("a phone shows both runs and Play together, with the table before the explanation", async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    const lab = new Lab(page);
+    await lab.open("cap");
+    await lab.moreTools();
+    await lab.button("Compare two runs").click();
+    await page.getByRole("dialog").getByRole("button", { name: "AP", exact: true }).click();
+    const region = (name: string) => page.getByRole("region", { name, exact: true });
+    for (const part of [region("AP"), region("CP"), lab.button("Play")])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    const table = await lab.placeOf(region("Two runs compared"));
+    expect(table.y).toBeLessThan((await lab.placeOf(lab.rightNow)).y);
   });
 
   test("a lesson of another shape is refused in a sentence", async ({ page }) => {
@@ -126,6 +152,7 @@ test.describe("two runs of the same script", () => {
     await lab.open("cap");
     await lab.goTo(2);
     await act(page, "crash n1; client c2 read x");
+    await lab.moreTools();
     await lab.button("Compare two runs").click();
     await page.getByRole("dialog").getByRole("button", { name: "Raft: leader election" }).click();
     await expect(page.getByText(/Couldn’t show the second run: .*c2/)).toBeVisible();

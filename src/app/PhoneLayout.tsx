@@ -1,4 +1,4 @@
-import { lazy, useEffect } from "react";
+import { lazy, useEffect, useRef } from "react";
 import { Explain } from "../panels/explain/Explain.tsx";
 import { HoldBar } from "../panels/hold/HoldBar.tsx";
 import { HoldList } from "../panels/hold/HoldDock.tsx";
@@ -29,9 +29,15 @@ export function PhoneLayout() {
   const moreTools = usePage((page) => page.moreTools);
   // A window that has just become narrow starts with its canvas uncovered.
   useEffect(() => lab.showStage(), [lab]);
+  // The button that starts a comparison is far enough down that the canvases would be out of view.
+  const main = useRef<HTMLElement>(null);
+  const isCompared = usePage((page) => page.compared !== null);
+  useEffect(() => {
+    if (isCompared) main.current?.scrollTo({ top: 0 });
+  }, [isCompared]);
   return (
     <>
-      <main className={`${styles.lab} ${styles.phone}`}>
+      <main ref={main} className={`${styles.lab} ${styles.phone}`}>
         <RunBar narrow />
         <NewVersion />
         <Notice />

@@ -163,8 +163,9 @@ export function createLab(around: Surroundings): Lab {
       return comparison?.companion ?? null;
     },
     compare(compared) {
-      // Two stages want the room that the other views take.
-      page.setState({ compared, ...(compared ? { drawerOpen: false } : {}) });
+      // Two canvases need the room that the tool column and the drawer take.
+      const collapsed = { drawerOpen: false, moreTools: false, panel: null };
+      page.setState({ compared, ...(compared && collapsed) });
     },
     follow: (what) => simulation.attempt({ do: "follow", what }),
     onFollowed(callback) {
