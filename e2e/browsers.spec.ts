@@ -29,9 +29,9 @@ test("sharing from the palette starts its clipboard write during the key press",
   await useStrictClipboard(page);
   await new Lab(page).open("cap");
   await page.keyboard.press("Control+k");
-  await page.getByRole("dialog").getByRole("combobox").fill("link to this run");
+  await page.getByRole("dialog").getByRole("combobox").fill("share this run");
   await expect(page.getByRole("dialog").getByRole("option", { selected: true })).toContainText(
-    "Copy a link",
+    "Share this run",
   );
   await page.keyboard.press("Enter");
   const link = await page.getByRole("textbox", { name: "Link to this run" }).inputValue();
@@ -44,7 +44,7 @@ test("the share dialog still shows the link when copying is blocked", async ({ p
   );
   const lab = new Lab(page);
   await lab.open("cap");
-  await lab.button(/^(Share|Copy link)$/).click();
+  await lab.button("Share").click();
   await expect(page.getByRole("dialog")).toContainText("Your browser blocked copying.");
   await expect(page.getByRole("textbox", { name: "Link to this run" })).toHaveValue(/#\/cap/);
   expect(lab.complaints).toEqual([]);
@@ -77,6 +77,7 @@ for (const [failure, message] of [
     page.on("download", (download) => saved.push(download.suggestedFilename()));
     const lab = new Lab(page);
     await lab.open("cap");
+    await lab.moreTools();
     await lab.button(/^Record$/).click();
     await lab.button(/^WebM/).click();
     await expect(lab.toast).toContainText(message);
@@ -89,6 +90,7 @@ test("a flyout at the bottom of the window opens where it can be seen", async ({
   await page.setViewportSize({ width: 1024, height: 730 });
   const lab = new Lab(page);
   await lab.open("cap");
+  await lab.moreTools();
   await lab.button(/^Record$/).click();
   await expect(lab.button(/^WebM/)).toBeInViewport({ ratio: 1 });
 });

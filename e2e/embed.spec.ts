@@ -62,7 +62,7 @@ test.describe("a page with the laboratory in a frame", () => {
   test("gets an answer to every call, and a sentence to what is none", async ({ page }) => {
     await page.goto("./embed/");
     const frame = await frameOf(page);
-    await expect(page.getByRole("status")).toHaveText("The laboratory is ready.");
+    await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     const state = async () => await frame.evaluate(() => window.netsplit.state());
     expect(await ask(page, { call: "pause" })).toMatchObject({ ok: true, value: null });
     expect(await ask(page, { call: "open", args: [RUN] })).toMatchObject({ ok: true });
@@ -94,7 +94,7 @@ test.describe("a page with the laboratory in a frame", () => {
   }) => {
     await page.goto("./embed/");
     const frame = await frameOf(page);
-    await expect(page.getByRole("status")).toHaveText("The laboratory is ready.");
+    await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     await ask(page, { call: "pause" });
     const told = await page.evaluate(async () => {
       let events = 0;
@@ -121,7 +121,7 @@ test.describe("a page with the laboratory in a frame", () => {
   test("keys belong to the window that has the focus", async ({ page }) => {
     await page.goto("./embed/");
     const frame = await frameOf(page);
-    await expect(page.getByRole("status")).toHaveText("The laboratory is ready.");
+    await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     await ask(page, { call: "pause" });
     const { hash } = await frame.evaluate(() => window.netsplit.state());
     await page.keyboard.press("Space");
@@ -140,7 +140,7 @@ test.describe("a page with the laboratory in a frame", () => {
     test.slow();
     await page.goto("./embed/");
     await frameOf(page);
-    await expect(page.getByRole("status")).toHaveText("The laboratory is ready.");
+    await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     expect(await axeViolations(page, { frames: true })).toEqual([]);
   });
 });

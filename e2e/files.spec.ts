@@ -10,7 +10,7 @@ test("a script that is dropped opens, and the address leads to it", async ({ pag
   await lab.open("cap");
   await lab.drop("lecture.netsplit", SCRIPT);
   await expect.poll(async () => (await lab.state()).scenario).toBe("raft-election");
-  await expect(lab.toast).toContainText("lecture.netsplit is open");
+  await expect(lab.toast).toContainText("Opened lecture.netsplit.");
   expect((await lab.state()).seed).toBe(7);
   await lab.pause();
   await lab.goTo(3);
@@ -54,6 +54,7 @@ test("a trace that was exported here opens here again", async ({ page }) => {
   await lab.goTo(5.5);
   await page.evaluate(() => window.netsplit.do("crash n3"));
   const { hash } = await lab.state();
+  await lab.moreTools();
   await lab.button("Export").click();
   const exporting = page.waitForEvent("download");
   await page.getByRole("button", { name: /Trace \(JSONL\)/ }).click();
@@ -81,7 +82,7 @@ test("a mail with a link in it opens the link's run", async ({ page }) => {
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test("what is file type isn’t supported is refused, and what was open stays", async ({ page }) => {
+test("an unsupported file is refused, and what was open stays", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);

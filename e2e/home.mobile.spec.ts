@@ -21,11 +21,10 @@ test("on a phone lessons are listed, the map is there too, and words are explain
   await page.getByRole("button", { name: "Student" }).tap();
   await page.getByRole("button", { name: "Lab" }).tap();
   await lab.ready("raft-election");
-  await page
-    .getByRole("navigation", { name: "Instruments" })
-    .getByRole("button", { name: "Explain" })
-    .tap();
-  const word = page.getByRole("button", { name: "leader", exact: true });
+  await page.getByRole("radio", { name: "Expert" }).tap();
+  const word = page
+    .getByRole("article", { name: "Deep dive" })
+    .getByRole("button", { name: "leader", exact: true });
   await word.tap();
   const meaning = page.getByRole("link", { name: "In the glossary" });
   await expect(meaning).toBeVisible();

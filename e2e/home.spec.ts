@@ -109,7 +109,7 @@ test.describe("the beginning", () => {
     await expect(home.progress).toContainText("Nothing yet");
 
     await home.addFile("mine.json", saved);
-    await expect(home.progress).toContainText("mine.json was read: 1 new.");
+    await expect(home.progress).toContainText("Imported mine.json and added 1 new");
     await home.addFile(
       "bad.json",
       '{"netsplit":"progress","version":1,"done":[{"lesson":"cap","what":"won","id":"x"}]}',
@@ -124,13 +124,13 @@ test.describe("the beginning", () => {
     page,
   }) => {
     await lab.open("raft-election");
-    const after = page.getByRole("navigation", { name: "After this text" });
+    await page.getByRole("radio", { name: "Expert" }).check();
+    const after = page.getByRole("navigation", { name: "What’s next" });
     const next = await after.getByRole("link", { name: /Next lesson/ }).getAttribute("href");
     const [, lesson = ""] = /^#\/([\w-]+)$/.exec(next ?? "") ?? [];
     expect(LESSONS).toContain(lesson);
     await after.getByRole("button", { name: "Break it" }).click();
-    await expect(lab.tab("Challenges")).toHaveAttribute("aria-selected", "true");
-    await lab.tab("Explain").click();
+    await expect(page.getByRole("region", { name: "Challenges", exact: true })).toBeVisible();
     await after.getByRole("link", { name: "Teaching notes" }).click();
     await expect(page.getByRole("heading", { name: "For the lecture" })).toBeVisible();
     await expect(
@@ -141,7 +141,7 @@ test.describe("the beginning", () => {
     await page.getByRole("link", { name: "All lessons", exact: true }).click();
     await expect(page.getByRole("heading", { name: "Lessons", exact: true })).toBeVisible();
     await page.goto("./#/glossary/nonsense");
-    await expect(page.getByRole("alert")).toContainText("no word “nonsense”");
+    await expect(page.getByRole("alert")).toContainText("“nonsense” isn’t in the glossary");
   });
 });
 
@@ -151,7 +151,10 @@ test.describe("words", () => {
   }) => {
     const lab = new Lab(page);
     await lab.open("raft-election");
-    const word = page.getByRole("button", { name: "leader", exact: true });
+    await page.getByRole("radio", { name: "Expert" }).check();
+    const word = page
+      .getByRole("article", { name: "Deep dive" })
+      .getByRole("button", { name: "leader", exact: true });
     const meaning = page.getByRole("link", { name: "In the glossary" });
     await word.hover();
     await expect(meaning).toBeVisible();
@@ -178,7 +181,8 @@ test.describe("words", () => {
     const lab = new Lab(page);
     for (const lesson of ["cap", "raft-election", "raft-replication"] as const) {
       await lab.open(lesson);
-      const words = page.getByRole("region", { name: "Explanation" }).locator("[aria-expanded]");
+      await page.getByRole("radio", { name: "Expert" }).check();
+      const words = page.getByRole("article", { name: "Deep dive" }).locator("[aria-expanded]");
       await expect(words.first()).toBeVisible();
       const count = await words.count();
       expect(count, lesson).toBeGreaterThan(8);
@@ -281,7 +285,10 @@ test("nor have the glossary, the sheet and a word's explanation", async ({ page 
   await expect(page.getByRole("heading", { name: "Practice questions" })).toBeVisible();
   await scan("sheet");
   await page.goto("./#/raft-election/lab");
-  const word = page.getByRole("button", { name: "leader", exact: true });
+  await page.getByRole("radio", { name: "Expert" }).check();
+  const word = page
+    .getByRole("article", { name: "Deep dive" })
+    .getByRole("button", { name: "leader", exact: true });
   await word.focus();
   await page.keyboard.press("Enter");
   await expect(page.getByRole("link", { name: "In the glossary" })).toBeVisible();

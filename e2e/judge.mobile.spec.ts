@@ -16,12 +16,13 @@ test("on a phone: a history of one's own, from an example to its proof", async (
   await expect(bar).toHaveAttribute("aria-current", "true");
 });
 
-test("on a phone: a run's operations as bars, in the sheet of events", async ({ page }) => {
+test("on a phone: a run's operations as bars, in the Panels sheet", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.goTo(6);
-  await page.getByRole("button", { name: "Events", exact: true }).tap();
-  await page.getByRole("tab", { name: "History" }).tap();
+  await lab.button("More tools").tap();
+  await lab.button("Panels").tap();
+  await lab.tab("Client history").tap();
   const history = page.getByRole("region", { name: "Client history", exact: true });
   await expect(history.getByRole("list", { name: "Operations of c1" })).toBeVisible();
   const { length } = await page.evaluate(() => window.netsplit.history());

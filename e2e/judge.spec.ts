@@ -16,7 +16,7 @@ async function parted(page: Page, mode: "CP" | "AP"): Promise<Lab> {
     `set mode ${mode}; partition n1 n2 | n3 n4 n5`,
   );
   await lab.goTo(12);
-  await lab.tab("Checks").click();
+  await lab.openPanel("Checks");
   return lab;
 }
 
@@ -98,7 +98,7 @@ test("an alarm leads to its proof: the very operations that it is about", async 
   if (!(await lab.state()).playing) await lab.play();
   const alarm = page.getByRole("alert").filter({ hasText: "Linearizab" });
   await expect(alarm).toBeVisible({ timeout: 60_000 });
-  await alarm.getByRole("button", { name: "Show the proof" }).click();
+  await alarm.getByRole("button", { name: "Show evidence" }).click();
   const history = page.getByRole("region", { name: "Client history", exact: true });
   const accused = history.locator("button[data-culprit=true]");
   await expect(accused.filter({ hasText: "read x → a" })).toHaveCount(1);
@@ -123,7 +123,7 @@ test("an own history that is broken: no, with the operations and their lines", a
   const check = new CheckPage(page);
   await check.open();
   await check.paste(STALE);
-  await expect(page.getByText("3 operations of 2 processes")).toBeVisible();
+  await expect(page.getByText("3 operations from 2 processes")).toBeVisible();
   await check.check();
   await expect(check.verdict.getByRole("heading", { level: 2 }).first()).toContainText(
     "not linearizable",
@@ -150,7 +150,7 @@ test("a file that is dropped is read; one that is too large leaves what was ther
   await check.check();
   await expect(check.culprits).toBeVisible();
   await new Lab(page).drop("huge.edn", " ".repeat(50_000_001));
-  await expect(page.getByRole("alert")).toContainText("huge.edn has 50 MB");
+  await expect(page.getByRole("alert")).toContainText("huge.edn is 50 MB");
   await expect(check.field).toHaveValue(STALE);
 });
 
@@ -290,6 +290,6 @@ test("by keyboard alone: from the palette to a verdict, along its bars", async (
   // The run waited meanwhile.
   await page.getByRole("link", { name: "Netsplit home" }).press("Enter");
   await lab.ready("cap");
-  await expect(page.getByRole("group", { name: "Stage" })).toBeVisible();
+  await expect(lab.stage).toBeVisible();
   expect((await lab.state()).hash).toBe(hash);
 });

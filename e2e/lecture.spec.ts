@@ -123,7 +123,7 @@ test("a preset waits for the click, and neither a field nor a black screen loses
   await expect(lab.toast).toContainText("Figure 8");
   expect(await lab.state()).toMatchObject({ time: 0, playing: false });
   await lab.goTo(1.6);
-  await page.locator("main input").first().press("PageDown");
+  await page.getByRole("combobox", { name: "Speed" }).press("PageDown");
   await page.locator("#stage").press("b");
   await expect(page.getByText("The screen is blank")).toBeAttached();
   await page.keyboard.press("b");

@@ -90,11 +90,12 @@ test("after one visit the page opens without its network, and runs as it did", a
   await page.evaluate(() => window.netsplit.do("partition n1 n2 | n3 n4 n5"));
   await lab.goTo(9);
   expect((await lab.state()).hash).toBe(hash);
+  await page.getByRole("radio", { name: "Expert" }).check();
   await expect(page.getByRole("heading", { name: "The guarantee" })).toBeVisible();
 
   // Neither diagram was ever drawn with a network.
   await lab.inspect(lab.node("n1"));
-  await lab.tab("State machine").click();
+  await lab.openView("State machine");
   await expect(page.locator("svg .statediagram-state").first()).toBeVisible();
   await lab.tab("Sequence").click();
   await expect(page.locator("svg rect.actor").first()).toBeVisible();
@@ -195,7 +196,9 @@ test("installing is offered where the browser can, and only there", async ({ pag
   const lab = new Lab(page, { offline: true });
   await page.goto(`${site}#/cap/lab`);
   await lab.ready("cap");
-  const button = page.getByRole("button", { name: /Install Netsplit/ });
+  await lab.moreTools();
+  const button = lab.button("Install app");
+  await expect(button).toHaveCount(0);
   const asked = await page.evaluate(() => {
     const offer = new Event("beforeinstallprompt", { cancelable: true });
     let prompts = 0;

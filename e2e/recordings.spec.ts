@@ -19,11 +19,11 @@ test("my own recording plays, cannot be changed, and comes back by its link", as
   await expect(page.evaluate(() => window.netsplit.do("crash n1"))).rejects.toThrow(
     "cannot be changed",
   );
-  await page.getByRole("tab", { name: "History" }).click();
+  await lab.openView("Client history");
   await expect(page.getByRole("list", { name: "Faults" })).toHaveText("partition n2 | n1 n3");
 
   const { hash } = await lab.state();
-  await lab.button("Copy link").click();
+  await lab.button("Share").click();
   const link = await page.getByLabel("Link to this run").inputValue();
   await page.goto("about:blank");
   await page.goto(`${link}&embed=1`);

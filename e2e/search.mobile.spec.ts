@@ -4,10 +4,11 @@ import { BadRuns } from "./pages/search.ts";
 
 test("on a phone: a rule is taken away by touch, and the bad run is seen", async ({ page }) => {
   const lab = new Lab(page);
-  const bad = new BadRuns(page);
+  const bad = new BadRuns(lab);
   await lab.open("raft-election");
-  await page.getByRole("button", { name: "Break", exact: true }).tap();
-  await page.getByRole("button", { name: "Find out why: one vote per term" }).tap();
+  await lab.button("More tools").tap();
+  await lab.button("Settings").tap();
+  await page.getByRole("button", { name: "See what breaks: one vote per term" }).tap();
   await bad.go.tap();
   await expect(bad.found).toBeVisible({ timeout: 90_000 });
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
@@ -21,6 +22,6 @@ test("on a phone: a rule is taken away by touch, and the bad run is seen", async
     "Guarantee violated",
   );
   // And the story is one tap away.
-  await page.getByRole("button", { name: "Bad runs", exact: true }).tap();
+  await lab.button("Counterexamples").tap();
   await expect(last).toHaveAttribute("aria-current", "step");
 });

@@ -2,7 +2,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { BadRuns } from "./pages/search.ts";
-import { axeViolations, OVERLAY, PANELS } from "./pages/scan.ts";
+import { axeViolations, PANELS } from "./pages/scan.ts";
 
 /** A search runs on all cores but one; beside another test it takes its time. */
 const PATIENT = { timeout: 90_000 };
@@ -10,23 +10,22 @@ const PATIENT = { timeout: 90_000 };
 async function opened(page: Page): Promise<{ lab: Lab; bad: BadRuns }> {
   const lab = new Lab(page);
   await lab.open("raft-election");
-  return { lab, bad: new BadRuns(page) };
+  return { lab, bad: new BadRuns(lab) };
 }
 
 test("a rule is taken away, and the page finds out why it was there", async ({ page }) => {
   const { lab, bad } = await opened(page);
   await lab.goTo(3);
   const own = await lab.state();
-  await lab.button("Rules").click();
-  const rules = page.getByRole("group", { name: "What the rules are for" });
+  await lab.openPanel("Settings");
+  const rules = page.getByRole("region", { name: "Protocol rules" });
   await expect(rules).toContainText("Zeebe, 2020");
-  await page.keyboard.press("e");
   await expect(rules).toContainText("A server grants at most one vote in a term");
-  await rules.getByRole("button", { name: "Find out why: one vote per term" }).click();
-  await expect(page.getByRole("switch", { name: "one vote per term" })).toHaveAttribute(
-    "aria-checked",
-    "false",
-  );
+  await rules.getByRole("button", { name: "See what breaks: one vote per term" }).click();
+  await expect(bad.go).toBeVisible();
+  await lab.openPanel("Settings");
+  await expect(rules.getByRole("switch", { name: "one vote per term" })).not.toBeChecked();
+  await bad.open();
   await bad.go.click();
   await expect(bad.found).toBeVisible(PATIENT);
   await expect(bad.found).toContainText("Guarantee violated: Election Safety");
@@ -36,9 +35,8 @@ test("a rule is taken away, and the page finds out why it was there", async ({ p
   await expect(steps.last()).toContainText("Guarantee violated");
 
   // It plays, and stops where it breaks; what is told is what happens.
-  await bad.found.getByRole("button", { name: "Replay" }).click();
-  await lab.button("Faster").click();
-  await lab.button("Faster").click();
+  await bad.found.getByRole("button", { name: "Replay", exact: true }).click();
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("2");
   const alarm = page.getByRole("alert").filter({ hasText: "Election Safety" });
   await expect(alarm).toBeVisible(PATIENT);
   const state = await lab.state();
@@ -77,7 +75,7 @@ test("taken away as a link or a script, what was found breaks the promise again"
   await bad.go.click();
   await expect(bad.found).toBeVisible(PATIENT);
   await bad.found.getByRole("button", { name: "Copy link" }).click();
-  await expect(bad.found).toContainText("Link copied.");
+  await expect(bad.found).toContainText("Copied. The link opens");
   const link = (await page.locator("html").getAttribute("data-copied"))!;
   const download = page.waitForEvent("download");
   await bad.found.getByRole("button", { name: "Save script" }).click();
@@ -202,7 +200,7 @@ test("a script in the page asks the same, and is answered in plain data", async 
 test("by keyboard alone: from the palette to the last step of the story", async ({ page }) => {
   const { lab, bad } = await opened(page);
   await page.keyboard.press("Control+k");
-  await page.getByRole("dialog").getByRole("combobox").fill("find out why: one vote");
+  await page.getByRole("dialog").getByRole("combobox").fill("see what breaks: one vote");
   await page.keyboard.press("Enter");
   await expect(bad.go).toBeVisible();
   await expect(page.getByRole("heading", { name: "Find a counterexample" })).toBeFocused();
@@ -225,10 +223,10 @@ test("the scan objects to nothing", async ({ page }) => {
   const scan = async (within?: string): Promise<void> => {
     expect(await axeViolations(page, within === undefined ? {} : { within })).toEqual([]);
   };
-  await lab.button("Rules").click();
-  await expect(page.getByRole("group", { name: "What the rules are for" })).toBeVisible();
-  await scan(OVERLAY);
-  await lab.button("Find out why: one vote per term").click();
+  await lab.openPanel("Settings");
+  await expect(page.getByRole("region", { name: "Protocol rules" })).toBeVisible();
+  await scan(PANELS);
+  await lab.button("See what breaks: one vote per term").click();
   await expect(bad.go).toBeVisible();
   await bad.set("Allowed faults", "Crashes", "1");
   await bad.set("Strategy", "Seed", "1");

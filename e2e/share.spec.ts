@@ -54,6 +54,7 @@ test("page and terminal agree on the hash of the same script", async ({ page }) 
     await page.goto(`./#/${lesson}/lab`);
     await lab.ready(lesson);
     await lab.pause();
+    await lab.openPanel("Settings");
     await page.getByRole("textbox", { name: /seed/i }).fill("7");
     await page.keyboard.press("Enter");
     await expect.poll(async () => (await lab.state()).seed).toBe(7);

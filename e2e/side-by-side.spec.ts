@@ -10,12 +10,14 @@ test("one press shows two phases beside three under one partition", async ({ pag
   await expect(table).toBeVisible();
   await new Lab(page).goTo(3.2);
   await expect(table.getByRole("row", { name: /^Two phases/ })).toContainText("none violated");
-  await expect(table.getByRole("row", { name: /^Three phases/ })).toContainText("not kept: ac1");
+  await expect(table.getByRole("row", { name: /^Three phases/ })).toContainText(
+    "violated (expected in this mode): ",
+  );
 });
 
 test("both play at the laboratory's speed, not at the pace of the beat", async ({ page }) => {
   await page.goto("./#/three-phase-commit?scene=6.3");
   await page.waitForFunction(() => "netsplit" in window && window.netsplit.state().playing);
   await page.getByRole("link", { name: "Watch both side by side" }).click();
-  await expect(page.getByRole("status", { name: "Speed" })).toHaveText("½×");
+  await expect(page.getByRole("combobox", { name: "Speed" })).toHaveValue("0.5");
 });

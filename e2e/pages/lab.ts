@@ -298,7 +298,7 @@ export class Lab {
   async copyLink(): Promise<string> {
     await this.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await this.button("Share").click();
-    await expect(this.page.getByText(/^(?:Copied\. The link opens|Link copied\. )/)).toBeVisible();
+    await expect(this.page.getByText(/^Copied\. The link opens/)).toBeVisible();
     return await this.page.getByRole("textbox", { name: "Link to this run" }).inputValue();
   }
 }

@@ -1,11 +1,12 @@
 /** The search for a bad run, in a person's verbs. */
-import { expect, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
+import type { Lab } from "./lab.ts";
 
 export class BadRuns {
-  constructor(readonly page: Page) {}
+  constructor(private readonly lab: Lab) {}
 
   get panel(): Locator {
-    return this.page.getByRole("region", { name: "Find a counterexample" });
+    return this.lab.page.getByRole("region", { name: "Find a counterexample" });
   }
 
   get found(): Locator {
@@ -28,16 +29,16 @@ export class BadRuns {
     return this.panel.getByRole("button", { name: "Stop", exact: true });
   }
 
-  /** Opens the panel by its button over the stage. */
+  /** Opens the Counterexamples panel under “More tools.” */
   async open(): Promise<void> {
-    await this.page.getByRole("button", { name: "Find a counterexample" }).click();
+    await this.lab.openPanel("Counterexamples");
     await expect(this.go).toBeVisible();
   }
 
   /** A number, in the part of the form that it stands in. */
   async set(part: "Allowed faults" | "Strategy", name: string, value: string): Promise<void> {
     const field = this.panel.getByRole("textbox", { name, exact: true });
-    if (!(await field.isVisible())) await this.panel.getByText(part, { exact: true }).click();
+    if (!(await field.isVisible())) await this.panel.locator("summary", { hasText: part }).click();
     await field.fill(value);
   }
 
