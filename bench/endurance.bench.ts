@@ -16,7 +16,7 @@ async function sample() {
   return { draws, event, busy: 1000 * metric("ThreadTime"), heap: metric("JSHeapUsedSize") / 1e6 };
 }
 
-await page.goto(`${address}#/cap/laboratory`);
+await page.goto(`${address}#/cap/lab`);
 await page.locator("canvas[data-draws]").waitFor();
 for (let faster = 0; faster < 8; faster++) await page.keyboard.press("]");
 let before = await sample();

@@ -53,7 +53,7 @@ async function lesson(id: string, from: number) {
 /** @param run the script that it opens with, if not with its own. */
 async function open(id: string, from: number, run?: string): Promise<void> {
   const packed = run === undefined ? "" : `?run=${deflateRawSync(run).toString("base64url")}`;
-  await page.goto(`${address}#/${id}/laboratory${packed}`);
+  await page.goto(`${address}#/${id}/lab${packed}`);
   await page.reload();
   await page.waitForFunction((wanted) => window.netsplit?.state()?.scenario === wanted, id);
   await page.evaluate(async (micros) => {

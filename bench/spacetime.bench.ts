@@ -18,7 +18,7 @@ async function measure(
   events: number,
   goal: { readonly draw: number; readonly pan: number },
 ): Promise<void> {
-  await page.goto(`${address}#/raft-election`);
+  await page.goto(`${address}#/raft-election/lab`);
   await page.reload();
   await page.waitForFunction(() => window.netsplit?.state()?.scenario === "raft-election");
   await page.evaluate(async (wanted) => {
@@ -28,10 +28,12 @@ async function measure(
     while (netsplit.state().event < wanted) await netsplit.seek(netsplit.state().time + 20_000_000);
   }, events);
   const shown = await page.evaluate(() => window.netsplit.state().event);
+  const moreTools = page.getByRole("button", { name: "More tools" });
+  if ((await moreTools.getAttribute("aria-expanded")) === "false") await moreTools.click();
   // Code that has been fetched once is there; what is measured is the index and the picture.
   await page.getByRole("tab", { name: "Space-time diagram" }).click();
   await page.locator("canvas[data-spacetime]").waitFor();
-  await page.getByRole("tab", { name: "Events" }).click();
+  await page.getByRole("tab", { name: "Event log" }).click();
   const first = await page.evaluate(async () => {
     const tab = [...document.querySelectorAll<HTMLElement>("[role=tab]")].find((each) =>
       each.textContent?.startsWith("Space"),

@@ -1,6 +1,6 @@
 /**
  * The page on a phone whose processor is six times slower (DevTools' throttling, which slows the page's thread and not its workers):
- * how long a lesson takes to open (goal 3 s), frames a second in the laboratory (goal 30), and how long a tap waits for the next picture
+ * how long a lesson takes to open (goal 3 s), frames a second in the lab (goal 30), and how long a tap waits for the next picture
  * (Event Timing, goal 100 ms). During a first visit the caches are empty and the service worker stores every file. Later visits vary
  * much, so there are several. Baselines: the same page at full speed, and a tap on a page that has only a button and a moving square.
  */
@@ -18,7 +18,7 @@ const FIGURES = {
   next: { name: "tap on “Next”, ms", most: 100 },
   pause: { name: "tap on “Pause”, ms", most: 100 },
   node: { name: "tap on a node, ms", most: 100 },
-  menu: { name: "until its menu stands, ms" },
+  crash: { name: "until it crashes, ms" },
 } as const;
 
 type Visit = Record<keyof typeof FIGURES, number>;
@@ -76,13 +76,13 @@ async function newTab(phone: BrowserContext, rate: number): Promise<Page> {
   return page;
 }
 
-/** Opens a lesson in a new tab, taps through to its laboratory, and leaves when every file is stored. */
+/** Opens a lesson in a new tab, taps through to its lab, and leaves when every file is stored. */
 async function visit(phone: BrowserContext, lesson: string, rate: number): Promise<Visit> {
   const page = await newTab(phone, rate);
   const opened = await opens(page, lesson);
   const next = await answers(page, page.locator("main").getByRole("button", { name: /^Next/ }));
 
-  await page.goto(`${built.address}#/${lesson}/laboratory`);
+  await page.goto(`${built.address}#/${lesson}/lab`);
   await page.waitForFunction(() => window.netsplit.state()?.scenario !== undefined);
   await page.getByRole("region", { name: "Playback controls" }).waitFor();
   await page.evaluate(async () => {
@@ -92,25 +92,25 @@ async function visit(phone: BrowserContext, lesson: string, rate: number): Promi
   await page.waitForTimeout(2_000);
   const frames = await framesIn(page);
   const pause = await answers(page, page.getByRole("button", { name: /^Pause\b/ }).first());
-  const shown = await page.evaluateHandle(watchMenu);
+  const shown = await page.evaluateHandle(watchCrash);
   const node = await answers(page, page.locator('[data-node="n2"]'));
-  const { menu } = await shown.jsonValue();
+  const { crash } = await shown.jsonValue();
 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.close();
-  return { opens: opened, next, frames, pause, node, menu };
+  return { opens: opened, next, frames, pause, node, crash };
 }
 
-/** In the page: notes the wall ms from the next touch until a menu has been drawn. */
-function watchMenu(): { menu: number } {
-  const seen = { menu: NaN };
+/** In the page: notes the wall ms from the next touch until the page shows that n2 has crashed. */
+function watchCrash(): { crash: number } {
+  const seen = { crash: NaN };
   let touched = NaN;
   addEventListener("pointerdown", ({ timeStamp }) => (touched = timeStamp), true);
   new MutationObserver((_, observer) => {
-    if (!document.querySelector("[role=menu]")) return;
+    if (!document.querySelector('[data-node="n2"][aria-label*="down"]')) return;
     observer.disconnect();
-    requestAnimationFrame(() => setTimeout(() => (seen.menu = performance.now() - touched)));
-  }).observe(document.body, { childList: true, subtree: true });
+    requestAnimationFrame(() => setTimeout(() => (seen.crash = performance.now() - touched)));
+  }).observe(document.body, { attributeFilter: ["aria-label"], subtree: true });
   return seen;
 }
 
