@@ -150,7 +150,7 @@ test("a file that is dropped is read; one that is too large leaves what was ther
   await check.check();
   await expect(check.culprits).toBeVisible();
   await new Lab(page).drop("huge.edn", " ".repeat(50_000_001));
-  await expect(page.getByRole("alert")).toContainText("huge.edn is 50 MB");
+  await expect(page.getByRole("alert")).toContainText("huge.edn is 51 MB");
   await expect(check.field).toHaveValue(STALE);
 });
 

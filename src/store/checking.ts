@@ -80,7 +80,7 @@ export class HistoryCheck {
   /** Reads a file, also a gzipped one; one that is too large leaves everything as it is, but for a sentence. */
   async open(file: File): Promise<void> {
     if (file.size > LARGEST) {
-      const size = `${Math.round(file.size / 1_000_000)} MB`;
+      const size = `${Math.ceil(file.size / 1_000_000)} MB`;
       const sentence = `${file.name} is ${size}, which is over the ${LARGEST / 1_000_000} MB limit for histories.`;
       this.state.setState({ refusal: { line: 0, sentence } });
       return;

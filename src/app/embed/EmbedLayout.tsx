@@ -2,6 +2,7 @@ import { ExternalLink } from "lucide-react";
 import type { MouseEvent } from "react";
 import { Caption } from "../../panels/caption/Caption.tsx";
 import { Logo } from "../../panels/header/Logo.tsx";
+import { UndoButton } from "../../panels/lab/LabActions.tsx";
 import { useLab, usePage } from "../../panels/lab-context.ts";
 import { Notice } from "../../panels/over-stage/Notice.tsx";
 import { Transport } from "../../panels/transport/Transport.tsx";
@@ -22,6 +23,7 @@ export function EmbedLayout() {
         <StageBox />
         <div className={styles.told}>
           <Caption />
+          <UndoButton onlyWhenUseful />
           <OpenWhole />
         </div>
         <Transport />

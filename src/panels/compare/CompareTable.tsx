@@ -3,9 +3,8 @@ import { useStore } from "zustand";
 import type { Companion } from "../../store/companion.ts";
 import type { Compared } from "../../store/comparison.ts";
 import type { Run } from "../../store/run.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useRun } from "../lab-context.ts";
 import { MEASURES } from "../measures.ts";
-import { Button } from "../parts/Button.tsx";
 import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import styles from "./Compare.module.css";
 
@@ -14,7 +13,6 @@ export function CompareTable(props: {
   readonly compared: Compared;
   readonly companion: Companion;
 }) {
-  const lab = useLab();
   const left = useRun((run) => run);
   const right = useStore(props.companion.shown);
   return (
@@ -58,10 +56,6 @@ export function CompareTable(props: {
           </tbody>
         </table>
       </ScrollRegion>
-      <Button small onClick={() => lab.compare(null)}>
-        <X aria-hidden="true" />
-        Stop comparing
-      </Button>
     </section>
   );
 }

@@ -25,7 +25,7 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
       setStatus(
         gained === 0
           ? `Imported ${chosen.name}. It had no new progress.`
-          : `Imported ${chosen.name} and added ${gained} new to your existing progress.`,
+          : `Imported ${chosen.name} and added ${plural(gained, "{n} new item", "{n} new items")} to your progress.`,
       );
     } catch (error) {
       setStatus(

@@ -7,21 +7,11 @@ import { TrafficSlider } from "./TrafficSlider.tsx";
 /** The controls that change the whole run: traffic, Undo, and “Heal all”. A recording can't be changed, so it has none. */
 export function LabActions({ redo }: { readonly redo: boolean }) {
   const lab = useLab();
-  const undo = usePage((page) => page.shown.undo.undo ?? page.replacedRuns.at(-1)?.change ?? null);
   if (useRecording()) return null;
   return (
     <>
       <TrafficSlider />
-      <Button
-        className={styles.action ?? ""}
-        disabled={undo === null}
-        aria-label={undo === null ? "Undo" : `Undo ${undo}`}
-        aria-keyshortcuts="Control+Z"
-        title={undo === null ? "Undo (Ctrl Z)" : `Undo: ${undo} (Ctrl Z)`}
-        onClick={() => void lab.undo()}
-      >
-        Undo
-      </Button>
+      <UndoButton />
       {redo && <RedoButton />}
       <Button
         className={styles.action ?? ""}
@@ -32,6 +22,25 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
         Heal all
       </Button>
     </>
+  );
+}
+
+/** @param onlyWhenUseful hides the button while there is nothing to undo. */
+export function UndoButton({ onlyWhenUseful = false }: { readonly onlyWhenUseful?: boolean }) {
+  const lab = useLab();
+  const undo = usePage((page) => page.shown.undo.undo ?? page.replacedRuns.at(-1)?.change ?? null);
+  if (onlyWhenUseful && undo === null) return null;
+  return (
+    <Button
+      className={styles.action ?? ""}
+      disabled={undo === null}
+      aria-label={undo === null ? "Undo" : `Undo ${undo}`}
+      aria-keyshortcuts="Control+Z"
+      title={undo === null ? "Undo (Ctrl Z)" : `Undo: ${undo} (Ctrl Z)`}
+      onClick={() => void lab.undo()}
+    >
+      Undo
+    </Button>
   );
 }
 
