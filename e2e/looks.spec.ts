@@ -19,7 +19,7 @@ for (const lesson of ["cap", "raft-election"]) {
         await page.evaluate(() => window.netsplit.do("partition n1 n2 | n3 n4 n5"));
         await lab.goTo(9.4);
         for (const place of [
-          page.getByRole("group", { name: "Stage" }),
+          page.getByRole("group", { name: "Canvas", exact: true }),
           page.getByRole("region", { name: "Playback controls" }),
           lab.caption,
         ]) {
@@ -42,7 +42,7 @@ for (const lesson of ["cap", "raft-election"]) {
           ).toBe(true);
         }
         if (screen === "laptop") {
-          await expect(page.getByRole("group", { name: "Stage" })).toHaveScreenshot(
+          await expect(page.getByRole("group", { name: "Canvas", exact: true })).toHaveScreenshot(
             `stage-${lesson}-${colorScheme}.png`,
           );
         }

@@ -27,6 +27,12 @@ export function measureFirstScreen(page: Page): Promise<FirstScreen> {
       .map((control) => control.closest("fieldset") ?? control);
     const overlays = all("[data-main-setting], #stage dl > div, #stage p > span, #stage li")
       .filter(isOnScreen)
+      // A metric that doesn't fit wraps below its list, which clips it.
+      .filter(
+        (overlay) =>
+          overlay.getBoundingClientRect().top <
+          overlay.parentElement!.getBoundingClientRect().bottom - 1,
+      )
       .map((overlay) => overlay.getBoundingClientRect());
     const isCovered = (node: Element): boolean => {
       const { left, right, top, bottom } = node.getBoundingClientRect();
