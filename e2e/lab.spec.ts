@@ -254,3 +254,38 @@ test("numeric choices are listed in order", async ({ page }) => {
     settings.getByRole("combobox", { name: "Virtual nodes" }).getByRole("option"),
   ).toHaveText(["1", "2", "5", "10", "20", "50", "100", "200"]);
 });
+
+test("the browser’s Back button returns from the lesson to the run that was left", async ({
+  page,
+}) => {
+  await lab.open("cap");
+  await lab.goTo(2);
+  await lab.node("n3").click();
+  await expect(lab.button("Undo crash n3")).toBeVisible();
+  const { hash } = await lab.state();
+  await page.getByRole("link", { name: "Lesson", exact: true }).click();
+  await expect(lab.button("Lab")).toBeVisible();
+  await page.goBack();
+  await expect(lab.rightNow).toContainText("n3 is down");
+  expect((await lab.state()).hash).toBe(hash);
+});
+
+test("Undo turns chaos mode off before it takes back anything else", async () => {
+  await lab.open("cap");
+  await lab.node("n3").click();
+  await lab.run("Chaos mode: High");
+  await lab.button("Undo chaos mode").click();
+  await expect(lab.button("Undo crash n3")).toBeEnabled();
+  expect(await statusOf("n3")).toBe("crashed");
+});
+
+test("a line that starts on a node says where to start instead", async ({ page }) => {
+  await lab.open("cap");
+  const { x, y } = await lab.placeOf(lab.node("n1"));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y + 300, { steps: 4 });
+  await page.mouse.up();
+  await expect(lab.stage).toContainText("start your line on empty canvas");
+  await expect(lab.button("Undo")).toBeDisabled();
+});

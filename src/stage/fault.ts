@@ -198,11 +198,13 @@ function smoothed(line: readonly Point[]): Point[] {
 
 /** The place on the lines with the most room for a word, inside the stage and not too near its border. */
 export function roomiest(lines: readonly (readonly Point[])[], layout: Layout): Point | null {
+  const { top, bottom } = layout.insets;
+  const height = layout.height - top - bottom;
   const inner: Box = {
     x: layout.width * 0.1,
-    y: layout.height * 0.1,
+    y: top + height * 0.1,
     width: layout.width * 0.8,
-    height: layout.height * 0.8,
+    height: height * 0.8,
   };
   const spots = [...layout.spots.values()];
   let best: Point | null = null;

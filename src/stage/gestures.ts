@@ -19,6 +19,8 @@ export interface Hand {
   /** The line as it grows, or null when it's finished or abandoned. */
   stroke(points: readonly Point[] | null): void;
   drawn(points: readonly Point[], shift: boolean): void;
+  /** A drag ended that neither drew a line nor moved a message. */
+  missed(): void;
   /** Called on a press. Returns whether there is a message here that a drag would move. */
   grip(at: Point, touch: boolean): boolean;
   /** The message is being dragged. `copy` is true while the duplicate key is down. */
@@ -130,6 +132,7 @@ export function listen(surface: HTMLElement, hand: Hand): Gestures {
     if (dragged) return;
     if (reach < MIN_STROKE) hand.click(at, touch, event.shiftKey);
     else if (line) hand.drawn(line, event.shiftKey);
+    else hand.missed();
   };
 
   const key = (event: KeyboardEvent): void => {

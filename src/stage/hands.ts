@@ -34,6 +34,9 @@ const NUDGE = 0.1;
 /** A knife that crosses more links than this was meant as a partition. */
 const KNIFE = 60;
 
+/** With more nodes than this, a stroke may start on a node. */
+const PACKED = 30;
+
 const MESSAGE_KEYS: Readonly<Record<string, string>> = {
   d: "deliver",
   delete: "drop",
@@ -136,7 +139,9 @@ export class Hands {
   draws(at: Point): boolean {
     const tool = this.stage.scene?.tool ?? "point";
     if (tool !== "direct") return tool !== "point";
-    return this.stage.under(at, false, true)?.is !== "node";
+    // A large cluster leaves hardly any empty canvas to start from.
+    const isPacked = this.stage.scene!.nodes.size > PACKED;
+    return isPacked || this.stage.under(at, false, true)?.is !== "node";
   }
 
   take(at: Point, touch: boolean): boolean {

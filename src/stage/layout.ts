@@ -20,6 +20,7 @@ export interface Spot extends Point {
 export interface Layout {
   readonly width: number;
   readonly height: number;
+  readonly insets: Insets;
   /** The radius of a server's body: every other size on the stage follows from it. */
   readonly r: number;
   /** So many nodes that each is a plain disc. */
@@ -80,7 +81,7 @@ export function layOut(
       client,
     });
   });
-  return { width, height, r, crowd, spots };
+  return { width, height, insets, r, crowd, spots };
 }
 
 /** The largest radius at which no two nodes, with what hangs under them, come too close. */

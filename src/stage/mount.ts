@@ -117,6 +117,10 @@ class MountedStage implements Stage, Held {
         else this.tooltip.hide();
         hands.hover(target, at);
       },
+      missed: () => {
+        if (this.scene?.tool === "direct")
+          this.hint("To split the network, start your line on empty canvas.");
+      },
       draws: (at) => hands.draws(at),
       click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
       stroke: (points) => hands.sketch(points),

@@ -147,10 +147,16 @@ export function createLab(around: Surroundings): Lab {
     ...lanes,
     ...queries,
     ...interventions,
-    undo: () =>
-      live.getState().undo.undo === null && page.getState().replacedRuns.length > 0
+    undo() {
+      const { trouble, replacedRuns } = page.getState();
+      // Chaos mode goes first, or it would inject an undone fault again.
+      if (trouble > 0)
+        return interventions.setTrouble(0).then(() => controls.toast("Chaos mode is off."));
+      const isAtStart = live.getState().undo.undo === null;
+      return isAtStart && replacedRuns.length > 0
         ? interventions.restoreReplacedRun()
-        : lanes.undo(),
+        : lanes.undo();
+    },
     open: (what) => opening.open(what),
     replaceAddress: (hash) => opening.replaceAddress(hash),
     get address() {

@@ -69,10 +69,10 @@ function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean)
 export function requestsIn(
   run: RunSnapshot,
   period: Period,
-  { stuckAfter = Infinity, intruders = [] }: LabGuide,
+  { stuckAfter = Infinity, validRefusals = [] }: LabGuide,
 ): RequestActivity {
   const returns = rowsIn(run, "notable", { from: period.from, to: run.time }).filter(
-    ({ kind, node }) => kind === "return" && !intruders.includes(node!),
+    ({ kind, reason = "" }) => kind === "return" && !validRefusals.includes(reason),
   );
   const finished = returns.filter(({ time }) => time <= period.to);
   const open = [
@@ -87,7 +87,7 @@ export function requestsIn(
   return {
     succeeded: finished.filter(({ outcome }) => outcome === "ok"),
     failed: finished.filter(({ outcome }) => outcome !== "ok"),
-    stuck: open.filter((request) => isStuck(request) && !intruders.includes(request.client)),
+    stuck: open.filter(isStuck),
   };
 }
 

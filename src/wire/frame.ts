@@ -234,7 +234,9 @@ export interface TraceRow {
   readonly outcome?: Outcome;
   /** For returns: when the request began. */
   readonly began?: Micros;
-  /** For notes and remarks: the note's name or the remark's word. */
+  /** For returns: why the request didn't succeed, if its client knows. */
+  readonly reason?: string;
+  /** For notes, remarks, and verdicts: the note's name, the remark's word, or the monitor's ID. */
   readonly name?: string;
   /** For verdicts. */
   readonly verdict?: Finding["verdict"];

@@ -59,7 +59,7 @@ export function describeSituation(
   const effect =
     violation ??
     effectOnRequests(run, guide, scope, faults, wording) ??
-    effectOnMessages(run, guide, scope, faults);
+    effectOnMessages(run, guide, scope);
   const headline = effect.headline ?? faults[0]?.summary ?? "No faults right now";
   const conditions = faults.flatMap(
     ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
@@ -112,16 +112,16 @@ function violatedGuarantees(run: RunSnapshot, lesson: Lesson, wording: Wording):
 function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | null {
   const row = rowsIn(run, "notable", scope).findLast(({ kind }) => kind === "verdict");
   if (row?.verdict !== "violated") return null;
-  const expected = !run.verdicts.some(
-    ({ finding, promised }) => promised && finding.verdict === "violated",
-  );
+  const check = run.verdicts.find(({ id }) => id === row.name);
+  const expected = check?.promised === false;
   const headlines = expected
     ? { simple: "Uh-oh, something got mixed up", expert: "An anomaly that this mode allows" }
     : { simple: "A promise was broken", expert: "A guarantee was violated" };
   return {
     outcome: expected ? "degraded" : "failing",
     headline: headlines[wording],
-    facts: [row[wording]],
+    // The list of guarantees names the guarantee, so the evidence is enough here.
+    facts: [check?.finding[wording] ?? row[wording]],
   };
 }
 
@@ -139,8 +139,12 @@ function effectOnRequests(
     ({ began }) => !scope.followsChange || began! >= scope.from,
   );
   const total = succeeded.length + failed.length + stuck.length;
-  if (total === 0) return null;
-  const count = `${scope.intro}, ${succeeded.length} of ${plural(total, "{n} request", "{n} requests")} ${wording === "simple" ? "worked" : "succeeded"}.`;
+  if (total === 0 || !guide.requests) return null;
+  const verb = wording === "simple" ? "worked" : "succeeded";
+  const count =
+    total > 1
+      ? `${scope.intro}, ${succeeded.length} of ${total} requests ${verb}.`
+      : `${scope.intro}, ${succeeded.length === 1 ? "one" : "no"} request has ${verb}.`;
   if (succeeded.length === total) return allSucceeded(run, guide, scope, faults, wording, count);
 
   const evidence = failed.at(-1)?.[wording] ?? longestWait(run, guide, stuck);
@@ -149,13 +153,16 @@ function effectOnRequests(
   if (faults.length === 0 && total - succeeded.length <= Math.max(1, total / 2))
     return { outcome: "degraded", facts };
   const unserved =
-    faults.length === 0 && stuck.length === 0 ? [] : unservedClients({ succeeded, failed, stuck });
-  if (unserved.length === 0)
-    return {
-      outcome: "degraded",
-      headline: succeeded.length > 0 ? "Some requests failed" : "Recent requests failed",
-      facts,
-    };
+    faults.length === 0 && stuck.length === 0
+      ? []
+      : unservedClients(run, { succeeded, failed, stuck });
+  if (unserved.length === 0) {
+    const headline =
+      failed.length === 0
+        ? "Some requests are stuck"
+        : `${succeeded.length > 0 ? "Some" : "Recent"} requests failed`;
+    return { outcome: "degraded", headline, facts };
+  }
   const state = failed.some(({ node }) => unserved.includes(node!))
     ? `${unserved.length === 1 ? "isn’t" : "aren’t"} being served`
     : `${unserved.length === 1 ? "is" : "are"} stuck waiting`;
@@ -170,17 +177,19 @@ function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["
     : `A request from ${client} didn’t arrive, and ${client} is still waiting for an answer.`;
 }
 
-/** Returns the clients with failed or stuck requests and no success to show since those began. */
-function unservedClients({ succeeded, failed, stuck }: RequestActivity): readonly string[] {
-  const lastSuccess = new Map(succeeded.map(({ node, time }) => [node!, time]));
-  const unsuccessful = [
-    ...failed.map((row) => ({ client: row.node!, began: row.began! })),
-    ...stuck,
-  ];
-  const clients = unsuccessful
-    .filter(({ client, began }) => (lastSuccess.get(client) ?? -1) <= began)
-    .map(({ client }) => client);
-  return [...new Set(clients)].toSorted();
+/** Returns the running clients that have failed or stuck requests and not a single success. */
+function unservedClients(
+  run: RunSnapshot,
+  { succeeded, failed, stuck }: RequestActivity,
+): readonly string[] {
+  const served = new Set(succeeded.map(({ node }) => node));
+  const clients = new Set([
+    ...failed.map(({ node }) => node!),
+    ...stuck.map(({ client }) => client),
+  ]);
+  return [...clients]
+    .filter((id) => !served.has(id) && run.nodes.get(id)?.status === "up")
+    .toSorted();
 }
 
 function allSucceeded(
@@ -212,12 +221,7 @@ function allSucceeded(
 }
 
 /** Reports what the network did, for labs without clients and for the time until a request finishes. */
-function effectOnMessages(
-  run: RunSnapshot,
-  guide: LabGuide,
-  scope: Scope,
-  faults: readonly ActiveFault[],
-): Effect {
+function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effect {
   const { delivered, lost, stalled } = messagesIn(run, scope);
   const noRequest = guide.requests ? ["No request has finished in that time."] : [];
   if (lost + stalled > 0) {
@@ -231,7 +235,7 @@ function effectOnMessages(
   const justChanged = scope.followsChange && scope.to - scope.from < QUIET_AFTER;
   if (delivered > 0) {
     const arrived = plural(delivered, "{n} message has arrived", "{n} messages have arrived");
-    const count = `${scope.intro}, ${arrived} and none ${faults.length > 0 ? "has run into the fault" : "has been lost"}.`;
+    const count = `${scope.intro}, ${arrived} and none has been lost.`;
     return { outcome: justChanged ? "waiting" : "neutral", facts: [count, ...noRequest] };
   }
   if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };

@@ -32,6 +32,7 @@ type Told = Pick<TraceRow, "label" | "simple" | "expert" | "weight"> &
       | "outcome"
       | "began"
       | "name"
+      | "reason"
       | "verdict"
       | "intervention"
     >
@@ -221,12 +222,15 @@ export class Rows {
           expert: `${node} sent a request: ${asked}.`,
         };
       }
-      case "return":
+      case "return": {
+        const { outcome, began, about: { reason } = {} } = event.data;
         return {
           ...this.describeReturn(event),
-          outcome: event.data.outcome,
-          began: event.data.began,
+          outcome,
+          began,
+          ...(typeof reason === "string" && { reason }),
         };
+      }
       case "note": {
         const label = event.data.note.replaceAll("-", " ");
         const told = this.narrate(event);
@@ -252,6 +256,7 @@ export class Rows {
         return {
           label: `${title}: ${VERDICTS[finding.verdict]}`,
           verdict: finding.verdict,
+          name: monitor,
           simple: join(lead, finding.simple),
           expert: join(lead, finding.expert),
           weight: "turn",
@@ -318,6 +323,8 @@ export class Rows {
   private describeReturn(event: TraceEventOf<"return">): Told {
     const { operation, outcome, value, began, about } = event.data;
     const asked = describeOperation(operation);
+    // Where requests are all alike, the operation is just called “request”.
+    const request = `${event.node}’s request${asked === "request" ? "" : ` “${asked}”`}`;
     const after = tellSpan(event.time - began);
     const reason = tellReason(about ?? {});
     const answered = about?.["answered"];
@@ -337,7 +344,7 @@ export class Rows {
             : {
                 label: `${asked} done`,
                 simple: `${node} asked for “${asked},” and it worked.`,
-                expert: `${node}’s request “${asked}” succeeded in ${after}.`,
+                expert: `${request} succeeded in ${after}.`,
               };
         return { ...told, weight: "event", tone: "client" };
       }
@@ -346,21 +353,21 @@ export class Rows {
           return {
             label: `${asked} unanswered`,
             simple: `${node} asked for “${asked}” but didn’t get an answer${reason}.`,
-            expert: `${node}’s request “${asked}” timed out after ${after}${reason}. It had no effect.`,
+            expert: `${request} timed out after ${after}${reason}. It had no effect.`,
             weight: "event",
           };
         // Where the client does not say whether anybody answered, it is no refusal that we know of.
         return {
           label: `${asked} ${answered === true ? "refused" : "failed"}`,
           simple: `${node} asked for “${asked},” but it didn’t work${reason}.`,
-          expert: `${node}’s request “${asked}” failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
+          expert: `${request} failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
           weight: "event",
         };
       case "unknown":
         return {
           label: answered === true ? `${asked} outcome unknown` : `${asked} unanswered`,
           simple: `${node} asked for “${asked}” but never found out if it worked${reason}.`,
-          expert: `${node}’s request “${asked}” got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
+          expert: `${request} got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
           weight: "event",
         };
     }

@@ -2,6 +2,7 @@
 import { beforeEach, expect, test } from "vitest";
 import { SECOND } from "../kernel/time.ts";
 import { scenario } from "../scenarios/cap/scenario.ts";
+import { scenario as bank } from "../scenarios/event-sourcing/scenario.ts";
 import { nextSuggestion } from "../wire/situation.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
@@ -100,4 +101,19 @@ test("a request whose message is lost counts as stuck right away", async () => {
   await lab.play(0.1 * SECOND);
   expect(lab.situation().headline).toBe("c1 is stuck waiting");
   expect(lab.metrics[0]!.value).toBeLessThan(100);
+});
+
+test("a client that is down isn’t reported as unserved", async () => {
+  await lab.act("client c1 read x; crash c1");
+  await lab.play(SECOND);
+  expect(lab.situation().headline).not.toMatch(/c1.* served/);
+});
+
+test("a withdrawal that is refused for lack of money isn’t an outage", async () => {
+  lab = await LabSession.open(bank);
+  for (let second = 0; second < 30; second++) {
+    await lab.play(SECOND);
+    expect([100, null]).toContain(lab.metrics[0]!.value);
+  }
+  expect(lab.run.rows.notable.map(({ reason }) => reason)).toContain("not enough money");
 });

@@ -30,6 +30,18 @@ describe("the glossary", () => {
       expect(words.find(term)?.id, `${path}: ${term}`).toBe(term);
   });
 
+  it("explains every word that a lab guide marks", () => {
+    const guides = readdirSync(scenarios, { recursive: true, encoding: "utf8" }).filter((path) =>
+      path.endsWith("/lab.ts"),
+    );
+    expect(guides).toHaveLength(lessons.length);
+    for (const path of guides)
+      for (const [, term] of readFileSync(new URL(path, scenarios), "utf8").matchAll(
+        /\]\(term:([^)]*)\)/g,
+      ))
+        expect(words.find(term!)?.id, path).toBe(term);
+  });
+
   it("has relations that lead somewhere, and lead back", () => {
     for (const term of terms) {
       for (const id of term.related ?? []) {

@@ -28,8 +28,8 @@ export interface LabGuide {
    * no earlier click has used. The key `*` covers every client that isn't listed.
    */
   readonly requests?: Readonly<Record<NodeId, readonly string[]>>;
-  /** Clients that the system is supposed to turn away. The success rate leaves out their requests. */
-  readonly intruders?: readonly NodeId[];
+  /** Reasons for which a healthy system turns down an invalid request: `not enough money`. The success rate leaves those requests out. */
+  readonly validRefusals?: readonly string[];
   /** How far back the headline metrics look, in simulated µs. It should hold at least one request at normal traffic. */
   readonly window: Micros;
   /** A request counts as stuck after this wait, in simulated µs. Without faults, requests should finish sooner. */

@@ -1,5 +1,7 @@
 import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
+import type { MouseEvent } from "react";
 import { wayToScenes } from "../../store/address.ts";
+import type { Lab } from "../../store/lab.ts";
 import { shareRun } from "../files/share.ts";
 import { useLab, usePage, useRecording } from "../lab-context.ts";
 import { install } from "../offline/install.ts";
@@ -22,13 +24,19 @@ export function Header({ phone }: { readonly phone: boolean }) {
   const moreTools = usePage((page) => page.moreTools);
   return (
     <header className={styles.header}>
-      <a className={styles.logo} href="#/" aria-label="Netsplit home" title="All lessons">
+      <a
+        className={styles.logo}
+        href="#/"
+        onClick={(event) => keepRunInHistory(lab, event)}
+        aria-label="Netsplit home"
+        title="All lessons"
+      >
         <Logo />
       </a>
       {title !== undefined && <h1 className={styles.title}>{title}</h1>}
       {lesson !== null && (
         <nav aria-label="Lesson or lab" className={styles.modes}>
-          <a href={lesson} title="Back to lesson">
+          <a href={lesson} title="Back to lesson" onClick={(event) => keepRunInHistory(lab, event)}>
             Lesson
           </a>
           <span aria-current="page">{recording ? "Recording" : "Lab"}</span>
@@ -58,6 +66,20 @@ export function Header({ phone }: { readonly phone: boolean }) {
       </div>
     </header>
   );
+}
+
+/** Before a link leaves the lab, writes the user's run into the address, so that the browser's Back button returns to it. */
+function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void {
+  const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
+  if (opensElsewhere || lab.live.getState().undo.undo === null) return;
+  event.preventDefault();
+  const { hash } = event.currentTarget;
+  void lab
+    .link()
+    .then((run) => lab.replaceAddress(run))
+    // A run that is too long for a link can't be kept.
+    .catch(() => undefined)
+    .then(() => location.assign(hash));
 }
 
 /** The lesson list, the command palette, and the offer to install the app. */

@@ -28,7 +28,11 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
 /** @param onlyWhenUseful hides the button while there is nothing to undo. */
 export function UndoButton({ onlyWhenUseful = false }: { readonly onlyWhenUseful?: boolean }) {
   const lab = useLab();
-  const undo = usePage((page) => page.shown.undo.undo ?? page.replacedRuns.at(-1)?.change ?? null);
+  const undo = usePage((page) =>
+    page.trouble > 0
+      ? "chaos mode"
+      : (page.shown.undo.undo ?? page.replacedRuns.at(-1)?.change ?? null),
+  );
   if (onlyWhenUseful && undo === null) return null;
   return (
     <Button

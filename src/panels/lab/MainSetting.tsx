@@ -78,7 +78,14 @@ function settingOf({ lab, knobs, rules }: Manifest): Setting | null {
   if (!main) return null;
   if ("rule" in main) {
     const { label, expert } = rules.find(({ id }) => id === main.rule)!;
-    return { label, help: expert, choices: ON_OFF, captions: {}, command: `rule ${main.rule}` };
+    const name = label[0]!.toUpperCase() + label.slice(1);
+    return {
+      label: name,
+      help: expert,
+      choices: ON_OFF,
+      captions: {},
+      command: `rule ${main.rule}`,
+    };
   }
   const { label, help, values } = knobs.find(({ id }) => id === main.knob)!;
   const { captions = {} } = main;

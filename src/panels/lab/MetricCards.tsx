@@ -17,7 +17,7 @@ export function MetricCards() {
         <div key={card.label} data-tone={card.tone}>
           <dt>
             {card.label}
-            <span>, {card.history.length > 0 ? period : "now"}</span>
+            {card.history.length > 0 && <span>, {period}</span>}
           </dt>
           <dd>
             <strong>

@@ -59,7 +59,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash n2",
       text: {
         five: "Click n2 to put that friend to sleep. Who answers c2 now?",
         student: "Click n2 to crash it. Where do c2’s requests go, and how long do they take?",

@@ -80,8 +80,8 @@ export const lab: LabGuide = {
     {
       done: "set mode AP",
       text: {
-        five: "Switch to AP. Does everyone hear the newest plan?",
-        student: "Switch to AP while the network is split, and watch the stale reads.",
+        five: "With a line between the friends, switch to AP. Does everyone hear the newest plan?",
+        student: "With the network split, switch to AP and watch the stale reads.",
       },
     },
     {

@@ -77,7 +77,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash n2",
       text: {
         five: "Click n2 to put the middle friend to sleep. How long until notes get through again?",
         student: "Click n2 to crash the middle server. How long until writes commit again?",

@@ -11,6 +11,7 @@ export const lab: LabGuide = {
   mainSetting: { knob: "spread" },
   traffic: workloadTraffic,
   requests: { "*": ["add cart jam", "read cart", "remove cart jam"] },
+  validRefusals: ["there is nothing to take away"],
   window: 3 * SECOND,
   stuckAfter: 500 * MILLISECOND,
   metrics: [

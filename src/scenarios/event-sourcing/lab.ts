@@ -11,6 +11,7 @@ export const lab: LabGuide = {
   mainSetting: { rule: "outbox" },
   traffic: workloadTraffic,
   requests: { "*": ["deposit 60", "withdraw 20", "read"] },
+  validRefusals: ["not enough money"],
   window: 8 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [{ type: "gauge", reading: "lag", label: "projection lag" }, { type: "latency" }],

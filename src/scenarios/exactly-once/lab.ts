@@ -11,6 +11,7 @@ export const lab: LabGuide = {
   mainSetting: { knob: "mode" },
   traffic: workloadTraffic,
   requests: { alice: ["transfer bob 5"], bob: ["transfer carol 5"], carol: ["transfer alice 5"] },
+  validRefusals: ["the account did not hold as much"],
   window: 4 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [

@@ -48,7 +48,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash n6",
       text: {
         five: "Click the captain, n6, to put that friend to sleep. Who takes over?",
         student: "Click the leader, n6, to crash it. Who takes over?",

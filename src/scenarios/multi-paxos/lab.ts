@@ -68,7 +68,7 @@ export const lab: LabGuide = {
       text: {
         five: "Click the sleeping cook again. How does that cook get the missing lines?",
         student:
-          "Click the old leader to restart it, and watch it fill in the slots that it missed.",
+          "Click the crashed server to restart it, and watch it fill in the slots that it missed.",
       },
     },
     {

@@ -50,7 +50,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash r0",
       text: {
         five: "Click the caller, r0, to put that friend to sleep. Who calls out the next line?",
         student: "Click the primary, r0, to crash it. Which replica takes over?",

@@ -74,7 +74,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash n1",
       text: {
         five: "Click n1 to put the scorekeeper to sleep. Who takes over?",
         student: "Click n1 to crash the primary. How long do clients wait for the failover?",

@@ -60,7 +60,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash n3",
       text: {
         five: "Click n3 to put that friend to sleep. Are there still enough friends?",
         student: "Click n3 to crash it. Can the remaining replicas still form quorums?",
@@ -70,7 +70,7 @@ export const lab: LabGuide = {
       done: "set r 3",
       text: {
         five: "Set the read quorum to 3 while n3 sleeps. Does your aunt get an answer?",
-        student: "Set R to 3 while n3 is down. Which requests fail now?",
+        student: "With n3 down, set R to 3. Which requests fail now?",
       },
     },
     {

@@ -62,8 +62,9 @@ export const lab: LabGuide = {
     {
       done: "restart",
       text: {
-        five: "Click the old captain to wake that friend up. Who’s captain now?",
-        student: "Click the old leader to restart it. Does it get its job back?",
+        five: "Click the sleeping friend to wake them up. Who’s captain now?",
+        student:
+          "Click the crashed server to restart it. Does it come back as a leader or a follower?",
       },
     },
     {

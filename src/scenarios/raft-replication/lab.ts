@@ -59,7 +59,7 @@ export const lab: LabGuide = {
       done: "restart",
       text: {
         five: "Click the sleeping friend again, and watch that notebook catch up.",
-        student: "Click the follower again to restart it, and watch its log catch up.",
+        student: "Click the crashed server to restart it, and watch its log catch up.",
       },
     },
     {

@@ -11,6 +11,7 @@ export const lab: LabGuide = {
   mainSetting: { knob: "protocol" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },
+  validRefusals: ["nothing booked", "sold out"],
   window: 5 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [
@@ -68,7 +69,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash tm",
       text: {
         five: "Click the planner, tm, right after the shops promise. Can the shops finish by themselves?",
         student:

@@ -11,6 +11,7 @@ export const lab: LabGuide = {
   mainSetting: { rule: "wait-when-prepared" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },
+  validRefusals: ["sold out"],
   window: 5 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
@@ -61,7 +62,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash tm",
       text: {
         five: "Click the planner, tm, right after the shops promise. What can the shops do now?",
         student: "Click tm to crash it while the participants hold locks. Can they release them?",

@@ -63,7 +63,8 @@ export const lab: LabGuide = {
       done: "restart",
       text: {
         five: "Click the sleeping friend again, and watch that tower catch up.",
-        student: "Click the old leader to restart it, and watch it synchronize with the new one.",
+        student:
+          "Click the crashed server to restart it, and watch it synchronize with the leader.",
       },
     },
     {

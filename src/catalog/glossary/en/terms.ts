@@ -65,9 +65,9 @@ export const terms: readonly Term[] = [
     id: "heartbeat",
     term: "heartbeat",
     about: "The network, time and faults",
-    simple: "The captain’s “I’m here!”.",
+    simple: "A little “I’m still here!” message that’s sent again and again.",
     expert:
-      "An AppendEntries without entries, sent at a fixed interval; it renews the followers’ election timers and carries the commit index.",
+      "A message sent at a fixed interval to show that its sender is still running. In Raft, it’s an AppendEntries without entries.",
     related: ["appendentries", "election-timeout", "leader"],
   },
   {
@@ -373,11 +373,21 @@ export const terms: readonly Term[] = [
     related: ["leader"],
   },
   {
+    id: "replica",
+    term: "replica",
+    about: "Majorities and leaders",
+    simple: "One of several computers that each keep a copy of the same thing.",
+    expert:
+      "A node that stores a copy of the data. Several replicas let the data survive a crash, but their copies can disagree.",
+    related: ["majority"],
+  },
+  {
     id: "leader",
     term: "leader",
     about: "Majorities and leaders",
-    simple: "The captain: the crown and the six corners.",
-    expert: "The one server of a term that appends entries and sends them to the others.",
+    simple: "The one who’s in charge for now, like a team captain.",
+    expert:
+      "The node that a group has chosen to make its decisions. In Raft, it’s the one server per term that appends entries and sends them to the others.",
     related: ["term"],
   },
   {
@@ -755,7 +765,7 @@ export const terms: readonly Term[] = [
     about: "Reads",
     simple: "A promise with an egg timer: until it rings, nobody else is chosen.",
     expert:
-      "A time-limited right (Gray and Cheriton 1989). A leader whose round a majority acknowledged may answer reads alone until the least election timeout, divided by the bound on clock drift, is over.",
+      "A right, such as a lock, that expires unless it’s renewed (Gray and Cheriton 1989). A leader whose round a majority acknowledged may answer reads alone until the least election timeout, divided by the bound on clock drift, is over.",
     related: ["readindex", "election-timeout"],
   },
   {

@@ -17,7 +17,7 @@ export const terms: readonly Term[] = [
   {
     id: "backup",
     term: "backup",
-    also: ["standby", "replica", "secondary"],
+    also: ["standby", "secondary"],
     about,
     simple: "A copyist, who can take the pen.",
     expert: "A server that follows the primary’s log and can be promoted. It answers no clients.",
