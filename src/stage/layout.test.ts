@@ -121,7 +121,7 @@ describe("links", () => {
     );
     const states = statesOf(pairs, network({ conditions }));
     expect([...states].map(([key, state]) => [key, state.altered])).toEqual([
-      ["n1-n3", "n1→n3 loses 50 %"],
+      ["n1-n3", "n1→n3 50% loss"],
     ]);
   });
 

@@ -176,7 +176,9 @@ describe("a knob that is chosen before the start", () => {
     // The choices add up, whether or not hands have done anything since.
     await lab.act("set start figure-7");
     expect(bench.opened.at(-1)).toContain("set servers 3\nset start figure-7\nrule pre-vote off");
-    expect(lab.page.getState().toast?.text).toBe("A new run: Start figure-7.");
+    expect(lab.page.getState().toast?.text).toBe(
+      "Started a new run (Start: figure-7). Undo takes you back.",
+    );
   });
 
   test("what is selected stays where it still stands", async () => {

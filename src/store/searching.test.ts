@@ -64,7 +64,6 @@ function laboratory(cores: number) {
     ...firstPage(true, false),
     opened: 1,
     panel: "search",
-    level: "five",
     manifest: {
       scenario: "cap",
       knobs: [],

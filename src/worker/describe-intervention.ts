@@ -162,7 +162,7 @@ export function describeIntervention(
       const value = knob?.values.find((each) => each.value === what.value);
       const name = knob ? knob.label : what.knob;
       const chosen = value ? value.label : what.value;
-      return same(`The setting “${name}” is now “${chosen}.”`);
+      return same(`The setting “${name}” is now ${chosen}.`);
     }
     case "rule": {
       const rule = scenario.rules.find((each) => each.id === what.rule);

@@ -31,7 +31,7 @@ describe("the palette", () => {
       const run = emptyRun();
       return found(commandsOf(lab, null, run, run.settings, null), words).map(({ id }) => id);
     };
-    expect(ids("heal all")).toEqual(["heal"]);
+    expect(ids("heal all")).toEqual(["heal all"]);
     expect(ids("chaos")).toEqual(["trouble 1", "trouble 2", "trouble 3"]);
   });
 

@@ -41,7 +41,7 @@ test.each(["lie g0>g1 order truth", "traitor g0 honest"])(
     expect(run.world.node("g0")).toMatchObject({ traitor: null, lies: [] });
     run.seek(1);
     expect(rejectionReason(run.world, read("lie g0>g1 order retreat").what, scenario)).toBe(
-      "g0 tells g1 that already",
+      "g0 already tells g1 that",
     );
   },
 );
