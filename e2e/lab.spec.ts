@@ -72,7 +72,8 @@ test("a click on a passing message cuts its link, and a second click heals it", 
   page,
 }) => {
   await lab.open("cap");
-  await lab.goTo(0.13);
+  // By now the message has passed the point where its link crosses another one.
+  await lab.goTo(0.17);
   const message = page.getByRole("button", { name: /^Message .* from n1 to n2/ });
   const { x, y } = await lab.placeOf(message);
   await page.mouse.click(x, y);

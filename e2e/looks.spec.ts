@@ -21,7 +21,7 @@ for (const lesson of ["cap", "raft-election"]) {
         for (const place of [
           page.getByRole("group", { name: "Canvas", exact: true }),
           page.getByRole("region", { name: "Playback controls" }),
-          lab.caption,
+          lab.rightNow.getByRole("heading", { level: 3 }),
         ]) {
           await expect(place).toBeInViewport();
         }
