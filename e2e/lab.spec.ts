@@ -72,14 +72,14 @@ test("a click on a passing message cuts its link, and a second click heals it", 
   page,
 }) => {
   await lab.open("cap");
-  // By now the message has passed the point where its link crosses another one.
-  await lab.goTo(0.17);
-  const message = page.getByRole("button", { name: /^Message .* from n1 to n2/ });
+  // No other link crosses this one, so the click can't be meant for anything else.
+  await lab.goTo(0.12);
+  const message = page.getByRole("button", { name: /^Message .* from n1 to n3/ });
   const { x, y } = await lab.placeOf(message);
   await page.mouse.click(x, y);
-  await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut$/);
-  await lab.link("n1", "n2").click();
-  await expect(lab.link("n1", "n2")).not.toHaveAccessibleName(/cut/);
+  await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut$/);
+  await lab.link("n1", "n3").click();
+  await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
   expect(await lab.script()).not.toMatch(/move|drop|deliver/);
 });
 
