@@ -274,19 +274,20 @@ export function createOpening({
     }
     page.setState({ trouble: 0 });
     if (quiet) return null;
+    if (turn !== latest) return null;
+    const { embed, place, reducedMotion, presenter } = page.getState();
+    if (embed === null && place.is === "scenes")
+      page.setState(laboratoryOf(reply.manifest.scenario));
+    // Playback starts before the link is compressed, so that a late start can't override the user's pause or seek.
+    // A presentation waits for the first click.
+    if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
+    if (embed !== null) return null;
+    // The URL is updated so that reloading and the Back button lead where the user expects.
     const packed = await pack(reply.script);
     if (turn !== latest) return null;
-    // The address follows, so that a reload and the way back lead where one expects.
-    if (page.getState().embed === null) {
-      const hash = linkTo(reply.manifest.scenario, fitsLink(reply.script, packed) ? packed : null);
-      address = asRouted(hash);
-      showAddress(hash, before);
-      if (page.getState().place.is === "scenes")
-        page.setState(laboratoryOf(reply.manifest.scenario));
-    }
-    // A presentation waits for the first click.
-    const { reducedMotion, presenter } = page.getState();
-    if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
+    const hash = linkTo(reply.manifest.scenario, fitsLink(reply.script, packed) ? packed : null);
+    address = asRouted(hash);
+    showAddress(hash, before);
     return null;
   }
 
