@@ -3,7 +3,7 @@
  * covers 60% of the window, and an effect on screen within a few simulated seconds.
  *
  * The pane names a fault immediately. What is timed here is the effect: the first measured outcome in the pane, such as a lost
- * message, a failed request, or a request that still succeeded.
+ * message, a failed request, or requests and messages that still get through. If the system falls silent, the figure is Infinity.
  */
 import { measureFirstScreen } from "../e2e/pages/first-screen.ts";
 import { scenarioIds } from "../src/worker/scenarios.ts";
@@ -67,7 +67,8 @@ function secondsUntilEffect(fault: string): Promise<number> {
       for (let waited = 0; waited <= limit; waited += step) {
         await window.netsplit.seek(from + waited);
         await new Promise(requestAnimationFrame);
-        if (!document.querySelector('[data-outcome="waiting"]')) return waited / 1_000_000;
+        if (!document.querySelector('[data-outcome="waiting"], [data-outcome="idle"]'))
+          return waited / 1_000_000;
       }
       return Infinity;
     },

@@ -20,9 +20,9 @@ import type { Manifest } from "./manifest.ts";
 export interface Situation {
   /**
    * `waiting`: something has just changed, and no request or message has shown its effect yet. `neutral`: nothing has gone wrong,
-   * but no request proves that the system is making progress.
+   * but no request proves that the system is making progress. `idle`: no messages are being exchanged.
    */
-  readonly outcome: "working" | "degraded" | "failing" | "waiting" | "neutral";
+  readonly outcome: "working" | "degraded" | "failing" | "waiting" | "neutral" | "idle";
   readonly headline: string;
   /** The active faults and what was measured, as full sentences. */
   readonly facts: readonly string[];
@@ -239,7 +239,7 @@ function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effe
     return { outcome: justChanged ? "waiting" : "neutral", facts: [count, ...noRequest] };
   }
   if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };
-  return { outcome: "neutral", facts: [`${scope.intro}, no messages have been exchanged.`] };
+  return { outcome: "idle", facts: [`${scope.intro}, no messages have been exchanged.`] };
 }
 
 function applies(

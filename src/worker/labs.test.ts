@@ -18,6 +18,13 @@ const lessonFiles = import.meta.glob<SceneLesson>("/src/scenarios/*/lesson.md", 
 /** The lab has this long to show that something is happening, in simulated µs. */
 const RESPONSE_TIME = 3 * SECOND;
 
+/** After these faults, no node has anything left to send, and the pane says that no messages are being exchanged. */
+const SILENCING_FAULTS: Readonly<Record<string, string>> = { "two-generals": "crash g1" };
+
+const scenarios = await Promise.all(scenarioIds.map(async (id) => (await loadScenario(id))!));
+const labsWith = (feature: "requests" | "traffic") =>
+  scenarios.filter(({ lab }) => lab?.[feature]).map((scenario) => [scenario.id, scenario] as const);
+
 const clientsOf = ({ manifest }: LabSession): string[] =>
   manifest.nodes.filter(({ kind }) => kind === "client").map(({ id }) => id);
 
@@ -78,54 +85,21 @@ describe.each(scenarioIds)("the %s lab", (id) => {
     }
   });
 
-  test("is alive when it's entered from any scene", async () => {
+  test("is alive when it's entered from the start, middle, or end of any scene", async () => {
     const lesson = await lessonFiles[`/src/scenarios/${id}/lesson.md`]!();
-    for (const [i, scene] of lesson.scenes.entries()) {
-      const { script } = stretchesOf(scene).at(-1)!;
-      const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;
-      const session = await LabSession.open(scenario, script);
-      const { time } = session.run;
-      const isWaiting = (): boolean =>
-        [...session.run.nodes.values()].some(({ waitingSince }) => waitingSince);
-      const isAlive = (): boolean => activitySince(session, time) > 0 || isWaiting();
-      expect(await session.timeUntil(isAlive, 5 * SECOND), `scene ${i + 1}`).toBeLessThan(Infinity);
-    }
-  });
-
-  test("sends a request for every click on a client", async () => {
-    const unsent: string[] = [];
-    for (const client of clientsOf(await open())) {
-      const session = await open();
-      const { guide } = session;
-      for (const _ of guide.requests![client] ?? guide.requests!["*"]!) {
-        const request = nextRequest(session.run, guide, client)!;
-        const { event } = session.run;
-        await session.act(`client ${client} ${request}`);
-        const isSent = (): boolean =>
-          session.run.rows.all.some(
-            ({ id, kind, node, label }) =>
-              id > event && kind === "call" && node === client && label.includes(request),
-          );
-        // A client that is busy sends the request after its current one.
-        if ((await session.timeUntil(isSent, 6 * SECOND)) === Infinity)
-          unsent.push(`${client} ${request}`);
+    for (const [i, scene] of lesson.scenes.entries())
+      for (const { script, opens } of stretchesOf(scene)) {
+        const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;
+        for (const fraction of [0, 0.5, 1]) {
+          const session = await LabSession.enter(scenario, script, opens, fraction);
+          const { time } = session.run;
+          const isWaiting = (): boolean =>
+            [...session.run.nodes.values()].some(({ waitingSince }) => waitingSince);
+          const isAlive = (): boolean => activitySince(session, time) > 0 || isWaiting();
+          const waited = await session.timeUntil(isAlive, 5 * SECOND);
+          expect(waited, `scene ${i + 1} at ${time} µs`).toBeLessThan(Infinity);
+        }
       }
-    }
-    expect(unsent).toEqual([]);
-  });
-
-  test("has more traffic at higher positions of the slider", async () => {
-    const { knob = "", values = [] } = (await open()).guide.traffic ?? {};
-    const counts: number[] = [];
-    for (const value of values) {
-      const session = await open();
-      if (session.run.settings.knobs[knob] !== value) await session.act(`set ${knob} ${value}`);
-      await session.play(30 * SECOND);
-      counts.push(activitySince(session, 0));
-    }
-    // Neighboring values can be too close to tell apart in one short run.
-    const rises = counts.slice(1).every((count, i) => count > counts[Math.max(0, i - 1)]!);
-    expect(rises, counts.join(", ")).toBe(true);
   });
 
   test("names a crash or a cut immediately, and shows its effect within three seconds", async () => {
@@ -144,8 +118,10 @@ describe.each(scenarioIds)("the %s lab", (id) => {
       await session.act(fault);
       const { headline, facts } = session.situation();
       expect([headline, ...facts].join(" "), fault).toMatch(/ is (down|cut)|can’t hear/);
-      const hasEffect = (): boolean => session.situation().outcome !== "waiting";
-      expect(await session.timeUntil(hasEffect, RESPONSE_TIME), fault).toBeLessThan(Infinity);
+      const hasEffect = (): boolean => !["waiting", "idle"].includes(session.situation().outcome);
+      const isSilent = (await session.timeUntil(hasEffect, RESPONSE_TIME)) === Infinity;
+      expect(isSilent, fault).toBe(SILENCING_FAULTS[id] === fault);
+      expect(session.situation().facts, fault).not.toEqual([]);
     }
   });
 
@@ -171,3 +147,45 @@ describe.each(scenarioIds)("the %s lab", (id) => {
     expect(session.situation().outcome).not.toBe("working");
   });
 });
+
+test.each(labsWith("requests"))(
+  "the %s lab sends a request for every click on a client",
+  async (_id, scenario) => {
+    const unsent: string[] = [];
+    for (const client of clientsOf(await LabSession.open(scenario))) {
+      const session = await LabSession.open(scenario);
+      const { guide } = session;
+      for (const _ of guide.requests![client] ?? guide.requests!["*"]!) {
+        const request = nextRequest(session.run, guide, client)!;
+        const { event } = session.run;
+        await session.act(`client ${client} ${request}`);
+        const isSent = (): boolean =>
+          session.run.rows.all.some(
+            ({ id, kind, node, label }) =>
+              id > event && kind === "call" && node === client && label.includes(request),
+          );
+        // A client that is busy sends the request after its current one.
+        if ((await session.timeUntil(isSent, 6 * SECOND)) === Infinity)
+          unsent.push(`${client} ${request}`);
+      }
+    }
+    expect(unsent).toEqual([]);
+  },
+);
+
+test.each(labsWith("traffic"))(
+  "the %s lab has more traffic at higher positions of the slider",
+  async (_id, scenario) => {
+    const { knob, values } = scenario.lab!.traffic!;
+    const counts: number[] = [];
+    for (const value of values) {
+      const session = await LabSession.open(scenario);
+      if (session.run.settings.knobs[knob] !== value) await session.act(`set ${knob} ${value}`);
+      await session.play(30 * SECOND);
+      counts.push(activitySince(session, 0));
+    }
+    // Neighboring values can be too close to tell apart in one short run.
+    const rises = counts.slice(1).every((count, i) => count > counts[Math.max(0, i - 1)]!);
+    expect(rises, counts.join(", ")).toBe(true);
+  },
+);
