@@ -32,7 +32,7 @@ test("a recording opens where it was made; one that ends otherwise says so", asy
   await lab.drop("run.netsplit", RECORDING);
   await expect.poll(async () => (await lab.state()).time).toBe(4_000_000);
   await expect(page.getByText(/differs from the recording/)).toHaveCount(0);
-  await lab.drop("run.netsplit", `${RECORDING}hash 0123456789abcdef\n`);
+  await lab.drop("run.netsplit", `${RECORDING}hash v2-0123456789abcdef\n`);
   await expect(page.getByText(/differs from the recording/)).toBeVisible();
   await lab.drop("run.netsplit", RECORDING.replace("version 1", "version 99"));
   await expect(page.getByText(/made with version 99 of the lesson/)).toBeVisible();

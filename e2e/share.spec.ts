@@ -45,6 +45,25 @@ test("a copied link replays exactly this run in a fresh page, and in the termina
   expect(netsplit("replay", address)).toMatchObject({ hash, hashMatches: true });
 });
 
+test("a link with a hash in the earlier format plays without a warning, also as a challenge", async ({
+  page,
+  baseURL,
+}) => {
+  // This run was recorded by an earlier release. Never regenerate it.
+  const link =
+    "#/raft-election?run=PcpNCsQgDEDhfU6RC3SoP2WY40SNVBCFJPb80266evDxNPMgaROFqm3cOVubAy4WvYsOlLlg_LodZHXGsoRS5-2axjhrBTL0H6-YhfTE4V4QViOxh9aw1m8Nv3C4qHA-a8k-paPEGJLzdU_wBw";
+  const lab = new Lab(page);
+  for (const address of [link, `${link}&challenge=without-durable-vote`]) {
+    await page.goto("about:blank");
+    await page.goto(baseURL! + address);
+    await lab.ready("raft-election");
+    await expect.poll(async () => (await lab.state()).time).toBe(2_393_514);
+    await expect(page.getByText(/differs from the recording/)).toHaveCount(0);
+  }
+  const { hash } = await lab.state();
+  expect(netsplit("replay", baseURL! + link)).toMatchObject({ hash, hashMatches: null });
+});
+
 test("page and terminal agree on the hash of the same script", async ({ page }) => {
   const lab = new Lab(page);
   for (const [lesson, line] of [

@@ -1,8 +1,8 @@
 /**
  * `npm run convictions`: asks the search for a bad run under each rule switched off, and writes what it found to
- * each lesson's `convictions.json` and, all together, to `docs/convictions.md`. `--only RULE,…` or `--only LESSON/RULE,…` asks for some anew and keeps the others; `--budget 60s`, `--seed N`, `--set K=V` and `--promise P` as for `netsplit search`.
+ * each lesson's `convictions.json`. `--only RULE,…` or `--only LESSON/RULE,…` asks for some anew and keeps the others; `--budget 60s`, `--seed N`, `--set K=V` and `--promise P` as for `netsplit search`.
  *
- * After a change to a protocol's memory, `--budget 0s` suffices: what stands is played again, and written with its new hash.
+ * After a change to a protocol's behavior, `--budget 0s` suffices: what stands is played again, and written with its new hash.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
@@ -13,7 +13,6 @@ import { ensureInstalled, ROOT } from "./install.mjs";
 import { runTool } from "./tool.mjs";
 import { readOptions } from "./usage.mjs";
 
-const FILE = join(ROOT, "docs", "convictions.md");
 const MODES = [
   { lesson: "cap", what: "mode AP", flags: ["--set", "mode=AP"] },
   { lesson: "cap", what: "mode CA", flags: ["--set", "mode=CA"] },
@@ -124,7 +123,10 @@ for (const { lesson, what, flags } of cases) {
   write();
 }
 write();
-runTool("oxfmt", [FILE, ...lessons.map(({ id }) => fileOf(id))]);
+runTool(
+  "oxfmt",
+  lessons.map(({ id }) => fileOf(id)),
+);
 if (missed > 0) process.exitCode = 1;
 
 /** @param {string} lesson @param {Conviction} conviction */
@@ -157,33 +159,11 @@ function fileOf(lesson) {
   return join(ROOT, "src", "scenarios", lesson, "convictions.json");
 }
 
-/** Each lesson's own file, in the order of its rules, and the table of all of them. */
+/** Writes each lesson's file, in the order of its rules. */
 function write() {
   const order = cases.map(({ what }) => what);
   for (const [lesson, found] of known) {
     found.sort((a, b) => order.indexOf(a.off) - order.indexOf(b.off));
     writeFileSync(fileOf(lesson), `${JSON.stringify(found, null, 2)}\n`);
   }
-  const all = [...known].flatMap(([lesson, found]) => found.map((each) => ({ lesson, ...each })));
-  const missing = cases
-    .filter(({ lesson, what }) => !known.get(lesson)?.some(({ off }) => off === what))
-    .map(({ lesson, what }) => `\`${lesson}: ${what}\``);
-  const open =
-    missing.length === 0
-      ? ""
-      : `Looked for and not found within the budget yet: ${missing.join(", ")}.\n\n`;
-  writeFileSync(
-    FILE,
-    `# Convictions
-
-Why each rule is there: with it switched off, this run breaks a promise. \`npm run convictions\` asked the search for them, unaided, wrote
-each lesson's \`convictions.json\`, and this file from those; a test replays every script from its text. Beside the rules stand two settings of CAP: what a
-store gives up that stays available, or takes silence for death. Seconds are those of the machine that searched, found and made short together.
-
-${open}| off | lesson | breaks | seed | interventions | events | walks | seconds |
-| --- | --- | --- | --- | --- | --- | --- | --- |
-${all.map((each) => `| \`${each.off}\` | ${each.lesson} | ${each.breaks}${each.promised ? "" : " (not promised)"} | ${each.seed} | ${each.interventions} | ${each.events} | ${each.walks} | ${each.seconds.toFixed(1)} |`).join("\n")}
-
-${all.map(({ lesson, off, breaks, sentence, script }) => `## ${lesson}: ${off}\n\nBreaks \`${breaks}\`: ${sentence}\n\n\`\`\`\n${script.join("\n")}\n\`\`\`\n`).join("\n")}`,
-  );
 }

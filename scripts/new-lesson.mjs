@@ -33,4 +33,4 @@ console.log(`${folder} is a whole lesson. Make it yours, file by file: CONTRIBUT
 
   npm run dev                          and open #/${id}
   npx vitest run ${folder}
-  npm run convictions -- --budget 0s   writes its recorded bad runs into docs/convictions.md`);
+  npm run convictions -- --budget 0s   replays its counterexamples and updates their hashes`);

@@ -2,13 +2,13 @@ import { aimed, aimedStep } from "./aim.ts";
 import type { Behavior, Boot, Effect, Message, NodeId, Step, Stimulus } from "./behavior.ts";
 import { drawAt, fingerprint, streamOf, type Seed } from "./chance.ts";
 import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
-import { digest } from "./digest.ts";
 import type { Intervention } from "./intervention.ts";
 import { Journal, type Alarm, type Emit, type JournalOptions } from "./journal.ts";
 import { BY_HAND, told, withLie } from "./lies.ts";
 import { Network } from "./network.ts";
+import { hashCall, hashResult, runHash } from "./run-hash.ts";
 import { membersOf, type Scenario, type Treachery } from "./scenario.ts";
-import { applySetting, toldToNodes, type Settings } from "./settings.ts";
+import { applySetting, type Settings } from "./settings.ts";
 import { HOLDS, type Finding, type Replay } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 import type { EventId } from "./trace.ts";
@@ -192,7 +192,7 @@ export class Engine {
       peers: ofKind.toSpliced(ofKind.indexOf(spec.id), 1),
       members: this.members,
       disk: node.disk,
-      settings: toldToNodes(this.scenario, this.world.settings),
+      settings: this.world.settings,
       config: spec.config,
       ...this.clocks(node),
       luck: drawAt(node.stream, this.world.time, this.salt("boot")),
@@ -292,6 +292,7 @@ export class Engine {
       case "call": {
         const { op, operation } = effect.params;
         this.world.counters.calls++;
+        hashCall(this.world, operation);
         const call = this.emit("call", node.spec.id, null, 0, cause, { op, operation });
         node.calls.push({ op, operation, call, began: this.world.time });
         return;
@@ -343,6 +344,7 @@ export class Engine {
       counters.latency += this.world.time - began;
     } else if (result.outcome === "fail") counters.failed++;
     else counters.unknown++;
+    hashResult(this.world, result.outcome, result.value);
     this.emit(
       "return",
       node.spec.id,
@@ -592,7 +594,7 @@ export class Engine {
   /** Everybody who is up learns of new settings at once: a switch is the learner's, not a message. */
   private change(settings: Settings, event: EventId): void {
     this.world.settings = settings;
-    const told = { type: "settings", settings: toldToNodes(this.scenario, settings) };
+    const told = { type: "settings", settings };
     for (const node of this.world.nodes) {
       if (node.status !== "crashed") this.react(node, this.stimulus(node, told), event);
     }
@@ -617,9 +619,9 @@ export class Engine {
     this.journal.conclude(node, before);
   }
 
-  /** The run's fingerprint, as `digest.ts` says. */
+  /** Returns the hash of the run's observable behavior so far. See `run-hash.ts`. */
   hash(): string {
-    return digest(this.world);
+    return runHash(this.world);
   }
 
   /** A number for a type of message or timer, which salts its luck. */

@@ -7,6 +7,7 @@ import { randomFaults } from "./random-faults.ts";
 import { ActionError, Run } from "./run.ts";
 import { printScript } from "./script-text.ts";
 import { parseScript } from "./script.ts";
+import { stateHash } from "./testing/state-hash.ts";
 import { MILLISECOND, SECOND } from "./time.ts";
 import type { TraceEvent } from "./trace.ts";
 import { scripts, steps } from "./testing/arbitraries.ts";
@@ -32,7 +33,7 @@ describe("determinism", () => {
     fc.assert(
       fc.property(script, (script) => {
         const [a, b] = [played(script), played(script)];
-        expect(b.hash()).toBe(a.hash());
+        expect(stateHash(b.world)).toBe(stateHash(a.world));
         expect(traceOf(b)).toEqual(traceOf(a));
       }),
       { numRuns: 300 },
@@ -43,8 +44,8 @@ describe("determinism", () => {
     const hashes = new Set<string>();
     for (let seed = 1; seed <= 300; seed++) {
       const script = { ...emptyScript("chatter", seed), steps: randomFaults(scenario, seed, SPAN) };
-      const hash = played(script).hash();
-      expect(played(script).hash()).toBe(hash);
+      const hash = stateHash(played(script).world);
+      expect(stateHash(played(script).world)).toBe(hash);
       hashes.add(hash);
     }
     expect(hashes.size).toBe(300);
@@ -67,9 +68,9 @@ describe("determinism", () => {
         while (stepped.world.steps < sliced.world.steps && stepped.stepForward() !== false)
           continue;
         stepped.seek(SPAN);
-        const hash = played(script).hash();
-        expect(sliced.hash()).toBe(hash);
-        expect(stepped.hash()).toBe(hash);
+        const hash = stateHash(played(script).world);
+        expect(stateHash(sliced.world)).toBe(hash);
+        expect(stateHash(stepped.world)).toBe(hash);
       }),
       { numRuns: 100 },
     );
@@ -122,7 +123,7 @@ describe("history", () => {
         for (const at of moments) {
           run.seek(at);
           expect(run.time).toBe(at);
-          expect(run.hash()).toBe(played(script, at).hash());
+          expect(stateHash(run.world)).toBe(stateHash(played(script, at).world));
         }
       }),
       { numRuns: 100 },
@@ -136,12 +137,12 @@ describe("history", () => {
         run.seek(at);
         // Where all timers are held from the start nothing may ever be due.
         fc.pre(run.stepForward() !== false);
-        const [steps, hash] = [run.world.steps, run.hash()];
+        const [steps, hash] = [run.world.steps, stateHash(run.world)];
         let back = 0;
         while (back < count && run.stepBack()) back++;
         expect(run.world.steps).toBe(steps - back);
         for (let i = 0; i < back; i++) run.stepForward();
-        expect(run.hash()).toBe(hash);
+        expect(stateHash(run.world)).toBe(hash);
       }),
       { numRuns: 100 },
     );
@@ -162,7 +163,7 @@ describe("history", () => {
     fc.assert(
       fc.property(script, fc.nat(SPAN - 1), steps(SPAN, 3), (script, at, acts) => {
         const run = played(script);
-        const [hash, trace] = [run.hash(), traceOf(run)];
+        const [hash, trace] = [stateHash(run.world), traceOf(run)];
         const first = run.lane;
         run.seek(at);
         for (const { what } of acts) {
@@ -173,17 +174,17 @@ describe("history", () => {
           }
         }
         run.seek(SPAN);
-        const fork = { hash: run.hash(), id: run.lane.id, script: run.record() };
+        const fork = { hash: stateHash(run.world), id: run.lane.id, script: run.record() };
         // A fork's future is empty: what was done later in the old one was not done here.
         if (fork.id !== first.id) expect(run.lane.steps.filter((step) => step.at > at)).toEqual([]);
         run.switchLane(first.id);
         run.seek(SPAN);
-        expect(run.hash()).toBe(hash);
+        expect(stateHash(run.world)).toBe(hash);
         expect(traceOf(run)).toEqual(trace);
         run.switchLane(fork.id);
         run.seek(SPAN);
-        expect(run.hash()).toBe(fork.hash);
-        expect(played(fork.script).hash()).toBe(fork.hash);
+        expect(stateHash(run.world)).toBe(fork.hash);
+        expect(stateHash(played(fork.script).world)).toBe(fork.hash);
       }),
       { numRuns: 100 },
     );
@@ -199,6 +200,10 @@ describe("history", () => {
         const again = new Run(scenario, recording);
         again.seek(recording.until!);
         expect(again.hash()).toBe(recording.hash);
+        // Finishing the instant gives the same state too, unless it applies an action that the recording doesn't have.
+        run.seek(run.time);
+        if (run.record().steps.length === recording.steps.length)
+          expect(stateHash(again.world)).toBe(stateHash(run.world));
       }),
       { numRuns: 200 },
     );
@@ -442,7 +447,7 @@ describe("nodes", () => {
 
   test("an act that would do nothing is refused in a sentence, and nothing is done", () => {
     const run = played(emptyScript("chatter", 1), SECOND);
-    const hash = run.hash();
+    const hash = stateHash(run.world);
     expect(() => run.act({ at: run.time, what: { do: "resume", node: "n1" } })).toThrow(
       new ActionError("n1 is not paused"),
     );
@@ -452,7 +457,7 @@ describe("nodes", () => {
     expect(() => run.act({ at: run.time, what: { do: "drop", message: 9_999 } })).toThrow(
       "m9999 is not in flight at 1s",
     );
-    expect(run.hash()).toBe(hash);
+    expect(stateHash(run.world)).toBe(hash);
     expect(run.lanes).toHaveLength(1);
   });
 });

@@ -26,7 +26,7 @@ test("a script is read back as it was printed, checked against the vocabulary", 
         const whole = {
           ...script,
           version: 3,
-          hash: "0123456789abcdef",
+          hash: "v2-0123456789abcdef",
           ...(until === null ? {} : { until }),
         };
         expect(parseScript(printScript(whole), vocabulary)).toEqual(whole);
@@ -101,7 +101,7 @@ describe("what is wrong is said in one sentence with the line and the nearest wo
     ["at 2s fire n1 chatt", "line 3: there is no timer “chatt”; did you mean “chat”?"],
     ["at 2s", "line 3: “at” needs a time and an action, like “at 2s crash n1”"],
     ["seed -4", "line 3: “-4” is not a seed: a whole number from 0 to 9007199254740991"],
-    ["hash xyz", "line 3: “xyz” is no hash; one has 16 hexadecimal digits"],
+    ["hash xyz", "line 3: “xyz” is not a run hash; expected “v2-” and 16 hexadecimal digits"],
     ["crsh n1", "line 3: there is no line “crsh”; did you mean “crash”?"],
     ["crash n9\nat 1s crash n1", "line 3: there is no node “n9”; did you mean “n1”?"],
     ["restart n1", "line 3: “restart” needs a time, like “at 2s restart n1”"],

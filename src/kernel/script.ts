@@ -1,6 +1,7 @@
 import { parseLatency } from "./conditions.ts";
 import type { Intervention, LinkRef, Script, TimedIntervention } from "./intervention.ts";
 import { wrongWithLie } from "./lies.ts";
+import { RUN_HASH_PREFIX } from "./run-hash.ts";
 import { HONEST } from "./script-text.ts";
 import { applySetting, type Settings } from "./settings.ts";
 import { MINUTE, parseDuration, printDuration, type Micros } from "./time.ts";
@@ -79,11 +80,11 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
       case "until":
         head.until = time(one(rest, "until 30s"));
         return;
-      case "hash":
-        head.hash = one(rest, "hash 0123456789abcdef");
-        if (!/^[0-9a-f]{16}$/.test(head.hash))
-          throw new Wrong(`“${clip(head.hash)}” is no hash; one has 16 hexadecimal digits`);
+      case "hash": {
+        const hash = readHash(rest);
+        if (hash !== null) head.hash = hash;
         return;
+      }
       case "set":
       case "rule": {
         if (steps.length > 0) throw new Wrong(tooLate(verb));
@@ -388,7 +389,7 @@ function readIntervention(
     }
     case "rule": {
       exactly(2);
-      const rule = vocabulary?.formerRules.get(word(0)) ?? word(0);
+      const rule = currentRuleId(word(0), vocabulary);
       if (vocabulary && !vocabulary.rules.includes(rule))
         throw new Wrong(unknownWord("rule", rule, vocabulary.rules));
       if (rest[1] !== "on" && rest[1] !== "off")
@@ -484,6 +485,30 @@ function server(
   if (known && !known.includes(word))
     throw new Wrong(unknownWord(`server of ${client}`, word, known));
   return word;
+}
+
+/** Maps the former ID of each renamed rule to its current ID, so that old links keep working. */
+const RENAMED_RULES: ReadonlyMap<string, string> = new Map([
+  ["wait-when-uncertain", "wait-when-prepared"],
+]);
+
+function currentRuleId(id: string, vocabulary: Vocabulary | undefined): string {
+  const renamed = RENAMED_RULES.get(id);
+  return renamed !== undefined && vocabulary?.rules.includes(renamed) ? renamed : id;
+}
+
+/**
+ * Reads the argument of a `hash` line. Returns null for the earlier format, which has no prefix: such a hash can't be compared with
+ * a run hash, so the script plays as if it had none.
+ */
+function readHash(words: readonly string[]): string | null {
+  const hash = one(words, `hash ${RUN_HASH_PREFIX}0123456789abcdef`);
+  const isCurrent = hash.startsWith(RUN_HASH_PREFIX);
+  if (!/^[0-9a-f]{16}$/.test(isCurrent ? hash.slice(RUN_HASH_PREFIX.length) : hash))
+    throw new Wrong(
+      `“${clip(hash)}” is not a run hash; expected “${RUN_HASH_PREFIX}” and 16 hexadecimal digits`,
+    );
+  return isCurrent ? hash : null;
 }
 
 function nameOfArgument(name: "key" | "value"): string {

@@ -21,8 +21,8 @@ export interface Knob {
   readonly atStart?: true;
   /** It holds the learner's answer about this run: a new run begins without it. */
   readonly answer?: true;
-  /** It is younger than the lesson's recorded runs: see {@link toldToNodes}. The search does not turn it. */
-  readonly added?: true;
+  /** The search never changes this setting. */
+  readonly excludeFromSearch?: true;
 }
 
 export interface KnobValue {
@@ -36,8 +36,6 @@ export interface KnobValue {
 /** A named rule of the protocol that guards consult. */
 export interface Rule {
   readonly id: string;
-  /** Its id of earlier versions, where it had another: shared links keep working. */
-  readonly was?: string;
   readonly label: string;
   /** What it is for, to a child and to an expert. */
   readonly simple: string;
@@ -46,8 +44,6 @@ export interface Rule {
   readonly source: string;
   /** What history knows it by: systems that lacked it or keep it, and what came of that, each with its source. */
   readonly known?: string;
-  /** It is younger than the lesson's recorded runs: see {@link toldToNodes}. */
-  readonly added?: true;
 }
 
 /** A hand on a knob or a rule. */
@@ -63,27 +59,6 @@ export function applySetting(settings: Settings, turn: Turn): Settings {
   return turn.do === "set"
     ? { ...settings, knobs: { ...settings.knobs, [turn.knob]: turn.value } }
     : { ...settings, rules: { ...settings.rules, [turn.rule]: turn.on } };
-}
-
-const told = new WeakMap<Settings, Settings>();
-
-/**
- * The settings as nodes learn them. They keep them in memory, which a run's hash covers. So a knob or rule that was `added` is left out
- * while it stands as it starts, and runs that were recorded before it keep their hashes.
- */
-export function toldToNodes(
-  { knobs, rules }: { readonly knobs: readonly Knob[]; readonly rules: readonly Rule[] },
-  settings: Settings,
-): Settings {
-  if (!knobs.some(({ added }) => added) && !rules.some(({ added }) => added)) return settings;
-  const known = told.get(settings);
-  if (known) return known;
-  const left = { knobs: { ...settings.knobs }, rules: { ...settings.rules } };
-  for (const { id, added, values } of knobs)
-    if (added && left.knobs[id] === values[0]!.value) delete left.knobs[id];
-  for (const { id, added } of rules) if (added && left.rules[id]) delete left.rules[id];
-  told.set(settings, left);
-  return left;
 }
 
 /** How a run starts: what is given, and else every knob at its first value and every rule on. */

@@ -101,7 +101,7 @@ export class TraceRecord {
   ) {}
 }
 
-/** A number for each kind, for the fingerprint. Only ever append. */
+/** The run hash uses these codes instead of the names. A kind may be renamed, but its code must never change. */
 export const KIND_NUMBER: Readonly<Record<TraceKind, number>> = {
   boot: 1,
   send: 2,

@@ -5,6 +5,7 @@ import { jsonLength } from "./json-length.ts";
 import type { MessageId } from "./intervention.ts";
 import type { Emit } from "./journal.ts";
 import type { Link, Network } from "./network.ts";
+import { hashMessage } from "./run-hash.ts";
 import type { Scenario } from "./scenario.ts";
 import { Stalls } from "./stall.ts";
 import type { Micros } from "./time.ts";
@@ -56,11 +57,9 @@ export class Traffic {
     const link = target === undefined ? null : world.network.link(node.index, target);
     if (target === undefined || link === null)
       throw new Error(`${node.spec.id} sends ${message.type} to ${to}, but no link leads there`);
-    const luck = drawAt(
-      link.stream,
-      world.time,
-      this.host.salt(message.type) + this.ordinal(target),
-    );
+    const salt = this.host.salt(message.type);
+    const luck = drawAt(link.stream, world.time, salt + this.ordinal(target));
+    hashMessage(world, salt, target);
     const id = ++world.lastMessage;
     world.counters.sent++;
     world.counters.bytes += this.weigh(message);

@@ -1,6 +1,7 @@
 /** Undo and redo: nothing is lost by either, and both come to the very same state. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { stateHash } from "./testing/state-hash.ts";
 import { UndoHistory } from "./undo-history.ts";
 import { emptyScript, type TimedIntervention } from "./intervention.ts";
 import { ActionError, Run } from "./run.ts";
@@ -26,7 +27,7 @@ function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boo
 
 /** Where the run is, whole: its moment, its fingerprint and the script that leads there. */
 function place(run: Run): unknown {
-  return [run.time, run.hash(), run.lane.steps];
+  return [run.time, stateHash(run.world), run.lane.steps];
 }
 
 describe("undo and redo", () => {
@@ -74,7 +75,7 @@ describe("undo and redo", () => {
     run.seek(1.5 * SECOND);
     act(run, undoHistory, { at: 1.5 * SECOND, what: { do: "crash", node: "n2" } });
     run.seek(SPAN);
-    const [hash, id] = [run.hash(), run.lane.id];
+    const [hash, id] = [stateHash(run.world), run.lane.id];
     undoHistory.undo();
     expect(run.time).toBe(1.5 * SECOND);
     undoHistory.undo();
@@ -87,7 +88,7 @@ describe("undo and redo", () => {
     expect(run.world.node("n2").status).toBe("up");
     run.switchLane(id);
     run.seek(SPAN);
-    expect(run.hash()).toBe(hash);
+    expect(stateHash(run.world)).toBe(hash);
   });
 
   test("a new action after an undo leaves nothing to do again, and the lane it is in stays", () => {
@@ -141,9 +142,9 @@ test("the world before the playhead is what a step back shows, and looking distu
     fc.property(scripts(SPAN), moment, (script, at) => {
       const run = new Run(scenario, script);
       run.seek(at);
-      const hash = run.hash();
+      const hash = stateHash(run.world);
       const before = run.before();
-      expect(run.hash()).toBe(hash);
+      expect(stateHash(run.world)).toBe(hash);
       if (!run.stepBack()) return;
       expect(before?.nodes).toEqual(run.world.nodes);
     }),

@@ -7,6 +7,7 @@ import type { Scenario } from "./scenario.ts";
 import { printScript } from "./script-text.ts";
 import { parseActions, parseScript } from "./script.ts";
 import { chatterScenario, chosenScenario, type ChatterState } from "./testing/chatter.ts";
+import { stateHash } from "./testing/state-hash.ts";
 import { SECOND } from "./time.ts";
 import { choicesAt, scenarioAt } from "./variant.ts";
 import { vocabularyOf } from "./vocabulary.ts";
@@ -60,10 +61,11 @@ describe("what is chosen before the start", () => {
         const again = new Run(scenario, parseScript(text, vocabulary));
         again.seek(5 * SECOND);
         expect(`hash ${again.hash()}`).toBe(/^hash .*$/m.exec(text)![0]);
+        expect(stateHash(again.world)).toBe(stateHash(run.world));
         // Nobody notices when a variant is given in the scenario's place.
         const given = new Run(variant, parseScript(text, vocabularyOf(variant)));
         given.seek(5 * SECOND);
-        expect(given.hash()).toBe(again.hash());
+        expect(stateHash(given.world)).toBe(stateHash(again.world));
         again.seek(2 * SECOND);
         expect(again.before()?.nodes).toHaveLength(Number(knobs.talkers));
         expect(again.events(1, 3)).toEqual(given.events(1, 3));
@@ -102,7 +104,7 @@ describe("a scenario that is dealt by the seed", () => {
       );
       const again = new Run(dealt, recorded);
       again.seek(SECOND);
-      expect(again.hash()).toBe(run.hash());
+      expect(stateHash(again.world)).toBe(stateHash(run.world));
     }
   });
 

@@ -12,8 +12,6 @@ export interface Vocabulary {
   /** The knobs that are turned before the start. */
   readonly atStart: readonly string[];
   readonly rules: readonly string[];
-  /** Rules by the ids that they had once and that old links still use. */
-  readonly formerRules: ReadonlyMap<string, string>;
   readonly timers: readonly string[];
   /** What may follow `to`, by the timer. */
   readonly receivers: ReadonlyMap<string, readonly string[]>;
@@ -47,7 +45,6 @@ export function vocabularyOf(scenario: Scenario): Vocabulary {
     ),
     atStart: scenario.knobs.filter((knob) => knob.atStart).map((knob) => knob.id),
     rules: scenario.rules.map((rule) => rule.id),
-    formerRules: new Map(scenario.rules.flatMap(({ id, was }) => (was ? [[was, id]] : []))),
     timers: scenario.timers,
     receivers: new Map(Object.entries(scenario.receivers ?? {})),
     operations: Object.fromEntries(

@@ -3,6 +3,7 @@ import { judge } from "../judge/check.ts";
 import { historyIn } from "../judge/run-operations.ts";
 import { printEvent, standingIn } from "../kernel/run-text.ts";
 import { Run } from "../kernel/run.ts";
+import { stateHash } from "../kernel/testing/state-hash.ts";
 import { SECOND } from "../kernel/time.ts";
 import { readHistoryOrRecording } from "./history.ts";
 import { openRecording } from "./open.ts";
@@ -76,7 +77,7 @@ describe("a recording plays", () => {
     const [straight, wandering] = [runOf([...SMALL, ...many]), runOf([...SMALL, ...many], {}, 100)];
     for (const time of [15, 1, 9, 2.05, 7.5]) wandering.seek(time * SECOND);
     straight.seek(7.5 * SECOND);
-    expect(wandering.hash()).toBe(straight.hash());
+    expect(stateHash(wandering.world)).toBe(stateHash(straight.world));
     expect(eventsOf(wandering)).toEqual(eventsOf(straight));
   });
 

@@ -3,12 +3,13 @@
  * keeps a world for frames and checkpoints. No program runs and nothing is drawn by chance.
  */
 import type { NodeId } from "../kernel/behavior.ts";
-import { digest } from "../kernel/digest.ts";
+import { fingerprint } from "../kernel/chance.ts";
 import type { Intervention } from "../kernel/intervention.ts";
 import { Journal, type JournalOptions } from "../kernel/journal.ts";
 import { HOLDS } from "../kernel/monitor.ts";
 import { Network } from "../kernel/network.ts";
 import type { Driver } from "../kernel/recorded.ts";
+import { hashCall, hashMessage, hashResult, runHash } from "../kernel/run-hash.ts";
 import type { Scenario } from "../kernel/scenario.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { DropReason, EventId } from "../kernel/trace.ts";
@@ -95,7 +96,7 @@ export class Player implements Driver {
   }
 
   hash(): string {
-    return digest(this.world);
+    return runHash(this.world);
   }
 
   private play({ entry, ends, number }: Cue): void {
@@ -126,6 +127,7 @@ export class Player implements Driver {
     const { time, from, to, took } = entry;
     const message = messageOf(entry);
     const data = { message, arrives: time + (took ?? stretch) };
+    hashMessage(world, fingerprint(message.type), this.indexOf(to));
     const event = this.journal.emit("send", from, to, id, cause, data);
     this.events.began.set(entry.line, event);
     world.counters.sent++;
@@ -174,6 +176,7 @@ export class Player implements Driver {
 
   private call({ client, operation, line }: RecordedOperation, cause: EventId): void {
     this.world.counters.calls++;
+    hashCall(this.world, operation);
     const event = this.journal.emit("call", client, null, 0, cause, { op: line, operation });
     this.events.began.set(line, event);
   }
@@ -184,6 +187,7 @@ export class Player implements Driver {
     counters.returns++;
     counters[outcome === "fail" ? "failed" : outcome]++;
     if (outcome === "ok") counters.latency += took ?? 0;
+    hashResult(this.world, outcome, answer);
     this.journal.emit("return", client, null, 0, call, {
       op: line,
       operation,

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
 import { Run } from "../kernel/run.ts";
+import { stateHash } from "../kernel/testing/state-hash.ts";
 import { SECOND } from "../kernel/time.ts";
 import { isOfClient } from "../kernel/trace-log.ts";
 import { scenario } from "./cap/scenario.ts";
@@ -13,12 +14,12 @@ test("a seek in slices, a fork in the forgotten past and the history are as in a
   let slices = 1;
   while (!short.seek(200 * SECOND, () => true)) slices++;
   expect(slices).toBeGreaterThan(10);
-  expect(short.hash()).toBe(whole.hash());
+  expect(stateHash(short.world)).toBe(stateHash(whole.world));
   for (const run of [whole, short]) {
     run.act({ at: 20 * SECOND, what: { do: "crash", node: "n1" } });
     run.seek(90 * SECOND);
     run.seek(80 * SECOND);
   }
-  expect(short.hash()).toBe(whole.hash());
+  expect(stateHash(short.world)).toBe(stateHash(whole.world));
   expect(short.history()).toEqual(whole.events(1, whole.world.lastEvent).filter(isOfClient));
 });

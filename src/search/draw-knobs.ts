@@ -16,8 +16,8 @@ export function drawKnobs(
 ): Script["knobs"] {
   const knobs: Record<string, string> = { ...given };
   const crowdGiven = isCrowd(scenarioAt(scenario, given).nodes);
-  for (const { id, values, added } of scenario.knobs) {
-    if (added) continue;
+  for (const { id, values, excludeFromSearch } of scenario.knobs) {
+    if (excludeFromSearch) continue;
     const changed = dice.chance(0.75);
     const { value, costly } = dice.pick(values);
     if (!changed || costly || Object.hasOwn(knobs, id) || value === values[0]!.value) continue;

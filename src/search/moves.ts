@@ -427,8 +427,8 @@ export class Moves {
     const { nodes, settings } = this.world;
     // A switch reaches a paused node at once, as no message would: what it did then would be nobody's fault.
     if (nodes.some((node) => node.status === "paused")) return null;
-    const turns = this.scenario.knobs.flatMap(({ id, atStart, added, values }) =>
-      atStart || added || (fixed !== null && Object.hasOwn(fixed, id))
+    const turns = this.scenario.knobs.flatMap(({ id, atStart, excludeFromSearch, values }) =>
+      atStart || excludeFromSearch || (fixed !== null && Object.hasOwn(fixed, id))
         ? []
         : values
             .filter(({ value }) => value !== settings.knobs[id])

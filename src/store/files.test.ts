@@ -5,7 +5,7 @@ import { linkTo } from "./address.ts";
 import { pack } from "./link.ts";
 
 const SCRIPT = "scenario raft-election\nseed 7\nat 2s crash n1\n";
-const RECORDING = `scenario cap\nversion 1\nseed 3\nuntil 5s\nhash 0123456789abcdef\n`;
+const RECORDING = `scenario cap\nversion 1\nseed 3\nuntil 5s\nhash v2-0123456789abcdef\n`;
 const header = (more: object = {}): string =>
   JSON.stringify({ netsplit: "trace", version: 1, scenario: "cap", script: RECORDING, ...more });
 

@@ -45,7 +45,7 @@ const EXPLORED: Explored = {
 const NOTHING: SearchReply = { is: "nothing", explored: EXPLORED };
 
 function found(interventions: number): SearchReply {
-  const script = `scenario cap\nseed ${8 + interventions}\nat 1s crash n1\nuntil 2s\nhash 0123456789abcdef\n`;
+  const script = `scenario cap\nseed ${8 + interventions}\nat 1s crash n1\nuntil 2s\nhash v2-0123456789abcdef\n`;
   const told = {
     script,
     interventions,
@@ -213,7 +213,7 @@ describe("the search on the page", () => {
     await search.show();
     await search.show({ event: 12, at: 0 });
     expect(did).toEqual([
-      "open from start scenario cap; seed 9; at 1s crash n1; until 2s; hash 0123456789abcdef; ",
+      "open from start scenario cap; seed 9; at 1s crash n1; until 2s; hash v2-0123456789abcdef; ",
       "seek 0",
       "play",
       "pause",

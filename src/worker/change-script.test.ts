@@ -14,9 +14,9 @@ at 2s set mode CA
 at 3s rule write-back off
 at 4s heal
 until 5s
-hash 0123456789abcdef
+hash v2-0123456789abcdef
 `;
-const END = "until 5s\nhash 0123456789abcdef\n";
+const END = "until 5s\nhash v2-0123456789abcdef\n";
 
 const change = (changes: ScriptChanges): string =>
   printScript(changed(parseScript(SCRIPT), changes));

@@ -247,7 +247,7 @@ test("a recording opens again at its end with the same hash, and says so when it
   ]);
   const forged = await host().answer({
     do: "open",
-    script: recording.text.replace(/hash \w{4}/, "hash 0000"),
+    script: recording.text.replace(/hash v2-\w{4}/, "hash v2-0000"),
   });
   expect(forged).toMatchObject({
     is: "opened",

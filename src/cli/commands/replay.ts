@@ -10,7 +10,7 @@ export const command: Command = {
     const met = {
       true: "the recorded hash is met",
       false: "the recorded hash is NOT met",
-      null: "the recording has no hash",
+      null: "the recording has no hash to compare",
     }[String(outcome.hashMatches) as "true" | "false" | "null"];
     return {
       json: outcome,

@@ -53,8 +53,8 @@ interface LastAnswer extends Completed {
 
 export interface StoreClientContext extends ClosedLoop<LastAnswer> {
   readonly config: StoreClientConfig;
-  /** The `workload` setting, with `on` and `off` stored as booleans because the hashes of shared runs cover this field. */
-  readonly working: boolean | string;
+  /** The value of the `workload` setting. */
+  readonly workload: string;
   readonly target: NodeId;
   /** Replicas that did not answer, until when it avoids them (monotonic local time). */
   readonly avoided: Readonly<Record<NodeId, Micros>>;
@@ -76,23 +76,21 @@ function goesBack({ operation, met }: StoreClientContext, { result }: Reply): bo
   return result.tag === null || compareTags(result.tag, newest) < 0;
 }
 
-function workloadIn({ knobs: { workload = "on" } }: Settings): StoreClientContext["working"] {
-  return workload === "on" || (workload !== "off" && workload);
-}
+const workloadIn = ({ knobs }: Settings): string => knobs["workload"] ?? "on";
 
 const answers = ({ op }: StoreClientContext, reply: Reply) => reply.op === op;
 
 const kit = program<StoreClientContext, typeof notes, ClientMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ working }) => working !== false,
+    working: ({ workload }) => workload !== "off",
     "answers this": answers,
     "goes back in time": (client, reply: Reply) =>
       answers(client, reply) && goesBack(client, reply),
   },
   delays: {
     firstThought: ({ config }) => config.firstThought,
-    thinkTime: (client, luck) => atWorkload(thinkTime(client, luck), String(client.working)),
+    thinkTime: (client, luck) => atWorkload(thinkTime(client, luck), client.workload),
     patience: ({ config }) => config.patience,
     resendInterval: ({ config }) => config.resend,
   },
@@ -158,7 +156,7 @@ const clientNode = kit.machine({
     const config = input.config as StoreClientConfig;
     return {
       config,
-      working: workloadIn(input.settings),
+      workload: workloadIn(input.settings),
       op: lastOp(input),
       operation: null,
       target: config.near[0]!,
@@ -173,7 +171,7 @@ const clientNode = kit.machine({
   on: {
     settings: {
       actions: change((_, { settings }: { readonly settings: Settings }) => ({
-        working: workloadIn(settings),
+        workload: workloadIn(settings),
       })),
     },
   },

@@ -305,7 +305,7 @@ export const storeClientPresenter = presenterOf<StoreClientContext>({
   help,
   message,
   view(context, mode) {
-    const { op, operation, target, last, working, queue } = context;
+    const { op, operation, target, last, workload, queue } = context;
     const answer = lastAnswer(context);
     const caption = mode === "asking" ? `${describeOperation(operation!)} …` : answer;
     return {
@@ -318,7 +318,7 @@ export const storeClientPresenter = presenterOf<StoreClientContext>({
           "last answer": last?.backwards
             ? `${answer}, older than what it had met before`
             : (answer ?? "none"),
-          workload: workloadLabel({ workload: working === true ? "on" : working || "off" }),
+          workload: workloadLabel({ workload }),
           waiting: queue.map(describeOperation).join(", ") || null,
         }),
       ],

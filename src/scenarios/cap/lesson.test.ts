@@ -1,4 +1,4 @@
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
@@ -14,4 +14,10 @@ testLesson(scenario, {
         `seed ${seed}: ${client} is served after recovery`,
       ).toBe(true);
   },
+});
+
+test("the AP and CA modes each have a counterexample", () => {
+  expect(scenario.convictions?.map(({ off }) => off)).toEqual(
+    expect.arrayContaining(["mode AP", "mode CA"]),
+  );
 });

@@ -9,6 +9,7 @@ import type { Scenario } from "../../kernel/scenario.ts";
 import { printScript, printStep } from "../../kernel/script-text.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { startingSettings } from "../../kernel/settings.ts";
+import { stateHash } from "../../kernel/testing/state-hash.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
 import { choicesAt, scenarioAt, type Choices } from "../../kernel/variant.ts";
@@ -274,6 +275,7 @@ export function testConformance(scenario: Scenario): void {
       const again = new Run(scenario, parseScript(printScript(recording), vocabulary));
       again.seek(recording.until ?? run.time);
       expect(again.hash()).toBe(recording.hash);
+      expect(stateHash(again.world)).toBe(stateHash(run.world));
     }
   });
 }

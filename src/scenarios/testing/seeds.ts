@@ -85,15 +85,18 @@ export function testRules(scenario: Scenario): void {
     );
   });
 
+  test.each(convictions)("$off: its recorded run breaks $breaks", ({ off, breaks, script }) => {
+    const text = script.join("\n");
+    expect(`hash ${convictAgain(scenario, text, breaks)?.hash()}`).toBe(script.at(-1));
+    const { steps, rules } = parseScript(text, vocabularyOf(scenario));
+    expect(steps.length).toBeLessThanOrEqual(12);
+    expect(rules).toEqual(scenario.rules.some(({ id }) => id === off) ? { [off]: false } : {});
+  });
+
   const ofRules = convictions.filter(({ off }) => scenario.rules.some(({ id }) => id === off));
   describe.each(ofRules.map((each) => [each.off, each] as const))(
     "%s",
     (rule, { breaks, script }) => {
-      test(`off: its recorded run breaks ${breaks}`, () => {
-        const run = convictAgain(scenario, script.join("\n"), breaks);
-        expect(`hash ${run?.hash()}`).toBe(script.at(-1));
-      });
-
       test("asked why, the page names the rule first", () => {
         const convicted = parseScript(script.join("\n"), vocabularyOf(scenario));
         const [first] = causesOf(scenario, { ...convicted, until: convicted.until! }, breaks);

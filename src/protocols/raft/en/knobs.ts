@@ -6,14 +6,14 @@ export const electionTimeout: Omit<Knob, "values"> = {
   label: "Election timeout",
   help: "How long a follower waits for its leader. Short finds a crash sooner, but too short deposes leaders that are well.",
   atStart: true,
-  added: true,
+  excludeFromSearch: true,
 };
 
 export const randomTimeouts: Knob = {
   id: "random-timeouts",
   label: "Random timeouts",
   help: "Off: every election timeout is the shortest one. Servers that begin to wait together split the vote again and again.",
-  added: true,
+  excludeFromSearch: true,
   values: [
     { value: "on", label: "On" },
     { value: "off", label: "Off" },

@@ -48,7 +48,6 @@ export const rules: readonly Rule[] = [
   },
   {
     id: "empty-entry",
-    added: true,
     label: "empty entry",
     simple:
       "A new captain first writes an empty page of its own. Without it the old captain’s last pages are not agreed until somebody asks for something new.",

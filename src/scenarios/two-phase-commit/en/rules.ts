@@ -37,7 +37,6 @@ export const rules: readonly Rule[] = [
   },
   {
     id: "wait-when-prepared",
-    was: "wait-when-uncertain",
     label: "wait when prepared",
     simple:
       "Who has promised waits, however long it takes. Who gets tired and calls it off alone is free again, and may be the only one.",

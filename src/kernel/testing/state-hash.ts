@@ -1,7 +1,7 @@
-import { fingerprint, mix } from "./chance.ts";
-import type { NodeState, World } from "./world.ts";
+import { fingerprint, mix } from "../chance.ts";
+import type { NodeState, World } from "../world.ts";
 
-/** What immutable parts of a world look like as JSON: most nodes have not changed since the last time. */
+/** Caches the JSON of immutable objects, because most nodes don't change between two calls. */
 const written = new WeakMap<object, string>();
 
 function json(part: unknown): string {
@@ -32,10 +32,11 @@ function nodeJson(node: NodeState): string {
 }
 
 /**
- * Sixteen hexadecimal digits over everything that has happened (kind, place, time, cause of every trace event)
- * and over all that is now (memory and disk of every node, clocks, what is on its way). Equal digests, equal runs.
+ * Hashes the trace and the complete current state (memory, disks, clocks, and messages in flight) to 16 hexadecimal digits.
+ * Tests use it to check that two ways of reaching a moment give the same state. It depends on private field names, so compare it
+ * only with another state hash from the same process, and never store it. Links and files use the run hash.
  */
-export function digest(world: World): string {
+export function stateHash(world: World): string {
   const parts = [
     json(world.time),
     json(world.lastEvent),
