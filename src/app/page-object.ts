@@ -20,7 +20,7 @@ export interface PageState {
     readonly name: string;
     readonly verdict: "holds" | "violated" | "unknown";
   }[];
-  /** The run's fingerprint at the playhead: equal hashes, equal runs. */
+  /** The run hash at the playhead. Runs with the same observable behavior have the same hash. */
   readonly hash: string;
   /** The last trace event at the playhead. */
   readonly event: number;

@@ -51,7 +51,6 @@ interface SentNode {
 
 export class Frames {
   private number = 0;
-  private hash = "";
   private readonly rows: Rows;
   private nodes: (SentNode | undefined)[] = [];
   private flights = new Map<number, Flight>();
@@ -77,11 +76,8 @@ export class Frames {
     this.rows = new Rows(run.scenario);
   }
 
-  /**
-   * @param whole send everything, because the playhead has jumped.
-   * @param playing the run goes on at once: a crowd's fingerprint, which takes all of its nodes, is left as it was.
-   */
-  make(whole: boolean, alarm: Alarm | null, playing = false): Frame {
+  /** @param whole send everything, because the playhead has jumped. */
+  make(whole: boolean, alarm: Alarm | null): Frame {
     const { run } = this;
     const { world } = run;
     if (whole || run.lane !== this.lane) {
@@ -97,7 +93,7 @@ export class Frames {
       step: world.steps,
       event: world.lastEvent,
       end: Math.max(run.lane.end, world.time),
-      hash: this.fingerprint(whole || alarm !== null || !playing),
+      hash: run.hash(),
       whole,
       nodes: this.changedNodes(world),
       flights: this.changedFlights(world),
@@ -115,11 +111,6 @@ export class Frames {
     };
     this.lastEvent = world.lastEvent;
     return frame;
-  }
-
-  private fingerprint(anew: boolean): string {
-    if (anew || !isCrowd(this.run.scenario.nodes)) this.hash = this.run.hash();
-    return this.hash;
   }
 
   private changed<T>(name: "settings", value: T, whole: boolean): T | null {

@@ -539,7 +539,7 @@ test("meters tell their curves as they stand at the playhead, and the page hears
   expect(count).toBeGreaterThan(10);
 });
 
-test("a crowd's fingerprint is left as it was while it plays, and right whenever it rests", async () => {
+test("a large cluster's hash is up to date both during playback and after a seek", async () => {
   const crowd = chatterScenario(160);
   const asked = new Host(
     { ids: ["chatter"], load: () => Promise.resolve(crowd) },
@@ -552,9 +552,10 @@ test("a crowd's fingerprint is left as it was while it plays, and right whenever
   };
   await asked.answer({ do: "open", script: "scenario chatter", from: "start" });
   const begun = await hashOf({ do: "seek", to: 10_000 });
-  expect(await hashOf({ do: "advance", to: 50_000 })).toBe(begun);
+  const playing = await hashOf({ do: "advance", to: 50_000 });
   const rested = await hashOf({ do: "seek", to: 50_000 });
   expect(rested).not.toBe(begun);
+  expect(playing).toBe(rested);
   await hashOf({ do: "seek", to: 0 });
   expect(await hashOf({ do: "seek", to: 50_000 })).toBe(rested);
 });

@@ -241,10 +241,10 @@ export class Host {
   private frame(
     whole: boolean,
     alarm: Alarm | null,
-    { notice = null, playing = false }: { notice?: string | null; playing?: boolean } = {},
+    { notice = null }: { notice?: string | null } = {},
   ): Reply {
     const session = this.session!;
-    const frame = session.frames.make(whole, alarm, playing);
+    const frame = session.frames.make(whole, alarm);
     const standing = session.following?.look() ?? null;
     const sent = standing === session.lastStanding;
     session.lastStanding = standing;
@@ -266,7 +266,7 @@ export class Host {
           : nextFault(run.scenario, run.script.seed, run.time, trouble);
       const alarm = run.advance(strike === null ? to : Math.min(to, strike.at), enough);
       if (alarm || strike === null || strike.at > to || run.time < strike.at)
-        return this.frame(false, alarm, { playing: true });
+        return this.frame(false, alarm);
       for (const what of strike.what(run.world)) {
         const text = printIntervention(what);
         const raised = undoHistory.doing(text, () => this.tryAct({ at: run.time, what }));

@@ -6,7 +6,10 @@ import { useLab, usePhase, useRun } from "../lab-context.ts";
 export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
   const lab = useLab();
   const still = usePhase() !== "playing";
-  const hash = useRun((run) => `${run.hash} ${run.step}`);
+  // Two branches can have the same run hash but different private state, so the key includes the branch.
+  const hash = useRun(
+    (run) => `${run.hash} ${run.step} ${run.lanes.find(({ current }) => current)?.id}`,
+  );
   const [found, setFound] = useState<{
     readonly hash: string;
     readonly nodes: ReadonlyMap<string, NodeFrame>;
