@@ -1,8 +1,9 @@
 /** A hundred nodes with a thousand messages on their way: what the page's drawing is measured on. */
 import { between, drawAgain, pick } from "../src/kernel/chance.ts";
 import type { Behavior, Effect, NodeId } from "../src/kernel/behavior.ts";
-import type { Place, Scenario } from "../src/kernel/scenario.ts";
-import type { Presenter } from "../src/kernel/view.ts";
+import type { Place } from "../src/sdk/view/scenario-view.ts";
+import type { LessonScenario } from "../src/sdk/lesson-scenario.ts";
+import type { Presenter } from "../src/sdk/view/view.ts";
 
 const COUNT = 100;
 /** Each message travels about a second, each node sends ten a second: a thousand are on their way. */
@@ -61,7 +62,7 @@ const layout: Record<NodeId, Place> = Object.fromEntries(
   ]),
 );
 
-export const scenario: Scenario = {
+export const scenario: LessonScenario = {
   // It stands in for a lesson, so that the page that is measured is the page itself.
   id: "cap",
   version: 1,

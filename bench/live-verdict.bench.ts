@@ -6,21 +6,21 @@
 import { randomFaults } from "../src/kernel/random-faults.ts";
 import { emptyScript } from "../src/kernel/intervention.ts";
 import { Run } from "../src/kernel/run.ts";
-import type { Scenario } from "../src/kernel/scenario.ts";
+import type { LessonScenario } from "../src/sdk/lesson-scenario.ts";
 import { SECOND } from "../src/kernel/time.ts";
 import { scenario } from "../src/scenarios/cap/scenario.ts";
 
 const OPERATIONS = 2_000;
 const WINDOW = 500;
 
-const unjudged: Scenario = {
+const unjudged: LessonScenario = {
   ...scenario,
   monitors: scenario.monitors.filter((monitor) => monitor.id !== "linearizable"),
 };
 
 /** Wall ms until each further window of operations had completed. */
 function windows(
-  judged: Scenario,
+  judged: LessonScenario,
   mode: string,
 ): { readonly ms: number[]; readonly until: number } {
   const until = 4_000 * SECOND;

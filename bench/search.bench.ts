@@ -2,7 +2,7 @@
  * How fast the search is on lessons. Exhaustively: states a second with three servers (goal 5,000). At random: steps a second.
  */
 import { emptyScript } from "../src/kernel/intervention.ts";
-import type { Scenario } from "../src/kernel/scenario.ts";
+import type { LessonScenario } from "../src/sdk/lesson-scenario.ts";
 import type { Explored, Method, Outcome, Report } from "../src/search/request.ts";
 import { search } from "../src/search/search.ts";
 import { scenario as cap } from "../src/scenarios/cap/scenario.ts";
@@ -15,7 +15,7 @@ import { report } from "./figures.ts";
 const SPAN = 4_000;
 
 /** Searches for a while; what was explored a second. */
-function rates(scenario: Scenario, method: Method): Explored {
+function rates(scenario: LessonScenario, method: Method): Explored {
   const steps = search(scenario, {
     script: emptyScript(scenario.id, 1),
     from: 0,

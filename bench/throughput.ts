@@ -1,7 +1,7 @@
 import { Engine } from "../src/kernel/engine.ts";
 import type { Script } from "../src/kernel/intervention.ts";
 import { Run } from "../src/kernel/run.ts";
-import type { Scenario } from "../src/kernel/scenario.ts";
+import type { LessonScenario } from "../src/sdk/lesson-scenario.ts";
 import { startingSettings } from "../src/kernel/settings.ts";
 import type { Micros } from "../src/kernel/time.ts";
 import { scenarioAt } from "../src/kernel/variant.ts";
@@ -10,7 +10,7 @@ import { bestRate, report } from "./figures.ts";
 /** Reports delivered messages a second over a span of simulated µs: by the engine alone, and as a page plays them. */
 export function reportThroughput(
   name: string,
-  lesson: Scenario,
+  lesson: LessonScenario,
   script: Script,
   span: Micros,
 ): void {

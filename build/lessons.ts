@@ -37,7 +37,7 @@ import type {
   Stop,
   TaskEvent,
   Turn,
-} from "../src/kernel/teaching/scenes.ts";
+} from "../src/sdk/teaching/scenes.ts";
 import { parseDuration, printDuration, type Micros } from "../src/kernel/time.ts";
 import { rehypeMaths } from "./maths.ts";
 

@@ -3,7 +3,7 @@
  * any lesson alike is in `scenes.spec.ts`; claims, solutions and rules are tested without a browser.
  */
 import { expect, test } from "@playwright/test";
-import type { SceneLesson } from "../src/kernel/teaching/scenes.ts";
+import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
 import { Lab } from "./pages/lab.ts";
 import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
 import { LESSONS } from "./pages/lessons.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { readLesson, runsBeside } from "../../build/lessons.ts";
 import type { PageState } from "../../src/app/page-object.ts";
-import type { SceneLesson } from "../../src/kernel/teaching/scenes.ts";
+import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 
 /** What a lesson's scenes say, as their author wrote it. */
 export function scenesOf(lesson: string): SceneLesson {

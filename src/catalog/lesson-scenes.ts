@@ -1,5 +1,5 @@
 /** The lessons that are written as scenes: each is a chunk of its own, fetched when it is opened. */
-import type { SceneLesson } from "../kernel/teaching/scenes.ts";
+import type { SceneLesson } from "../sdk/teaching/scenes.ts";
 
 export type {
   Beat,
@@ -10,7 +10,7 @@ export type {
   SceneLesson,
   ScenePart,
   Turn,
-} from "../kernel/teaching/scenes.ts";
+} from "../sdk/teaching/scenes.ts";
 
 const found = import.meta.glob<SceneLesson>("/src/scenarios/*/lesson.md", { import: "default" });
 

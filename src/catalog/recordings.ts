@@ -1,5 +1,5 @@
 /** Which recordings of real systems the lessons have: the files of their folders `recordings`. */
-import type { RecordingCard } from "../kernel/recorded.ts";
+import type { RecordingCard } from "../sdk/recorded.ts";
 
 type Card = Pick<RecordingCard, "title" | "product" | "release">;
 

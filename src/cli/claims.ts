@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import type { Scenario } from "../kernel/scenario.ts";
-import { checkClaims, type CheckedClaim } from "../kernel/teaching/claims.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import { checkClaims, type CheckedClaim } from "../sdk/teaching/claims.ts";
 import { scenarioOf, ScriptError } from "../kernel/script.ts";
 import { checkTwin } from "../recording/measure.ts";
 import { LARGEST, readRecording } from "../recording/read.ts";
@@ -37,7 +37,7 @@ export async function claimsCommand(flags: Flags): Promise<FileClaims[]> {
 }
 
 /** A script that has a recording of its own name beside it is that recording's twin. */
-function checkFile(file: string, text: string, scenario: Scenario): CheckedClaim[] {
+function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");
   if (recording === file || !existsSync(recording)) return checkClaims(scenario, text);
   return checkTwin(text, scenario, playable(readRecording(readScriptFile(recording, LARGEST))));

@@ -1,7 +1,8 @@
 /** `run --events --at 1.4s`: all that happened in a run, and what stood on the stage at a moment. */
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Run } from "../kernel/run.ts";
-import { printEvent, printTime, standingIn, type Standing } from "../kernel/run-text.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import { printEvent, printTime, standingIn, type Standing } from "../sdk/view/run-text.ts";
 import { parseDuration, printDuration, type Micros } from "../kernel/time.ts";
 import type { EventId, TraceKind } from "../kernel/trace.ts";
 import type { Flags } from "./flags.ts";
@@ -26,7 +27,7 @@ interface EventLine {
 }
 
 /** @param run has been played to its end, and stands elsewhere afterwards. @throws UsageError */
-export function happenedIn(flags: Flags, run: Run): Happened {
+export function happenedIn(flags: Flags, run: Run<LessonScenario>): Happened {
   const { scenario } = run;
   const end = run.time;
   const times = flags.many("at").map((text) => momentOf(text, end));

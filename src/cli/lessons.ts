@@ -1,9 +1,11 @@
 import { lessonOf, lessons } from "../catalog/lessons.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { UsageError } from "./usage.ts";
 
-const found = import.meta.glob<Scenario>("/src/scenarios/*/scenario.ts", { import: "scenario" });
+const found = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
+  import: "scenario",
+});
 
 /** The lessons' recordings and their twins. */
 export const shelf = import.meta.glob<string>("/src/scenarios/*/recordings/*.{jsonl,txt}", {
@@ -12,7 +14,7 @@ export const shelf = import.meta.glob<string>("/src/scenarios/*/recordings/*.{js
 });
 
 /** Fetches a lesson's scenario. @throws UsageError naming the nearest one. */
-export async function scenarioNamed(id: string): Promise<Scenario> {
+export async function scenarioNamed(id: string): Promise<LessonScenario> {
   const load = found[`/src/scenarios/${id}/scenario.ts`];
   if (!load)
     throw new UsageError(

@@ -1,5 +1,6 @@
 import { isPromised } from "../kernel/monitor.ts";
 import type { Run } from "../kernel/run.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printDuration } from "../kernel/time.ts";
 
 /** What a run came to: the JSON document of `run` and `replay`. Times in simulated µs. */
@@ -48,7 +49,7 @@ export interface ReadingOutcome {
   readonly unit: "%" | "ms" | "";
 }
 
-export function outcomeOf(run: Run): RunOutcome {
+export function outcomeOf(run: Run<LessonScenario>): RunOutcome {
   const { world, scenario } = run;
   const faults: { node: string | null; time: number; error: string }[] = [];
   for (const event of run.events(1, world.lastEvent)) {

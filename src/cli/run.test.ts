@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { chosenScenario } from "../kernel/testing/chatter.ts";
+import { chosenLesson } from "../sdk/testing/chatter-lesson.ts";
 import { readFlags } from "./flags.ts";
 import { printHappened } from "./happened.ts";
 import { replayCommand, runCommand } from "./run.ts";
 
-vi.mock("./lessons.ts", () => ({ scenarioNamed: () => Promise.resolve(chosenScenario()) }));
+vi.mock("./lessons.ts", () => ({ scenarioNamed: () => Promise.resolve(chosenLesson()) }));
 
 const folder = mkdtempSync(join(tmpdir(), "netsplit-"));
 afterAll(() => rmSync(folder, { recursive: true }));

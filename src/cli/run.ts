@@ -1,5 +1,5 @@
 import type { Script } from "../kernel/intervention.ts";
-import { UNCHANGEABLE } from "../kernel/recorded.ts";
+import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { Run } from "../kernel/run.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { printStep } from "../kernel/script-text.ts";

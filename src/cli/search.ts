@@ -1,6 +1,6 @@
 import { scenarioAt } from "../kernel/variant.ts";
 import type { Script } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
 import { unknownWord } from "../kernel/words.ts";
@@ -79,7 +79,7 @@ export async function searchCommand(
   }
 }
 
-function requestOf(flags: Flags, scenario: Scenario): SearchRequest {
+function requestOf(flags: Flags, scenario: LessonScenario): SearchRequest {
   const vocabulary = vocabularyOf(scenario);
   const file = flags.one("script");
   const text = file === null ? `scenario ${scenario.id}` : readScriptFile(file);
@@ -111,7 +111,7 @@ function methodOf(flags: Flags): Method {
   return method;
 }
 
-function targetOf(flags: Flags, scenario: Scenario): string | null {
+function targetOf(flags: Flags, scenario: LessonScenario): string | null {
   const target = flags.one("promise");
   const monitors = scenario.monitors.map(({ id }) => id);
   if (target !== null && !monitors.includes(target))
@@ -119,7 +119,7 @@ function targetOf(flags: Flags, scenario: Scenario): string | null {
   return target;
 }
 
-function allowanceOf(flags: Flags, scenario: Scenario): Allowance {
+function allowanceOf(flags: Flags, scenario: LessonScenario): Allowance {
   const allowance: { -readonly [K in keyof Allowance]: number } = neutralAllowance(scenario);
   for (const word of flags.many("allow")) {
     const [name, count] = word.split("=", 2) as [string, string | undefined];

@@ -41,7 +41,7 @@ export const HELP = `netsplit <command>
   replay <file or link>        runs a saved script and says whether it ends as it did; also plays a real system's recording,
                                a ShiViz log, or OpenTelemetry spans as JSON; --history, --events and --at as for run
   claims <file>...             whether what scripts claim in their comments is true, such as “#= 1.4s n1 [x Oslo]” or
-                               “#try at 1s crash n1 => c1 RETURNS read: fail”; src/kernel/teaching/claims.ts lists the forms
+                               “#try at 1s crash n1 => c1 RETURNS read: fail”; src/sdk/teaching/claims.ts lists the forms
   check <file>                 judges a history from elsewhere: Jepsen's and Maelstrom's logs, EDN, JSON or CSV, Elle's
                                transactions, Porcupine's histories, etcd's robustness reports, Netsplit's JSON;
                                a real system's recording; also as .gz; - reads standard input

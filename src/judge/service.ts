@@ -5,7 +5,6 @@
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Meter, Reading } from "../kernel/monitor.ts";
 import type { Network } from "../kernel/network.ts";
-import type { Place } from "../kernel/scenario.ts";
 import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
 import { returnIn, type Return } from "./history.ts";
@@ -27,11 +26,11 @@ interface Service {
   readonly sides: Sides;
 }
 
+/** Each node's horizontal position, from 0 to 1. It orders the sides of a partition from left to right. */
+type Positions = Readonly<Record<NodeId, { readonly x: number }>>;
+
 /** The share of operations that were answered, on each side of what is cut; one reading while nothing is. */
-export function availability(
-  clientKind: string,
-  layout: Readonly<Record<NodeId, Place>>,
-): Meter<Service> {
+export function availability(clientKind: string, layout: Positions): Meter<Service> {
   return {
     id: "availability",
     start: (world) => ({ outcomes: new Map(), sides: sidesOf(world.network, world) }),
@@ -82,7 +81,7 @@ function answeredOn(
   return `answered, ${clients.join(" ")}`;
 }
 
-function middle(side: readonly NodeId[], layout: Readonly<Record<NodeId, Place>>): number {
+function middle(side: readonly NodeId[], layout: Positions): number {
   return side.reduce((sum, id) => sum + (layout[id]?.x ?? 0.5), 0) / side.length;
 }
 

@@ -82,9 +82,8 @@ describe("a promise with an assumption", () => {
     const scenario = chatterScenario();
     const [first, second, ...others] = scenario.nodes;
     const nodes = [first!, { ...second!, kind: "client" }, ...others];
-    const presenters = { ...scenario.presenters, client: scenario.presenters[second!.kind]! };
     const run = new Run(
-      { ...scenario, nodes, presenters, monitors: [assuming(allIsWell, disksSurvive)] },
+      { ...scenario, nodes, monitors: [assuming(allIsWell, disksSurvive)] },
       parseScript(
         "scenario chatter\nseed 1\nat 1s crash n2\nat 1.2s restart n2 wiped\nat 2s crash n1",
         vocabularyOf(scenario),

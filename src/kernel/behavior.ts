@@ -1,7 +1,7 @@
 import type { Luck } from "./chance.ts";
 import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
-import type { Chart } from "./view.ts";
+import type { Chart } from "./chart.ts";
 
 /** A node's name, as scripts write it: `n1`, `c2`. */
 export type NodeId = string;

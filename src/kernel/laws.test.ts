@@ -85,7 +85,6 @@ describe("determinism", () => {
     const lonely = {
       ...silent,
       nodes: silent.nodes.map((node) => (node.id === "n5" ? { ...node, kind: "other" } : node)),
-      presenters: {},
     };
     const mute = {
       ...lonely,

@@ -1,6 +1,4 @@
-import type { Tone } from "./view.ts";
 import type { NodeId } from "./behavior.ts";
-import type { Figure } from "./figure.ts";
 import type { Intervention } from "./intervention.ts";
 import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
@@ -81,10 +79,6 @@ export interface Meter<M = unknown> {
   start(world: World): M;
   observe(memory: M, step: StepView, world: World): M;
   read(memory: M, world: World): readonly Reading[];
-  /** What it has measured, as curves beside what was published; asked only while somebody looks. A scene asks for one by the plot's id. */
-  plots?(memory: M, world: World): readonly Plot[];
-  /** A picture of the idea, which a lesson's scene asks for by the meter's id; null while there is nothing to draw. */
-  figure?(memory: M, world: World): Figure | null;
   /** What the last step made it notice about a node; null when nothing. Asked whenever its memory has changed. */
   remark?(memory: M, before: M): Remark | null;
 }
@@ -112,36 +106,4 @@ export interface Reading {
   readonly tone: "good" | "bad" | "plain";
   /** The nodes it speaks of (a side of a partition), if not all. */
   readonly nodes?: readonly NodeId[];
-}
-
-/** A picture of numbers: series over one pair of axes. */
-export interface Plot {
-  readonly id: string;
-  readonly title: string;
-  readonly x: Axis;
-  readonly y: Axis;
-  readonly series: readonly Series[];
-}
-
-export interface Axis {
-  readonly label: string;
-  /** `%`: values are percentages, 0 to 100. `ms`: simulated milliseconds. `s`: simulated seconds; a scene shows its own span of them. */
-  readonly unit: "%" | "ms" | "s" | "";
-  /** Where it begins and ends, if not with what is shown. */
-  readonly from?: number;
-  readonly to?: number;
-  /** What stands at 0, 1, 2, …, where the axis counts things that have names: servers. */
-  readonly names?: readonly string[];
-}
-
-export interface Series {
-  readonly id: string;
-  readonly label: string;
-  /** What this run has shown, or what a paper or a formula says. */
-  readonly kind: "measured" | "published";
-  readonly shape: "line" | "steps" | "points" | "bars";
-  /** Where it counts what has a colour on the stage: that colour. */
-  readonly tone?: Tone;
-  /** In the order of x; at most some hundreds. */
-  readonly points: readonly (readonly [x: number, y: number])[];
 }

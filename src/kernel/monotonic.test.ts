@@ -28,7 +28,6 @@ function read({ now, monotonic }: Boot | Stimulus): Step<Readings> {
 const scenario = bareScenario({
   id: "clocks",
   nodes: [{ id: "n1", kind: "server", behavior: reader }],
-  presenters: {},
 });
 
 /** What n1 last read before `until`, with interventions at their times in seconds. */

@@ -2,7 +2,7 @@ import { Checkpoints, type Checkpoint } from "./checkpoints.ts";
 import { Engine } from "./engine.ts";
 import type { Alarm, JournalOptions } from "./journal.ts";
 import type { Intervention, Script, TimedIntervention } from "./intervention.ts";
-import { UNCHANGEABLE, type Driver } from "./recorded.ts";
+import { UNCHANGEABLE, type Driver } from "./driver.ts";
 import { rejectionReason } from "./rejection.ts";
 import { printIntervention } from "./script-text.ts";
 import type { Scenario } from "./scenario.ts";
@@ -86,9 +86,9 @@ function stepOnce(
  * A run with its past: plays on, goes to any moment, forks when a hand acts in the past, and returns to the
  * futures left behind. What it shows depends on the script and the playhead alone.
  */
-export class Run {
+export class Run<S extends Scenario = Scenario> {
   /** As it stands under the script's choices at the start. */
-  readonly scenario: Scenario;
+  readonly scenario: S;
   readonly lanes: Lane[];
   lane: Lane;
   private readonly engine: Driver;
@@ -101,7 +101,7 @@ export class Run {
 
   /** @param script must have been checked against the scenario's vocabulary. */
   constructor(
-    scenario: Scenario,
+    scenario: S,
     readonly script: Script,
     traceBudget = TRACE_BUDGET,
   ) {
@@ -141,9 +141,7 @@ export class Run {
 
   private newEngine(options: JournalOptions = {}): Driver {
     const { scenario, script, initial } = this;
-    return (
-      scenario.recorded?.player(options) ?? new Engine(scenario, script.seed, initial, options)
-    );
+    return scenario.player?.(options) ?? new Engine(scenario, script.seed, initial, options);
   }
 
   /** Sends the trace to a lane's log. */
@@ -273,7 +271,7 @@ export class Run {
    * begins and the old one stays. @throws ActionError when it would do nothing at the playhead.
    */
   act(action: TimedIntervention): Alarm | null {
-    if (this.scenario.recorded) throw new ActionError(UNCHANGEABLE);
+    if (this.scenario.player) throw new ActionError(UNCHANGEABLE);
     if (action.at > this.time) {
       this.schedule(action);
       return null;

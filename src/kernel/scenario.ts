@@ -1,14 +1,12 @@
 import type { Behavior, Disk, Message, NodeId, Operation } from "./behavior.ts";
 import type { LinkConditions } from "./conditions.ts";
+import type { Driver } from "./driver.ts";
+import type { JournalOptions } from "./journal.ts";
 import type { Topic } from "./lies.ts";
 import type { Meter, Monitor } from "./monitor.ts";
-import type { Recorded } from "./recorded.ts";
 import type { Knob, Rule, Settings } from "./settings.ts";
-import type { LabGuide } from "./teaching/lab-guide.ts";
-import type { Conviction } from "./teaching/record.ts";
 import type { Micros } from "./time.ts";
 import type { Choices } from "./variant.ts";
-import type { LegendEntry, Presenter } from "./view.ts";
 import type { Flight, World } from "./world.ts";
 
 /** One participant. */
@@ -81,40 +79,9 @@ export interface SharedObject {
   asModelled?(this: void, operation: Operation, client: NodeId): Operation;
 }
 
-interface PresetCard {
-  readonly id: string;
-  readonly label: string;
-  readonly help: string;
-  /** One letter, where the page's own keys leave it free. */
-  readonly key?: string;
-}
-
-/** A trouble behind one key or button, computed from the moment: provoke a split vote, isolate the leader. */
-export interface Trouble extends PresetCard {
-  /** The lines that do it now, as in a script without `at`; empty when it makes no sense at this moment. */
-  script(world: World): readonly string[];
-}
-
-/** A run of its own behind one key or button, which takes the place of the one that is open: the logs of Figure 7. */
-export interface SetUp extends PresetCard {
-  /**
-   * Its script but for the first line: settings, then what happens `at` which time. It starts from the scenario's own
-   * settings; a line `seed 7` is for what depends on chance.
-   */
-  readonly opens: readonly string[];
-}
-
-export type Preset = Trouble | SetUp;
-
-/** Where a node stands on the stage: fractions of its width and height. */
-export interface Place {
-  readonly x: number;
-  readonly y: number;
-}
-
 /** What a choice at the start may change of a scenario. Its name, its settings and its rules stay. */
-export type Variant = Partial<
-  Omit<Scenario, "id" | "version" | "knobs" | "rules" | "variant" | "validateSettings">
+export type Variant<S extends Scenario = Scenario> = Partial<
+  Omit<S, "id" | "version" | "knobs" | "rules" | "variant" | "variantUsesSeed" | "validateSettings">
 >;
 
 /** Everything that a run is made of, but for seed and interventions. */
@@ -136,10 +103,12 @@ export interface Scenario {
   readonly knobs: readonly Knob[];
   /**
    * What is different under these choices of the knobs that are turned before the start (`Knob.atStart`), each of which
-   * has its value here. Under their first values, the scenario as it stands. One that takes `seed` may deal by it what the
-   * run hides: a fault, an order. Pure.
+   * has its value here. Under their first values, the scenario as it stands. `seed` is the run's seed if
+   * `variantUsesSeed` is set, and 1 otherwise. Pure.
    */
   variant?(choices: Choices, seed: number): Variant;
+  /** Set this if `variant` depends on the seed, for example to choose a hidden fault. Variants are then cached per seed. */
+  readonly variantUsesSeed?: boolean;
   readonly rules: readonly Rule[];
   /**
    * Why nothing can run under these settings, in one sentence that names what to turn instead (R > N, a quorum of none);
@@ -148,8 +117,6 @@ export interface Scenario {
   validateSettings?(settings: Settings): string | null;
   readonly monitors: readonly Monitor[];
   readonly meters: readonly Meter[];
-  /** The meters whose figures the laboratory shows under “Dashboard”, by their ids; none by default. */
-  readonly dashboard?: readonly string[];
   readonly faults: FaultModel;
   /** What a traitor may say here; nothing by default. */
   readonly treacheries?: readonly Treachery[];
@@ -167,18 +134,8 @@ export interface Scenario {
    * has `to`. No node is told to turn to itself.
    */
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
-  readonly presenters: Readonly<Record<string, Presenter>>;
-  readonly layout: Readonly<Record<NodeId, Place>>;
-  readonly legend: readonly LegendEntry[];
-  readonly presets: readonly Preset[];
-  /** The lab's first screen and explanations. Every lesson has one; recordings don't. */
-  readonly lab?: LabGuide;
-  /** Simulated seconds a wall second, to begin with. */
-  readonly pace: number;
   /** How long after the last fault the system has to be well again, in simulated µs. */
   readonly recovery: Micros;
-  /** What the search has found with each rule off: the records to beat by hand. */
-  readonly convictions?: readonly Conviction[];
-  /** Where nothing is simulated: what a real system did. */
-  readonly recorded?: Recorded;
+  /** Creates a driver that replaces the engine, to play back a fixed run. Such a run rejects interventions. */
+  player?(options: JournalOptions): Driver;
 }

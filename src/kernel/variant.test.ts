@@ -79,6 +79,7 @@ describe("a scenario that is dealt by the seed", () => {
   /** One of three talkers has said something already: which one, only the seed knows. */
   const dealt: Scenario = {
     ...chatterScenario(3),
+    variantUsesSeed: true,
     variant: (_, seed) => ({
       nodes: chatterScenario(3).nodes.map((node, i) =>
         i === seed % 3 ? { ...node, disk: { said: 10 } } : node,
@@ -112,6 +113,12 @@ describe("a scenario that is dealt by the seed", () => {
     expect(scenarioAt(dealt, {}, 3)).toBe(scenarioAt(scenarioAt(dealt, {}, 4), {}, 3));
     expect(scenarioAt(dealt, {}, 3)).not.toBe(scenarioAt(dealt, {}, 4));
     expect(scenarioAt(scenario, {}, 3)).toBe(scenarioAt(scenario, {}, 4));
+  });
+
+  test("gets seed 1 in every run unless it sets variantUsesSeed", () => {
+    const unseeded = { ...dealt, variantUsesSeed: false };
+    for (const seed of [3, 4, 5])
+      expect(said(new Run(unseeded, emptyScript(dealt.id, seed)))).toEqual([0, 10, 0]);
   });
 });
 

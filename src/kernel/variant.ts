@@ -7,9 +7,14 @@ import type { Scenario } from "./scenario.ts";
 /** The choices at the start, by the knobs' ids. */
 export type Choices = Readonly<Record<string, string>>;
 
-/** What each variant was made from, and what has been made of each scenario: the same choices give the same object. */
-const origins = new WeakMap<Scenario, Scenario>();
-const made = new WeakMap<Scenario, Map<string, Scenario>>();
+/** A scenario and its cached variants, so that the same choices give the same object. */
+interface Family<S extends Scenario> {
+  readonly origin: S;
+  readonly variants: Map<string, S>;
+}
+
+/** The family of every scenario and variant that `scenarioAt` has seen. */
+const families = new WeakMap<Scenario, Family<Scenario>>();
 
 /** The value of every knob that is turned before the start; those not given stand at their first value. */
 export function choicesAt(scenario: Scenario, knobs: Choices): Choices {
@@ -25,21 +30,27 @@ const KEPT = 500;
 
 /**
  * The scenario as it stands under these settings at the start. One without such knobs is itself; a variant may be given
- * too, and stands for the scenario that it was made from. `seed` counts only where the scenario's `variant` asks for it.
+ * too, and stands for the scenario that it was made from. `seed` is ignored unless the scenario sets `variantUsesSeed`.
  */
-export function scenarioAt(scenario: Scenario, knobs: Choices, seed = 1): Scenario {
-  const origin = origins.get(scenario) ?? scenario;
+export function scenarioAt<S extends Scenario>(scenario: S, knobs: Choices, seed = 1): S {
+  const family = familyOf(scenario);
+  const { origin, variants } = family;
   if (!origin.variant) return origin;
   const choices = choicesAt(origin, knobs);
-  const bySeed = origin.variant.length > 1;
-  const key = JSON.stringify(bySeed ? [choices, seed] : choices);
-  let variants = made.get(origin);
-  if (!variants) made.set(origin, (variants = new Map()));
+  const variantSeed = origin.variantUsesSeed ? seed : 1;
+  const key = JSON.stringify([choices, variantSeed]);
   let variant = variants.get(key);
   if (!variant) {
     if (variants.size >= KEPT) variants.clear();
-    variants.set(key, (variant = { ...origin, ...origin.variant(choices, seed) }));
-    origins.set(variant, origin);
+    variants.set(key, (variant = { ...origin, ...origin.variant(choices, variantSeed) }));
+    families.set(variant, family);
   }
   return variant;
+}
+
+function familyOf<S extends Scenario>(scenario: S): Family<S> {
+  // All members of a family have the same type, which the type of a WeakMap can't express.
+  let family = families.get(scenario) as Family<S> | undefined;
+  if (!family) families.set(scenario, (family = { origin: scenario, variants: new Map() }));
+  return family;
 }

@@ -1,7 +1,7 @@
 /** How the clients of {@link defineClient} show. */
 import type { Message } from "../kernel/behavior.ts";
 import { describeOperation, printValue } from "../kernel/operation.ts";
-import type { MessageView, Presenter } from "../kernel/view.ts";
+import type { MessageView, Presenter } from "../sdk/view/view.ts";
 import { REFUSED, type ClientContext } from "./client.ts";
 import { inMemory, onDisk, presenterOf, type ModeLook } from "./look.ts";
 

@@ -11,8 +11,9 @@
  */
 import { assuming, type Assumption } from "../kernel/assumptions.ts";
 import type { Message, NodeId } from "../kernel/behavior.ts";
-import type { Figure } from "../kernel/figure.ts";
-import { HOLDS, type Finding, type Meter, type Monitor, type StepView } from "../kernel/monitor.ts";
+import type { Figure } from "../sdk/view/figure.ts";
+import { HOLDS, type Finding, type Monitor, type StepView } from "../kernel/monitor.ts";
+import type { VisualMeter } from "../sdk/view/visual-meter.ts";
 import type { EventId, TraceData, TraceEvent, TraceEventOf, TraceKind } from "../kernel/trace.ts";
 import type { World } from "../kernel/world.ts";
 import type { AboutOf, Notes } from "./notes.ts";
@@ -180,8 +181,8 @@ export function judging<N extends Notes = Record<never, never>, S extends Messag
     on = {},
     step,
     ...meter
-  }: Omit<Meter<M>, "observe"> & Fold<M, M, N, S>): Meter<M> {
-    return { ...meter, observe: stepwise<M>(on as never, step) as Meter<M>["observe"] };
+  }: Omit<VisualMeter<M>, "observe"> & Fold<M, M, N, S>): VisualMeter<M> {
+    return { ...meter, observe: stepwise<M>(on as never, step) as VisualMeter<M>["observe"] };
   }
 
   /** For what may hold again, or is told and broke no promise: `judge` says how it stands. */
@@ -202,7 +203,7 @@ export function judging<N extends Notes = Record<never, never>, S extends Messag
 }
 
 /** A meter that only draws the world as it is. It remembers the last event, because figures are drawn anew only when a memory has changed. */
-export function picture(id: string, draw: (world: World) => Figure | null): Meter<EventId> {
+export function picture(id: string, draw: (world: World) => Figure | null): VisualMeter<EventId> {
   return {
     id,
     start: () => 0,

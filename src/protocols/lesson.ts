@@ -1,6 +1,8 @@
 /** What most lessons share. A lesson says only what is its own. */
 import type { Latency } from "../kernel/conditions.ts";
-import type { FaultModel, NodeSpec, Place, Scenario, Variant } from "../kernel/scenario.ts";
+import type { FaultModel, NodeSpec } from "../kernel/scenario.ts";
+import type { Place } from "../sdk/view/scenario-view.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../kernel/time.ts";
 
 /** Crashes, cuts, lost, doubled and late messages, pauses, and clocks that are a little off; at most one node down. */
@@ -18,7 +20,7 @@ export const USUAL_FAULTS: FaultModel = {
 type Own = "id" | "nodes" | "links" | "presenters" | "monitors" | "layout" | "legend";
 
 /** A scenario from its own parts. Without `timers`, those that the nodes' statecharts name can be fired by hand, in each variant its own. */
-export function lesson(own: Pick<Scenario, Own> & Partial<Scenario>): Scenario {
+export function lesson(own: Pick<LessonScenario, Own> & Partial<LessonScenario>): LessonScenario {
   const { variant, timers } = own;
   return {
     version: 1,
@@ -37,13 +39,14 @@ export function lesson(own: Pick<Scenario, Own> & Partial<Scenario>): Scenario {
   };
 }
 
-/** How many arguments it takes says whether a variant is dealt by seed. */
-function withTimers(variant: NonNullable<Scenario["variant"]>): NonNullable<Scenario["variant"]> {
-  const named = (given: Variant): Variant =>
-    given.nodes ? { timers: timersOf(given.nodes), ...given } : given;
-  return variant.length > 1
-    ? (choices, seed) => named(variant(choices, seed))
-    : (choices) => named(variant(choices, 1));
+/** Adds timer names to each variant that has its own nodes. */
+function withTimers(
+  variant: NonNullable<LessonScenario["variant"]>,
+): NonNullable<LessonScenario["variant"]> {
+  return (choices, seed) => {
+    const given = variant(choices, seed);
+    return given.nodes ? { timers: timersOf(given.nodes), ...given } : given;
+  };
 }
 
 function timersOf(nodes: readonly NodeSpec[]): readonly string[] {

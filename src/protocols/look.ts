@@ -9,7 +9,7 @@ import type {
   NodeView,
   Presenter,
   Tone,
-} from "../kernel/view.ts";
+} from "../sdk/view/view.ts";
 import type { ClientReply, ClientRequest } from "./client.ts";
 import { modeOf, type Snapshot } from "./machine.ts";
 import { narrator, type Notes } from "./notes.ts";

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../kernel/behavior.ts";
 import type { TraceEvent } from "../kernel/trace.ts";
-import type { Narration, Presenter } from "../kernel/view.ts";
+import type { Narration, Presenter } from "../sdk/view/view.ts";
 
 /** One note's sentences. It weighs as an `event` unless it says otherwise. */
 export type Sentences = Omit<Narration, "weight"> & Partial<Pick<Narration, "weight">>;

@@ -1,5 +1,5 @@
 /** A lesson's presets: what the buttons say stands in its `en/presets.ts`, what they do in its code. */
-import type { Preset, SetUp, Trouble } from "../kernel/scenario.ts";
+import type { Preset, SetUp, Trouble } from "../sdk/teaching/preset.ts";
 import { MILLISECOND, printDuration } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
 

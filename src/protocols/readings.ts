@@ -1,5 +1,6 @@
 /** Readings and curves of meters, each in a line. What most of them are is the default. */
-import type { Axis, Reading, Series } from "../kernel/monitor.ts";
+import type { Axis, Series } from "../sdk/view/plot.ts";
+import type { Reading } from "../kernel/monitor.ts";
 import { MILLISECOND, type Micros } from "../kernel/time.ts";
 
 /** How a reading looks otherwise than most. `tone`: whether it is good or bad, also by its value; `nodes`: of which it speaks. */

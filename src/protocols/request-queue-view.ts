@@ -1,5 +1,5 @@
 /** How a server with a queue (`request-queue.ts`) and the requests before it show, no matter who sends them. */
-import type { Field, NodeView } from "../kernel/view.ts";
+import type { Field, NodeView } from "../sdk/view/view.ts";
 import { plural } from "../text/plural.ts";
 import { inMemory, onDisk, type MessageLook, type MessageLooks, type Row } from "./look.ts";
 import { lengthOf, type QueueContext, type Request, type Response } from "./request-queue.ts";

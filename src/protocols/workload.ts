@@ -4,7 +4,7 @@ import { drawAgain, happens, pick, type Luck } from "../kernel/chance.ts";
 import type { LinkConditions } from "../kernel/conditions.ts";
 import type { NodeSpec, OperationSpec } from "../kernel/scenario.ts";
 import type { Knob } from "../kernel/settings.ts";
-import type { LabGuide, Traffic } from "../kernel/teaching/lab-guide.ts";
+import type { LabGuide, Traffic } from "../sdk/teaching/lab-guide.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** Reads and writes of these keys. */

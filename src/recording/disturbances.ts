@@ -1,5 +1,5 @@
 import type { Intervention } from "../kernel/intervention.ts";
-import type { Disturbance } from "../kernel/recorded.ts";
+import type { Disturbance } from "../sdk/recorded.ts";
 import { printIntervention } from "../kernel/script-text.ts";
 import type { Recording } from "./recording.ts";
 

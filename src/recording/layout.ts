@@ -1,5 +1,5 @@
 import type { NodeId } from "../kernel/behavior.ts";
-import type { Place } from "../kernel/scenario.ts";
+import type { Place } from "../sdk/view/scenario-view.ts";
 import type { Header } from "./recording.ts";
 
 /** Between two clients of one side, as a share of the stage's height: room for a caption. */

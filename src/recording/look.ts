@@ -2,7 +2,7 @@
 import type { Message } from "../kernel/behavior.ts";
 import { describeOperation, printValue } from "../kernel/operation.ts";
 import { printDuration, type Micros } from "../kernel/time.ts";
-import type { Glyph, LegendEntry, NodeView, Presenter, Tone } from "../kernel/view.ts";
+import type { Glyph, LegendEntry, NodeView, Presenter, Tone } from "../sdk/view/view.ts";
 import { plural } from "../text/plural.ts";
 import type { Header, RecordedMessage, RecordedOperation, Recording, Role } from "./recording.ts";
 

@@ -10,11 +10,11 @@
 import { operationsIn } from "../judge/run-operations.ts";
 import { elementsOf } from "../judge/models/set.ts";
 import { textOf } from "../judge/value.ts";
-import { printEvent } from "../kernel/run-text.ts";
+import { printEvent } from "../sdk/view/run-text.ts";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript, ScriptError } from "../kernel/script.ts";
-import { checkClaims, tells, type CheckedClaim } from "../kernel/teaching/claims.ts";
+import { checkClaims, tells, type CheckedClaim } from "../sdk/teaching/claims.ts";
 import { SECOND, type Micros } from "../kernel/time.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
 import { numeral } from "../text/plural.ts";
@@ -25,7 +25,11 @@ import { readTwin, type Cell } from "./twin.ts";
  * Checks a twin's claims, and each cell of its table against its own run. The simulation is played for as long as the recording lasts.
  * @throws ScriptError
  */
-export function checkTwin(text: string, lesson: Scenario, recording: Playable): CheckedClaim[] {
+export function checkTwin(
+  text: string,
+  lesson: LessonScenario,
+  recording: Playable,
+): CheckedClaim[] {
   const { script, rows } = readTwin(text);
   const { duration } = recording.scenario.recorded.facts;
   const real = new Measured(new Run(recording.scenario, recording.script), duration);
@@ -43,7 +47,7 @@ class Measured {
   private readonly lines: readonly { readonly time: Micros; readonly text: string }[];
 
   constructor(
-    private readonly run: Run,
+    private readonly run: Run<LessonScenario>,
     until: Micros,
   ) {
     run.seek(until);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { judge } from "../judge/check.ts";
 import { historyIn } from "../judge/run-operations.ts";
-import { printEvent, standingIn } from "../kernel/run-text.ts";
+import { printEvent, standingIn } from "../sdk/view/run-text.ts";
 import { Run } from "../kernel/run.ts";
 import { stateHash } from "../kernel/testing/state-hash.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { SECOND } from "../kernel/time.ts";
 import { readHistoryOrRecording } from "./history.ts";
 import { openRecording } from "./open.ts";
@@ -11,12 +12,12 @@ import { readRecording } from "./read.ts";
 import { playable } from "./scenario.ts";
 import { recordingText, SMALL } from "./testing/small.ts";
 
-function runOf(lines = SMALL, header = {}, traceBudget?: number): Run {
+function runOf(lines = SMALL, header = {}, traceBudget?: number): Run<LessonScenario> {
   const { scenario, script } = playable(readRecording(recordingText(lines, header)));
   return new Run(scenario, script, traceBudget);
 }
 
-function eventsOf(run: Run) {
+function eventsOf(run: Run<LessonScenario>) {
   run.seek(3_600 * SECOND);
   return run.events(1, run.world.lastEvent);
 }

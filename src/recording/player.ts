@@ -8,9 +8,9 @@ import type { Intervention } from "../kernel/intervention.ts";
 import { Journal, type JournalOptions } from "../kernel/journal.ts";
 import { HOLDS } from "../kernel/monitor.ts";
 import { Network } from "../kernel/network.ts";
-import type { Driver } from "../kernel/recorded.ts";
 import { hashCall, hashMessage, hashResult, runHash } from "../kernel/run-hash.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { Driver } from "../kernel/driver.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { DropReason, EventId } from "../kernel/trace.ts";
 import { freshNode, World, type Flight } from "../kernel/world.ts";
@@ -33,7 +33,7 @@ export class Player implements Driver {
   private readonly journal: Journal;
 
   constructor(
-    scenario: Scenario,
+    scenario: LessonScenario,
     private readonly schedule: Schedule,
     private readonly events: Events,
     options: JournalOptions,

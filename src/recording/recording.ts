@@ -1,7 +1,7 @@
 /** What a real system did, as `docs/recordings.md` describes it. Times are µs since the recording began. */
 import type { NodeId, Operation, Outcome } from "../kernel/behavior.ts";
 import type { Intervention } from "../kernel/intervention.ts";
-import type { RecordingCard } from "../kernel/recorded.ts";
+import type { RecordingCard } from "../sdk/recorded.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** How a mode is drawn. */

@@ -1,8 +1,9 @@
 /** A recording as a scenario, so that runs, frames, diagrams and judges take it like any other. */
 import type { Behavior } from "../kernel/behavior.ts";
 import type { Script } from "../kernel/intervention.ts";
-import type { Differences, Recorded } from "../kernel/recorded.ts";
-import type { NodeSpec, Scenario } from "../kernel/scenario.ts";
+import type { Differences, Recorded } from "../sdk/recorded.ts";
+import type { NodeSpec } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { disturbancesIn } from "./disturbances.ts";
 import { initialOf } from "./initial.ts";
 import { layoutOf } from "./layout.ts";
@@ -16,7 +17,7 @@ const OF_NO_LESSON = "recording";
 
 /** A recording's scenario with its only script. */
 export interface Playable {
-  readonly scenario: Scenario & { readonly recorded: Recorded };
+  readonly scenario: LessonScenario & { readonly recorded: Recorded };
   readonly script: Script;
 }
 
@@ -76,8 +77,8 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
         differences: inLesson?.differences ?? null,
       },
       steps,
-      player: (options) => new Player(scenario, schedule, events, options),
     },
+    player: (options) => new Player(scenario, schedule, events, options),
   };
   return { scenario, script: { scenario: scenario.id, seed: 0, knobs: {}, rules: {}, steps } };
 }
@@ -102,7 +103,7 @@ const NOTHING_TO_DO = {
     drift: 0,
     down: 0,
   },
-} as const satisfies Partial<Scenario>;
+} as const satisfies Partial<LessonScenario>;
 
 /** A recorded node has no program. Its chart only lists its modes, by which diagrams colour its line. */
 function behaviorOf({ entries }: Recording): Behavior<Shown> {

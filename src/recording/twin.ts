@@ -8,7 +8,7 @@
  *
  * What stands behind `<=` is a measure (`measure.ts`): the cell must begin with its result. All other comments are those of any prepared run.
  */
-import type { Differences } from "../kernel/recorded.ts";
+import type { Differences } from "../sdk/recorded.ts";
 import { ScriptError } from "../kernel/script.ts";
 
 export interface Cell {

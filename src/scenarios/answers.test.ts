@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
 import { randomFaults } from "../kernel/random-faults.ts";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { SECOND } from "../kernel/time.ts";
 
 const END = 20 * SECOND;
@@ -12,11 +12,11 @@ const END = 20 * SECOND;
 const OWN_DECISION = "the lease was over before the write";
 
 const lessons = Object.values(
-  import.meta.glob<Scenario>("./*/scenario.ts", { import: "scenario", eager: true }),
+  import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario", eager: true }),
 );
 
 /** What clients say of operations that were not done, where that leaves open whether anybody has answered. */
-function unclear(scenario: Scenario, seed: number) {
+function unclear(scenario: LessonScenario, seed: number) {
   const steps = randomFaults(scenario, seed, END);
   const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
   while (run.time < END) run.advance(END);

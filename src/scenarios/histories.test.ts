@@ -8,10 +8,13 @@ import { historyIn } from "../judge/run-operations.ts";
 import { emptyScript, type TimedIntervention } from "../kernel/intervention.ts";
 import { randomFaults } from "../kernel/random-faults.ts";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { SECOND, type Micros } from "../kernel/time.ts";
 
-const lessons = import.meta.glob<Scenario>("./*/scenario.ts", { import: "scenario", eager: true });
+const lessons = import.meta.glob<LessonScenario>("./*/scenario.ts", {
+  import: "scenario",
+  eager: true,
+});
 
 const END = 20 * SECOND;
 
@@ -45,7 +48,7 @@ const NOT_LINEARIZABLE = [
 ];
 
 function answerOf(
-  scenario: Scenario,
+  scenario: LessonScenario,
   seed: number,
   time: Micros,
   steps: readonly TimedIntervention[] = [],

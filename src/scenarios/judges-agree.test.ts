@@ -12,19 +12,19 @@ import { between, drawAgain, mix, pick } from "../kernel/chance.ts";
 import { emptyScript, type TimedIntervention } from "../kernel/intervention.ts";
 import { randomFaults } from "../kernel/random-faults.ts";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../kernel/time.ts";
 
 const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 30);
 const END = 20 * SECOND;
 
-const lessons = import.meta.glob<Scenario>(
+const lessons = import.meta.glob<LessonScenario>(
   "./{cap,consistency-models,quorum,raft-reads,raft-replication}/scenario.ts",
   { import: "scenario", eager: true },
 );
 
 /** Knobs and rules that change at any moment. */
-function changes(scenario: Scenario, seed: number): TimedIntervention[] {
+function changes(scenario: LessonScenario, seed: number): TimedIntervention[] {
   let draws = 0;
   const luck = () => drawAgain(mix(seed), draws++);
   const knobs = scenario.knobs.filter((knob) => !knob.atStart && knob.id !== "workload");
@@ -42,7 +42,7 @@ function changes(scenario: Scenario, seed: number): TimedIntervention[] {
   return steps;
 }
 
-function troubled(scenario: Scenario, seed: number): Run {
+function troubled(scenario: LessonScenario, seed: number): Run {
   const steps = [...randomFaults(scenario, seed, END), ...changes(scenario, seed)].sort(
     (a, b) => a.at - b.at,
   );

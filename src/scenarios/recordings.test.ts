@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { judge } from "../judge/check.ts";
 import type { Script } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
 import { isCut } from "../recording/disturbances.ts";
@@ -13,7 +13,7 @@ import { readRecording } from "../recording/read.ts";
 import { playable } from "../recording/scenario.ts";
 import { readTwin } from "../recording/twin.ts";
 
-const scenarios = import.meta.glob<Scenario>("./*/scenario.ts", { import: "scenario" });
+const scenarios = import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario" });
 const files = import.meta.glob<string>("./*/recordings/*", {
   query: "?raw",
   import: "default",

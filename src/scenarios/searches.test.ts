@@ -1,7 +1,7 @@
 /** The search on real lessons. How many walks it takes depends on the request alone, so no clock is needed to say that it is quick. */
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
 import { neutralAllowance } from "../search/allowance.ts";
@@ -23,12 +23,12 @@ import { scenario as clocks } from "./lamport-clocks/scenario.ts";
 import { scenario as election } from "./raft-election/scenario.ts";
 import { scenario as reads } from "./raft-reads/scenario.ts";
 
-const without = ({ id }: Scenario, rule: string) => ({
+const without = ({ id }: LessonScenario, rule: string) => ({
   ...emptyScript(id, 1),
   rules: { [rule]: false },
 });
 
-function find(scenario: Scenario, script: SearchRequest["script"], seed: number): Found {
+function find(scenario: LessonScenario, script: SearchRequest["script"], seed: number): Found {
   const steps = search(scenario, {
     script,
     from: 0,
@@ -47,7 +47,7 @@ function find(scenario: Scenario, script: SearchRequest["script"], seed: number)
 }
 
 /** Shrinks a bad run as if the search had chosen all its knobs, and tells which are left. Each shorter run must be a script that can be read back. */
-function knobsAfterShrinking(scenario: Scenario, rule: string, text: string) {
+function knobsAfterShrinking(scenario: LessonScenario, rule: string, text: string) {
   const { steps, ...start } = parseScript(text, vocabularyOf(scenario));
   const charge = new Charge(scenario, without(scenario, rule), null);
   const trial = { scenario, start, charge, fault: false, base: null, limit: 60_000_000 };
@@ -115,7 +115,7 @@ test("a knob goes back only together with the requests that need it", () => {
 test("a knob that is not needed goes back, unless the lesson refuses the settings then", () => {
   const rule = "merge-on-receive";
   const text = `scenario ${clocks.id}\nrule ${rule} off\nset workload busy`;
-  const strict: Scenario = {
+  const strict: LessonScenario = {
     ...clocks,
     validateSettings: ({ knobs }) => (knobs["workload"] === "busy" ? null : "too little work"),
   };

@@ -1,13 +1,13 @@
 /** A client that has lost its disk begins anew: what it asks for is not taken for what it had asked before. */
 import { expect, test } from "vitest";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
 
 const lessons = Object.values(
-  import.meta.glob<Scenario>("./*/scenario.ts", { import: "scenario", eager: true }),
+  import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario", eager: true }),
 ).filter(({ operations }) => ["read", "write"].every((f) => operations.some((op) => op.f === f)));
 
 test.each(lessons.map((scenario) => [scenario.id, scenario] as const))(

@@ -3,7 +3,7 @@
  * when, and how long that took to show. Seeds, nodes, messages and exact times are not taken over: every run is still searched for.
  */
 import type { Intervention, Script } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { canWork, startingSettings } from "../kernel/settings.ts";
 import type { Micros } from "../kernel/time.ts";
@@ -43,7 +43,7 @@ const MOVES_FOR: Partial<Readonly<Record<Intervention["do"], readonly Move[]>>> 
 
 /** One hint for each rule that is off and has a record of the promise that is looked for, unless the record's settings cannot work with the script's. */
 export function hintsFor(
-  scenario: Scenario,
+  scenario: LessonScenario,
   { script, target }: Pick<SearchRequest, "script" | "target">,
 ): readonly Hint[] {
   const records = (scenario.convictions ?? []).filter(

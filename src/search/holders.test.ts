@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Cell } from "../kernel/view.ts";
+import type { Cell } from "../sdk/view/view.ts";
 import { Dice } from "./dice.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 

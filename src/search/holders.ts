@@ -1,5 +1,5 @@
 import type { NodeId } from "../kernel/behavior.ts";
-import type { Cell } from "../kernel/view.ts";
+import type { Cell } from "../sdk/view/view.ts";
 import type { Dice } from "./dice.ts";
 
 /** What each server holds, as the stage shows it. */

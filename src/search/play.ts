@@ -1,7 +1,7 @@
 import { aimedStep, type Step } from "../kernel/aim.ts";
 import { Engine, type Reaction } from "../kernel/engine.ts";
 import type { Intervention, Script } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { startingSettings } from "../kernel/settings.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { TraceEvent, TraceEventOf } from "../kernel/trace.ts";
@@ -25,7 +25,7 @@ export type Conviction = TraceEventOf<"verdict"> | TraceEventOf<"fault">;
 
 /** A run without a history: it plays on, remembers its interventions, and knows when it is convicted. */
 export class Play {
-  readonly scenario: Scenario;
+  readonly scenario: LessonScenario;
   steps: Step[] = [];
   /** What the last step or intervention did. */
   events: TraceEvent[] = [];
@@ -40,7 +40,7 @@ export class Play {
   private readonly engine: Engine;
 
   constructor(
-    scenario: Scenario,
+    scenario: LessonScenario,
     readonly start: Start,
     private readonly charge: Charge,
   ) {

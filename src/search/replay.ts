@@ -1,7 +1,7 @@
 import { aimed, type Step } from "../kernel/aim.ts";
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Intervention } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { applySetting, canWork } from "../kernel/settings.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
@@ -30,7 +30,7 @@ export interface Checkpoint {
 
 /** Where a replay begins, and what is asked of it. */
 export interface Trial {
-  readonly scenario: Scenario;
+  readonly scenario: LessonScenario;
   readonly start: Start;
   readonly charge: Charge;
   /** The machine's throwing is the crime, not a verdict. */

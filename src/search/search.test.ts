@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { emptyScript, type Script } from "../kernel/intervention.ts";
 import { HOLDS, type Monitor } from "../kernel/monitor.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { MILLISECOND } from "../kernel/time.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
@@ -108,7 +108,7 @@ describe("planted bugs", () => {
 
 describe("traitors", () => {
   /** The sender may count wrong: what a receiver hears twice it takes twice, where it is allowed to. */
-  const treacherous: Scenario = {
+  const treacherous: LessonScenario = {
     ...planted,
     faults: { ...planted.faults, traitors: 1 },
     treacheries: [
@@ -194,7 +194,7 @@ describe("the allowance", () => {
       observe: (steps) => steps + 1,
       judge: (steps) => (steps > 3 ? { verdict: "violated" } : HOLDS),
     };
-    const grown: Scenario = {
+    const grown: LessonScenario = {
       ...planted,
       nodes: of("1"),
       knobs: [{ id: "many", label: "many", help: "", values, atStart: true }],

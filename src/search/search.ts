@@ -1,5 +1,5 @@
 /** Finds a bad run: walks, then everything within reach; what is found is shrunk and verified from its text. */
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { LONGEST, SECOND } from "../kernel/time.ts";
 import { scenarioAt } from "../kernel/variant.ts";
 import { unknownWord } from "../kernel/words.ts";
@@ -27,7 +27,10 @@ import { WorldSystem, type Situation } from "./world-system.ts";
  * The same request gives the same reports, whatever the machine.
  * @throws SearchError for a request that makes no sense.
  */
-export function* search(scenario: Scenario, request: SearchRequest): Generator<Report, Outcome> {
+export function* search(
+  scenario: LessonScenario,
+  request: SearchRequest,
+): Generator<Report, Outcome> {
   const searching = new Searching(scenario, request);
   return yield* searching.carryOut();
 }
@@ -57,7 +60,7 @@ class Searching {
   private complete = false;
 
   constructor(
-    private readonly scenario: Scenario,
+    private readonly scenario: LessonScenario,
     request: SearchRequest,
   ) {
     const here = scenarioAt(scenario, request.script.knobs, request.script.seed);
@@ -217,7 +220,7 @@ class Searching {
   }
 }
 
-function check(request: SearchRequest, allowance: Allowance, scenario: Scenario): void {
+function check(request: SearchRequest, allowance: Allowance, scenario: LessonScenario): void {
   const why = refusal(allowance, scenario);
   if (why !== null) throw new SearchError(why);
   const monitors = scenario.monitors.map(({ id }) => id);

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import type { Behavior } from "../kernel/behavior.ts";
 import { emptyScript } from "../kernel/intervention.ts";
-import { bareScenario } from "../kernel/testing/bare.ts";
-import type { Cell, NodeView, Presenter } from "../kernel/view.ts";
+import { bareLesson } from "../sdk/testing/bare-lesson.ts";
+import type { Cell, NodeView, Presenter } from "../sdk/view/view.ts";
 import { Charge } from "./charge.ts";
 import { Play } from "./play.ts";
 import { Signatures, type Tension } from "./signature.ts";
@@ -54,7 +54,7 @@ const presenter: Presenter = {
 };
 
 function tensionOf(...shown: readonly Shown[]): Tension {
-  const scenario = bareScenario({
+  const scenario = bareLesson({
     id: "shown",
     nodes: shown.map((config, i) => ({
       id: `n${i + 1}`,

@@ -4,8 +4,8 @@
  */
 import { TRUE_RATE } from "../kernel/clock.ts";
 import { fingerprint } from "../kernel/chance.ts";
-import type { Scenario } from "../kernel/scenario.ts";
-import type { Cell } from "../kernel/view.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import type { Cell } from "../sdk/view/view.ts";
 import type { NodeState, World } from "../kernel/world.ts";
 import type { Holdings } from "./holders.ts";
 
@@ -40,7 +40,7 @@ export type Tension = "calm" | "tense" | "rivals" | "precarious" | "alarming";
 export class Signatures {
   private readonly looks = new WeakMap<object, Look>();
 
-  constructor(private readonly scenario: Scenario) {}
+  constructor(private readonly scenario: LessonScenario) {}
 
   of(world: World): Glance {
     const nodes = world.nodes

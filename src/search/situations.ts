@@ -1,6 +1,6 @@
 /** The situations that walks have come to, and how often: a new one is kept as a place to start from. */
 import { fingerprint, mix } from "../kernel/chance.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { Corpus, isTense } from "./corpus.ts";
 import type { Dice } from "./dice.ts";
 import type { Missed } from "./missing-rule.ts";
@@ -14,7 +14,7 @@ const WORTH = 2;
 
 export class Situations {
   readonly corpus = new Corpus();
-  private readonly signatures = new Map<Scenario, Signatures>();
+  private readonly signatures = new Map<LessonScenario, Signatures>();
 
   /** For each occasion: how often it has led to a look, and how often that to a tense situation that was kept. */
   private readonly yields = new Map<string, { looks: number; kept: number }>();
@@ -44,7 +44,7 @@ export class Situations {
   }
 
   /** The onlooker of a scenario, who remembers the states that it has seen. */
-  signaturesOf(scenario: Scenario): Signatures {
+  signaturesOf(scenario: LessonScenario): Signatures {
     let signatures = this.signatures.get(scenario);
     if (!signatures) this.signatures.set(scenario, (signatures = new Signatures(scenario)));
     return signatures;

@@ -1,6 +1,6 @@
 /** Seeded random walks through a lesson's runs: where each starts, and with which weights. They are guided to where few have been. */
 import { streamOf } from "../kernel/chance.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Allowance } from "./allowance.ts";
 import type { Charge } from "./charge.ts";
 import { isTense, type Corpus, type Seedling } from "./corpus.ts";
@@ -54,7 +54,7 @@ export class Walks {
    * @param base the world to start from and how it was reached; null: the start, with seeds and knobs of the walks' own.
    */
   constructor(
-    private readonly scenario: Scenario,
+    private readonly scenario: LessonScenario,
     private readonly request: SearchRequest,
     allowance: Allowance,
     private readonly charge: Charge,

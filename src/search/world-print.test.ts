@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { neutralAllowance, type Allowance } from "./allowance.ts";
 import { exploreAll } from "./breadth-first.ts";
 import { Charge } from "./charge.ts";
@@ -42,14 +42,14 @@ describe("symmetry of interchangeable nodes", () => {
   });
 
   test("who is named by a parameter is not interchangeable", () => {
-    const play = (scenario: Scenario) => {
+    const play = (scenario: LessonScenario) => {
       const script = emptyScript("planted", 1);
       const begun = new Play(scenario, script, new Charge(scenario, script, null));
       begun.begin();
       return new WorldPrints(scenario, begun.world);
     };
     expect(play(planted).symmetric).toBe(true);
-    const favourite: Scenario = {
+    const favourite: LessonScenario = {
       ...planted,
       nodes: planted.nodes.map((node) =>
         node.id === "s" ? { ...node, config: { order: ["r2", "r1", "r3"] } } : node,

@@ -1,5 +1,5 @@
 import type { AnyStateMachine, AnyStateNode } from "xstate";
-import type { Chart, ChartState, ChartTransition } from "../kernel/view.ts";
+import type { Chart, ChartState, ChartTransition } from "../kernel/chart.ts";
 import { AFTER, timerLabel } from "./stepper.ts";
 
 /** The machine as plain data, so that the chart on the page is the machine that runs. */

@@ -3,7 +3,7 @@ import type { Message, NodeId, Operation } from "../kernel/behavior.ts";
 import { emptyScript } from "../kernel/intervention.ts";
 import { randomFaults } from "../kernel/random-faults.ts";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Settings } from "../kernel/settings.ts";
 import { SECOND } from "../kernel/time.ts";
 
@@ -26,7 +26,7 @@ const SEEDS = [1, 2, 3];
 const KEPT = 12;
 
 /** @param settings under which the lesson is played. */
-export function examplesOf(scenario: Scenario, settings: Settings): Examples {
+export function examplesOf(scenario: LessonScenario, settings: Settings): Examples {
   const kinds = new Map(scenario.nodes.map(({ id, kind }) => [id, kind]));
   const messages = new Map<string, Example[]>();
   const requests = new Map<string, Operation>();

@@ -1,12 +1,14 @@
 /** Fetches the code of the lesson whose machine is tried. */
 import type { NodeId } from "../kernel/behavior.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Settings } from "../kernel/settings.ts";
 import { scenarioAt } from "../kernel/variant.ts";
 import { examplesOf } from "./examples.ts";
 import { Alone } from "./trial.ts";
 
-const found = import.meta.glob<Scenario>("/src/scenarios/*/scenario.ts", { import: "scenario" });
+const found = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
+  import: "scenario",
+});
 
 /** A node of a lesson, ready to be tried under these settings. @throws Error when there is no such lesson or node */
 export async function nodeAlone(lesson: string, id: NodeId, settings: Settings): Promise<Alone> {

@@ -1,7 +1,8 @@
 /** What a node wants done, in words. */
 import type { Effect, EffectParams, Message, NodeId } from "../kernel/behavior.ts";
 import { describeOperation, printValue } from "../kernel/operation.ts";
-import type { NodeSpec, Scenario } from "../kernel/scenario.ts";
+import type { NodeSpec } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { tellSpan } from "../kernel/time.ts";
 import { timerName } from "../text/timer-name.ts";
 
@@ -12,7 +13,7 @@ const SHORT = 24;
 export function tellEffects(
   effects: readonly Effect[],
   { kind }: NodeSpec,
-  { presenters }: Scenario,
+  { presenters }: LessonScenario,
 ): readonly string[] {
   const presenter = presenters[kind];
   const nameOf = (message: Message): string =>
@@ -49,7 +50,7 @@ export function tellEffects(
 export function tellNotes(
   effects: readonly Effect[],
   { id, kind }: NodeSpec,
-  { presenters }: Scenario,
+  { presenters }: LessonScenario,
 ): readonly string[] {
   return effects.flatMap(({ type, params }) => {
     const told = type === "note" && presenters[kind]?.narrate(params.note, params.about ?? {}, id);

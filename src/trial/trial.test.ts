@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { startingSettings } from "../kernel/settings.ts";
 import { examplesOf } from "./examples.ts";
 import { Alone, type Trial } from "./trial.ts";
 
-const lessons = import.meta.glob<Scenario>("/src/scenarios/*/scenario.ts", {
+const lessons = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
   import: "scenario",
   eager: true,
 });

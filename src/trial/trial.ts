@@ -13,10 +13,11 @@ import type {
 } from "../kernel/behavior.ts";
 import { drawAt, streamOf } from "../kernel/chance.ts";
 import { describeOperation } from "../kernel/operation.ts";
-import { membersOf, type NodeSpec, type Scenario } from "../kernel/scenario.ts";
+import { membersOf, type NodeSpec } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Settings } from "../kernel/settings.ts";
 import { MILLISECOND, tellSpan, type Micros } from "../kernel/time.ts";
-import type { Chart } from "../kernel/view.ts";
+import type { Chart } from "../kernel/chart.ts";
 import { examplesFor, fitted, type Examples } from "./examples.ts";
 import { tellEffects, tellNotes } from "./tell.ts";
 import { timerName } from "../text/timer-name.ts";
@@ -82,7 +83,7 @@ export class Alone {
   private readonly stream: number;
 
   constructor(
-    private readonly scenario: Scenario,
+    private readonly scenario: LessonScenario,
     private readonly node: NodeSpec,
     private readonly settings: Settings,
     private readonly examples: Examples,

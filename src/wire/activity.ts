@@ -1,5 +1,5 @@
 /** Measures a stretch of a run from its trace rows: what happened to requests, messages, and log events. Times are simulated µs. */
-import type { LabGuide } from "../kernel/teaching/lab-guide.ts";
+import type { LabGuide } from "../sdk/teaching/lab-guide.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { Frame, LaneFrame, NetworkFrame, NodeFrame, TraceRow, VerdictFrame } from "./frame.ts";
 

@@ -1,13 +1,13 @@
-import type { Standing } from "../kernel/teaching/attempt.ts";
+import type { Standing } from "../sdk/teaching/attempt.ts";
 import type { NodeId, Outcome } from "../kernel/behavior.ts";
 import type { MessageId } from "../kernel/intervention.ts";
-import type { Figure } from "../kernel/figure.ts";
+import type { Figure } from "../sdk/view/figure.ts";
 import type { Finding, Reading } from "../kernel/monitor.ts";
 import type { Settings } from "../kernel/settings.ts";
 import type { Lie } from "../kernel/lies.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { DropReason, EventId, TraceKind } from "../kernel/trace.ts";
-import type { Glyph, MessageView, NodeView, Tone } from "../kernel/view.ts";
+import type { Glyph, MessageView, NodeView, Tone } from "../sdk/view/view.ts";
 
 export type {
   Arrow,
@@ -23,8 +23,8 @@ export type {
   TreeBlock,
   Ring,
   Waterfall,
-} from "../kernel/figure.ts";
-export type { Standing } from "../kernel/teaching/attempt.ts";
+} from "../sdk/view/figure.ts";
+export type { Standing } from "../sdk/teaching/attempt.ts";
 
 /**
  * The run at the playhead, as the difference to the frame before. Parts that are null have not changed. Everything

@@ -1,5 +1,5 @@
 /** The two or three numbers on the lab's canvas. None of them averages over the whole run, so an outage shows right away. */
-import type { HeadlineMetric, LabGuide } from "../kernel/teaching/lab-guide.ts";
+import type { HeadlineMetric, LabGuide } from "../sdk/teaching/lab-guide.ts";
 import { messagesIn, requestsIn, rowsIn, type Period, type RunSnapshot } from "./activity.ts";
 
 export interface MetricCard {

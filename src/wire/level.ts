@@ -1,8 +1,8 @@
 /** The three explanation levels, and how they map to texts that come in two wordings. */
-import type { LeveledText } from "../kernel/teaching/lab-guide.ts";
-import type { Level } from "../kernel/teaching/scenes.ts";
+import type { LeveledText } from "../sdk/teaching/lab-guide.ts";
+import type { Level } from "../sdk/teaching/scenes.ts";
 
-export type { Level } from "../kernel/teaching/scenes.ts";
+export type { Level } from "../sdk/teaching/scenes.ts";
 
 export const LEVELS: readonly Level[] = ["five", "student", "expert"];
 

@@ -1,18 +1,19 @@
 import type { NodeId } from "../kernel/behavior.ts";
 import type { TopicCard } from "../kernel/lies.ts";
-import type { RecordingFacts } from "../kernel/recorded.ts";
-import type { Place, OperationSpec } from "../kernel/scenario.ts";
+import type { RecordingFacts } from "../sdk/recorded.ts";
+import type { Place } from "../sdk/view/scenario-view.ts";
+import type { OperationSpec } from "../kernel/scenario.ts";
 import type { Knob, Rule } from "../kernel/settings.ts";
-import type { LabGuide } from "../kernel/teaching/lab-guide.ts";
-import type { SearchRecord } from "../kernel/teaching/record.ts";
-import type { Chart, LegendEntry } from "../kernel/view.ts";
+import type { LabGuide } from "../sdk/teaching/lab-guide.ts";
+import type { SearchRecord } from "../sdk/teaching/record.ts";
+import type { LegendEntry, StyledChart } from "../sdk/view/view.ts";
 
-export type { LabGuide } from "../kernel/teaching/lab-guide.ts";
-export type { SearchRecord } from "../kernel/teaching/record.ts";
-export type { Chart, ChartState } from "../kernel/view.ts";
+export type { LabGuide } from "../sdk/teaching/lab-guide.ts";
+export type { SearchRecord } from "../sdk/teaching/record.ts";
+export type { Chart, ChartState } from "../kernel/chart.ts";
 
 export { claimOf } from "../kernel/lies.ts";
-export type { RecordingFacts } from "../kernel/recorded.ts";
+export type { RecordingFacts } from "../sdk/recorded.ts";
 
 export { isCrowd } from "../kernel/crowd.ts";
 
@@ -50,7 +51,7 @@ export interface Manifest {
   readonly lab?: LabGuide;
   readonly promises: readonly PromiseCard[];
   /** The statechart of each kind of node, read from the machine that runs. */
-  readonly charts: Readonly<Record<string, Chart>>;
+  readonly charts: Readonly<Record<string, StyledChart>>;
   /** Whether something is measured as curves. */
   readonly plots: boolean;
   /** The figures that the laboratory shows, by their meters' ids. */

@@ -1,2 +1,2 @@
 /** Curves, as meters give them. */
-export type { Axis, Plot, Series } from "../kernel/monitor.ts";
+export type { Axis, Plot, Series } from "../sdk/view/plot.ts";

@@ -1,12 +1,12 @@
 import type { ClientOperation } from "../judge/formats/client-operations.ts";
 import type { Plot } from "./plots.ts";
-import type { Follow } from "../kernel/teaching/attempt.ts";
+import type { Follow } from "../sdk/teaching/attempt.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { Frame, NodeFrame } from "./frame.ts";
 import type { Manifest } from "./manifest.ts";
 
 export type { ClientOperation } from "../judge/formats/client-operations.ts";
-export type { Follow } from "../kernel/teaching/attempt.ts";
+export type { Follow } from "../sdk/teaching/attempt.ts";
 
 /** What the page asks of the worker. Every request is answered by exactly one {@link Reply} with its number. */
 export type Request =

@@ -2,7 +2,7 @@
  * What the explanation pane says about the present moment. The faults and their effects are measured from the run, and the
  * lesson's guide supplies the mechanism behind them.
  */
-import type { FaultExplanation, LabGuide } from "../kernel/teaching/lab-guide.ts";
+import type { FaultExplanation, LabGuide } from "../sdk/teaching/lab-guide.ts";
 import { plural } from "../text/plural.ts";
 import { activeFaults, listNames, type ActiveFault } from "./active-faults.ts";
 import {

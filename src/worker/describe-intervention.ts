@@ -2,7 +2,7 @@
 import type { Intervention, LinkRef, MessageId } from "../kernel/intervention.ts";
 import { describeOperation } from "../kernel/operation.ts";
 import { topicCards } from "../kernel/lies.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printIntervention } from "../kernel/script-text.ts";
 import { tellSpan } from "../kernel/time.ts";
 import { timerName } from "../text/timer-name.ts";
@@ -19,7 +19,7 @@ export interface Told {
 /** @param nameOf says what a message is: `n1’s RequestVote to n2`. */
 export function describeIntervention(
   what: Intervention,
-  scenario: Scenario,
+  scenario: LessonScenario,
   nameOf: (message: MessageId) => string,
 ): Told {
   switch (what.do) {

@@ -1,7 +1,7 @@
 /** Why a run breaks a promise, in words: what it would have taken to keep it, and the two things that break it. */
 import type { Script } from "../kernel/intervention.ts";
 import { parseScript } from "../kernel/script.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
 import { causesOf, type Suspect } from "../search/causes.ts";
 import type { Explanation } from "../wire/searching.ts";
@@ -12,7 +12,11 @@ import { tellStory } from "./story.ts";
 const MOST = 4;
 const FACTS = 2;
 
-export function explanationOf(scenario: Scenario, text: string, monitor: string): Explanation {
+export function explanationOf(
+  scenario: LessonScenario,
+  text: string,
+  monitor: string,
+): Explanation {
   const script = parseScript(text, vocabularyOf(scenario));
   const causes = [...causesOf(scenario, { ...script, until: script.until ?? 0 }, monitor)];
   const steps = tellStory(scenario, text, monitor)?.steps ?? [];
@@ -29,7 +33,7 @@ export function explanationOf(scenario: Scenario, text: string, monitor: string)
   };
 }
 
-function tell(suspect: Suspect, scenario: Scenario, { steps }: Pick<Script, "steps">): Told {
+function tell(suspect: Suspect, scenario: LessonScenario, { steps }: Pick<Script, "steps">): Told {
   switch (suspect.is) {
     case "rule": {
       const { label } = scenario.rules.find(({ id }) => id === suspect.rule)!;

@@ -1,5 +1,6 @@
 /** A run's trace as text for elsewhere. */
 import type { Run } from "../kernel/run.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printScript } from "../kernel/script-text.ts";
 import type { TraceFormat } from "../wire/sentences.ts";
 import { shivizLog } from "./shiviz.ts";
@@ -8,7 +9,11 @@ import { shivizLog } from "./shiviz.ts";
 const TRACE_VERSION = 1;
 
 /** Everything up to the playhead. */
-export function exportTrace(run: Run, as: TraceFormat, print = printScript): string {
+export function exportTrace(
+  run: Run<LessonScenario>,
+  as: TraceFormat,
+  print = printScript,
+): string {
   return as === "trace" ? traceLines(run, print) : shivizLog(run);
 }
 
@@ -16,7 +21,7 @@ export function exportTrace(run: Run, as: TraceFormat, print = printScript): str
  * JSON lines: first a header that names the run and holds its whole script, then every trace event as it is in
  * `kernel/trace.ts`, one a line, in order.
  */
-function traceLines(run: Run, print: typeof printScript): string {
+function traceLines(run: Run<LessonScenario>, print: typeof printScript): string {
   const recording = run.record();
   const header = {
     netsplit: "trace",

@@ -7,8 +7,9 @@ import { isPromised } from "../kernel/monitor.ts";
 import type { Network } from "../kernel/network.ts";
 import { printIntervention } from "../kernel/script-text.ts";
 import type { Lane, Run } from "../kernel/run.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { EventId } from "../kernel/trace.ts";
-import type { NodeView } from "../kernel/view.ts";
+import type { NodeView } from "../sdk/view/view.ts";
 import type { Flight, NodeState, Timer, World } from "../kernel/world.ts";
 import type {
   AlarmFrame,
@@ -70,7 +71,7 @@ export class Frames {
   private answer: TraceRow | null = null;
 
   constructor(
-    private readonly run: Run,
+    private readonly run: Run<LessonScenario>,
     private readonly undoHistory: UndoHistory,
   ) {
     this.rows = new Rows(run.scenario);

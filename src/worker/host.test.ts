@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { randomFaults } from "../kernel/random-faults.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printScript, printStep } from "../kernel/script-text.ts";
-import type { Meter, Plot } from "../kernel/monitor.ts";
-import { chatterScenario, chosenScenario } from "../kernel/testing/chatter.ts";
+import type { VisualMeter } from "../sdk/view/visual-meter.ts";
+import type { Plot } from "../sdk/view/plot.ts";
+import { chatterLesson, chosenLesson } from "../sdk/testing/chatter-lesson.ts";
 import { SECOND } from "../kernel/time.ts";
 import { scenario } from "../scenarios/raft-election/scenario.ts";
 import type { FlightFrame, Frame, NodeFrame, TraceRow } from "../wire/frame.ts";
@@ -437,8 +438,8 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
 });
 
 describe("what is chosen before the start", () => {
-  const chosen = chosenScenario();
-  const setUps: Scenario = {
+  const chosen = chosenLesson();
+  const setUps: LessonScenario = {
     ...chosen,
     presets: [{ id: "full", label: "Full disks", help: "", opens: ["set disk notes"] }],
   };
@@ -517,14 +518,14 @@ test("meters tell their curves as they stand at the playhead, and the page hears
       { id: "sent", label: "sent", kind: "measured", shape: "line", points: [[time, count]] },
     ],
   });
-  const meter: Meter = {
+  const meter: VisualMeter = {
     id: "sent",
     start: () => null,
     observe: () => null,
     read: () => [],
     plots: (_, world) => [sent(world.time / 1_000, world.counters.sent)],
   };
-  const measured: Scenario = { ...chatterScenario(), meters: [meter] };
+  const measured: LessonScenario = { ...chatterLesson(), meters: [meter] };
   const asked = new Host(
     { ids: ["chatter"], load: () => Promise.resolve(measured) },
     () => () => false,
@@ -540,7 +541,7 @@ test("meters tell their curves as they stand at the playhead, and the page hears
 });
 
 test("a large cluster's hash is up to date both during playback and after a seek", async () => {
-  const crowd = chatterScenario(160);
+  const crowd = chatterLesson(160);
   const asked = new Host(
     { ids: ["chatter"], load: () => Promise.resolve(crowd) },
     () => () => false,

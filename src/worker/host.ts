@@ -2,11 +2,11 @@
 import type { Alarm } from "../kernel/journal.ts";
 import { UndoHistory } from "../kernel/undo-history.ts";
 import { emptyScript, type Script, type TimedIntervention } from "../kernel/intervention.ts";
-import type { Plot } from "../kernel/monitor.ts";
-import { UNCHANGEABLE } from "../kernel/recorded.ts";
+import type { Plot } from "../sdk/view/plot.ts";
+import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { ActionError, Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
-import { Attempt, type Standing } from "../kernel/teaching/attempt.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import { Attempt, type Standing } from "../sdk/teaching/attempt.ts";
 import { printIntervention, printScript } from "../kernel/script-text.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { LONGEST, tellTime } from "../kernel/time.ts";
@@ -25,7 +25,7 @@ import { continues, startTraffic } from "./start-traffic.ts";
 /** Where scenarios come from. */
 export interface Library {
   readonly ids: readonly string[];
-  load(id: string): Promise<Scenario | null>;
+  load(id: string): Promise<LessonScenario | null>;
 }
 
 type Seek = Extract<Request, { readonly do: "seek" }>;
@@ -33,7 +33,7 @@ type Opened = Extract<Request, { readonly do: "open" }>;
 
 /** A script that has been read, and how such a script is written. */
 interface Read {
-  readonly scenario: Scenario;
+  readonly scenario: LessonScenario;
   readonly script: Script;
   readonly print: (script: Script) => string;
 }
@@ -51,7 +51,7 @@ const CHANGES: ReadonlySet<Request["do"]> = new Set([
 const RUN_HAS_ENDED = "The lesson’s run had finished, so the lab started a new one.";
 
 interface Session extends Pick<Read, "print"> {
-  readonly run: Run;
+  readonly run: Run<LessonScenario>;
   readonly undoHistory: UndoHistory;
   readonly frames: Frames;
   readonly vocabulary: Vocabulary;
@@ -91,7 +91,7 @@ export class Host {
   }
 
   /** Answers whether it got there. */
-  private async seek(run: Run, to: number): Promise<boolean> {
+  private async seek(run: Run<LessonScenario>, to: number): Promise<boolean> {
     while (!run.seek(to, this.enough()))
       if (!(await this.goesOn({ is: "progress", at: run.time, to }))) return false;
     return true;
@@ -338,7 +338,7 @@ export class Host {
 }
 
 /** The whole lane, opening at the playhead. */
-function withWhatComes(run: Run): Script {
+function withWhatComes(run: Run<LessonScenario>): Script {
   return { ...withoutEnd(run.scriptOf(run.lane.id)), until: run.time };
 }
 
@@ -366,7 +366,11 @@ function choicesIn(text: string, vocabulary: Vocabulary, now: number): Script["k
 }
 
 /** What a recording says that this run does not confirm. */
-function differs(script: Script, scenario: Scenario, run: Run): string | null {
+function differs(
+  script: Script,
+  scenario: LessonScenario,
+  run: Run<LessonScenario>,
+): string | null {
   if (script.version !== undefined && script.version !== scenario.version) {
     return `This recording was made with version ${script.version} of the lesson; this is version ${scenario.version}, so it may play differently.`;
   }
@@ -377,7 +381,7 @@ function differs(script: Script, scenario: Scenario, run: Run): string | null {
 }
 
 /** The meters' curves at the playhead. */
-function plotsOf({ scenario, world }: Run): Plot[] {
+function plotsOf({ scenario, world }: Run<LessonScenario>): Plot[] {
   return scenario.meters.flatMap((meter, i) =>
     meter.plots ? [...meter.plots(world.meters[i], world)] : [],
   );

@@ -1,7 +1,7 @@
 /** What must be true of every lab: it opens alive, reacts to faults, and its guide matches its scenario. */
 import { describe, expect, test } from "vitest";
-import type { SceneLesson } from "../kernel/teaching/scenes.ts";
-import { stretchesOf } from "../kernel/teaching/stops.ts";
+import type { SceneLesson } from "../sdk/teaching/scenes.ts";
+import { stretchesOf } from "../sdk/teaching/stops.ts";
 import { parseActions } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";

@@ -1,14 +1,14 @@
 import { isCrowd } from "../kernel/crowd.ts";
 import { topicCards } from "../kernel/lies.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { USAGE } from "../kernel/script.ts";
-import { recordsOf } from "../kernel/teaching/record.ts";
-import type { Presenter } from "../kernel/view.ts";
+import { recordsOf } from "../sdk/teaching/record.ts";
+import type { Presenter, StyledChart } from "../sdk/view/view.ts";
 import type { Chart, Manifest } from "../wire/manifest.ts";
 
 /** What the page needs to know of a scenario when it opens. */
-export function manifestOf(scenario: Scenario): Manifest {
-  const charts: Record<string, Chart> = {};
+export function manifestOf(scenario: LessonScenario): Manifest {
+  const charts: Record<string, StyledChart> = {};
   for (const node of scenario.nodes) {
     const chart = node.kind in charts ? undefined : node.behavior.chart?.();
     if (chart) charts[node.kind] = toned(chart, scenario.presenters[node.kind]);
@@ -64,7 +64,7 @@ export function manifestOf(scenario: Scenario): Manifest {
   };
 }
 
-function linksOf(scenario: Scenario): Manifest["links"] & object {
+function linksOf(scenario: LessonScenario): Manifest["links"] & object {
   const { nodes } = scenario;
   return nodes.flatMap((a) =>
     nodes
@@ -73,7 +73,7 @@ function linksOf(scenario: Scenario): Manifest["links"] & object {
   );
 }
 
-function toned(chart: Chart, presenter: Presenter | undefined): Chart {
+function toned(chart: Chart, presenter: Presenter | undefined): StyledChart {
   const states = chart.states.map((state) => {
     const tone = presenter?.tone?.(state.id);
     return tone === undefined ? state : { ...state, tone };

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Outcome } from "../kernel/behavior.ts";
-import { chatterScenario } from "../kernel/testing/chatter.ts";
+import { chatterLesson } from "../sdk/testing/chatter-lesson.ts";
 import type { TraceEvent } from "../kernel/trace.ts";
 import { Rows } from "./rows.ts";
 
@@ -8,7 +8,7 @@ import { Rows } from "./rows.ts";
 function labelOf(outcome: Outcome, answered?: boolean): string {
   const about = answered === undefined ? {} : { answered };
   const operation = { f: "write", key: "x", value: 1 };
-  return new Rows(chatterScenario()).row({
+  return new Rows(chatterLesson()).row({
     ...{ id: 2, time: 9, kind: "return", node: "c1", peer: null, message: 0, cause: 1 },
     data: { call: 1, operation, outcome, value: undefined, began: 3, about },
   } as unknown as TraceEvent).label;
@@ -25,7 +25,7 @@ test("a refusal, silence and an unknown outcome are told apart", () => {
 test("what a run began with is told as nobody's action", () => {
   const event = { id: 5, time: 0, node: null, peer: null, message: 0, cause: 0 };
   const data = { what: { do: "crash", node: "n2" }, initially: true };
-  const row = new Rows(chatterScenario()).row({
+  const row = new Rows(chatterLesson()).row({
     ...{ ...event, kind: "intervention", data },
   } as unknown as TraceEvent);
   expect(row).toMatchObject({ kind: "initial", label: "crash n2", weight: "detail" });
@@ -34,7 +34,7 @@ test("what a run began with is told as nobody's action", () => {
 
 function rowOf(kind: TraceEvent["kind"], data: object) {
   const event = { id: 5, time: 9, kind, node: "n1", peer: null, message: 0, cause: 0, data };
-  return new Rows(chatterScenario()).row(event as unknown as TraceEvent);
+  return new Rows(chatterLesson()).row(event as unknown as TraceEvent);
 }
 
 test("an action is described in a sentence instead of a script line", () => {

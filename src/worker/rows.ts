@@ -3,11 +3,11 @@ import type { Message } from "../kernel/behavior.ts";
 import type { Intervention } from "../kernel/intervention.ts";
 import type { Finding } from "../kernel/monitor.ts";
 import { describeOperation, printValue } from "../kernel/operation.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printIntervention } from "../kernel/script-text.ts";
 import { tellSpan } from "../kernel/time.ts";
 import type { DropReason, TraceEvent, TraceEventOf } from "../kernel/trace.ts";
-import type { MessageView, Narration, Presenter } from "../kernel/view.ts";
+import type { MessageView, Narration, Presenter } from "../sdk/view/view.ts";
 import { plural } from "../text/plural.ts";
 import { timerName } from "../text/timer-name.ts";
 import type { TraceRow } from "../wire/frame.ts";
@@ -102,7 +102,7 @@ export class Rows {
   private readonly kinds: ReadonlyMap<string, Presenter | undefined>;
   private readonly messages = new WeakMap<Message, MessageView>();
 
-  constructor(private readonly scenario: Scenario) {
+  constructor(private readonly scenario: LessonScenario) {
     this.kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.presenters[node.kind]]));
   }
 
@@ -375,7 +375,7 @@ export class Rows {
 }
 
 /** Describes an action. A crash, restart, pause, or resume gets a short sentence because the next row explains its effect. */
-function describeAction(what: Intervention, scenario: Scenario): Level {
+function describeAction(what: Intervention, scenario: LessonScenario): Level {
   if (what.do === "crash")
     return { simple: `You made ${what.node} fall asleep.`, expert: `You crashed ${what.node}.` };
   if (what.do === "restart")

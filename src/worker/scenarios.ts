@@ -1,13 +1,15 @@
 /** The scenarios by id. Each is a chunk of its own, fetched when its lesson opens. */
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 
-const found = import.meta.glob<Scenario>("/src/scenarios/*/scenario.ts", { import: "scenario" });
+const found = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
+  import: "scenario",
+});
 
 const byId = new Map(Object.entries(found).map(([path, load]) => [path.split("/").at(-2)!, load]));
 
 export const scenarioIds: readonly string[] = [...byId.keys()];
 
 /** Fetches a scenario; null when there is none of that name. */
-export async function loadScenario(id: string): Promise<Scenario | null> {
+export async function loadScenario(id: string): Promise<LessonScenario | null> {
   return (await byId.get(id)?.()) ?? null;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { neutralAllowance } from "../search/allowance.ts";
 import { scenario as election } from "../scenarios/raft-election/scenario.ts";
 import type { SearchCall, SearchReply } from "../wire/searching.ts";
@@ -9,7 +9,7 @@ import { carryOut, usual, type Runner } from "./searching.ts";
 
 const library: Library = {
   ids: ["raft-election"],
-  load: (id) => Promise.resolve<Scenario | null>(id === "raft-election" ? election : null),
+  load: (id) => Promise.resolve<LessonScenario | null>(id === "raft-election" ? election : null),
 };
 
 type Order = Extract<SearchCall, { do: "search" }>;

@@ -1,5 +1,5 @@
 /** The search's side of the page: an order in, replies out, in slices. What runs it (a worker, a test) does not matter. */
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { scenarioAt } from "../kernel/variant.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
@@ -98,7 +98,7 @@ export async function carryOut(
   }
 }
 
-function endOf(scenario: Scenario, found: Found | null, explored: Explored): SearchReply {
+function endOf(scenario: LessonScenario, found: Found | null, explored: Explored): SearchReply {
   const story = found && tellStory(scenario, found.script, found.monitor);
   return found && story
     ? {

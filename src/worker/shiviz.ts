@@ -1,4 +1,5 @@
 import type { Run } from "../kernel/run.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { tellTime } from "../kernel/time.ts";
 import { vectorClocks } from "../wire/happened-before.ts";
 import { Rows } from "./rows.ts";
@@ -12,7 +13,7 @@ const DONE: Readonly<Record<string, string>> = { send: "sends ", deliver: "gets 
  * and its vector clock as JSON (Beschastnikh et al. 2016). What happens on links, by hands and in judges' eyes has no
  * clock and is left out.
  */
-export function shivizLog(run: Run): string {
+export function shivizLog(run: Run<LessonScenario>): string {
   const rows = new Rows(run.scenario);
   const told = run.events(1, run.world.lastEvent).map((event) => rows.row(event));
   // ShiViz takes the first two lines of a file for its expression and its delimiter; empty ones mean the defaults.

@@ -1,6 +1,6 @@
 /** Makes sure that something is happening when the lab opens. Everything it does is an ordinary line in the run's script. */
 import { ActionError, Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseActions, ScriptError } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
 import { vocabularyOf } from "../kernel/vocabulary.ts";
@@ -9,7 +9,7 @@ import { vocabularyOf } from "../kernel/vocabulary.ts";
 const MAX_SILENCE = 5 * SECOND;
 
 /** At the playhead, releases whatever a scene held back, turns traffic on if it's off, and runs the guide's start lines. */
-export function startTraffic(run: Run): void {
+export function startTraffic(run: Run<LessonScenario>): void {
   const { lab, knobs } = run.scenario;
   if (!lab) return;
   const { network, holdTimers, settings } = run.world;
@@ -36,10 +36,11 @@ export function startTraffic(run: Run): void {
 }
 
 /** Plays a copy of the run a few seconds past the playhead, and returns whether any node sends a message or makes a request. */
-export function continues(scenario: Scenario, run: Run): boolean {
+export function continues(scenario: LessonScenario, run: Run<LessonScenario>): boolean {
   const copy = new Run(scenario, run.scriptOf(run.lane.id));
   copy.seek(run.time);
-  const count = ({ world }: Run): number => world.counters.sent + world.counters.calls;
+  const count = ({ world }: Run<LessonScenario>): number =>
+    world.counters.sent + world.counters.calls;
   copy.seek(run.time + MAX_SILENCE, () => count(copy) > count(run));
   return count(copy) > count(run);
 }

@@ -4,7 +4,7 @@
  */
 import type { MessageId, Script } from "../kernel/intervention.ts";
 import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printIntervention } from "../kernel/script-text.ts";
 import { parseScript } from "../kernel/script.ts";
 import type { EventId, TraceEvent } from "../kernel/trace.ts";
@@ -23,7 +23,7 @@ const MOST = 14;
  * @param text a script whose run breaks the promise of this monitor, or with {@link FAULT} makes a program throw.
  * @returns null when it does not.
  */
-export function tellStory(lesson: Scenario, text: string, monitor: string): Story | null {
+export function tellStory(lesson: LessonScenario, text: string, monitor: string): Story | null {
   const script = parseScript(text, vocabularyOf(lesson));
   const run = new Run(lesson, script);
   run.seek(script.until ?? 0);
@@ -70,7 +70,7 @@ export function tellStory(lesson: Scenario, text: string, monitor: string): Stor
   };
 }
 
-function settingsOf({ knobs, rules }: Scenario, script: Script): readonly string[] {
+function settingsOf({ knobs, rules }: LessonScenario, script: Script): readonly string[] {
   return [
     ...knobs.flatMap(({ id, label, values }) => {
       const value = values.find((each) => each.value === script.knobs[id]);

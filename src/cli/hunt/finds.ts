@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Script } from "../../kernel/intervention.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import type { Found } from "../../search/request.ts";
@@ -45,7 +45,7 @@ export class Finds {
   }
 
   /** Writes a bad run down; null when one as short of the same kind stands there. */
-  file(scenario: Scenario, found: Found): Find | null {
+  file(scenario: LessonScenario, found: Found): Find | null {
     const { knobs, steps } = parseScript(found.script, vocabularyOf(scenario));
     const changed = steps.flatMap(({ what }) => (what.do === "set" ? [what.knob] : []));
     const kind = [...new Set([...Object.keys(knobs), ...changed])].toSorted().join("+");

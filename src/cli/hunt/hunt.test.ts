@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { bareKnob } from "../../kernel/testing/bare.ts";
 import { convictAgain } from "../../search/found.ts";
 import type { Outcome, SearchRequest } from "../../search/request.ts";
@@ -14,14 +14,14 @@ import { hunt, type HuntOutcome } from "./hunt.ts";
 import { triesOf } from "./tries.ts";
 
 const knobs = [bareKnob("mood", "good", "bad"), bareKnob("pace", "1", "2", "3")];
-const sound: Scenario = {
+const sound: LessonScenario = {
   ...planted,
   id: "sound",
   knobs,
   monitors: planted.monitors.map((monitor) => assuming(monitor, disksSurvive)),
 };
 /** Without its rules the protocol is wrong, however its knobs are turned. */
-const faulty: Scenario = { ...sound, id: "faulty", rules: [] };
+const faulty: LessonScenario = { ...sound, id: "faulty", rules: [] };
 
 let folder = "";
 beforeEach(() => {
@@ -31,7 +31,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-function outcomeOf(scenario: Scenario, request: SearchRequest): Outcome {
+function outcomeOf(scenario: LessonScenario, request: SearchRequest): Outcome {
   const steps = search(scenario, request);
   for (;;) {
     const step = steps.next();
@@ -41,7 +41,7 @@ function outcomeOf(scenario: Scenario, request: SearchRequest): Outcome {
 
 /** A hunt with one worker that ends after so many searches. */
 async function hunted(
-  scenarios: readonly Scenario[],
+  scenarios: readonly LessonScenario[],
   searches: number,
 ): Promise<{ readonly outcome: HuntOutcome; readonly requests: readonly SearchRequest[] }> {
   const end = new AbortController();
@@ -83,7 +83,7 @@ describe("settings", () => {
   });
 
   test("those that cannot work are not tried", () => {
-    const choosy: Scenario = {
+    const choosy: LessonScenario = {
       ...sound,
       validateSettings: (settings) =>
         settings.knobs["mood"] === "bad" ? "not in this mood" : null,
@@ -113,7 +113,7 @@ describe("finds", () => {
   });
 
   test("a promise that does not say that it needs the disks is found out", async () => {
-    const trusting: Scenario = { ...sound, monitors: planted.monitors };
+    const trusting: LessonScenario = { ...sound, monitors: planted.monitors };
     const { finds } = (await hunted([trusting], 4)).outcome;
     expect(finds.map(({ promise }) => promise)).toEqual(["nothing-forgotten"]);
     expect(readFileSync(finds[0]!.file, "utf8")).toMatch(/restart r\d wiped/);
@@ -125,8 +125,12 @@ describe("finds", () => {
       promised: ({ knobs: now }: { knobs: Readonly<Record<string, string>> }) =>
         now["mood"] !== "bad",
     }));
-    const moody: Scenario = { ...faulty, monitors, knobs: [bareKnob("mood", "bad", "worse")] };
-    const calm: Scenario = {
+    const moody: LessonScenario = {
+      ...faulty,
+      monitors,
+      knobs: [bareKnob("mood", "bad", "worse")],
+    };
+    const calm: LessonScenario = {
       ...moody,
       monitors: monitors.map((monitor) => ({ ...monitor, promised: () => false })),
     };

@@ -3,7 +3,7 @@ import type { SearchRequest } from "../../search/request.ts";
 import type { Pooled } from "../search-pool.ts";
 import { Finds, type Find } from "./finds.ts";
 import { triesOf, type Try } from "./tries.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 
 /** What a hunt came to in one lesson. */
 export interface HuntRow {
@@ -23,7 +23,7 @@ export interface HuntOutcome {
 }
 
 export interface HuntOrder {
-  readonly scenarios: readonly Scenario[];
+  readonly scenarios: readonly LessonScenario[];
   readonly seed: number;
   /** So many searches go on at once. */
   readonly workers: number;

@@ -1,12 +1,12 @@
 import { streamOf } from "../../kernel/chance.ts";
 import type { Script } from "../../kernel/intervention.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { Dice } from "../../search/dice.ts";
 import { drawKnobs } from "../../search/draw-knobs.ts";
 
 /** One search of a hunt. */
 export interface Try {
-  readonly scenario: Scenario;
+  readonly scenario: LessonScenario;
   /** How the lesson's knobs are turned at the start: at least one off its default, where the lesson has any. */
   readonly knobs: Script["knobs"];
   /** The search's own chance. */
@@ -17,7 +17,10 @@ export interface Try {
 const DRAWS = 20;
 
 /** Every lesson in turn, without end, each time with other settings. The same seed gives the same tries. */
-export function* triesOf(scenarios: readonly Scenario[], seed: number): Generator<Try, never> {
+export function* triesOf(
+  scenarios: readonly LessonScenario[],
+  seed: number,
+): Generator<Try, never> {
   for (let round = 1; ; round++) {
     for (const scenario of scenarios) {
       const dice = new Dice(streamOf(seed, `${scenario.id} ${round}`) >>> 0);
@@ -26,7 +29,7 @@ export function* triesOf(scenarios: readonly Scenario[], seed: number): Generato
   }
 }
 
-function offDefaults(scenario: Scenario, dice: Dice): Script["knobs"] {
+function offDefaults(scenario: LessonScenario, dice: Dice): Script["knobs"] {
   for (let i = 0; i < DRAWS; i++) {
     const knobs = drawKnobs(scenario, { knobs: {}, rules: {} }, dice);
     if (Object.keys(knobs).length > 0) return knobs;

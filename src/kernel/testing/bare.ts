@@ -2,9 +2,7 @@ import type { Scenario } from "../scenario.ts";
 import type { Knob, Rule } from "../settings.ts";
 
 /** A scenario for tests: what is given, neutral links, and nothing else. */
-export function bareScenario(
-  given: Pick<Scenario, "id" | "nodes" | "presenters"> & Partial<Scenario>,
-): Scenario {
+export function bareScenario(given: Pick<Scenario, "id" | "nodes"> & Partial<Scenario>): Scenario {
   return {
     version: 1,
     links: () => ({}),
@@ -25,10 +23,6 @@ export function bareScenario(
     operations: [],
     keys: [],
     timers: [],
-    layout: {},
-    legend: [],
-    presets: [],
-    pace: 1,
     recovery: 0,
     ...given,
   };

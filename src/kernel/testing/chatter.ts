@@ -3,7 +3,6 @@ import { between, drawAgain, happens, pick } from "../chance.ts";
 import type { Behavior, Boot, Effect, NodeId, Stimulus } from "../behavior.ts";
 import type { Scenario } from "../scenario.ts";
 import { MILLISECOND } from "../time.ts";
-import type { NodeView, Presenter } from "../view.ts";
 import { bareScenario } from "./bare.ts";
 
 export interface ChatterState {
@@ -78,14 +77,6 @@ const chatter: Behavior<ChatterState> = {
   data: (state) => state,
 };
 
-const view: NodeView = { role: "talker", tone: "plain", shape: "circle", fields: [], cells: [] };
-const presenter: Presenter = {
-  view: () => view,
-  down: () => ({ fields: [], cells: [] }),
-  message: () => ({ glyph: "circle", tone: "plain", label: "Talk", fields: [] }),
-  narrate: () => null,
-};
-
 /** The scenario with so many talkers, `n1` to `nN`; further ids replace the last ones. */
 export function chatterScenario(count = 4, last: NodeId | null = null): Scenario {
   const ids = Array.from({ length: count }, (_, i) =>
@@ -127,7 +118,6 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
         says: (message, { to }) => ({ ...message, number: to === "n1" ? 0 : -1 }),
       },
     ],
-    presenters: { talker: presenter },
   });
 }
 
@@ -136,17 +126,9 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
  * so, and n1 has said ten things already.
  */
 export function chosenScenario(): Scenario {
-  const of = (count: number): Pick<Scenario, "nodes" | "layout"> => {
-    const { nodes } = chatterScenario(count);
-    const layout = Object.fromEntries(
-      nodes.map(({ id }, i) => [id, { x: (i + 1) / (count + 1), y: 0.5 }]),
-    );
-    return { nodes, layout };
-  };
   const values = (...all: string[]) => all.map((value) => ({ value, label: value }));
   return {
-    ...chatterScenario(),
-    ...of(3),
+    ...chatterScenario(3),
     id: "chosen",
     knobs: [
       { id: "talkers", label: "talkers", help: "", atStart: true, values: values("3", "2", "5") },
@@ -154,10 +136,10 @@ export function chosenScenario(): Scenario {
       { id: "mood", label: "mood", help: "", values: values("good", "bad") },
     ],
     variant({ talkers, disk }) {
-      const { nodes, layout } = of(Number(talkers));
-      if (disk === "empty") return { nodes, layout };
+      const { nodes } = chatterScenario(Number(talkers));
+      if (disk === "empty") return { nodes };
       const [first, ...others] = nodes;
-      return { nodes: [{ ...first!, disk: { said: 10 } }, ...others], layout };
+      return { nodes: [{ ...first!, disk: { said: 10 } }, ...others] };
     },
   };
 }

@@ -11,11 +11,11 @@ import { scenarioAt } from "../variant.ts";
 export const TROUBLE: Micros = 30 * SECOND;
 
 /** A run of the scenario with this seed's trouble, under such settings. */
-export function troubledRun(
-  scenario: Scenario,
+export function troubledRun<S extends Scenario>(
+  scenario: S,
   seed: number,
   { knobs = {}, rules = {} }: Partial<Settings> = {},
-): Run {
+): Run<S> {
   const steps = randomFaults(scenarioAt(scenario, knobs, seed), seed, TROUBLE);
   return new Run(scenario, { ...emptyScript(scenario.id, seed), knobs, rules, steps });
 }

@@ -1,6 +1,6 @@
 /** What each loyal lieutenant was told, side by side: where the rows are alike, all do the same. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Table, TableCell } from "../../kernel/figure.ts";
+import type { Table, TableCell } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { picture } from "../judging.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";

@@ -3,7 +3,7 @@
  * a diff of these files; `npx vitest run <path> --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { camp } from "./testing/camp.ts";
 
 /** Orders at 1 s and 2 s; messages take 10 ms, a round 100 ms. */

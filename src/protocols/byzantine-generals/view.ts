@@ -1,6 +1,6 @@
 /** How generals and their words show: what a lieutenant has collected as cells, one for each voice, and as the whole tree in its fields. */
 import type { Message, NodeId } from "../../kernel/behavior.ts";
-import type { Cell, Field, MessageView, Presenter } from "../../kernel/view.ts";
+import type { Cell, Field, MessageView, Presenter } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, presenterOf, type ModeLook } from "../look.ts";
 import type { CommanderContext } from "./commander.ts";
 import { help, rowHelp } from "./en/help.ts";

@@ -2,7 +2,7 @@
  * Load and goodput over time. *Offered* is what the callers send, retries included; *goodput* what is answered in time; what the server
  * does beside that is wasted on requests that nobody waits for any more.
  */
-import type { Plot } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging } from "../judging.ts";

@@ -3,7 +3,7 @@
  * writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { calling } from "./testing/calling.ts";
 
 const QUIET = ["seed 3", "set workload off"];

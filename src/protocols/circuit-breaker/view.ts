@@ -1,5 +1,5 @@
 /** How callers, their breakers, the server and what goes between them show. */
-import type { Badge, Cell, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { inMemory, legendOf, messageView, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";

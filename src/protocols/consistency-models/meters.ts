@@ -6,7 +6,8 @@
  */
 import type { Latency } from "../../kernel/conditions.ts";
 import { faultlessWhen } from "../../kernel/faultless.ts";
-import type { Meter, Plot } from "../../kernel/monitor.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import type { Network } from "../../kernel/network.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
@@ -94,7 +95,7 @@ const faultless = faultlessWhen(() => true);
 const inMs = (micros: Micros): number => micros / MILLISECOND;
 
 /** The meter of a store. */
-export function costOf(store: Store): Meter<Cost> {
+export function costOf(store: Store): VisualMeter<Cost> {
   return meter<Cost>({
     id: "cost",
     start: (world) => ({

@@ -2,7 +2,7 @@
 import type { Message, NodeId, Operation } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
 import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Cell, LegendEntry, NodeView, Presenter } from "../../kernel/view.ts";
+import type { Cell, LegendEntry, NodeView, Presenter } from "../../sdk/view/view.ts";
 import type { Tag } from "../../structures/siblings.ts";
 import { plural } from "../../text/plural.ts";
 import { clientPresenter } from "../client-view.ts";

@@ -1,8 +1,8 @@
 /** The hash ring as it is now: who answers for which arc and which key, and what the last change of members moves. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import type { Figure, Owned, Ring, RingKey, RingPoint, Table } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Figure, Owned, Ring, RingKey, RingPoint, Table } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import type { TraceKind } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import {
@@ -29,7 +29,10 @@ interface Memory {
 const CHANGES: ReadonlySet<TraceKind> = new Set(["persist", "crash", "restart", "call", "return"]);
 
 /** @param draw what is drawn; `asked`: the key that a client waits for, or else the one that was asked for last */
-function figure(id: string, draw: (world: World, asked: string | null) => Figure): Meter<Memory> {
+function figure(
+  id: string,
+  draw: (world: World, asked: string | null) => Figure,
+): VisualMeter<Memory> {
   return {
     id,
     start: () => ({ event: 0, asked: null }),

@@ -1,7 +1,7 @@
 /** What comes and goes costs, and how evenly keys lie, beside what is published of both. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import type { Plot, Series } from "../../kernel/monitor.ts";
+import type { Plot, Series } from "../../sdk/view/plot.ts";
 import type { World } from "../../kernel/world.ts";
 import { capacityOf } from "../../structures/bounded-loads.ts";
 import { expectedSpread, spreadOf, virtualNodes } from "../../structures/hash-ring.ts";

@@ -3,7 +3,7 @@
  * anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { hashing, SMALL } from "./testing/hashing.ts";
 
 const scenario = hashing(SMALL);

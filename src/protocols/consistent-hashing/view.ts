@@ -1,6 +1,6 @@
 /** How nodes, the membership service, clients and what goes between them show. */
 import { describeOperation } from "../../kernel/operation.ts";
-import type { Cell, Presenter } from "../../kernel/view.ts";
+import type { Cell, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { clientLook } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";

@@ -1,5 +1,5 @@
 /** What the copies of an object hold, in columns that belong together: entries of a counter, tags of a set, letters of a text. */
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import type { LWWRegister } from "../../structures/lww-register.ts";
 import type { ORSet } from "../../structures/or-set.ts";
 import type { PNCounter } from "../../structures/pn-counter.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Reading } from "../../kernel/monitor.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
@@ -8,7 +8,7 @@ import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { agreement, load } from "./meters.ts";
 import { replicas } from "./testing/replicas.ts";
 
-const scenario: Scenario = { ...replicas, meters: [agreement, load] };
+const scenario: LessonScenario = { ...replicas, meters: [agreement, load] };
 
 /** What the meters read after so many seconds of such a script, by name. */
 function readings(seconds: number, ...lines: readonly string[]): Record<string, Reading["value"]> {

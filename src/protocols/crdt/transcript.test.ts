@@ -1,6 +1,6 @@
 /** Golden transcripts of replicated objects, as text that is reviewed like code; `npx vitest run <path> --update` writes them anew. */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { replicas } from "./testing/replicas.ts";
 
 const OPERATIONS = "set spread op-based";

@@ -1,6 +1,6 @@
 /** How replicas and what goes between them show: the object that is chosen stands under each replica, its parts in their makers’ colours. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Badge, Cell, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Presenter } from "../../sdk/view/view.ts";
 import type { GCounter } from "../../structures/g-counter.ts";
 import type { LWWRegister } from "../../structures/lww-register.ts";
 import type { ORSet } from "../../structures/or-set.ts";

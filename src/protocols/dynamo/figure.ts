@@ -1,8 +1,8 @@
 /** The two quorums of the last write and the last read, as they grow. */
 import type { Snapshot } from "../machine.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Outline } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Outline } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import { noteIn } from "../notes.ts";
 import type { notes } from "./en/notes.ts";
 import type { DynamoContext, Operation, Request } from "./state.ts";
@@ -22,7 +22,7 @@ const ENDS = {
 } as const;
 
 /** Who has confirmed the last write, and who has answered the last read. */
-export const quorums: Meter<Quorums> = {
+export const quorums: VisualMeter<Quorums> = {
   id: "quorums",
   start: () => ({ read: null, write: null }),
   observe(memory, { node, events }) {

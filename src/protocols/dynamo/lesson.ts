@@ -1,5 +1,5 @@
 /** What lessons on the store share: their nodes' looks, and why a choice of N, R and W cannot work. */
-import type { Presenter } from "../../kernel/view.ts";
+import type { Presenter } from "../../sdk/view/view.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { clientPresenter } from "../client-view.ts";
 import { quorumsOf } from "./state.ts";

@@ -5,7 +5,7 @@
  */
 import { printLatency, sampleLatency } from "../../kernel/conditions.ts";
 import { faultlessWhen } from "../../kernel/faultless.ts";
-import type { Plot } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import type { Network } from "../../kernel/network.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";

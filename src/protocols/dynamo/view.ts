@@ -4,7 +4,7 @@ import type { Message } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
 import { printValue } from "../../kernel/operation.ts";
 import { tellTime } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, MessageView, NodeView, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, MessageView, NodeView, Presenter } from "../../sdk/view/view.ts";
 import type { Tag } from "../../structures/siblings.ts";
 import { clientLook } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk } from "../look.ts";

@@ -1,6 +1,7 @@
 /** Pictures of how an update spreads: from whom each member has it, and how many lack it, tell it or are silent. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Meter, Series } from "../../kernel/monitor.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { Series } from "../../sdk/view/plot.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { axis, measured, published } from "../readings.ts";
@@ -20,7 +21,7 @@ interface Told {
 }
 
 /** Who told whom. Of several updates that a member has taken in, the last one counts. */
-export const told: Meter<Told | null> = {
+export const told: VisualMeter<Told | null> = {
   id: "told",
   start: () => null,
   observe(before, { events, node }) {
@@ -82,7 +83,7 @@ function expected(made: Micros | null, world: World): Series["points"] {
 }
 
 /** How many lack the newest update, tell it, and have it but are silent. */
-export const groups: Meter<Groups> = {
+export const groups: VisualMeter<Groups> = {
   id: "groups-over-time",
   start(world) {
     const census = startCensus(world);

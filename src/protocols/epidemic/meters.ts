@@ -1,5 +1,6 @@
 /** How far the newest update has come, round by round, and what was left when nobody told it any more; beside what is published. */
-import type { Meter, Plot } from "../../kernel/monitor.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { axis, measured, published, reading } from "../readings.ts";
@@ -87,7 +88,7 @@ function end(memory: Spread, { up, known, sent }: Census, world: World): Spread 
 }
 
 /** Rounds, traffic and residue of the newest update. */
-export const spreading: Meter<Spread> = {
+export const spreading: VisualMeter<Spread> = {
   id: "spread",
   start: (world) => ({
     census: startCensus(world),

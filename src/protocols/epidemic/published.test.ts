@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { spreading } from "./meters.ts";
 import {
@@ -78,7 +78,7 @@ describe("formulas", () => {
 type Memory = ReturnType<typeof spreading.start>;
 
 function told(
-  scenario: Scenario,
+  scenario: LessonScenario,
   seed: number,
   knobs: Readonly<Record<string, string>>,
   loss = 0,

@@ -3,7 +3,7 @@
  * them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { TOWN } from "./nodes.ts";
 import { town } from "./testing/town.ts";

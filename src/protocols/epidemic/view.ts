@@ -1,6 +1,6 @@
 /** How a member and what it says show. */
 import { SECOND } from "../../kernel/time.ts";
-import type { Badge, Presenter, Tone } from "../../kernel/view.ts";
+import type { Badge, Presenter, Tone } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";
 import { help } from "./en/help.ts";

@@ -1,5 +1,5 @@
 /** How the bank, its clients and what goes between them show. */
-import type { Badge, Cell, Field, Glyph, LegendEntry } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, Glyph, LegendEntry } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { inMemory, messageFields, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";

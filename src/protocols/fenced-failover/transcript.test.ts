@@ -3,7 +3,7 @@
  * shows as a diff of these files; `npx vitest run <path> --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { failoverCluster } from "./testing/cluster.ts";
 
 const cluster = failoverCluster();

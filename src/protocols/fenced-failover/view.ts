@@ -1,7 +1,7 @@
 /** How servers, their disk and their messages show. An epoch has a colour: a badge, a block, a line of a primary’s own notes. */
 import { printValue } from "../../kernel/operation.ts";
 import { tellTime } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, NodeView, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, NodeView, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { clientPresenter } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";

@@ -1,5 +1,5 @@
 /** Each write on a line of real time, and below it where its timestamp puts it. If two lines cross, the later write has the earlier timestamp. */
-import type { Spacetime } from "../../kernel/figure.ts";
+import type { Spacetime } from "../../sdk/view/figure.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import { judging } from "../judging.ts";
 import { compare, tellHLC, type HLC } from "./clock.ts";

@@ -1,7 +1,7 @@
 /** How replicas, clients and what goes between them show. Under each replica stand its register, and pt, l and c of its last event. */
 import type { Message } from "../../kernel/behavior.ts";
 import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Badge, Cell, Field, MessageView, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, MessageView, Presenter } from "../../sdk/view/view.ts";
 import { workloadLabel } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";

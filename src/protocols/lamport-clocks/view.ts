@@ -1,6 +1,6 @@
 /** How processes and what goes between them show. The clock stands in the badge and in front of every message's label. */
 import type { Message, NodeId } from "../../kernel/behavior.ts";
-import type { Badge, Cell, Field, MessageView } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, MessageView } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLook, MessageLooks, ModeLook } from "../look.ts";

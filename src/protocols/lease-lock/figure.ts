@@ -1,7 +1,7 @@
 /** To whom the lock is lent, and who believes to hold it: trouble begins where two bars overlap. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Colour, TimeLine } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Colour, TimeLine } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import { noteIn } from "../notes.ts";
 import type { notes } from "./en/notes.ts";
@@ -44,7 +44,7 @@ function now(turns: readonly Turn[], client: NodeId | null, has: boolean, time: 
     : turns.map((turn) => (turn === open ? { ...turn, to: time } : turn));
 }
 
-export const lockTurns: Meter<Turns> = {
+export const lockTurns: VisualMeter<Turns> = {
   id: "turns",
   start: () => ({ lent: [], believed: [], written: [] }),
   observe(memory, { node, events }, world) {

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import type { NodeSpec } from "../../kernel/scenario.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { lesson } from "../lesson.ts";
 import type { HolderConfig } from "./holder-state.ts";
 import { holderNode } from "./holder.ts";

@@ -1,7 +1,7 @@
 /** How the lock service, its clients, the storage and what goes between them show. */
 import type { Message } from "../../kernel/behavior.ts";
 import { tellSpan } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, MessageView, NodeView } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, MessageView, NodeView } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, messageFields, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";
 import { help } from "./en/help.ts";

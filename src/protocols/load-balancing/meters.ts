@@ -3,7 +3,7 @@
  * the load, a speed or a weight is changed; what is published holds while all servers are equal, at full speed, and up.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Series } from "../../kernel/monitor.ts";
+import type { Series } from "../../sdk/view/plot.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging } from "../judging.ts";

@@ -3,7 +3,7 @@
  * writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { balanced, SMALL } from "./testing/balanced.ts";
 

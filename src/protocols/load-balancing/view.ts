@@ -1,5 +1,5 @@
 /** How the clients, the balancer, its servers and what goes between them show. */
-import type { Cell, Presenter } from "../../kernel/view.ts";
+import type { Cell, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { inMemory, legendOf, messageView, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook, Row } from "../look.ts";

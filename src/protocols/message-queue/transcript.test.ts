@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { lesson } from "../lesson.ts";
 import { brokerNode } from "./broker.ts";

@@ -1,5 +1,5 @@
 /** How the broker, its workers and producers and what goes between them show. */
-import type { Cell, Field, Presenter } from "../../kernel/view.ts";
+import type { Cell, Field, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";

@@ -1,6 +1,6 @@
 /** The tree of blocks: all that were found, who follows which branch, and what only the attacker knows. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { TreeBlock } from "../../kernel/figure.ts";
+import type { TreeBlock } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { plural } from "../../text/plural.ts";
 import { judging } from "../judging.ts";

@@ -1,5 +1,6 @@
 /** What forks and attacks come to, in numbers, beside what was published of them. */
-import type { Plot, Reading } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
+import type { Reading } from "../../kernel/monitor.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import { judging } from "../judging.ts";
 import { axis, measured, published, reading, share as shareOf } from "../readings.ts";

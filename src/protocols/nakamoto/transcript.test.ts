@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { MILLISECOND } from "../../kernel/time.ts";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { networkOf } from "./testing/network.ts";
 
 const FAST = networkOf(2, 40 * MILLISECOND, 3);

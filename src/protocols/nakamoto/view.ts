@@ -1,6 +1,6 @@
 /** How peers and what goes between them show: the newest blocks of the chain that a peer follows, coloured by who found them. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Cell, MessageView, Presenter } from "../../kernel/view.ts";
+import type { Cell, MessageView, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook, Row } from "../look.ts";

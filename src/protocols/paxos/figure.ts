@@ -1,6 +1,6 @@
 /** The ballot table: what each acceptor has promised and accepted under each number. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { TableCell, TableRow } from "../../kernel/figure.ts";
+import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
 import { majority } from "../../structures/quorum.ts";
 import { judging } from "../judging.ts";
 import type { Ballot, PaxosMessage } from "./messages.ts";

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Behavior, Effect, EffectParams } from "../../kernel/behavior.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { brokenPromise } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
@@ -14,7 +14,7 @@ import { isSafe } from "./invariants.ts";
 import type { Proposal } from "./messages.ts";
 import { paxosCluster } from "./testing/cluster.ts";
 
-function play(scenario: Scenario, lines: readonly string[]): Run {
+function play(scenario: LessonScenario, lines: readonly string[]): Run {
   return new Run(scenario, parseScript([`scenario ${scenario.id}`, ...lines].join("\n")));
 }
 
@@ -40,7 +40,7 @@ function lied(send: EffectParams["send"], value: string): EffectParams["send"] {
 }
 
 /** All acceptors lie; p1 alone proposes its fig before long. */
-function liars(value: string): Scenario {
+function liars(value: string): LessonScenario {
   const cluster = paxosCluster();
   return {
     ...cluster,

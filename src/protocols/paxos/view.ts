@@ -1,6 +1,6 @@
 /** How proposers, acceptors and learners show: a number is an epoch, so a round has one colour wherever it is seen. */
 import { ruleOn } from "../../kernel/settings.ts";
-import type { Badge, Cell, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Presenter } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";
 import type { AcceptorContext, AcceptorDisk } from "./acceptor-state.ts";

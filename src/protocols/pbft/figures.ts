@@ -1,5 +1,5 @@
 /** Who has counted which votes, and which replies a client has. */
-import type { TableCell, TableRow } from "../../kernel/figure.ts";
+import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
 import { printValue } from "../../kernel/operation.ts";
 import { picture } from "../judging.ts";
 import { nodesOf } from "../world.ts";

@@ -1,7 +1,7 @@
 /** How replicas, clients and their messages show. */
 import type { Message } from "../../kernel/behavior.ts";
 import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Cell, Field, MessageView, NodeView } from "../../kernel/view.ts";
+import type { Cell, Field, MessageView, NodeView } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { clientLook, outcomeOf } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";

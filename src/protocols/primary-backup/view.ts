@@ -1,7 +1,7 @@
 /** How servers, their operator and their messages show: logs as cells in the colour of the epoch in which a write was accepted. */
 import type { Message } from "../../kernel/behavior.ts";
 import { printValue } from "../../kernel/operation.ts";
-import type { Badge, Cell, Field, MessageView, NodeView, Presenter } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, MessageView, NodeView, Presenter } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import { clientPresenter } from "../client-view.ts";
 import type { ClientRequest } from "../client.ts";

@@ -1,5 +1,6 @@
 /** The knobs that every lesson on Raft has: how long election timeouts are, and whether they are random (§5.2, §5.6). */
-import type { NodeSpec, Scenario } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { printDuration, SECOND } from "../../kernel/time.ts";
 import { electionTimeout, randomTimeouts } from "./en/knobs.ts";
 import type { RaftConfig } from "./state.ts";
@@ -9,7 +10,7 @@ import { SERVER } from "./world.ts";
 const FACTORS = [1, 2, 0.5, 0.25];
 
 /** The lesson with both knobs. The timeout is chosen before the start: leases and pre-votes count on all servers having the same. */
-export function withElectionKnobs(scenario: Scenario): Scenario {
+export function withElectionKnobs(scenario: LessonScenario): LessonScenario {
   const own = scenario.nodes.find(({ kind }) => kind === SERVER)!.config as RaftConfig;
   const values = FACTORS.map((factor) => ({
     value: printDuration(own.electionLow * factor),
@@ -18,8 +19,8 @@ export function withElectionKnobs(scenario: Scenario): Scenario {
   return {
     ...scenario,
     knobs: [...scenario.knobs, { ...electionTimeout, values }, randomTimeouts],
-    variant(choices) {
-      const variant = scenario.variant?.(choices, 1) ?? {};
+    variant(choices, seed) {
+      const variant = scenario.variant?.(choices, seed) ?? {};
       const chosen = values.findIndex(({ value }) => value === choices[electionTimeout.id]);
       if (chosen <= 0) return variant;
       const nodes = (variant.nodes ?? scenario.nodes).map((node) => scaled(node, FACTORS[chosen]!));

@@ -1,7 +1,7 @@
 /** How long the leader may answer reads alone, beside how long the others have promised to elect nobody else: in true time. */
 import { readMonotonic, TRUE_RATE, type Clock } from "../../kernel/clock.ts";
-import type { TimeLine } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { TimeLine } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
 import { leaseEnd } from "./reads.ts";
@@ -10,7 +10,7 @@ import { became, raftOf, serversOf } from "./world.ts";
 /** When each server was elected last. */
 type Elected = Readonly<Record<string, Micros>>;
 
-export const leases: Meter<Elected> = {
+export const leases: VisualMeter<Elected> = {
   id: "lease",
   start: () => ({}),
   observe: (elected, step, { time }) =>

@@ -1,6 +1,6 @@
 /** What every lesson on Raft shares: its nodes' looks, the names of its timers, what clients may be asked by hand. */
 import type { OperationSpec } from "../../kernel/scenario.ts";
-import type { Presenter } from "../../kernel/view.ts";
+import type { Presenter } from "../../sdk/view/view.ts";
 import { clientPresenter } from "../client-view.ts";
 import { USUAL_FAULTS } from "../lesson.ts";
 import { clientTimers } from "../workload.ts";

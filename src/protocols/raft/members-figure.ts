@@ -1,5 +1,5 @@
 /** By which list of members each server goes, and which majorities the leaders have by theirs. */
-import type { Outline, TableCell, TableRow } from "../../kernel/figure.ts";
+import type { Outline, TableCell, TableRow } from "../../sdk/view/figure.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
 import { isVoter, type Configuration } from "../../structures/configuration.ts";
 import { lastIndex, termAt } from "../../structures/log.ts";

@@ -7,9 +7,9 @@ import { describe, expect, test } from "vitest";
 import type { Snapshot } from "../machine.ts";
 import { type Boot, type Disk, type Effect } from "../../kernel/behavior.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { bareScenario } from "../../kernel/testing/bare.ts";
+import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
 import { SECOND } from "../../kernel/time.ts";
 import {
   appendAfter,
@@ -154,7 +154,7 @@ function server(size: number, disk: Disk = {}, rules: Record<string, boolean> = 
 }
 
 /** A cluster that runs: servers 1 to N with given disks, one client that asks only by hand. */
-function cluster(disks: readonly Disk[]): Scenario {
+function cluster(disks: readonly Disk[]): LessonScenario {
   const config: RaftClientConfig = {
     servers: "server",
     workload: { is: "data", keys: ["x"], reads: 0 },
@@ -164,7 +164,7 @@ function cluster(disks: readonly Disk[]): Scenario {
     patience: 100 * SECOND,
     retry: 50_000,
   };
-  return bareScenario({
+  return bareLesson({
     id: "cluster",
     nodes: [
       ...disks.map((disk, i) => ({

@@ -3,9 +3,9 @@
  * behaviour shows as a diff of these files; `npx vitest run -u` writes them anew.
  */
 import { expect, test } from "vitest";
-import type { Scenario } from "../../kernel/scenario.ts";
-import { bareScenario } from "../../kernel/testing/bare.ts";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { raftClient, type RaftClientConfig } from "./client.ts";
 import { dataOperations } from "../workload.ts";
@@ -31,8 +31,8 @@ const silent: RaftClientConfig = {
 };
 
 /** Servers n1 to n3 form the cluster; a client c1 asks by hand. */
-function clusterOf(servers: readonly string[], config: Partial<RaftConfig>): Scenario {
-  return bareScenario({
+function clusterOf(servers: readonly string[], config: Partial<RaftConfig>): LessonScenario {
+  return bareLesson({
     id: "cluster",
     nodes: [
       ...servers.map((id) => ({
@@ -51,7 +51,7 @@ function clusterOf(servers: readonly string[], config: Partial<RaftConfig>): Sce
   });
 }
 
-const cluster = bareScenario({
+const cluster = bareLesson({
   id: "cluster",
   nodes: ["n1", "n2", "n3"].map((id) => ({
     id,

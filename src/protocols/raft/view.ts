@@ -1,7 +1,7 @@
 /** How Raft's servers and their messages show. */
 import { describeOperation, printValue } from "../../kernel/operation.ts";
 import { tellTime } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, LegendEntry } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, LegendEntry } from "../../sdk/view/view.ts";
 import { isJoint, isVoter, type Configuration } from "../../structures/configuration.ts";
 import { EMPTY_LOG, lastIndex, lastTerm, type Log } from "../../structures/log.ts";
 import { majority } from "../../structures/quorum.ts";

@@ -1,7 +1,7 @@
 /** How the store's replicas, clients and messages show. */
 import type { Message } from "../../kernel/behavior.ts";
 import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Cell, Field, LegendEntry, MessageView, NodeView, Tone } from "../../kernel/view.ts";
+import type { Cell, Field, LegendEntry, MessageView, NodeView, Tone } from "../../sdk/view/view.ts";
 import type { Siblings, Tag } from "../../structures/siblings.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
 import { workloadLabel } from "../client-view.ts";

@@ -1,6 +1,6 @@
 /** What each member thinks of the one that was first suspected, and since when. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { Status } from "./messages.ts";
 import { memoryOf } from "./world.ts";
@@ -27,7 +27,7 @@ const LOOKS = {
   confirm: { text: "✕", tone: "traitor" },
 } as const;
 
-export const opinions: Meter<Opinions> = {
+export const opinions: VisualMeter<Opinions> = {
   id: "opinions",
   start: () => ({ about: null, opinions: [] }),
   observe(memory, { node }, { time }) {

@@ -1,6 +1,6 @@
 /** How quickly failures are noticed and told, and how often somebody is accused who is well: measured, beside what is published. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Plot, Series } from "../../kernel/monitor.ts";
+import type { Plot, Series } from "../../sdk/view/plot.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging, type Happened } from "../judging.ts";

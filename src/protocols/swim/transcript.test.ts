@@ -3,7 +3,7 @@
  * `npx vitest run src/protocols/swim --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { group } from "./testing/group.ts";
 
 const scenario = group(4);

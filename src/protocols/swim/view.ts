@@ -1,6 +1,6 @@
 /** How a member and what goes between members show. */
 import type { Message } from "../../kernel/behavior.ts";
-import type { Cell, MessageView, Tone } from "../../kernel/view.ts";
+import type { Cell, MessageView, Tone } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLooks, ModeLook } from "../look.ts";
 import { help } from "./en/help.ts";

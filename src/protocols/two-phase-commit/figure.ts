@@ -1,7 +1,7 @@
 /** How long a day is locked: what it costs to wait for the coordinator. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { TimeLine } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { TimeLine } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { Tx } from "./messages.ts";
 import { isPrepared } from "./participant-state.ts";
@@ -22,7 +22,7 @@ const SHOWN = 6;
 const SHORTEST = 1.5 * SECOND;
 
 /** A bar for each lock, from the yes to the decision. A crash does not end it: the yes is in the log. */
-export const locks: Meter<readonly Lock[]> = {
+export const locks: VisualMeter<readonly Lock[]> = {
   id: "locks",
   start: () => [],
   observe(memory, { node }, { time }) {

@@ -6,13 +6,13 @@ import { expect, test } from "vitest";
 import type { Behavior } from "../../kernel/behavior.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { brokenPromise } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { commitCluster } from "./testing/cluster.ts";
 
-function play(scenario: Scenario, lines: readonly string[]): Run {
+function play(scenario: LessonScenario, lines: readonly string[]): Run {
   return new Run(
     scenario,
     parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), vocabularyOf(scenario)),
@@ -32,7 +32,7 @@ function deafTo(type: string, from: string, behavior: Behavior): Behavior {
   };
 }
 
-function withDeaf(id: string, type: string, from: string): Scenario {
+function withDeaf(id: string, type: string, from: string): LessonScenario {
   const cluster = commitCluster();
   return {
     ...cluster,

@@ -1,6 +1,6 @@
 /** What lessons on two-phase commit share: their nodes' looks, and what clients may be asked by hand. */
 import type { OperationSpec } from "../../kernel/scenario.ts";
-import type { Presenter } from "../../kernel/view.ts";
+import type { Presenter } from "../../sdk/view/view.ts";
 import { clientPresenter } from "../client-view.ts";
 import { coordinatorPresenter, message, participantPresenter } from "./view.ts";
 

@@ -3,7 +3,7 @@
  * behaviour shows as a diff of these files; `npx vitest run <path> --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { commitCluster } from "./testing/cluster.ts";
 
 const cluster = commitCluster();

@@ -1,5 +1,5 @@
 /** How the coordinator, the participants and what they send show: their logs as cells, one column for each transaction. */
-import type { Badge, Cell, Field, Glyph, Tone } from "../../kernel/view.ts";
+import type { Badge, Cell, Field, Glyph, Tone } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
 import type { MessageLook, MessageLooks, ModeLook, NodeLook } from "../look.ts";
 import type { CoordinatorContext, CoordinatorRecord, Transaction } from "./coordinator-state.ts";

@@ -1,5 +1,5 @@
 /** The lesson's figures, and the share of right jobs beside the formula. */
-import type { TableCell, TableRow } from "../../kernel/figure.ts";
+import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
 import { judging, picture } from "../../protocols/judging.ts";
 import { axis, measured, published, reading } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";

@@ -1,5 +1,5 @@
 /** How the manager, the agents and their messages show. */
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
 import { AGENT, isOpen, type Agent, type Task } from "./agent.ts";

@@ -62,6 +62,7 @@ export const scenario = lesson({
   id: "anti-entropy",
   ...cluster({}, 1),
   variant: cluster,
+  variantUsesSeed: true,
   links: (from, to) =>
     from.kind === REPLICA || to.kind === REPLICA ? { latency: uniformMs(80, 120) } : null,
   // Timestamps order the writes and age the tombstones.

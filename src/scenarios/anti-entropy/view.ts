@@ -1,5 +1,5 @@
 /** How replicas and their messages show. Under a replica stand f, m and the rows that have changed. */
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { tellTime } from "../../kernel/time.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";

@@ -1,5 +1,5 @@
 /** How many of the bot’s requests really pass, beside the formula; and tables of what the first gateway knows. */
-import type { Table, TableRow } from "../../kernel/figure.ts";
+import type { Table, TableRow } from "../../sdk/view/figure.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging, picture } from "../../protocols/judging.ts";

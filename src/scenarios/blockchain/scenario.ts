@@ -1,6 +1,8 @@
 /** Blockchain: five miners of unequal power, a shop that waits for confirmations, and a miner who wants its money back. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place, Scenario } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, parseDuration, SECOND } from "../../kernel/time.ts";
 import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/attacker.ts";
 import { blockTree } from "../../protocols/nakamoto/figure.ts";
@@ -54,7 +56,7 @@ const nodes: NodeSpec[] = [
 ];
 
 /** @param delay on the mean, from a peer to its neighbour. */
-function linksWith(delay: string): Scenario["links"] {
+function linksWith(delay: string): LessonScenario["links"] {
   const mean = parseDuration(delay)!;
   return (from, to) =>
     NEIGHBOURS[from.id]!.includes(to.id) || [from, to].every(({ kind }) => kind !== MINER)

@@ -1,7 +1,7 @@
 /** What the lesson draws: the tree of blocks as the runs of its scenes have it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Tree } from "../../kernel/figure.ts";
+import type { Tree } from "../../sdk/view/figure.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";

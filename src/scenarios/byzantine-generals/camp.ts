@@ -1,5 +1,7 @@
 /** The army of a lesson: how many generals there are, and where they stand. */
-import type { NodeSpec, Place, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { commander } from "../../protocols/byzantine-generals/commander.ts";
@@ -61,5 +63,5 @@ export function variant(choices: Choices) {
       // As many as so many generals bear; one where they bear none, for the lesson is about him.
       traitors: Math.max(1, bearable(generals)),
     },
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }

@@ -1,4 +1,4 @@
-import type { LabGuide } from "../../kernel/teaching/lab-guide.ts";
+import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import { SECOND } from "../../kernel/time.ts";
 
 export const lab: LabGuide = {

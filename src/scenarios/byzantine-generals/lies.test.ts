@@ -1,8 +1,9 @@
 /** Lies given by hand: what is sent, what is refused, and that no lie of one general splits four. */
 import { expect, test } from "vitest";
 import { rejectionReason } from "../../kernel/rejection.ts";
-import { printEvent } from "../../kernel/run-text.ts";
+import { printEvent } from "../../sdk/view/run-text.ts";
 import type { Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { printStep } from "../../kernel/script-text.ts";
 import { parseActions } from "../../kernel/script.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
@@ -11,7 +12,7 @@ import { scenario } from "./scenario.ts";
 
 const read = (line: string) => parseActions(line, vocabularyOf(scenario), 0)[0]!;
 
-const sentBy = (run: Run, node: string) =>
+const sentBy = (run: Run<LessonScenario>, node: string) =>
   run
     .events(1, run.trace.last)
     .filter((event) => event.kind === "send" && event.node === node)

@@ -1,5 +1,5 @@
 /** Byzantine generals: a commander, two to six lieutenants, oral messages, and the traitors whom the learner chooses. */
-import type { Trouble } from "../../kernel/scenario.ts";
+import type { Trouble } from "../../sdk/teaching/preset.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { lesson } from "../../protocols/lesson.ts";
 import { retold, told } from "../../protocols/byzantine-generals/figure.ts";

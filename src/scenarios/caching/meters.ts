@@ -1,5 +1,5 @@
 /** How many reads reach the database, beside what the formulas say. */
-import type { TableRow } from "../../kernel/figure.ts";
+import type { TableRow } from "../../sdk/view/figure.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { atWorkload, type ThinkTime } from "../../protocols/client-parts.ts";

@@ -1,6 +1,6 @@
 /** Late and doubled messages, and a fast clock, with all rules on. */
 import { expect, test } from "vitest";
-import { checkClaims } from "../../kernel/teaching/claims.ts";
+import { checkClaims } from "../../sdk/teaching/claims.ts";
 import { scenario } from "./scenario.ts";
 
 test.each(

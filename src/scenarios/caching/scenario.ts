@@ -1,6 +1,7 @@
 /** Web servers of a school that show what there is for lunch: a database knows it, and a cache answers in its place. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";

@@ -1,7 +1,7 @@
 /** How nodes and messages show. */
 import { describeOperation, printValue } from "../../kernel/operation.ts";
 import { ruleOn } from "../../kernel/settings.ts";
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { outcomeOf } from "../../protocols/client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";

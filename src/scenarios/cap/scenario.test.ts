@@ -4,7 +4,7 @@ import { historyIn } from "../../judge/run-operations.ts";
 import type { Reading } from "../../kernel/monitor.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Trouble } from "../../kernel/scenario.ts";
+import type { Trouble } from "../../sdk/teaching/preset.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { TraceEventOf } from "../../kernel/trace.ts";

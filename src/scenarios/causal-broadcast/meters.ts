@@ -1,6 +1,6 @@
 /** What each member's screen shows, and how often the first answer to a question overtakes it, beside the formula. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging, picture } from "../../protocols/judging.ts";

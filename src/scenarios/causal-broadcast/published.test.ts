@@ -1,6 +1,7 @@
 /** How often the answer is first, counted in runs of the protocol, against the formula and against what the lesson says. */
 import { expect, test } from "vitest";
 import type { Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
 import { noteIn } from "../../protocols/notes.ts";
 import { figureOf, play } from "../testing/played.ts";
@@ -12,7 +13,7 @@ const RACE = "seed 1; latency all 0ms+100ms";
 const OFF = "rule hold-back-queue off";
 
 /** The lesson's table: counted, then computed; in each row received, then delivered. */
-function sharesIn(run: Run): number[][] {
+function sharesIn(run: Run<LessonScenario>): number[][] {
   const figure = figureOf(run, "overtaking");
   if (figure?.is !== "table") throw new Error("nothing was counted");
   return figure.rows.map(({ cells }) => cells.map((cell) => Number.parseFloat(cell!.text) / 100));

@@ -1,4 +1,4 @@
-import type { LabGuide } from "../../kernel/teaching/lab-guide.ts";
+import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { workloadTraffic, writeThenRead } from "../../protocols/workload.ts";
 

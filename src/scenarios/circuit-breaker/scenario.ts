@@ -3,7 +3,7 @@
  * cause is long gone; breakers, a retry budget and jitter are what callers can do about it.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { SECOND } from "../../kernel/time.ts";
 import * as promises from "../../protocols/circuit-breaker/invariants.ts";
 import { loadAndGoodput } from "../../protocols/circuit-breaker/meters.ts";

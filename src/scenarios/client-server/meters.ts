@@ -1,6 +1,6 @@
 /** How calls end for the clients, and what the server makes of them. */
-import type { Figure } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Figure } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, MINUTE, parseDuration } from "../../kernel/time.ts";
 import { forget, judging } from "../../protocols/judging.ts";
@@ -61,7 +61,9 @@ function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
 const { meter } = judging<typeof notes, Request | Response>();
 
 /** What clients and server have counted, as a meter that draws this of it. */
-const counting = (own: Pick<Meter<Calls>, "id" | "read" | "plots" | "figure">): Meter<Calls> =>
+const counting = (
+  own: Pick<VisualMeter<Calls>, "id" | "read" | "plots" | "figure">,
+): VisualMeter<Calls> =>
   meter<Calls>({
     ...own,
     start: () => ({

@@ -1,5 +1,5 @@
 /** How the clients, their server, and requests and responses show. */
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
 import {
   inMemory,

@@ -7,7 +7,7 @@ import type { Behavior, Effect } from "../../kernel/behavior.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
@@ -16,7 +16,7 @@ import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/world.ts
 import { scenario } from "./scenario.ts";
 import { CATCHING } from "./troubles.ts";
 
-function played(of: Scenario, lines: readonly string[], seconds: number): Run {
+function played(of: LessonScenario, lines: readonly string[], seconds: number): Run {
   const text = [`scenario ${of.id}`, ...lines].join("\n");
   const run = new Run(of, parseScript(text, vocabularyOf(of)));
   run.seek(seconds * SECOND);
@@ -35,7 +35,7 @@ function reading(run: Run, id: string): number | null {
 }
 
 /** The replicas’ program, with every timestamp that it says changed. */
-function mistaken(change: (clock: HLC) => HLC): Scenario {
+function mistaken(change: (clock: HLC) => HLC): LessonScenario {
   const said = (effect: Effect): Effect =>
     effect.type === "note" && effect.params.note === "received"
       ? {

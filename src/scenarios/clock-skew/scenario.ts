@@ -1,7 +1,8 @@
 /** Wall clocks that do not agree, and a register in which the last writer wins: first by physical clocks, then by hybrid logical clocks. */
 import { assuming, disksSurvive, timersRing } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { clientNode, type ClientConfig } from "../../protocols/hybrid-logical-clocks/client.ts";

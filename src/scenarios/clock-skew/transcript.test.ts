@@ -3,7 +3,7 @@
  * `npx vitest run <path> --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import { transcriptOf } from "../../kernel/testing/transcript.ts";
+import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { scenario } from "./scenario.ts";
 
 const BY_HAND = "set workload off";

@@ -1,6 +1,6 @@
 /** The votes of the last rounds, and how many rounds each consensus has taken, beside the formula. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging, type Happened } from "../../protocols/judging.ts";
 import { axis, measured, published, reading } from "../../protocols/readings.ts";

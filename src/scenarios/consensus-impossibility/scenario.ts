@@ -1,5 +1,5 @@
 /** A few nodes that must agree on one bit, and a network that chooses the order of their messages. */
-import type { Variant } from "../../kernel/scenario.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { group, inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
@@ -22,7 +22,7 @@ function variant(choices: Choices) {
     nodes: group(ids, { kind: PEER, behavior: peer, config: { n, f } }),
     layout: inCircle(ids, { y: 0.48, ry: 0.32 }),
     faults: { ...USUAL_FAULTS, down: f },
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }
 
 export const scenario = lesson({

@@ -1,5 +1,5 @@
 /** How nodes and their messages show. */
-import type { Cell, NodeView } from "../../kernel/view.ts";
+import type { Cell, NodeView } from "../../sdk/view/view.ts";
 import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";

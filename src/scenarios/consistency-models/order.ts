@@ -2,8 +2,8 @@
  * The idea of the lesson as a picture: one order of all operations that explains every answer, and whether it follows the clock. Where there is
  * none, the operations that contradict each other.
  */
-import type { Table, TableCell } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Table, TableCell } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import { printValue } from "../../kernel/operation.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
 import { historyOf } from "../../judge/formats/client-operations.ts";
@@ -18,7 +18,7 @@ const MOST = 2 * 9;
 const BUDGET = { states: 20_000 };
 
 /** The clients' calls and returns, up to one more than fit. */
-export const explainingOrder: Meter<readonly TraceEvent[]> = {
+export const explainingOrder: VisualMeter<readonly TraceEvent[]> = {
   id: "order",
   start: () => [],
   observe(memory, { events }) {

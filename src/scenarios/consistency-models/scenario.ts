@@ -5,7 +5,9 @@
 import { assuming, disksSurvive, timersRing } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
-import type { NodeSpec, Place, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { linearizable } from "../../judge/linearizability.ts";
@@ -117,7 +119,7 @@ function variantOf(store: Store) {
     timers,
     presenters,
     legend,
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }
 
 const presets = presetsOf(presetTexts, {

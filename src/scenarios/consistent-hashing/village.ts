@@ -1,7 +1,8 @@
 /** The service of the lesson: how many nodes there are, how long messages take, and where everybody stands. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import type { Place, Scenario, Variant } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonScenario, LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { hashingNodes, MEMBERSHIP_ID } from "../../protocols/consistent-hashing/nodes.ts";
 import { firstValue } from "../../protocols/consistent-hashing/node-state.ts";
@@ -19,7 +20,7 @@ const SPARES = 2;
 const CARRYING = uniformMs(450, 600);
 const ASKING = uniformMs(120, 180);
 
-export const links: Scenario["links"] = (from, to) =>
+export const links: LessonScenario["links"] = (from, to) =>
   from.kind === "client" && to.kind === "client"
     ? null
     : { latency: from.kind === "node" && to.kind === "node" ? CARRYING : ASKING };
@@ -73,5 +74,5 @@ export function villageOf(members: number, keys: number) {
         operation: { f: "write", key, value: firstValue(key) },
       })),
     },
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }

@@ -1,7 +1,8 @@
 /** Conflict-free replicated data types: three replicas with a client beside each, and a set, a text, two counters and a register that they share. */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { clientConfig, crdtClient, type CrdtClientConfig } from "../../protocols/crdt/client.ts";

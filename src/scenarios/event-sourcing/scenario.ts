@@ -1,6 +1,7 @@
 /** One account: two clients, each with a command handler; the event store; a queue; and a projection that answers reads. */
 import { drawAgain, pick } from "../../kernel/chance.ts";
-import type { NodeSpec, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
@@ -100,7 +101,7 @@ function variant({ traffic = "mixed" }: Choices) {
       [QUEUE]: { x: 0.54, y: 0.45 },
       [VIEW]: { x: 0.22, y: 0.45 },
     },
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }
 
 export const scenario = lesson({

@@ -1,5 +1,5 @@
 /** How the nodes and their messages show. */
-import type { Cell, Presenter } from "../../kernel/view.ts";
+import type { Cell, Presenter } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";

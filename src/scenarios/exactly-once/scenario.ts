@@ -1,6 +1,7 @@
 /** Exactly once: a bank, three clients who pay each other, and a choice of how often a payment may be done when messages get lost. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { latencies } from "../../judge/service.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";

@@ -3,7 +3,7 @@
  * gap that reaches its timeout is one false alarm, counted when the gap ends. A new loss rate starts a new count.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Plot } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging } from "../../protocols/judging.ts";

@@ -2,7 +2,7 @@
  * The false alarms of a run's first hour, found without playing it. A hundred nodes send 36 million heartbeats in that time, far too
  * many to deliver. But their times are known, and the network can tell which of them it will lose.
  */
-import type { Plot } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import type { Network } from "../../kernel/network.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
 import { willLose } from "../../kernel/traffic.ts";

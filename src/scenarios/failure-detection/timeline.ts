@@ -1,5 +1,5 @@
 /** The textbook's figure: what n2 really does, when its heartbeats reach n1, and what n1 makes of them. */
-import type { TimeLine } from "../../kernel/figure.ts";
+import type { TimeLine } from "../../sdk/view/figure.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import { judging } from "../../protocols/judging.ts";
 import { members } from "./protocol.ts";

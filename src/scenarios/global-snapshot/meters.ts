@@ -1,6 +1,6 @@
 /** The latest snapshot as a table, and how many snapshots show a state that never was, beside the formula. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";

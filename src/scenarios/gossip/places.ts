@@ -1,5 +1,5 @@
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 
 /** How many stand in the rows; every other row is set off by half a step. */
 const ROWS: Readonly<Record<number, { readonly rows: number; readonly columns: number }>> = {

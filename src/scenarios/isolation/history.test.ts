@@ -1,6 +1,6 @@
 /** The judge names an anomaly once, also where no scene shows it. */
 import { expect, test } from "vitest";
-import { checkClaims } from "../../kernel/teaching/claims.ts";
+import { checkClaims } from "../../sdk/teaching/claims.ts";
 import { scenario } from "./scenario.ts";
 
 test.each(["set data documents", "set isolation read-committed"])(

@@ -1,5 +1,5 @@
 /** The schedule of the transactions, their antidependencies and anomalies, and how many of all orders go wrong. */
-import type { TableCell, TableRow } from "../../kernel/figure.ts";
+import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
 import { judging, picture } from "../../protocols/judging.ts";
 import { mishaps, reading } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";

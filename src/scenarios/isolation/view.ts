@@ -1,5 +1,5 @@
 /** How the store, its clients and their statements show. */
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { clientLook } from "../../protocols/client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";

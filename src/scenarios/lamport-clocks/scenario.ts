@@ -1,7 +1,7 @@
 /** Lamport clocks: three processes that keep one list in the same order by nothing but numbers on their messages. */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import * as promises from "../../protocols/lamport-clocks/invariants.ts";

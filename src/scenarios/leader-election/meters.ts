@@ -1,6 +1,6 @@
 /** What an election costs in messages, beside what the formulas say. */
-import type { Figure } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Figure } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging } from "../../protocols/judging.ts";
 import { axis, measured, mishaps, published, reading } from "../../protocols/readings.ts";
@@ -41,7 +41,9 @@ const SIZES = [2, 5, 10, 20, 40, 60, 80, 100];
 const curve = (f: (n: number) => number) => SIZES.map((n) => [n, Math.round(f(n))] as const);
 
 /** The same count, as a meter that shows this of it. */
-const counting = (own: Pick<Meter<Count>, "id" | "read" | "plots" | "figure">): Meter<Count> =>
+const counting = (
+  own: Pick<VisualMeter<Count>, "id" | "read" | "plots" | "figure">,
+): VisualMeter<Count> =>
   judging<typeof notes, ElectionMessage>().meter<Count>({
     ...own,
     start: () => ({ messages: 0, over: false, deposed: 0, restarts: 0 }),

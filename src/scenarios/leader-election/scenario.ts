@@ -56,6 +56,7 @@ export const scenario = lesson({
   id: "leader-election",
   ...variantOf(START, 1),
   variant: variantOf,
+  variantUsesSeed: true,
   knobs,
   validateSettings: ({ knobs: { algorithm, nodes } }) =>
     algorithm === "bully" && nodes === "100"

@@ -3,7 +3,9 @@
  * (Poisson arrivals, exponential times of service), so that what is measured can be laid beside what is published.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { balancingPromises } from "../../protocols/load-balancing/invariants.ts";
@@ -52,7 +54,7 @@ function layoutFor(servers: number): Readonly<Record<NodeId, Place>> {
   };
 }
 
-function variantFor(servers: number): Variant {
+function variantFor(servers: number): LessonVariant {
   return { nodes: nodesFor(servers), layout: layoutFor(servers) };
 }
 

@@ -1,7 +1,8 @@
 /** Locks and leases: a service that lends a lock, three clients who count lambs under it, and the storage where the count stands. */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, parseDuration, SECOND } from "../../kernel/time.ts";
 import { lockTurns } from "../../protocols/lease-lock/figure.ts";
 import { holderNode } from "../../protocols/lease-lock/holder.ts";

@@ -1,5 +1,5 @@
 /** How orders and pages end, what the threads wait for, and how long pay is out of reach. */
-import type { TableRow } from "../../kernel/figure.ts";
+import type { TableRow } from "../../sdk/view/figure.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging } from "../../protocols/judging.ts";

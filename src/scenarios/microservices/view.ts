@@ -1,5 +1,5 @@
 /** How the shop, its services, the bus and their messages show. */
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import {
   inMemory,
   legendOf,

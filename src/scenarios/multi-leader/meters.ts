@@ -1,6 +1,6 @@
 /** How often writes conflict, beside the formula; and the versions of a row as a figure. */
 import { longestOf } from "../../kernel/conditions.ts";
-import type { TableRow } from "../../kernel/figure.ts";
+import type { TableRow } from "../../sdk/view/figure.ts";
 import { printValue } from "../../kernel/operation.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";

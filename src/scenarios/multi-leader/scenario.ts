@@ -1,5 +1,6 @@
 /** Leaders in data centres far from each other. The first three have a client close by. */
-import type { NodeSpec, Scenario } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
@@ -57,7 +58,10 @@ function layoutOf(ids: readonly string[], clients: readonly string[]) {
   return { ...places, ...Object.fromEntries(beside) };
 }
 
-function cluster({ leaders = "3", told }: Choices): Pick<Scenario, "nodes" | "layout" | "links"> {
+function cluster({
+  leaders = "3",
+  told,
+}: Choices): Pick<LessonScenario, "nodes" | "layout" | "links"> {
   const size = Number(leaders);
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   const clients = ["c1", "c2", "c3"].slice(0, size);

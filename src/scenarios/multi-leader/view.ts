@@ -1,6 +1,6 @@
 /** How leaders and their messages show. A value has the colour of the leader that accepted it. */
 import { printValue } from "../../kernel/operation.ts";
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";

@@ -1,5 +1,5 @@
 /** The logs side by side, and what a gap holds up. */
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { drillMeter } from "../../protocols/crash-drill.ts";
 import { judging, picture } from "../../protocols/judging.ts";

@@ -1,6 +1,6 @@
 /** How servers and their messages show. */
 import { printValue } from "../../kernel/operation.ts";
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import { stoppedLook } from "../../protocols/crash-drill.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";

@@ -1,8 +1,9 @@
 /** Every hidden fault can be found from the dashboard, and is not shown at the services. */
 import { describe, expect, test } from "vitest";
-import type { Log, Table, Waterfall } from "../../kernel/figure.ts";
-import { printEvent } from "../../kernel/run-text.ts";
+import type { Log, Table, Waterfall } from "../../sdk/view/figure.ts";
+import { printEvent } from "../../sdk/view/run-text.ts";
 import type { Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { figureOf, play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
@@ -12,19 +13,19 @@ import { presenters } from "./view.ts";
 const played = (seed: number, seconds: number, ...lines: string[]) =>
   play(scenario, [`seed ${seed}`, ...lines].join("; "), seconds);
 
-const told = (run: Run, kind: string) =>
+const told = (run: Run<LessonScenario>, kind: string) =>
   run
     .events(1, run.trace.last)
     .filter((event) => event.kind === kind)
     .map((event) => printEvent(event, run.scenario));
 
 /** Reads the waterfall of a bad order as the lesson teaches it. */
-function suspectIn(run: Run): string {
+function suspectIn(run: Run<LessonScenario>): string {
   const { spans } = figureOf(run, "bad") as Waterfall;
   return spans.findLast(({ failed, duration }) => failed || duration > 700 * MILLISECOND)!.label;
 }
 
-const shown = ({ world }: Run) =>
+const shown = ({ world }: Run<LessonScenario>) =>
   SERVICES.map((id) => presenters.service.view(world.node(id).state, { id }));
 
 describe.each(Array.from({ length: 12 }, (_, i) => i + 1))("seed %i", (seed) => {

@@ -1,5 +1,5 @@
 /** The evidence. Each figure is drawn from the collector's memory alone. */
-import type { Figure, TableRow, Waterfall } from "../../kernel/figure.ts";
+import type { Figure, TableRow, Waterfall } from "../../sdk/view/figure.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { picture } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";

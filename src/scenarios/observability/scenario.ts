@@ -54,6 +54,7 @@ export const scenario = lesson({
   id: "observability",
   ...shopWith(faultOf(1)),
   variant: ({ fault }, seed) => shopWith(fault === "none" ? null : faultOf(seed)),
+  variantUsesSeed: true,
   links: ({ id: a }, { id: b }) =>
     sendsTo(a, b) || sendsTo(b, a) ? { latency: { kind: "fixed", value: 40 * MILLISECOND } } : null,
   layout: {

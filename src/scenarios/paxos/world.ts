@@ -1,6 +1,8 @@
 /** Who takes part, as chosen before the start: proposers, acceptors and two learners, and where they stand. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { group } from "../../protocols/lesson.ts";
@@ -63,7 +65,7 @@ export function world({
   acceptors,
   start,
   disks: disk,
-}: Choices): Required<Pick<Variant, "nodes" | "layout">> {
+}: Choices): Required<Pick<LessonVariant, "nodes" | "layout">> {
   const asking = ids("p", Number(proposers));
   const accepting = ids("a", Number(acceptors));
   const learners = ids("l", 2);

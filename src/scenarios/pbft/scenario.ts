@@ -1,7 +1,7 @@
 /** PBFT: four or seven replicas of one register, clients that trust none of them, and traitors. */
 import { linearizable } from "../../judge/linearizability.ts";
 import { assuming } from "../../kernel/assumptions.ts";
-import type { Variant } from "../../kernel/scenario.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { client, KEY } from "../../protocols/pbft/client.ts";
@@ -54,7 +54,7 @@ function variant(choices: Choices) {
       ),
     ],
     faults: { ...USUAL_FAULTS, traitors: f },
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }
 
 export const scenario = lesson({

@@ -1,5 +1,5 @@
 /** Who has which chunk, and how long it takes until all have the file, beside the bounds of Kurose and Ross. */
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
 import { judging, picture } from "../../protocols/judging.ts";

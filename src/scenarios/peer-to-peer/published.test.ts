@@ -1,13 +1,14 @@
 /** Distributions as they run here, timed against the bound and against what the lesson says of them. */
 import { expect, test } from "vitest";
 import type { Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { play } from "../testing/played.ts";
 import { progress } from "./meters.ts";
 import { scenario as whole } from "./scenario.ts";
 
 const scenario = { ...whole, monitors: [], meters: [progress] };
 
-function meterOf({ scenario: { meters }, world }: Run) {
+function meterOf({ scenario: { meters }, world }: Run<LessonScenario>) {
   const at = meters.findIndex(({ id }) => id === "time");
   const [meter, memory] = [meters[at]!, world.meters[at]];
   const values = new Map(meter.read(memory, world).map(({ id, value }) => [id, value]));

@@ -1,7 +1,9 @@
 /** A server and its peers under the choices at the start: who knows whom, how fast each uploads, where each stands. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { CROWD } from "../../kernel/crowd.ts";
-import type { NodeSpec, Place, Scenario } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { inCircle } from "../../protocols/lesson.ts";
@@ -40,7 +42,9 @@ function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Place>> {
   return layout;
 }
 
-export function swarmOf(choices: Choices): Pick<Scenario, "nodes" | "layout" | "links" | "pace"> {
+export function swarmOf(
+  choices: Choices,
+): Pick<LessonScenario, "nodes" | "layout" | "links" | "pace"> {
   const chunks = Number(choices["chunks"]);
   const peers = Array.from({ length: Number(choices["peers"]) }, (_, i) => `p${i + 1}`);
   const uploadTime = copyTimeOf(chunks) / chunks;

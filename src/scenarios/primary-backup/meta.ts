@@ -1,4 +1,4 @@
-import type { LessonCard } from "../../kernel/card.ts";
+import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "primary-backup",

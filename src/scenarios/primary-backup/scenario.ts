@@ -1,6 +1,7 @@
 /** Primary and backups: three servers with a copy of the log each, an operator who decides which one is primary, two clients. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { availability } from "../../judge/service.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";

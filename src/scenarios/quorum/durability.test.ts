@@ -1,7 +1,7 @@
 /** What a client was told is kept is kept: on W disks, once, whatever crashes. */
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
-import type { SetUp } from "../../kernel/scenario.ts";
+import type { SetUp } from "../../sdk/teaching/preset.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";

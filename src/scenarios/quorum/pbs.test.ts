@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
-import type { Plot } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import { Run } from "../../kernel/run.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";

@@ -5,7 +5,8 @@
  */
 import { between, streamOf } from "../../kernel/chance.ts";
 import { Engine } from "../../kernel/engine.ts";
-import type { Meter, Plot, Series } from "../../kernel/monitor.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { Plot, Series } from "../../sdk/view/plot.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { group, lesson, uniformMs } from "../../protocols/lesson.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
@@ -62,7 +63,7 @@ function curve(high: number): Series {
 let plot: Plot | undefined;
 
 /** It does not depend on the open run, and is measured when somebody first looks. */
-export const figure16: Meter<null> = {
+export const figure16: VisualMeter<null> = {
   id: "elections",
   start: () => null,
   observe: () => null,

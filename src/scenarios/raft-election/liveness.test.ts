@@ -5,7 +5,7 @@
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Trouble } from "../../kernel/scenario.ts";
+import type { Trouble } from "../../sdk/teaching/preset.ts";
 import { parseActions } from "../../kernel/script.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";

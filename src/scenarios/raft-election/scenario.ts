@@ -4,7 +4,8 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { readMonotonic } from "../../kernel/clock.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, printDuration, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { group, lesson } from "../../protocols/lesson.ts";

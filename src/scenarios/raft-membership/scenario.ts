@@ -3,7 +3,9 @@
  * and removes servers meanwhile.
  */
 import type { Disk, NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { lesson } from "../../protocols/lesson.ts";
@@ -80,7 +82,7 @@ function nodesOf(voters: number, disks: Readonly<Record<NodeId, Disk>> = {}): No
   ];
 }
 
-function variant(choices: Readonly<Record<string, string>>): Variant {
+function variant(choices: Readonly<Record<string, string>>): LessonVariant {
   if (choices["start"] === "half-told") return { nodes: nodesOf(VOTERS_BEFORE, halfTold) };
   return choices["voters"] === "4" ? { nodes: nodesOf(4) } : {};
 }

@@ -4,7 +4,8 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { assuming, disksSurvive, driftWithin } from "../../kernel/assumptions.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { latencies } from "../../judge/service.ts";

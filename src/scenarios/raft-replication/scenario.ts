@@ -4,7 +4,9 @@
  */
 import type { Disk, NodeId } from "../../kernel/behavior.ts";
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import type { NodeSpec, Place, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { latencies } from "../../judge/service.ts";
@@ -95,7 +97,7 @@ const seven: Readonly<Record<NodeId, Place>> = {
   c2: { x: 0.94, y: 0.92 },
 };
 
-function variant(choices: Readonly<Record<string, string>>): Variant {
+function variant(choices: Readonly<Record<string, string>>): LessonVariant {
   switch (choices["start"]) {
     case "figure-7":
       return { nodes: nodesOf(7, figure7), layout: seven };

@@ -1,5 +1,5 @@
 /** The latest trips step by step, as the paper writes them, and all trips counted beside the formula. */
-import type { TableCell } from "../../kernel/figure.ts";
+import type { TableCell } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging, type Happened } from "../../protocols/judging.ts";
 import { reading } from "../../protocols/readings.ts";

@@ -1,5 +1,6 @@
 /** Two travellers, each with an orchestrator, and three or five services that know nothing of each other. */
-import type { NodeSpec, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
@@ -60,7 +61,7 @@ function variant({ steps = "3", seats = "plenty" }: Choices) {
       c2: { x: 0.93, y: 0.38 },
       ...Object.fromEntries(ids.map((id, i) => [id, { x: (i + 0.5) / ids.length, y: 0.68 }])),
     },
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }
 
 const serves = ({ id, kind }: NodeSpec, other: NodeSpec): boolean =>

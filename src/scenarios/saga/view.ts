@@ -1,5 +1,5 @@
 /** How orchestrators, services and their messages show. */
-import type { Cell, Glyph, Presenter, Tone } from "../../kernel/view.ts";
+import type { Cell, Glyph, Presenter, Tone } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLook, MessageLooks, ModeLook } from "../../protocols/look.ts";

@@ -1,5 +1,5 @@
 /** How long searches take for the client, by their fan-out, beside what the formula says of a network without faults. */
-import type { Plot } from "../../kernel/monitor.ts";
+import type { Plot } from "../../sdk/view/plot.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import { judging } from "../../protocols/judging.ts";

@@ -1,6 +1,6 @@
 /** How the root, the leaves and their messages show. A hit has the colour of its shard. */
 import type { Settings } from "../../kernel/settings.ts";
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import type { ClientReply } from "../../protocols/client.ts";
 import { inMemory, legendOf, messageView, presenterOf } from "../../protocols/look.ts";

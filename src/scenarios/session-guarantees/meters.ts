@@ -1,7 +1,7 @@
 /** What a session meets: how often a read right after an own write misses it, and what sessions and servers have seen. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Figure, TableRow } from "../../kernel/figure.ts";
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Figure, TableRow } from "../../sdk/view/figure.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import type { World } from "../../kernel/world.ts";
 import type { ClientContext } from "../../protocols/client.ts";
 import { judging } from "../../protocols/judging.ts";
@@ -45,7 +45,7 @@ const misses = ({ seen }: Last, { stamp }: Last): boolean =>
 const goesBack = (now: Last, before: Last): boolean =>
   before.stamp !== null && (now.stamp === null || compareTags(now.stamp, before.stamp) < 0);
 
-export const own: Meter<Count> = judging().meter<Count>({
+export const own: VisualMeter<Count> = judging().meter<Count>({
   id: "own",
   start: () => ({ last: {}, reads: 0, missed: 0, backwards: 0 }),
   on: {
@@ -89,7 +89,7 @@ const servers = nodesOf<Server>(SERVER);
 const clients = nodesOf<ClientContext & Session>("client");
 
 /** The version vectors of all servers, and of the sessions that have read or written. */
-export const vectors: Meter<null> = {
+export const vectors: VisualMeter<null> = {
   id: "vectors",
   start: () => null,
   observe: () => null,

@@ -1,6 +1,6 @@
 /** Session guarantees: servers that get each other’s writes late, and clients that ask another one each time. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";

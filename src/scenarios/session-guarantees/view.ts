@@ -1,6 +1,6 @@
 /** How servers, clients and their messages show. */
 import { printValue } from "../../kernel/operation.ts";
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import type { ClientReply } from "../../protocols/client.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import {

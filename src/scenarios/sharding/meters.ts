@@ -1,6 +1,6 @@
 /** How the reads spread over the shards, and the map as a figure. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Table } from "../../kernel/figure.ts";
+import type { Table } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging, picture } from "../../protocols/judging.ts";
 import { axis, measured, published, share } from "../../protocols/readings.ts";

@@ -1,7 +1,7 @@
 /** How shards, directory, web server and their messages show. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { printValue } from "../../kernel/operation.ts";
-import type { Cell } from "../../kernel/view.ts";
+import type { Cell } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";

@@ -1,6 +1,7 @@
 /** Split brain and fencing: three servers, one disk that all of them are wired to, two clients. Who is primary is a belief; what the disk takes is a fact. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { availability } from "../../judge/service.ts";
 import { failoverClient } from "../../protocols/fenced-failover/client.ts";

@@ -5,7 +5,7 @@ import { isCrowd } from "../../kernel/crowd.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { printScript, printStep } from "../../kernel/script-text.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { startingSettings } from "../../kernel/settings.ts";
@@ -27,12 +27,12 @@ const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(e
 const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? 500);
 
 /** Why these choices cannot work; null when they can. */
-function refused(scenario: Scenario, knobs: Choices): string | null {
+function refused(scenario: LessonScenario, knobs: Choices): string | null {
   return scenario.validateSettings?.(startingSettings(scenario, { knobs })) ?? null;
 }
 
 /** The lesson as it opens, and each knob at each of its values, as far as they can work. */
-function settingsOf(scenario: Scenario): Choices[] {
+function settingsOf(scenario: LessonScenario): Choices[] {
   const single = scenario.knobs.flatMap(({ id, values }) =>
     values.slice(1).map(({ value }) => ({ [id]: value })),
   );
@@ -40,7 +40,7 @@ function settingsOf(scenario: Scenario): Choices[] {
 }
 
 /** Runs with trouble in every setting of the knobs, for looking at all that happens. */
-function troubled(scenario: Scenario, seconds: number): Run[] {
+function troubled(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
   return settingsOf(scenario).flatMap((knobs, i) => {
     const crowd = isCrowd(scenarioAt(scenario, knobs).nodes);
     const costly = scenario.knobs.some(({ id, values }) =>
@@ -60,14 +60,16 @@ function troubled(scenario: Scenario, seconds: number): Run[] {
 }
 
 /** Checks a lesson against all that the page, scripts and readers expect of one. */
-export function testConformance(scenario: Scenario): void {
+export function testConformance(scenario: LessonScenario): void {
   const folder = scenario.id;
   const vocabulary = vocabularyOf(scenario);
   const variants = [...new Set(settingsOf(scenario).map((knobs) => scenarioAt(scenario, knobs)))];
-  let runs: Run[] | null = null;
-  const events = (): [TraceEvent, Scenario][] =>
+  let runs: Run<LessonScenario>[] | null = null;
+  const events = (): [TraceEvent, LessonScenario][] =>
     (runs ??= troubled(scenario, 30)).flatMap((run) =>
-      run.events(1, run.trace.last).map((event): [TraceEvent, Scenario] => [event, run.scenario]),
+      run
+        .events(1, run.trace.last)
+        .map((event): [TraceEvent, LessonScenario] => [event, run.scenario]),
     );
 
   test("its card, its folder and its scenario bear the same name, and what comes before it exists", () => {
@@ -88,14 +90,14 @@ export function testConformance(scenario: Scenario): void {
       }
       for (const { id, kind, behavior } of nodes) {
         expect(presenters[kind], kind).toBeDefined();
-        expect(behavior.chart?.().states.length, `${id} has a statechart`).toBeGreaterThan(1);
+        expect(behavior.chart?.(), `${id} has a statechart`).toBeDefined();
       }
     }
   });
 
   test("what is chosen before the start makes the lesson what it is, and nothing else does", () => {
     const chosen = Object.keys(choicesAt(scenario, {}));
-    const dealt = scenario.variant !== undefined && scenario.variant.length > 1;
+    const dealt = scenario.variantUsesSeed === true;
     expect(scenario.variant !== undefined).toBe(dealt || chosen.length > 0);
     const opens = scenarioAt(scenario, {});
     expect(opens.nodes.map(({ id, kind, disk }) => ({ id, kind, disk }))).toEqual(

@@ -1,6 +1,6 @@
 /** All that is tested of every lesson. A lesson’s own `lesson.test.ts` calls it, so one lesson can be tested alone. */
 import { describe } from "vitest";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { testConformance } from "./conformance.ts";
 import { testRecords } from "./records.ts";
 import { testReference } from "./reference.ts";
@@ -9,7 +9,7 @@ import { testRules, testSeeds, type Trouble } from "./seeds.ts";
 import { testScenes } from "./scenes.ts";
 
 /** @param trouble what is particular to its random faults. */
-export function testLesson(scenario: Scenario, trouble?: Trouble): void {
+export function testLesson(scenario: LessonScenario, trouble?: Trouble): void {
   describe("is whole", () => {
     testConformance(scenario);
   });

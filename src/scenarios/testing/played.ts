@@ -1,14 +1,18 @@
 /** Runs for a lesson’s own tests, and the figures that they show. */
 import { readFileSync } from "node:fs";
-import type { Figure } from "../../kernel/figure.ts";
+import type { Figure } from "../../sdk/view/figure.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 
 /** Plays a script for so many simulated seconds: a file of the lesson’s `runs` (`2-slow.txt`), or lines parted by “; ”. */
-export function play(scenario: Scenario, script: string, seconds: number): Run {
+export function play(
+  scenario: LessonScenario,
+  script: string,
+  seconds: number,
+): Run<LessonScenario> {
   const text = script.endsWith(".txt")
     ? readFileSync(new URL(`../${scenario.id}/runs/${script}`, import.meta.url), "utf8")
     : `scenario ${scenario.id}; ${script}`.replaceAll("; ", "\n");
@@ -18,7 +22,10 @@ export function play(scenario: Scenario, script: string, seconds: number): Run {
 }
 
 /** What the meter with this id draws at the playhead. */
-export function figureOf({ scenario: { meters }, world }: Run, id: string): Figure | null {
+export function figureOf(
+  { scenario: { meters }, world }: Run<LessonScenario>,
+  id: string,
+): Figure | null {
   const at = meters.findIndex((meter) => meter.id === id);
   return meters[at]!.figure!(world.meters[at], world);
 }

@@ -1,17 +1,17 @@
 /** Each rule’s record can be reached by hand as the search has done it. */
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { Attempt } from "../../kernel/teaching/attempt.ts";
-import { recordsOf } from "../../kernel/teaching/record.ts";
+import { Attempt } from "../../sdk/teaching/attempt.ts";
+import { recordsOf } from "../../sdk/teaching/record.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 
 /** The promise is broken within so long. */
 const PATIENCE = 60 * SECOND;
 
-export function testRecords(scenario: Scenario): void {
+export function testRecords(scenario: LessonScenario): void {
   const records = recordsOf(scenario).map((record) => [record.rule, record] as const);
 
   test.runIf(records.length > 0).each(records)(

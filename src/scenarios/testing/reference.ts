@@ -4,9 +4,9 @@ import { expect, test } from "vitest";
 import { readLesson, runsBeside } from "../../../build/lessons.ts";
 import { scriptOfMoment } from "../../catalog/moment.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { recordsOf } from "../../kernel/teaching/record.ts";
+import { recordsOf } from "../../sdk/teaching/record.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 
 /** The places in a lesson's scenes, as links write them: `2.3`. */
@@ -18,7 +18,7 @@ function placesIn(scenario: string): readonly string[] {
   );
 }
 
-export function testReference(scenario: Scenario): void {
+export function testReference(scenario: LessonScenario): void {
   const file = new URL(`../${scenario.id}/en/expert.mdx`, import.meta.url);
   const text = readFileSync(file, "utf8");
 

@@ -1,12 +1,12 @@
 /** The prepared runs of a lesson's scenes: what their comments claim is true. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Scenario } from "../../kernel/scenario.ts";
-import { checkClaims } from "../../kernel/teaching/claims.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import { checkClaims } from "../../sdk/teaching/claims.ts";
 import { scenarioNamedIn } from "./named.ts";
 
 /** Checks each script in the lesson's folder `runs`, if there is one. */
-export function testRuns(scenario: Scenario): void {
+export function testRuns(scenario: LessonScenario): void {
   const folder = new URL(`../${scenario.id}/runs/`, import.meta.url);
   const files = existsSync(folder)
     ? readdirSync(folder).filter((file) => file.endsWith(".txt"))

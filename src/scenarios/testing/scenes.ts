@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readLesson, runsBeside } from "../../../build/lessons.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
-import { Attempt } from "../../kernel/teaching/attempt.ts";
-import { FIGURES, type SceneLesson, type Task } from "../../kernel/teaching/scenes.ts";
-import { stopsOf, stretchesOf, type StopEvent } from "../../kernel/teaching/stops.ts";
+import { Attempt } from "../../sdk/teaching/attempt.ts";
+import { FIGURES, type SceneLesson, type Task } from "../../sdk/teaching/scenes.ts";
+import { stopsOf, stretchesOf, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { scenarioNamedIn } from "./named.ts";
@@ -18,12 +18,12 @@ const CAPTION = 110;
 /** A turn is over within so long. */
 const PATIENCE = 60 * SECOND;
 
-function lessonOf(scenario: Scenario): SceneLesson {
+function lessonOf(scenario: LessonScenario): SceneLesson {
   const file = new URL(`../${scenario.id}/lesson.md`, import.meta.url);
   return readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
 }
 
-function eventsOf(run: Run): readonly StopEvent[] {
+function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {
   const { presenters, nodes } = run.scenario;
   return run.events(1, run.world.lastEvent).map((event) => {
     const { time, kind, node, peer, message } = event;
@@ -40,14 +40,14 @@ function eventsOf(run: Run): readonly StopEvent[] {
   });
 }
 
-async function play(script: string): Promise<Run> {
+async function play(script: string): Promise<Run<LessonScenario>> {
   const scenario = await scenarioNamedIn(script);
   const run = new Run(scenario, parseScript(script, vocabularyOf(scenario)));
   run.seek(run.script.until ?? PATIENCE);
   return run;
 }
 
-export function testScenes(scenario: Scenario): void {
+export function testScenes(scenario: LessonScenario): void {
   const lesson = lessonOf(scenario);
 
   test("it ends with what to remember and with exam questions", () => {

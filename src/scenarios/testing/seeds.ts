@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { emptyScript, type Script, type TimedIntervention } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { brokenPromise, overTcp, TROUBLE } from "../../kernel/testing/troubled.ts";
@@ -33,7 +33,7 @@ export interface Trouble {
   recovered?(run: Run, seed: number): void;
 }
 
-export function testSeeds(scenario: Scenario, trouble: Trouble = {}): void {
+export function testSeeds(scenario: LessonScenario, trouble: Trouble = {}): void {
   const { lasts = TROUBLE, quietFrom } = trouble;
 
   const scriptOf = (seed: number): Script => {
@@ -76,7 +76,7 @@ export function testSeeds(scenario: Scenario, trouble: Trouble = {}): void {
 }
 
 /** Every rule matters: its recorded run breaks a promise without it, and none with it. */
-export function testRules(scenario: Scenario): void {
+export function testRules(scenario: LessonScenario): void {
   const { convictions = [] } = scenario;
 
   test("for each rule there is a bad run without it", () => {

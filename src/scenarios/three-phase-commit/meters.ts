@@ -1,5 +1,5 @@
 /** What has become of the latest transaction, and what it has cost in messages. */
-import type { Meter } from "../../kernel/monitor.ts";
+import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
 import type { World } from "../../kernel/world.ts";
 import { judging } from "../../protocols/judging.ts";
 import { reading } from "../../protocols/readings.ts";
@@ -23,7 +23,7 @@ function standings(world: World): readonly ParticipantRecord["standing"][] {
 }
 
 /** It remembers the last write to a disk, because readings are taken anew only when a memory has changed. */
-export const outcome: Meter<number> = meter<number>({
+export const outcome: VisualMeter<number> = meter<number>({
   id: "outcome",
   start: () => 0,
   on: { persist: (_, { id }) => id },

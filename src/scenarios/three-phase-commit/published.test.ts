@@ -3,13 +3,14 @@ import { expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { participantIn, preparedOf } from "../../protocols/two-phase-commit/world.ts";
 import { figureOf, play } from "../testing/played.ts";
 import { outcome } from "./meters.ts";
 import { scenario } from "./scenario.ts";
 
-const booking = (settings: string, faults: string, seconds: number): Run =>
+const booking = (settings: string, faults: string, seconds: number): Run<LessonScenario> =>
   play(
     scenario,
     `set workload off; latency all 100ms; ${settings}; at 1s client c1 book mon; ${faults}`,
@@ -17,7 +18,8 @@ const booking = (settings: string, faults: string, seconds: number): Run =>
   );
 
 /** How many participants have committed, have aborted, and wait. */
-const counted = ({ world }: Run) => outcome.read(0, world).map(({ value }) => value);
+const counted = ({ world }: Run<LessonScenario>) =>
+  outcome.read(0, world).map(({ value }) => value);
 
 test.each([
   { participants: 3, protocol: "2PC", acknowledged: true, messages: 12 },

@@ -1,5 +1,6 @@
 /** The party of two-phase commit, on one day and with one client, decided in three phases or, for comparison, in two. */
-import type { NodeSpec, Variant } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
@@ -79,7 +80,7 @@ function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
       ...Object.fromEntries(spots.map(([x, y], i) => [`p${i + 1}`, { x, y }])),
     },
     presenters: two ? commitPresenters : presenters,
-  } satisfies Variant;
+  } satisfies LessonVariant;
 }
 
 type Spots = readonly (readonly [x: number, y: number])[];

@@ -1,5 +1,5 @@
 /** The nodes of two-phase commit, with the states and messages that the third phase adds. */
-import type { Cell, Presenter } from "../../kernel/view.ts";
+import type { Cell, Presenter } from "../../sdk/view/view.ts";
 import { clientPresenter } from "../../protocols/client-view.ts";
 import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
 import type { MessageLooks, ModeLook } from "../../protocols/look.ts";

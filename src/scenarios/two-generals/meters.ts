@@ -1,5 +1,5 @@
 /** What the nights have come to: the last ones message by message, and all of them counted beside the formula. */
-import type { TableRow } from "../../kernel/figure.ts";
+import type { TableRow } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { plural } from "../../text/plural.ts";
 import { judging } from "../../protocols/judging.ts";

@@ -3,7 +3,8 @@
  * each other; a coordinator that asks and decides; two clients. A lock shows itself to a node that wants the same day.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec, Place } from "../../kernel/scenario.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import type { Place } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { availability } from "../../judge/service.ts";

@@ -1,5 +1,5 @@
 /** How servers, clients and their messages show. */
-import type { Presenter } from "../../kernel/view.ts";
+import type { Presenter } from "../../sdk/view/view.ts";
 import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
 import type { ClientContext } from "../../protocols/client.ts";
 import { stoppedLook } from "../../protocols/crash-drill.ts";

@@ -4,10 +4,10 @@
  */
 import type { Behavior, Boot, Effect, NodeId, Stimulus } from "../../kernel/behavior.ts";
 import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
-import { bareScenario } from "../../kernel/testing/bare.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
-import type { Presenter } from "../../kernel/view.ts";
+import type { Presenter } from "../../sdk/view/view.ts";
 
 const NUMBERS = 4;
 
@@ -134,7 +134,7 @@ function promise(
 const rule = (id: string) => ({ id, label: id, simple: "", expert: "", source: "" });
 
 /** One direction's latency is fixed, so that without a hand nothing overtakes. */
-export const planted: Scenario = bareScenario({
+export const planted: LessonScenario = bareLesson({
   id: "planted",
   nodes: [
     { id: "s", kind: "sender", behavior: sender },

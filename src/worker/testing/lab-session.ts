@@ -1,5 +1,5 @@
 /** A lab without a browser: the real worker host, and what the page would show for its run. */
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { RunSnapshot } from "../../wire/activity.ts";
 import type { Frame, TraceRow } from "../../wire/frame.ts";
@@ -20,13 +20,13 @@ export class LabSession {
   notice: string | null = null;
   readonly #host: Host;
 
-  private constructor(scenario: Scenario) {
+  private constructor(scenario: LessonScenario) {
     const library = { ids: [scenario.id], load: () => Promise.resolve(scenario) };
     this.#host = new Host(library, () => () => false);
   }
 
   /** Opens a script the way the lab does. The default script is the lesson's own run. */
-  static async open(scenario: Scenario, script = `scenario ${scenario.id}\nseed 1\n`) {
+  static async open(scenario: LessonScenario, script = `scenario ${scenario.id}\nseed 1\n`) {
     const session = new LabSession(scenario);
     await session.request({ do: "open", script, withTraffic: true });
     return session;

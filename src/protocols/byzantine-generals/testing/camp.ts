@@ -1,6 +1,6 @@
 /** As many generals as a test wants, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
@@ -20,7 +20,7 @@ const schedule: Schedule = { first: SECOND, period: SECOND, round: 100 * MILLISE
 export function camp(
   generals: number,
   latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
-): Scenario {
+): LessonScenario {
   const lieutenants = Array.from({ length: generals - 1 }, (_, i) => `g${i + 1}`);
   return lesson({
     id: "camp",

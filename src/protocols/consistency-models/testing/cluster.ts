@@ -1,5 +1,5 @@
 /** Three replicas of a store and a client at each, who ask by hand, for the tests of this protocol. n1 is the sequencer. */
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
 import { dataOperations } from "../../workload.ts";
@@ -11,7 +11,7 @@ import type { ReplicaConfig, Store } from "../store.ts";
 import { REPLICA } from "../world.ts";
 
 /** Messages take 10 ms. */
-export function clusterOf(store: Store): Scenario {
+export function clusterOf(store: Store): LessonScenario {
   const config: ReplicaConfig = {
     store,
     sequencer: "n1",

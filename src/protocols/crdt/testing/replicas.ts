@@ -1,5 +1,5 @@
 /** Three replicas that share an object of each type, and two clients, for tests. */
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../lesson.ts";
 import { workloadKnob } from "../../workload.ts";
@@ -43,7 +43,7 @@ const client = (home: string, keys: readonly string[]) =>
   });
 
 /** @param keys what the clients' workload is about */
-export function replicasOn(keys: readonly string[]): Scenario {
+export function replicasOn(keys: readonly string[]): LessonScenario {
   return lesson({
     id: "replicas",
     nodes: [
@@ -65,4 +65,4 @@ export function replicasOn(keys: readonly string[]): Scenario {
   });
 }
 
-export const replicas: Scenario = replicasOn(Object.keys(schema));
+export const replicas: LessonScenario = replicasOn(Object.keys(schema));

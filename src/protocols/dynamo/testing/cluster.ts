@@ -1,7 +1,8 @@
 /** Five nodes and three clients that ask by hand, for the tests of this protocol. x belongs to n1, n2, n3; y to n3, n4, n5. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { Scenario } from "../../../kernel/scenario.ts";
-import { bareRule, bareScenario } from "../../../kernel/testing/bare.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
+import { bareRule } from "../../../kernel/testing/bare.ts";
+import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { dataOperations } from "../../workload.ts";
 import { dynamoClient, type DynamoClientConfig } from "../client.ts";
@@ -44,9 +45,9 @@ const choice = (id: string, values: readonly string[]) => ({
 export function dynamoCluster(
   clientConfig: Partial<DynamoClientConfig> = {},
   latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
-): Scenario {
+): LessonScenario {
   const asking = { ...silent, ...clientConfig };
-  return bareScenario({
+  return bareLesson({
     id: "cluster",
     nodes: [
       ...["n1", "n2", "n3", "n4", "n5"].map((id) => ({

@@ -1,6 +1,6 @@
 /** A balanced service without a lesson, for tests: so many servers, links as wished. */
 import type { Latency } from "../../../kernel/conditions.ts";
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
 import { workloadKnob } from "../../workload.ts";
@@ -24,7 +24,7 @@ export const SMALL: BalancedService = {
   patience: 15 * SECOND,
 };
 
-export function balanced(service: BalancedService, latency: Latency): Scenario {
+export function balanced(service: BalancedService, latency: Latency): LessonScenario {
   return lesson({
     id: "balanced",
     nodes: balancedNodes(service),

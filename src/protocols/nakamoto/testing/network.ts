@@ -1,5 +1,6 @@
 /** A small network of miners, a shop and an attacker, for tests. */
-import type { NodeSpec, Scenario } from "../../../kernel/scenario.ts";
+import type { NodeSpec } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, type Micros } from "../../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../lesson.ts";
@@ -17,7 +18,7 @@ import { ATTACKER, MINER, SHOP } from "../world.ts";
  * So many miners in a line with equal power, the attacker at the first, the shop at the last.
  * @param latency from a peer to its neighbour, in µs. @param patience how many blocks behind the attacker gives up.
  */
-export function networkOf(miners: number, latency: Micros, patience: number): Scenario {
+export function networkOf(miners: number, latency: Micros, patience: number): LessonScenario {
   const line = ["mallory", ...Array.from({ length: miners }, (_, i) => `m${i + 1}`), "shop"];
   const joining = 1 * MILLISECOND;
   const nodes = line.map((id, i): NodeSpec => {

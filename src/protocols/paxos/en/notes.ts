@@ -1,6 +1,6 @@
 /** Each note of Paxos as a sentence: to a child (tickets with numbers, keepers with notebooks, one name), and to an expert with the paper's section. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import type { Narration } from "../../../kernel/view.ts";
+import type { Narration } from "../../../sdk/view/view.ts";
 import type { Notes } from "../../notes.ts";
 import type { AcceptorDisk } from "../acceptor-state.ts";
 import type { Ballot, Proposal } from "../messages.ts";

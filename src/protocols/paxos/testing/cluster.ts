@@ -1,6 +1,6 @@
 /** Two proposers (or three), five acceptors and two learners, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../lesson.ts";
@@ -42,7 +42,7 @@ export function paxosCluster({
   proposing = {},
   accepting = { write: 200 * MILLISECOND },
   learning = { ask: 0.5 * SECOND },
-}: Settings = {}): Scenario {
+}: Settings = {}): LessonScenario {
   return lesson({
     id: "synod",
     nodes: [

@@ -1,6 +1,6 @@
 /** Each note of primary–backup replication as a sentence: to a child (a writer, two copyists, a caretaker), and to an expert with its source. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import type { Narration } from "../../../kernel/view.ts";
+import type { Narration } from "../../../sdk/view/view.ts";
 import { plural } from "../../../text/plural.ts";
 import type { Notes } from "../../notes.ts";
 import type { Epoch, Standing } from "../messages.ts";

@@ -1,6 +1,6 @@
 /** Three servers, their operator and two clients that ask by hand, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
@@ -28,7 +28,7 @@ const silent: CallerConfig = {
 /** @param latency of every link; 10 ms where it is left out */
 export function replicationCluster(
   latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
-): Scenario {
+): LessonScenario {
   return lesson({
     id: "cluster",
     nodes: [

@@ -1,7 +1,7 @@
 /** Each note of a Raft server as a sentence: to a child (captains and egg timers), and to an expert with the paper's section. */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { tellTime, type Micros } from "../../../kernel/time.ts";
-import type { Narration } from "../../../kernel/view.ts";
+import type { Narration } from "../../../sdk/view/view.ts";
 import type { Notes, Sentences } from "../../notes.ts";
 import type { Refusal } from "../elections.ts";
 import type { ChangeRefusal, LogEnd, Request } from "../messages.ts";

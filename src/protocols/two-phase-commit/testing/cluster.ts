@@ -1,6 +1,6 @@
 /** A coordinator, three participants and two clients that ask by hand, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { Scenario } from "../../../kernel/scenario.ts";
+import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
@@ -39,7 +39,7 @@ const silent: BookingClientConfig = {
 export function commitCluster(
   latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
   clientConfig: Partial<BookingClientConfig> = {},
-): Scenario {
+): LessonScenario {
   const asked = { ...silent, ...clientConfig };
   return lesson({
     id: "cluster",

@@ -1,4 +1,4 @@
-import type { Term } from "../../../kernel/term.ts";
+import type { Term } from "../../../sdk/teaching/term.ts";
 
 const ABOUT = "Agents";
 

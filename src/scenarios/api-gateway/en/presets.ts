@@ -1,5 +1,5 @@
 /** Prepared troubles of the lab. */
-import type { Preset } from "../../../kernel/scenario.ts";
+import type { Preset } from "../../../sdk/teaching/preset.ts";
 
 export const presets: readonly Preset[] = [
   {

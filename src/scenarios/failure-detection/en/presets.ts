@@ -1,5 +1,5 @@
 /** Troubles and set-ups behind the lab's buttons. */
-import type { Preset } from "../../../kernel/scenario.ts";
+import type { Preset } from "../../../sdk/teaching/preset.ts";
 import { soon } from "../../../kernel/time.ts";
 
 export const presets: readonly Preset[] = [

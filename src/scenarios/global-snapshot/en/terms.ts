@@ -1,5 +1,5 @@
 /** The words of global snapshots, in English. */
-import type { Term } from "../../../kernel/term.ts";
+import type { Term } from "../../../sdk/teaching/term.ts";
 
 const about = "Time and order";
 

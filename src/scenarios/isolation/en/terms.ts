@@ -1,5 +1,5 @@
 /** The words of transactions side by side. */
-import type { Term } from "../../../kernel/term.ts";
+import type { Term } from "../../../sdk/teaching/term.ts";
 
 const about = "Transactions";
 

@@ -1,5 +1,5 @@
 /** The troubles behind the lab’s buttons. */
-import type { Preset } from "../../../kernel/scenario.ts";
+import type { Preset } from "../../../sdk/teaching/preset.ts";
 import { later } from "../../../kernel/time.ts";
 
 export const presets: readonly Preset[] = [

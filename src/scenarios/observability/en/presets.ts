@@ -1,5 +1,5 @@
 /** Ways to make the evidence mislead. */
-import type { Preset } from "../../../kernel/scenario.ts";
+import type { Preset } from "../../../sdk/teaching/preset.ts";
 
 export const presets: readonly Preset[] = [
   {

@@ -1,5 +1,5 @@
 /** The words of Paxos that only this lesson's texts use, in English. */
-import type { Term } from "../../../kernel/term.ts";
+import type { Term } from "../../../sdk/teaching/term.ts";
 
 const about = "Paxos";
 

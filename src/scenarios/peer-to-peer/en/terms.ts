@@ -1,5 +1,5 @@
 /** The words of peer-to-peer distribution, in English. */
-import type { Term } from "../../../kernel/term.ts";
+import type { Term } from "../../../sdk/teaching/term.ts";
 
 const about = "Scaling out";
 

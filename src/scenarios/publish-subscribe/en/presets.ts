@@ -1,5 +1,5 @@
 /** Prepared runs behind the lab’s buttons. */
-import type { Preset } from "../../../kernel/scenario.ts";
+import type { Preset } from "../../../sdk/teaching/preset.ts";
 
 export const presets: readonly Preset[] = [
   {

@@ -1,5 +1,5 @@
 /** The words of split brain and fencing that only this lesson brings, in English. */
-import type { Term } from "../../../kernel/term.ts";
+import type { Term } from "../../../sdk/teaching/term.ts";
 
 const about = "Primary and backups";
 

@@ -1,14 +1,14 @@
 /** A run as text: each event in a line, and what stands at each node at a moment. For the terminal and for claims about prepared runs. */
-import type { Message, NodeId } from "./behavior.ts";
-import { describeOperation, printValue } from "./operation.ts";
-import type { Scenario } from "./scenario.ts";
-import { printIntervention } from "./script-text.ts";
-import type { Micros } from "./time.ts";
-import type { TraceEvent, TraceEventOf } from "./trace.ts";
-import { progressAt, type NodeState, type World } from "./world.ts";
+import type { Message, NodeId } from "../../kernel/behavior.ts";
+import { describeOperation, printValue } from "../../kernel/operation.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+import { printIntervention } from "../../kernel/script-text.ts";
+import type { Micros } from "../../kernel/time.ts";
+import type { TraceEvent, TraceEventOf } from "../../kernel/trace.ts";
+import { progressAt, type NodeState, type World } from "../../kernel/world.ts";
 
 /** The event in one line without its time: `n2 gets “write x Oslo” from n1`, `c1 RETURNS write Oslo: ok (by n1)`. */
-export function printEvent(event: TraceEvent, scenario: Scenario): string {
+export function printEvent(event: TraceEvent, scenario: LessonScenario): string {
   const { node, peer } = event;
   switch (event.kind) {
     case "boot":
@@ -91,7 +91,7 @@ function printList(value: unknown): string {
 }
 
 function printMessage(
-  scenario: Scenario,
+  scenario: LessonScenario,
   from: NodeId,
   to: NodeId,
   message: Message,
@@ -102,7 +102,7 @@ function printMessage(
 }
 
 /** What the stage writes beside the message. */
-function labelOf(scenario: Scenario, from: NodeId, message: Message): string {
+function labelOf(scenario: LessonScenario, from: NodeId, message: Message): string {
   const kind = scenario.nodes.find(({ id }) => id === from)!.kind;
   return scenario.presenters[kind]?.message(message).label ?? message.type;
 }
@@ -134,7 +134,7 @@ export interface Standing {
 }
 
 /** The world in words, as it stands. */
-export function standingIn(world: World, scenario: Scenario): Standing {
+export function standingIn(world: World, scenario: LessonScenario): Standing {
   return {
     time: world.time,
     nodes: world.nodes.map((node) => standingNode(node, world.time, scenario)),
@@ -148,7 +148,7 @@ export function standingIn(world: World, scenario: Scenario): Standing {
   };
 }
 
-function standingNode(node: NodeState, now: Micros, scenario: Scenario): StandingNode {
+function standingNode(node: NodeState, now: Micros, scenario: LessonScenario): StandingNode {
   const { id, kind } = node.spec;
   const presenter = scenario.presenters[kind]!;
   const up = node.status === "crashed" ? null : presenter.view(node.state, { id });

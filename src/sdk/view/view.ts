@@ -2,7 +2,8 @@
  * How protocols show themselves: plain data that crosses to the page. A protocol's `view.ts` makes it; stage and
  * panels draw it without knowing the protocol.
  */
-import type { Message, NodeId } from "./behavior.ts";
+import type { Message, NodeId } from "../../kernel/behavior.ts";
+import type { Chart, ChartState } from "../../kernel/chart.ts";
 
 /** A role's colour family in the look's tokens. */
 export type Tone = "leader" | "follower" | "candidate" | "crashed" | "traitor" | "client" | "plain";
@@ -124,29 +125,7 @@ export interface Presenter {
   narrate(note: string, about: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;
 }
 
-/** A statechart as plain data. */
-export interface Chart {
-  readonly states: readonly ChartState[];
-  readonly transitions: readonly ChartTransition[];
-}
-
-export interface ChartState {
-  /** The path, dots between: `up.follower`. The node's `mode` is such a path. */
-  readonly id: string;
-  readonly name: string;
-  readonly parent: string | null;
-  readonly initial: boolean;
-  /** The colour family of a node in this state, where its presenter says so. */
-  readonly tone?: Tone;
-}
-
-export interface ChartTransition {
-  readonly from: string;
-  /** Equal to `from` where the state is not left. */
-  readonly to: string;
-  /** A message's name, or `after electionTimeout`. */
-  readonly event: string;
-  readonly guard: string | null;
-  /** It neither leaves nor enters a state. */
-  readonly internal: boolean;
+/** A statechart whose states carry the colors that the node's presenter gives them. */
+export interface StyledChart extends Chart {
+  readonly states: readonly (ChartState & { readonly tone?: Tone })[];
 }

@@ -1,14 +1,17 @@
 /** Judges a task of a lesson's scenes: what has to happen is told in the words in which the terminal prints events. */
-import { printEvent } from "../run-text.ts";
-import type { Scenario } from "../scenario.ts";
-import { parseScript } from "../script.ts";
-import type { Settings } from "../settings.ts";
-import { vocabularyOf } from "../vocabulary.ts";
+import { printEvent } from "../view/run-text.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+import { parseScript } from "../../kernel/script.ts";
+import type { Settings } from "../../kernel/settings.ts";
+import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { tells } from "./claims.ts";
 import type { Goal } from "./goal.ts";
 import type { Task } from "./scenes.ts";
 
-export function goalOf({ script, goals, where, never, until }: Task, scenario: Scenario): Goal {
+export function goalOf(
+  { script, goals, where, never, until }: Task,
+  scenario: LessonScenario,
+): Goal {
   const begun = {
     ...Object.fromEntries(scenario.knobs.map(({ id, values }) => [id, values[0]!.value])),
     ...parseScript(script, vocabularyOf(scenario)).knobs,

@@ -2,14 +2,15 @@
  * Follows a run as an attempt to bring something about: one's own turn in a lesson's scenes, or a promise broken by hand.
  * Judged is the trace alone, so that a run that was shared is told what the run that was played was told.
  */
-import type { Script } from "../intervention.ts";
-import { ActionError, type Lane, type Run } from "../run.ts";
-import { printIntervention } from "../script-text.ts";
-import { parseScript } from "../script.ts";
-import type { Micros } from "../time.ts";
-import type { EventId, TraceEvent } from "../trace.ts";
-import { vocabularyOf } from "../vocabulary.ts";
-import { unknownWord } from "../words.ts";
+import type { Script } from "../../kernel/intervention.ts";
+import { ActionError, type Lane, type Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+import { printIntervention } from "../../kernel/script-text.ts";
+import { parseScript } from "../../kernel/script.ts";
+import type { Micros } from "../../kernel/time.ts";
+import type { EventId, TraceEvent } from "../../kernel/trace.ts";
+import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { unknownWord } from "../../kernel/words.ts";
 import { breaksPromise, type Goal, type Watch } from "./goal.ts";
 import { recordsOf } from "./record.ts";
 import type { Task } from "./scenes.ts";
@@ -59,7 +60,7 @@ export class Attempt {
 
   /** @throws ActionError when the run's lesson has no record without that rule */
   constructor(
-    private readonly run: Run,
+    private readonly run: Run<LessonScenario>,
     private readonly what: Follow,
   ) {
     this.#wanted = wantedOf(run, what);
@@ -142,7 +143,7 @@ export class Attempt {
   }
 }
 
-function wantedOf({ scenario }: Run, what: Follow): Wanted {
+function wantedOf({ scenario }: Run<LessonScenario>, what: Follow): Wanted {
   if (what.is === "task") {
     const { script, tools } = what.task;
     return { script, tools, goal: goalOf(what.task, scenario) };

@@ -2,7 +2,7 @@
  * The shortest bad run that the search has found without a rule: the record for who breaks a promise without that rule by
  * hand.
  */
-import type { Scenario } from "../scenario.ts";
+import type { Scenario } from "../../kernel/scenario.ts";
 
 /** What the search has found with something switched off, as a lesson's `convictions.json` keeps it. */
 export interface Conviction {
@@ -29,7 +29,9 @@ export interface SearchRecord {
 export function recordsOf({
   convictions = [],
   rules,
-}: Pick<Scenario, "convictions" | "rules">): readonly SearchRecord[] {
+}: Pick<Scenario, "rules"> & {
+  readonly convictions?: readonly Conviction[];
+}): readonly SearchRecord[] {
   return rules.flatMap(({ id: rule }) => {
     const found = convictions.find(({ off }) => off === rule);
     if (!found) return [];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { chosenScenario } from "../testing/chatter.ts";
+import { chosenLesson } from "../testing/chatter-lesson.ts";
 import { checkClaims } from "./claims.ts";
 
 const HEAD = ["scenario chosen", "seed 4"];
@@ -7,7 +7,7 @@ const BODY = ["at 300ms crash n2", "at 600ms restart n2", "until 1s"];
 const FIRST = HEAD.length + BODY.length + 1;
 
 const check = (...claims: string[]) =>
-  checkClaims(chosenScenario(), [...HEAD, ...BODY, ...claims].join("\n"));
+  checkClaims(chosenLesson(), [...HEAD, ...BODY, ...claims].join("\n"));
 const answers = (...claims: string[]) => check(...claims).map(({ holds }) => holds);
 
 describe("what stands at a moment", () => {

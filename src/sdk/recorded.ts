@@ -1,11 +1,6 @@
 /** A scenario that is not simulated: it plays what a real system did (`src/recording`). */
-import type { Engine } from "./engine.ts";
-import type { TimedIntervention } from "./intervention.ts";
-import type { JournalOptions } from "./journal.ts";
-import type { Micros } from "./time.ts";
-
-/** What a run needs to move a world on: the engine, or a recording's player. */
-export type Driver = Pick<Engine, "world" | "alarm" | "start" | "next" | "idle" | "apply" | "hash">;
+import type { TimedIntervention } from "../kernel/intervention.ts";
+import type { Micros } from "../kernel/time.ts";
 
 /** What a recording says of itself. A text that it leaves out is empty. */
 export interface RecordingCard {
@@ -58,9 +53,10 @@ export interface Recorded {
   readonly facts: RecordingFacts;
   /** What was done to the real system: the steps of the only script that it has. */
   readonly steps: readonly TimedIntervention[];
-  player(options: JournalOptions): Driver;
 }
 
-/** Why nothing can be done to a recording. */
-export const UNCHANGEABLE =
-  "this is a recording of a real system: what happened in it cannot be changed";
+/** The part of a scenario that describes a recording of a real system. */
+export interface ScenarioRecording {
+  /** What the real system did. Present exactly when the scenario has a `player`. */
+  readonly recorded?: Recorded;
+}

@@ -1,15 +1,15 @@
 /** A run as text that people review: what was delivered and lost, what nodes said and became, and how all ended. */
-import { Run } from "../run.ts";
-import type { Scenario } from "../scenario.ts";
-import { parseScript } from "../script.ts";
-import { vocabularyOf } from "../vocabulary.ts";
-import { printIntervention } from "../script-text.ts";
-import { SECOND } from "../time.ts";
-import type { TraceEvent } from "../trace.ts";
+import { Run } from "../../kernel/run.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+import { parseScript } from "../../kernel/script.ts";
+import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { printIntervention } from "../../kernel/script-text.ts";
+import { SECOND } from "../../kernel/time.ts";
+import type { TraceEvent } from "../../kernel/trace.ts";
 
 /** @param lines a script's lines after its scenario. */
 export function transcriptOf(
-  scenario: Scenario,
+  scenario: LessonScenario,
   lines: readonly string[],
   seconds: number,
 ): string {

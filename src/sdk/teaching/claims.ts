@@ -13,15 +13,15 @@
  * A claim's words must stand together in the line that it is compared with. Parts between commas, and the fields of a note, may stand
  * anywhere in it. “# ” and a capital begin a comment that claims nothing.
  */
-import type { Script, TimedIntervention } from "../intervention.ts";
-import { Run } from "../run.ts";
-import { printEvent, printTime, standingIn } from "../run-text.ts";
-import type { Scenario } from "../scenario.ts";
-import { printIntervention, printScript } from "../script-text.ts";
-import { parseActions, parseScript, ScriptError } from "../script.ts";
-import { parseDuration, SECOND, type Micros } from "../time.ts";
-import { vocabularyOf } from "../vocabulary.ts";
-import { unknownWord } from "../words.ts";
+import type { Script, TimedIntervention } from "../../kernel/intervention.ts";
+import { Run } from "../../kernel/run.ts";
+import { printEvent, printTime, standingIn } from "../view/run-text.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+import { printIntervention, printScript } from "../../kernel/script-text.ts";
+import { parseActions, parseScript, ScriptError } from "../../kernel/script.ts";
+import { parseDuration, SECOND, type Micros } from "../../kernel/time.ts";
+import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { unknownWord } from "../../kernel/words.ts";
 
 /** A claim and what the run says of it. */
 export interface CheckedClaim {
@@ -54,7 +54,7 @@ type Verdict = Pick<CheckedClaim, "holds" | "instead">;
  * Checks every claim in a script's comments.
  * @throws ScriptError when the script or a claim cannot be read; it names the line.
  */
-export function checkClaims(scenario: Scenario, text: string): CheckedClaim[] {
+export function checkClaims(scenario: LessonScenario, text: string): CheckedClaim[] {
   const script = parseScript(text, vocabularyOf(scenario));
   let player = new Player(scenario, script);
   const checked: CheckedClaim[] = [];
@@ -118,11 +118,11 @@ interface Line {
 
 /** Plays a script and what it becomes by other actions; what they share is played once. */
 class Player {
-  readonly run: Run;
+  readonly run: Run<LessonScenario>;
   private readonly until: Micros;
 
   constructor(
-    scenario: Scenario,
+    scenario: LessonScenario,
     readonly script: Script,
   ) {
     const { hash: _, ...unrecorded } = script;
@@ -131,7 +131,7 @@ class Player {
   }
 
   /** The script itself, at a moment. */
-  at(time: Micros): Run {
+  at(time: Micros): Run<LessonScenario> {
     this.run.adopt(this.script.steps, time, "");
     return this.run;
   }

@@ -1,0 +1,19 @@
+import type { Scenario, Variant } from "../kernel/scenario.ts";
+import type { Choices } from "../kernel/variant.ts";
+import type { ScenarioRecording } from "./recorded.ts";
+import type { ScenarioTeaching } from "./teaching/scenario-teaching.ts";
+import type { ScenarioView } from "./view/scenario-view.ts";
+
+/**
+ * What a lesson exports: a scenario to simulate, plus how to draw it and teach it, in one flat object. `scenarioAt` and `Run`
+ * preserve this type, so a `Run<LessonScenario>` still has the presenters and the layout of its variant.
+ */
+export interface LessonScenario
+  extends Scenario, ScenarioView, ScenarioTeaching, ScenarioRecording {
+  readonly meters: ScenarioView["meters"];
+  /** Like {@link Scenario.variant}, but may also change how the scenario is drawn and taught. */
+  variant?(choices: Choices, seed: number): LessonVariant;
+}
+
+/** The fields of a lesson's scenario that a variant overrides. */
+export type LessonVariant = Variant<LessonScenario>;

@@ -1,0 +1,9 @@
+import { bareScenario } from "../../kernel/testing/bare.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+
+/** Returns a lesson's scenario for tests: the given fields, default links, and nothing else. */
+export function bareLesson(
+  given: Pick<LessonScenario, "id" | "nodes" | "presenters"> & Partial<LessonScenario>,
+): LessonScenario {
+  return { ...bareScenario(given), layout: {}, legend: [], presets: [], pace: 1, ...given };
+}

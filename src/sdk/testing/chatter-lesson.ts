@@ -1,0 +1,40 @@
+/** The simulator's test scenarios with a presenter and a layout, for tests of code that shows a run. */
+import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeSpec } from "../../kernel/scenario.ts";
+import { chatterScenario, chosenScenario } from "../../kernel/testing/chatter.ts";
+import type { LessonScenario } from "../lesson-scenario.ts";
+import type { NodeView, Presenter } from "../view/view.ts";
+import { bareLesson } from "./bare-lesson.ts";
+
+const view: NodeView = { role: "talker", tone: "plain", shape: "circle", fields: [], cells: [] };
+const presenter: Presenter = {
+  view: () => view,
+  down: () => ({ fields: [], cells: [] }),
+  message: () => ({ glyph: "circle", tone: "plain", label: "Talk", fields: [] }),
+  narrate: () => null,
+};
+
+/** Returns {@link chatterScenario} with a presenter. */
+export function chatterLesson(count?: number, last?: NodeId): LessonScenario {
+  return bareLesson({ ...chatterScenario(count, last), presenters: { talker: presenter } });
+}
+
+/** Returns {@link chosenScenario} with a presenter. Each variant places its nodes in a row. */
+export function chosenLesson(): LessonScenario {
+  const scenario = chosenScenario();
+  return bareLesson({
+    ...scenario,
+    presenters: { talker: presenter },
+    layout: inRow(scenario.nodes),
+    variant(choices, seed) {
+      const variant = scenario.variant?.(choices, seed);
+      return { ...variant, layout: inRow(variant?.nodes ?? scenario.nodes) };
+    },
+  });
+}
+
+function inRow(nodes: readonly NodeSpec[]): LessonScenario["layout"] {
+  return Object.fromEntries(
+    nodes.map(({ id }, i) => [id, { x: (i + 1) / (nodes.length + 1), y: 0.5 }]),
+  );
+}
