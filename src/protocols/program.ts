@@ -1,42 +1,22 @@
 /**
- * A node's program as an XState machine, without the wiring that all protocols share: guards, changes and effects see the
- * message that brought them, each effect is one call, and rules and knobs are learnt by themselves.
+ * The older way to write a protocol, in which a transition is a list of small actions. Write new protocols with `protocol()`
+ * instead. This function remains for the protocols that haven't been converted yet.
  *
  *     const { machine, change, send, note } = program<Server, typeof notes, Message>()({ guards: {…}, delays: {…} });
  *     export const server = machine({ …, on: { Vote: { guard: "has no vote", actions: [change(f), send(g)] } } });
  */
-import { assign, enqueueActions, setup, type AnyEventObject } from "xstate";
-import type {
-  Behavior,
-  Boot,
-  Command,
-  EffectParams,
-  Message,
-  NodeId,
-  Stimulus,
-} from "../kernel/behavior.ts";
-import type { Luck } from "../kernel/chance.ts";
-import type { Settings } from "../kernel/settings.ts";
-import type { Micros } from "../kernel/time.ts";
+import { assign, enqueueActions } from "xstate";
+import type { Boot, Command, EffectParams, Message, NodeId, Stimulus } from "../kernel/behavior.ts";
+import { setupMachine, withArgs, type Delays, type Guards } from "../sdk/protocol/setup.ts";
 import { effects, type Plan } from "../statechart/stepper.ts";
-import type { Action, Chart } from "./chart.ts";
-import { defineNode, luckOf, monotonicOf, nowOf, type Received } from "./machine.ts";
+import type { Action } from "./chart.ts";
+import type { Received } from "./machine.ts";
 import type { AboutOf, Notes } from "./notes.ts";
 
 export type { Plan };
 
-interface Args<C> {
-  readonly context: C;
-  readonly event: AnyEventObject;
-}
-
 /** A guard, a change or the parameters of an effect, for the message (or timer, or start) `E`. */
 type On<C, R, E = never> = (context: C, message: E) => R;
-
-/** How long a timer runs, in local µs, by this step's chance and the node's clocks. */
-type Delay<C> = (context: C, luck: Luck, clocks: Pick<Stimulus, "monotonic" | "now">) => Micros;
-
-const clocksOf = (event: AnyEventObject) => ({ monotonic: monotonicOf(event), now: nowOf(event) });
 
 /** The parameters of each effect where only messages `M` are sent. */
 export interface Params<M extends Message> extends Omit<
@@ -53,42 +33,6 @@ type Calls<C, M extends Message> = {
   readonly [K in keyof EffectParams]: <E>(params: On<C, Params<M>[K] | null, E>) => Action<E>;
 };
 
-/** XState's way to call a function, from ours. */
-function given<C, R>(f: On<C, R>): (args: Args<C>) => R {
-  return ({ context, event }) => f(context, stimulusIn(event) as never);
-}
-
-/** What began a step, with clocks and chance also where that is the node's start. */
-function stimulusIn(event: AnyEventObject): AnyEventObject {
-  if (event.type !== "xstate.init") return event;
-  const { now, monotonic, luck } = (event as unknown as Started).input;
-  return { ...event, now, monotonic, luck };
-}
-
-function mapped<T, R>(all: Readonly<Record<string, T>>, f: (one: T) => R): Record<string, R> {
-  return Object.fromEntries(Object.entries(all).map(([name, one]) => [name, f(one)]));
-}
-
-/** Where a node keeps rules and knobs: each by itself, or both as `settings`. */
-interface Kept extends Partial<Settings> {
-  readonly settings?: Settings;
-}
-
-/** How rules and knobs stand from now on, as the kernel tells it: of them what the node keeps. */
-function settingsIn({ context, event }: Args<Kept>): Kept {
-  const settings = event["settings"] as Settings;
-  const { rules, knobs } = settings;
-  return {
-    ...(context.rules && { rules }),
-    ...(context.knobs && { knobs }),
-    ...(context.settings && { settings }),
-  };
-}
-
-function knobsIn({ knobs, settings }: Kept): Settings["knobs"] {
-  return knobs ?? settings?.knobs ?? {};
-}
-
 /**
  * The vocabulary for a node whose memory is `C`, which notes what stands in `N` and whose protocol has the messages `M`. Of rules and knobs it
  * learns what has a place in its memory.
@@ -102,62 +46,30 @@ export function program<
   M extends Message = Message,
   In extends Message = M,
 >() {
-  return <
-    G extends Readonly<Record<string, On<C, boolean>>>,
-    D extends Readonly<Record<string, Delay<C>>>,
-  >(parts: {
+  return <G extends Guards<C>, D extends Delays<C>>(parts: {
     readonly guards: G;
     readonly delays: D;
   }) => {
-    const { createMachine } = setup({
-      actions: effects as never,
-      guards: mapped(parts.guards, given) as never,
-      delays: mapped(
-        parts.delays,
-        (delay) =>
-          ({ context, event }: Args<C>) =>
-            delay(context, luckOf(event), clocksOf(event)),
-      ) as never,
-    });
+    const { machine, restartTimer, applySettings } = setupMachine<C, G, D, In>(
+      parts.guards,
+      parts.delays,
+    );
 
     const calls = Object.fromEntries(
       Object.keys(effects).map((type) => [
         type,
-        (params: On<C, unknown>) => ({ type, params: given(params) }),
+        (params: On<C, unknown>) => ({ type, params: withArgs(params) }),
       ]),
     ) as unknown as Calls<C, M>;
 
-    /** Takes over rules and knobs. A timer whose pace hangs on a knob runs anew when that knob has been turned. */
-    const learnSettings = (paced: Readonly<Record<string, readonly (keyof D & string)[]>> = {}) => [
-      ...Object.entries(paced).flatMap(([knob, timers]) =>
-        timers.map((label) => ({
-          type: "restartTimer" as const,
-          params: (args: Args<C & Kept>) => {
-            const { context, event } = args;
-            const next = { ...context, ...settingsIn(args) };
-            const changed = knobsIn(next)[knob] !== knobsIn(context)[knob];
-            return {
-              label: changed ? label : "",
-              delay: parts.delays[label]!(next, luckOf(event), clocksOf(event)),
-            };
-          },
-        })),
-      ),
-      assign(settingsIn as never),
-    ];
-
-    /** The node's program, from its chart. It learns settings by itself, unless the chart says how. */
-    const machine = (config: Chart<C, G, D, In>): Behavior => {
-      const whole = { ...config, on: { settings: { actions: learnSettings() }, ...config.on } };
-      return defineNode(createMachine(whole as never) as never);
-    };
-
     return {
       ...calls,
-      learnSettings,
+      /** Copies new settings into the context, and restarts the timers listed for each parameter that changed. */
+      learnSettings: applySettings,
+      /** Builds the node's behavior from its chart. */
       machine,
       /** Changes what the node knows. */
-      change: <E>(f: On<C, Partial<C>, E>): Action<E> => assign(given(f) as never),
+      change: <E>(f: On<C, Partial<C>, E>): Action<E> => assign(withArgs(f) as never),
       /** Answers the sender of the message that the transition is about. Where there is no answer, nothing is sent. */
       reply: <E>(answer: On<C, M | null, E>): Action<E> =>
         calls.send((context, cause: E) => {
@@ -166,7 +78,7 @@ export function program<
         }),
       /** Does what a plan says: for steps whose effects and changes follow from one computation. */
       carryOut<E>(this: void, planOf: On<C, Plan<C>, E>): Action<E> {
-        const plan = given(planOf);
+        const plan = withArgs(planOf);
         const action = enqueueActions(({ enqueue, ...args }) => {
           const { effects: all, next } = plan(args as never);
           for (const effect of all) enqueue(effect as never);
@@ -176,13 +88,7 @@ export function program<
         return Object.assign(action, { plan });
       },
       /** Lets a timer run again, as long as its delay says. */
-      restart: (label: keyof D & string) => ({
-        type: "restartTimer" as const,
-        params: ({ context, event }: Args<C>) => ({
-          label,
-          delay: parts.delays[label]!(context, luckOf(event), clocksOf(event)),
-        }),
-      }),
+      restart: restartTimer,
       /** Tells what has happened, in the words of the protocol's notes. */
       note: <K extends keyof N & string, E>(
         note: K,

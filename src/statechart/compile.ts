@@ -166,6 +166,8 @@ function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<bool
 /** What XState's built-in actions, plans and effects carry, each some of it. */
 interface Action {
   readonly type: string;
+  /** A sequential action, which works directly on the frame. */
+  readonly run?: Expression<void>;
   readonly params?: unknown;
   readonly plan?: Expression<Plan<object>>;
   readonly assignment?: unknown;
@@ -181,6 +183,7 @@ function expression<T, A = Frame>(given: unknown): (args: A) => T {
 }
 
 function compileAction(machine: AnyStateMachine, action: Action): Expression<void> {
+  if (action.run) return action.run;
   const { type, plan, assignment, id, delay } = action;
   if (plan)
     return (frame) => {

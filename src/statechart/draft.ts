@@ -7,8 +7,8 @@ export class Draft {
   /** The context that the draft equals. After a jump in time a node goes on from another. */
   private latest: object | null = null;
 
-  change(context: object, change: object): object {
+  change<C extends object>(context: C, change: object): C {
     if (context !== this.latest) this.fields = Object.assign({}, context);
-    return (this.latest = { ...Object.assign(this.fields, change) });
+    return (this.latest = { ...Object.assign(this.fields, change) }) as C;
   }
 }

@@ -1,11 +1,20 @@
 /** What both ways of running a statechart share: XState's interpreter (`interpret.ts`) and direct transitions (`compile.ts`). */
-import type { StateValue } from "xstate";
+import type { AnyEventObject, StateValue } from "xstate";
 import type { Behavior, Effect, EffectParams } from "../kernel/behavior.ts";
+import type { Draft } from "./draft.ts";
 
 /** A running node: where its statechart stands, and its memory. Immutable. */
 export interface Snapshot<C = unknown> {
   readonly value: StateValue;
   readonly context: C;
+}
+
+/** The step in progress, as a sequential action sees it. The action replaces `context` and appends to `effects`. */
+export interface ActionFrame<C = object> {
+  context: C;
+  readonly event: AnyEventObject;
+  readonly effects: Effect[];
+  readonly draft: Draft;
 }
 
 /** Runs a statechart one step at a time. A step that changes nothing gives back the very same snapshot. */

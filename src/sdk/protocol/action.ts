@@ -1,0 +1,184 @@
+/** Turns a sequential function into a statechart action, and writes durable fields to disk ahead of its messages. */
+import { enqueueActions } from "xstate";
+import type { Effect, Message, NodeId, Operation, ReturnParams } from "../../kernel/behavior.ts";
+import type { Luck } from "../../kernel/chance.ts";
+import type { Micros } from "../../kernel/time.ts";
+import type { Action } from "../../protocols/chart.ts";
+import { luckOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
+import type { Notes } from "../../protocols/notes.ts";
+import { Draft } from "../../statechart/draft.ts";
+import type { ActionFrame } from "../../statechart/stepper.ts";
+import type { ProtocolNode, TimerOptions } from "./node.ts";
+import { currentEvent, evaluateDelay, type Delays } from "./setup.ts";
+
+/** The parts of a protocol's definition that its actions need. */
+export interface ActionConfig<C> {
+  readonly durable: readonly (keyof C & string)[];
+  /** Whether assigning a durable field writes it even if the value is the same. */
+  readonly writeUnchanged: boolean;
+  readonly delays: Delays<C>;
+}
+
+/** A disk write that `persist` has requested. Its values are filled in when the action ends. */
+interface Write<C> {
+  readonly fields: readonly (keyof C & string)[];
+  readonly values: Record<string, unknown>;
+  /** Whether the write comes before everything that the action reveals to other nodes or to the history. */
+  readonly isAhead: boolean;
+}
+
+/** The `node` of one action. It applies each call directly to the statechart's frame. */
+class RunningNode<C extends object> implements ProtocolNode<Message, Notes, C> {
+  readonly #frame: ActionFrame<C>;
+  readonly #config: ActionConfig<C>;
+  readonly #firstEffect: number;
+  /** The context that needs no write: as the action found it, plus the changes that opted out of persistence. */
+  #clean: C;
+  #hasSent = false;
+  #writes: Write<C>[] | null = null;
+  /** The durable fields assigned so far, in order. Tracked only with `writeUnchanged`. */
+  #assigned: Set<keyof C & string> | null = null;
+
+  constructor(frame: ActionFrame<C>, config: ActionConfig<C>) {
+    this.#frame = frame;
+    this.#config = config;
+    this.#firstEffect = frame.effects.length;
+    this.#clean = frame.context;
+  }
+
+  get context(): C {
+    return this.#frame.context;
+  }
+
+  get now(): Micros {
+    return nowOf(this.#frame.event);
+  }
+
+  get monotonic(): Micros {
+    return monotonicOf(this.#frame.event);
+  }
+
+  get random(): Luck {
+    return luckOf(this.#frame.event);
+  }
+
+  assign(changes: Partial<C>, options?: { readonly persist: boolean }): void {
+    const frame = this.#frame;
+    const before = frame.context;
+    frame.context = frame.draft.change(before, changes);
+    if (options?.persist === false) {
+      // A field that an earlier `assign` modified still has to be written.
+      for (const field in changes)
+        if (before[field] === this.#clean[field])
+          this.#clean = { ...this.#clean, [field]: changes[field] };
+    } else if (this.#config.writeUnchanged) {
+      for (const field in changes)
+        if (this.#config.durable.includes(field)) (this.#assigned ??= new Set()).add(field);
+    }
+  }
+
+  send(to: NodeId | readonly NodeId[], message: Message): void {
+    this.#emitOutput(
+      typeof to === "string"
+        ? { type: "send", params: { to, message } }
+        : { type: "broadcast", params: { to, message } },
+    );
+  }
+
+  reply(message: Message): void {
+    const { from, type } = this.#frame.event;
+    if (from === undefined)
+      throw new Error(`Can't reply to "${type}", because it isn't a message. Use node.send().`);
+    this.send(from, message);
+  }
+
+  log(note: string, data?: unknown): void {
+    const about = data as Readonly<Record<string, unknown>> | undefined;
+    this.#frame.effects.push({ type: "note", params: about ? { note, about } : { note } });
+  }
+
+  setTimer(label: string, delay: Micros, { id = label, data }: TimerOptions = {}): void {
+    const event = { type: label, ...data };
+    this.#frame.effects.push({ type: "setTimer", params: { id, label, delay, event } });
+  }
+
+  cancelTimer(id: string): void {
+    this.#frame.effects.push({ type: "cancelTimer", params: { id } });
+  }
+
+  restartTimer(
+    label: string,
+    delay = evaluateDelay(this.#config.delays, label, this.#frame),
+  ): void {
+    this.#frame.effects.push({ type: "restartTimer", params: { label, delay } });
+  }
+
+  call(op: number, operation: Operation): void {
+    this.#emitOutput({ type: "call", params: { op, operation } });
+  }
+
+  return(result: ReturnParams): void {
+    this.#emitOutput({ type: "return", params: result });
+  }
+
+  persist(...named: (keyof C & string)[]): void {
+    const { durable } = this.#config;
+    const unknown = named.find((field) => !durable.includes(field));
+    if (unknown !== undefined)
+      throw new Error(`Can't persist "${unknown}". The durable fields are: ${durable.join(", ")}.`);
+    const values = {};
+    const fields = named.length > 0 ? named : durable;
+    (this.#writes ??= []).push({ fields, values, isAhead: !this.#hasSent });
+    this.#frame.effects.push({ type: "persist", params: values });
+  }
+
+  /**
+   * Completes the action's disk writes. Modified durable fields that `persist` didn't write ahead of
+   * the first message go into one more write, which is inserted before the action's first effect.
+   */
+  commit(): void {
+    const clean = this.#clean;
+    const { context, effects } = this.#frame;
+    const writes = this.#writes;
+    if (writes !== null)
+      for (const { fields, values } of writes)
+        for (const field of fields) values[field] = context[field];
+    if (context === clean) return;
+
+    const assigned = this.#assigned;
+    let params: Record<string, unknown> | null = null;
+    for (const field of assigned ?? this.#config.durable) {
+      if (assigned === null && context[field] === clean[field]) continue;
+      if (writes?.some(({ fields, isAhead }) => isAhead && fields.includes(field))) continue;
+      (params ??= {})[field] = context[field];
+    }
+    if (params !== null) effects.splice(this.#firstEffect, 0, { type: "persist", params });
+  }
+
+  #emitOutput(effect: Effect): void {
+    this.#hasSent = true;
+    this.#frame.effects.push(effect);
+  }
+}
+
+/** Creates an action that runs `body` under both the statechart compiler and XState's interpreter. */
+export function createAction<C extends object, E>(
+  config: ActionConfig<C>,
+  body: (node: ProtocolNode<Message, Notes, C>, event: E) => void,
+): Action<E> {
+  function run(frame: ActionFrame<C>): void {
+    const node = new RunningNode(frame, config);
+    // The chart's type has already checked that this action is used only for events of type `E`.
+    body(node, currentEvent(frame.event) as E);
+    node.commit();
+  }
+
+  const interpreted = enqueueActions(({ context, event, enqueue }) => {
+    const frame: ActionFrame<C> = { context: context as C, event, effects: [], draft: new Draft() };
+    run(frame);
+    for (const effect of frame.effects) enqueue(effect);
+    if (frame.context !== context) enqueue.assign(() => frame.context);
+  });
+  // The compiler calls `run` directly and skips XState's action queue.
+  return Object.assign(interpreted, { run });
+}

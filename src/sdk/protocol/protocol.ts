@@ -1,0 +1,208 @@
+/** The entry point for writing a protocol. Start with {@link protocol}. */
+import type { Behavior, Boot, Message, NodeId } from "../../kernel/behavior.ts";
+import type { Settings } from "../../kernel/settings.ts";
+import type { Action, Chart } from "../../protocols/chart.ts";
+import type { Notes } from "../../protocols/notes.ts";
+import { createAction } from "./action.ts";
+import type { ProtocolNode } from "./node.ts";
+import { setupMachine, type Delays, type Guards } from "./setup.ts";
+
+/** The fields that a context gets in addition to `durable` and `volatile`. The settings are kept up to date. */
+export interface BaseContext extends Settings {
+  readonly id: NodeId;
+  /** The other nodes of the same kind. */
+  readonly peers: readonly NodeId[];
+}
+
+/** The options that both forms of {@link protocol} accept. */
+interface CommonOptions<C, G, D> {
+  /**
+   * Conditions for transitions, as pure functions of `(context, event)`. Learners see the names in
+   * the statechart, so write them as short phrases, such as `"has majority"`.
+   */
+  readonly guards?: G & Guards<C>;
+  /**
+   * The durations of the chart's `after` timers, as pure functions of `(context, random, clocks)`
+   * that return simulated µs. A duration is evaluated each time its timer starts.
+   */
+  readonly delays?: D & Delays<C>;
+  /**
+   * By default, an action writes only the durable fields whose values changed, in the order they were
+   * declared. With this option, it writes every durable field that it assigned, in the order of assignment.
+   */
+  readonly writeUnchanged?: boolean;
+}
+
+/** Describes a context by its initial values. */
+interface InferredContext<Durable, Volatile> {
+  /** The fields that survive a crash, with their values on an empty disk. */
+  readonly durable?: Durable;
+  /** The fields that a crash resets, with their values after every boot. */
+  readonly volatile?: Volatile;
+}
+
+/** Describes a context that has a type of its own. */
+interface DeclaredContext<C> {
+  /**
+   * Returns the context at every boot. Durable fields that are on disk then replace the returned values.
+   * Fields named `rules`, `knobs`, or `settings` are kept up to date when the user changes a setting.
+   */
+  readonly initialContext: (boot: Boot) => C;
+  /** The fields that survive a crash. Each one is stored on disk under its own name. */
+  readonly durable?: readonly (keyof C & string)[];
+}
+
+/** The functions that {@link protocol} returns. Destructure the ones you need. */
+export interface Protocol<M extends Message, L extends Notes, C, G, D, In extends Message> {
+  /**
+   * Builds the node's behavior from an XState chart. The keys of `on` are message types, the names of
+   * timers started with `node.setTimer`, `command` (the user gave a client an operation), and
+   * `settings`. A guard or action that expects a different message than its key is a type error.
+   */
+  readonly machine: (chart: Omit<Chart<C, G, D, In>, "context">) => Behavior;
+
+  /**
+   * Turns a function into an action for the chart's `actions`, `entry`, or `exit`. The function must be
+   * synchronous and depend only on its arguments. Annotate `event` with the message that it handles, as
+   * in `Received<Vote>`. If the function throws, the node crashes and the trace shows the error.
+   */
+  readonly action: <E>(
+    body: (node: ProtocolNode<M, L, C, keyof D & string>, event: E) => void,
+  ) => Action<E>;
+
+  /** Shorthand for `action((node) => node.restartTimer(name))`. */
+  readonly restartTimer: (name: keyof D & string) => Action<unknown>;
+
+  /**
+   * Returns the actions that copy new settings into the context. A machine runs them by default, so you
+   * need this only to do more, such as restarting the timers whose durations depend on a parameter:
+   *
+   *     on: { settings: { actions: applySettings({ workload: ["nextRequest"] }) } }
+   */
+  readonly applySettings: (
+    timersByParameter?: Readonly<Record<string, readonly (keyof D & string)[]>>,
+  ) => Action<unknown>[];
+}
+
+type Inferred<Durable, Volatile> = BaseContext & Readonly<Durable & Volatile>;
+type None = Record<never, never>;
+
+/**
+ * Defines one kind of node. An XState chart describes its roles, guards, and timers, and its actions are
+ * plain sequential functions that use a {@link ProtocolNode}.
+ *
+ *     const { machine, action } = protocol<Message, typeof logs>()({
+ *       durable: { term: 0 },
+ *       volatile: { votes: [] as NodeId[] },
+ *       guards: { "newer term": (context, { term }: RequestVote) => term > context.term },
+ *       delays: { electionTimeout: () => 300 * MILLISECOND },
+ *     });
+ *
+ *     const grantVote = action((node, { term }: Received<RequestVote>) => {
+ *       node.assign({ term });
+ *       node.reply({ type: "Vote", term });
+ *     });
+ *
+ *     export const server = machine({
+ *       initial: "follower",
+ *       on: { RequestVote: { guard: "newer term", target: ".follower", actions: grantVote } },
+ *       states: { follower: { after: { electionTimeout: "candidate" } }, candidate: {} },
+ *     });
+ *
+ * Durable fields are restored from disk at every boot. When an action changes one, the new value is
+ * written before any message from that action or a later one is sent, wherever the `assign` appears in
+ * the function. A node therefore can't announce something and then forget it in a crash.
+ *
+ * The context consists of the `durable` fields, the `volatile` fields, and {@link BaseContext}. If the
+ * initial values depend on the node's configuration, or if other files need the context's type, pass
+ * that type as the third type argument (see the other overload).
+ *
+ * The empty `()` lets you name the message and log types while TypeScript infers everything else.
+ *
+ * @typeParam M - The union of the protocol's messages.
+ * @typeParam L - The table of events that the node can log.
+ */
+export function protocol<M extends Message, L extends Notes>(): <
+  Durable extends object = None,
+  Volatile extends object = None,
+  G extends Guards<Inferred<Durable, Volatile>> = None,
+  D extends Delays<Inferred<Durable, Volatile>> = None,
+>(
+  options: InferredContext<Durable, Volatile> & CommonOptions<Inferred<Durable, Volatile>, G, D>,
+) => Protocol<M, L, Inferred<Durable, Volatile>, G, D, M>;
+
+/**
+ * Defines one kind of node whose context has a type of its own. Everything else works as in the first
+ * overload, but the context has only the fields that `initialContext` returns.
+ *
+ *     const { machine, action } = protocol<Message, typeof logs, ServerContext>()({
+ *       initialContext: ({ id, members, settings }) => ({ ...settings, id, members, term: 0 }),
+ *       durable: ["term"],
+ *       guards: { … },
+ *     });
+ *
+ * @typeParam M - The union of the protocol's messages.
+ * @typeParam L - The table of events that the node can log.
+ * @typeParam C - The node's context.
+ * @typeParam In - The messages that the node receives, if they differ from those that it sends.
+ */
+export function protocol<
+  M extends Message,
+  L extends Notes,
+  C extends object,
+  In extends Message = M,
+>(): <G extends Guards<C> = None, D extends Delays<C> = None>(
+  options: DeclaredContext<C> & CommonOptions<C, G, D>,
+) => Protocol<M, L, C, G, D, In>;
+
+export function protocol(): unknown {
+  return define;
+}
+
+type AnyContext = Readonly<Record<string, unknown>>;
+
+function define(
+  options: (DeclaredContext<AnyContext> | InferredContext<object, object>) &
+    CommonOptions<AnyContext, None, None>,
+): Protocol<Message, Notes, AnyContext, Guards<AnyContext>, Delays<AnyContext>, Message> {
+  const { guards = {}, delays = {}, writeUnchanged = false } = options;
+  const { initialContext, durable = [] } =
+    "initialContext" in options ? options : normalize(options);
+  const { machine, restartTimer, applySettings } = setupMachine<
+    AnyContext,
+    Guards<AnyContext>,
+    Delays<AnyContext>,
+    Message
+  >(guards, delays);
+
+  function context({ input }: { readonly input: Boot }): AnyContext {
+    const restored = { ...initialContext(input) };
+    for (const field of durable) if (field in input.disk) restored[field] = input.disk[field];
+    return restored;
+  }
+
+  const config = { durable, writeUnchanged, delays };
+  return {
+    machine: (chart) => machine({ ...chart, context }),
+    action: (body) => createAction(config, body),
+    restartTimer,
+    applySettings,
+  };
+}
+
+/** Converts the first form of the options to the second. */
+function normalize({
+  durable = {},
+  volatile = {},
+}: InferredContext<object, object>): DeclaredContext<AnyContext> {
+  return {
+    initialContext: ({ id, peers, settings }) => ({
+      id,
+      peers,
+      ...settings,
+      ...volatile,
+      ...durable,
+    }),
+    durable: Object.keys(durable),
+  };
+}

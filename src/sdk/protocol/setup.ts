@@ -1,0 +1,121 @@
+/** Connects guards, delays, and settings to XState. Both `protocol()` and the older `program()` build on this. */
+import { assign, setup, type AnyEventObject } from "xstate";
+import type { Behavior, Boot, Message, Stimulus } from "../../kernel/behavior.ts";
+import type { Luck } from "../../kernel/chance.ts";
+import type { Settings } from "../../kernel/settings.ts";
+import type { Micros } from "../../kernel/time.ts";
+import type { Action, Chart } from "../../protocols/chart.ts";
+import { defineNode, luckOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
+import { effects } from "../../statechart/stepper.ts";
+
+/** Conditions for transitions, keyed by the names that learners see in the statechart. */
+export type Guards<C> = Readonly<Record<string, (context: C, event: never) => boolean>>;
+
+/** Timer durations, keyed by timer name. Each function returns simulated µs on the node's own clock. */
+export type Delays<C> = Readonly<
+  Record<string, (context: C, random: Luck, clocks: Pick<Stimulus, "monotonic" | "now">) => Micros>
+>;
+
+/** What XState passes to a guard, a delay, or an action's parameters. */
+interface Args<C> {
+  readonly context: C;
+  readonly event: AnyEventObject;
+}
+
+/** Returns the event that protocol code sees. XState's initial event lacks the clocks and the random value, so this adds them. */
+export function currentEvent(event: AnyEventObject): AnyEventObject {
+  if (event.type !== "xstate.init") return event;
+  const { now, monotonic, luck }: Boot = event["input"];
+  return { ...event, now, monotonic, luck };
+}
+
+/** Adapts a function of `(context, event)` to XState's calling convention. */
+export function withArgs<C, R>(f: (context: C, event: never) => R): (args: Args<C>) => R {
+  return ({ context, event }) => f(context, currentEvent(event) as never);
+}
+
+/**
+ * Returns the duration of the named timer, in simulated µs.
+ * @throws If `delays` has no such entry.
+ */
+export function evaluateDelay<C>(
+  delays: Delays<C>,
+  name: string,
+  { context, event }: Args<C>,
+): Micros {
+  const delay = delays[name];
+  if (!delay)
+    throw new Error(`Unknown delay "${name}". The delays are: ${Object.keys(delays).join(", ")}.`);
+  return delay(context, luckOf(event), { monotonic: monotonicOf(event), now: nowOf(event) });
+}
+
+/** The context fields that hold settings. A context can have any of them. */
+interface SettingsFields extends Partial<Settings> {
+  readonly settings?: Settings;
+}
+
+/** Returns the new value of each settings field that the context has. */
+function updatedSettings({ context, event }: Args<SettingsFields>): SettingsFields {
+  const settings: Settings = event["settings"];
+  const { rules, knobs } = settings;
+  return {
+    ...(context.rules && { rules }),
+    ...(context.knobs && { knobs }),
+    ...(context.settings && { settings }),
+  };
+}
+
+function parameterValue({ knobs, settings }: SettingsFields, id: string): string | undefined {
+  return (knobs ?? settings?.knobs)?.[id];
+}
+
+function mapValues<T, R>(record: Readonly<Record<string, T>>, f: (value: T, key: string) => R) {
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, f(value, key)]));
+}
+
+/** Registers the guards and delays with XState, and returns the functions that depend on them. */
+export function setupMachine<
+  C extends object,
+  G extends Guards<C>,
+  D extends Delays<C>,
+  In extends Message,
+>(guards: G, delays: D) {
+  // `Chart` does the type checking. XState's own types can't follow names that are only known generically.
+  const { createMachine } = setup({
+    actions: effects,
+    guards: mapValues(guards, withArgs<C, boolean>),
+    delays: mapValues(delays, (_, name) => (args: Args<C>) => evaluateDelay(delays, name, args)),
+  } as never);
+
+  function restartTimer(label: keyof D & string): Action<unknown> {
+    const params = (args: Args<C>) => ({ label, delay: evaluateDelay(delays, label, args) });
+    return { type: "restartTimer", params } as object;
+  }
+
+  function applySettings(
+    timersByParameter: Readonly<Record<string, readonly (keyof D & string)[]>> = {},
+  ): Action<unknown>[] {
+    const restarts = Object.entries(timersByParameter).flatMap(([id, timers]) =>
+      timers.map((label): object => ({
+        type: "restartTimer",
+        params: ({ context, event }: Args<C & SettingsFields>) => {
+          const next = { ...context, ...updatedSettings({ context, event }) };
+          const changed = parameterValue(next, id) !== parameterValue(context, id);
+          // No timer has an empty name, so the effect does nothing if the parameter is unchanged.
+          return {
+            label: changed ? label : "",
+            delay: evaluateDelay(delays, label, { context: next, event }),
+          };
+        },
+      })),
+    );
+    return [...restarts, assign(updatedSettings)];
+  }
+
+  function machine(chart: Chart<C, G, D, In>): Behavior {
+    const on = { settings: { actions: applySettings() }, ...chart.on };
+    return defineNode(createMachine({ ...chart, on } as never) as never);
+  }
+
+  return { machine, restartTimer, applySettings };
+}
