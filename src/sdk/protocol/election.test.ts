@@ -1,11 +1,15 @@
 /** A complete protocol written with `protocol()`: leader election with one vote per term (Ongaro & Ousterhout 2014, §5.2). */
 import { expect, test } from "vitest";
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { Behavior, NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
+import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
+import { Run } from "../../kernel/run.ts";
 import { ruleOn } from "../../kernel/settings.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
-import type { Received } from "../../protocols/machine.ts";
-import type { Note } from "../../protocols/notes.ts";
+import { bareRule, bareScenario } from "../../kernel/testing/bare.ts";
+import { MILLISECOND, SECOND } from "../../kernel/time.ts";
+import { contextOf, type MachineBehavior, type Received } from "../../protocols/machine.ts";
+import { noteIn, type Note } from "../../protocols/notes.ts";
+import { checkedByXState } from "../../statechart/testing/oracle.ts";
 import { protocol } from "./protocol.ts";
 
 type RequestVote = { readonly type: "RequestVote"; readonly term: number };
@@ -53,4 +57,87 @@ const server = machine({
   },
 });
 
-test("the election is a statechart", () => expect(server.chart?.().states).toHaveLength(3));
+const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1);
+const IDS = ["n1", "n2", "n3", "n4", "n5"];
+
+interface Options {
+  readonly rules?: Readonly<Record<string, boolean>>;
+  readonly steps?: readonly TimedIntervention[];
+  readonly behavior?: Behavior;
+}
+
+/** Starts a cluster whose links are slow enough that candidates often compete. */
+function start(seed: number, { rules = {}, steps = [], behavior = server }: Options = {}): Run {
+  const scenario = bareScenario({
+    id: "election",
+    nodes: IDS.map((id) => ({ id, kind: "server", behavior })),
+    links: () => ({ latency: { kind: "uniform", low: 10 * MILLISECOND, high: 80 * MILLISECOND } }),
+    rules: [bareRule("one-vote-per-term")],
+    presenters: {},
+  });
+  return new Run(scenario, { ...emptyScript("election", seed), rules, steps });
+}
+
+/** Plays three seconds, and returns the term of every election that was won. */
+function electedTerms(run: Run): number[] {
+  expect(run.advance(3 * SECOND)).toBeNull();
+  const events = Array.from({ length: run.world.lastEvent }, (_, i) => run.event(i + 1)!);
+  return events.flatMap((event) => noteIn<Logs>()(event, "elected")?.about.term ?? []);
+}
+
+const hasDuplicates = (terms: readonly number[]) => new Set(terms).size < terms.length;
+
+/** Restarts one node after another, each a millisecond after it crashed. */
+const restarts = Array.from({ length: 60 }, (_, i): TimedIntervention[] => {
+  const [at, node] = [(i + 1) * 40 * MILLISECOND, IDS[i % IDS.length]!];
+  return [
+    { at, what: { do: "crash", node } },
+    { at: at + MILLISECOND, what: { do: "restart", node, wiped: false } },
+  ];
+}).flat();
+
+test("no term has two leaders, with or without restarts", () => {
+  for (const seed of SEEDS) {
+    const terms = electedTerms(start(seed));
+    expect(terms.length, `seed ${seed}`).toBeGreaterThan(0);
+    expect(hasDuplicates(terms), `seed ${seed}`).toBe(false);
+    expect(hasDuplicates(electedTerms(start(seed, { steps: restarts }))), `seed ${seed}`).toBe(
+      false,
+    );
+  }
+});
+
+test("a term can have two leaders when nodes may vote twice", () => {
+  const rules = { "one-vote-per-term": false };
+  expect(SEEDS.some((seed) => hasDuplicates(electedTerms(start(seed, { rules }))))).toBe(true);
+});
+
+test("a restart keeps durable fields and resets volatile ones, and a wiped disk resets both", () => {
+  const run = start(1);
+  run.seek(SECOND);
+  const leader = run.world.nodes.find(({ mode }) => mode === "leader")!.spec.id;
+  const context = () => contextOf<{ term: number; votes: NodeId[] }>(run.world.node(leader))!;
+  const restart = (wiped: boolean) => {
+    run.act({ at: run.time, what: { do: "crash", node: leader } });
+    run.act({ at: run.time, what: { do: "restart", node: leader, wiped } });
+  };
+  const { term, votes } = context();
+  expect(term).toBeGreaterThan(0);
+  expect(votes.length).toBeGreaterThanOrEqual(3);
+
+  restart(false);
+  expect(context()).toMatchObject({ term, votes: [] });
+  expect(run.world.node(leader).disk).toEqual({ term });
+
+  restart(true);
+  expect(context()).toMatchObject({ term: 0, votes: [] });
+});
+
+test("XState's interpreter takes the same steps as the compiled chart", () => {
+  const compiled = server as MachineBehavior;
+  const behavior = { ...compiled, ...checkedByXState(compiled, compiled.machine) };
+  for (const seed of SEEDS.slice(0, 5))
+    expect(electedTerms(start(seed, { behavior, steps: restarts }))).toEqual(
+      electedTerms(start(seed, { steps: restarts })),
+    );
+});

@@ -109,9 +109,10 @@ type None = Record<never, never>;
  *       states: { follower: { after: { electionTimeout: "candidate" } }, candidate: {} },
  *     });
  *
- * Durable fields are restored from disk at every boot. When an action changes one, the new value is
- * written before any message from that action or a later one is sent, wherever the `assign` appears in
- * the function. A node therefore can't announce something and then forget it in a crash.
+ * Durable fields are restored from disk at every boot. When `node.assign` changes one, the new value is
+ * written before any message from that action or a later one is sent, wherever the call appears in the
+ * function. A node therefore can't announce something and then forget it in a crash. (XState's own
+ * `assign` action bypasses this, so don't use it.)
  *
  * The context consists of the `durable` fields, the `volatile` fields, and {@link BaseContext}. If the
  * initial values depend on the node's configuration, or if other files need the context's type, pass
