@@ -4,9 +4,10 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
+import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { program, type Started } from "../../protocols/program.ts";
+import type { Started } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 
 export interface Bulletin {
@@ -20,75 +21,66 @@ export interface Station {
   readonly peers: readonly NodeId[];
   /** Whether it sends bulletins; a board shows them. */
   readonly sends: boolean;
-  /** The last bulletin that it has sent, or the one that it shows. On disk. */
+  /** The last bulletin that it has sent, or the one that it shows. */
   readonly number: number;
 }
 
 /** Off: a board shows whatever comes. */
 export const NEWEST_ONLY = "newest-only";
 
-const { machine, change, persist, broadcast, note, restart } = program<
-  Station,
-  typeof notes,
-  Bulletin
->()({
-  guards: {
-    "sends bulletins": ({ sends }) => sends,
-    "is newer": ({ number, rules }, bulletin: Bulletin) =>
-      rules[NEWEST_ONLY] === false || bulletin.number > number,
-  },
-  delays: { nextBulletin: (_, luck) => between(luck, SECOND, 2 * SECOND) },
-});
-
-const write = persist(({ number }) => ({ number }));
-const arrival = ({ number: before }: Station, { number }: Bulletin) => ({ number, before });
-
-/** A node. `config` says whether it `sends`. */
-export const station = machine({
-  id: "station",
-  context: ({ input: { peers, settings, config, disk } }) => ({
+const { machine, action } = protocol<Bulletin, typeof notes, Station>()({
+  initialContext: ({ peers, settings, config }) => ({
     rules: settings.rules,
     peers,
     number: 0,
     ...(config as Pick<Station, "sends">),
-    ...disk,
   }),
-  entry: note("restarted", ({ number }, { input }: Started) =>
-    "number" in input.disk ? { number } : null,
-  ),
+  // Durable fields survive a crash. They are written to disk before any message is sent.
+  durable: ["number"],
+  // A board also saves a bulletin that it receives twice. Most protocols can leave this option out.
+  writeUnchanged: true,
+  guards: {
+    "sends bulletins": ({ sends }) => sends,
+    "is newer": (board, bulletin: Bulletin) =>
+      !ruleOn(board, NEWEST_ONLY) || bulletin.number > board.number,
+  },
+  delays: { nextBulletin: (_, random) => between(random, SECOND, 2 * SECOND) },
+});
+
+const sendBulletin = action((node) => {
+  const number = node.context.number + 1;
+  node.assign({ number });
+  node.send(node.context.peers, { type: "Bulletin", number });
+  node.log("sent", { number });
+  node.restartTimer("nextBulletin");
+});
+
+const show = action((node, { number }: Bulletin) => node.assign({ number }));
+
+const logArrival = (outcome: "shown" | "ignored") =>
+  action((node, { number }: Bulletin) =>
+    node.log(outcome, { number, before: node.context.number }),
+  );
+
+const logRestart = action((node, { input }: Started) => {
+  if ("number" in input.disk) node.log("restarted", { number: node.context.number });
+});
+
+/** A node. `config` says whether it `sends`. */
+export const station = machine({
+  id: "station",
+  entry: logRestart,
   initial: "board",
   states: {
     board: {
       always: { guard: "sends bulletins", target: "sender" },
       on: {
         Bulletin: [
-          {
-            guard: "is newer",
-            actions: [
-              note("shown", arrival),
-              change((_, { number }: Bulletin) => ({ number })),
-              write,
-            ],
-          },
-          { actions: note("ignored", arrival) },
+          { guard: "is newer", actions: [logArrival("shown"), show] },
+          { actions: logArrival("ignored") },
         ],
       },
     },
-    sender: {
-      after: {
-        nextBulletin: {
-          actions: [
-            change(({ number }) => ({ number: number + 1 })),
-            write,
-            broadcast(({ peers, number }) => ({
-              to: peers,
-              message: { type: "Bulletin", number },
-            })),
-            note("sent", ({ number }) => ({ number })),
-            restart("nextBulletin"),
-          ],
-        },
-      },
-    },
+    sender: { after: { nextBulletin: { actions: sendBulletin } } },
   },
 });
