@@ -11,18 +11,10 @@ import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
-import type {
-  Agreed,
-  Answer,
-  Change,
-  Join,
-  Leave,
-  Settled,
-  HashingMessage,
-  CanLeave,
-} from "./messages.ts";
+import type { Agreed, Change, Join, Leave, Settled, HashingMessage, CanLeave } from "./messages.ts";
 import type { notes } from "./en/notes.ts";
 import { NODE } from "./node-state.ts";
 import { layoutIn, sameWay } from "./placement.ts";
@@ -56,11 +48,11 @@ export interface MembershipContext {
 }
 
 type Service = MembershipContext;
+type ServiceNode = ProtocolNode<HashingMessage, typeof notes, Service>;
 type Request = Received<Join | Leave>;
 
-function wake(boot: Boot): Service {
+function initialContext(boot: Boot): Service {
   const { id, config, settings, members } = boot;
-  const { unsettled = [], agreed = {} } = boot.disk as Partial<Service>;
   return {
     id,
     config: config as MembershipConfig,
@@ -68,8 +60,8 @@ function wake(boot: Boot): Service {
     nodes: members[NODE] ?? [],
     clients: members["client"] ?? [],
     change: changeAtStart(boot),
-    unsettled,
-    agreed,
+    unsettled: [],
+    agreed: {},
     leaving: null,
   };
 }
@@ -83,36 +75,50 @@ function validateChange({ nodes, change }: Service, { type, node }: Join | Leave
   return members.length === 1 ? "without nodes there is no place for a key" : null;
 }
 
-/** The next view. */
-function changed({ change, knobs }: Service, members: readonly NodeId[]) {
-  const now = { epoch: change.now.epoch + 1, members, ...layoutIn(knobs) };
-  const next: Change = { before: change.now, now };
-  return { change: next, unsettled: concerned(next) };
+/** Starts the next view: saves it, announces it, and logs what kind of change it is. */
+function beginChange(node: ServiceNode, members: readonly NodeId[]): void {
+  const { knobs, clients } = node.context;
+  const before = node.context.change.now;
+  const now = { epoch: before.epoch + 1, members, ...layoutIn(knobs) };
+  const change: Change = { before, now };
+  const unsettled = concerned(change);
+  node.assign({ change, unsettled });
+  node.persist();
+  node.send([...unsettled, ...clients], { type: "NewView", change });
+
+  const joined = members.find((id) => !before.members.includes(id));
+  const left = before.members.find((id) => !members.includes(id));
+  node.log(joined ? "joins" : left ? "leaves" : "placed-anew", {
+    node: joined ?? left ?? "",
+    members: members.length,
+    placement: now.placement,
+    epoch: now.epoch,
+  });
 }
 
-/** What a client has asked for. */
-function asked(service: Service, message: Request): Partial<Service> {
-  // Of a node that is to leave, it is the node that is heard now.
-  const { type, op, node, from } = service.leaving ?? message;
-  const { members } = service.change.now;
-  const next = changed(
-    service,
-    type === "Join" ? [...members, node] : members.filter((each) => each !== node),
+/** Makes the change that a client requested. The client gets its answer once every node has settled. */
+function grant(node: ServiceNode, { type, op, node: subject, from }: Request): void {
+  const { members, epoch } = node.context.change.now;
+  const answer: Agreed = { type: "Agreed", op, epoch: epoch + 1 };
+  node.assign({ agreed: { ...node.context.agreed, [from]: answer }, leaving: null });
+  beginChange(
+    node,
+    type === "Join" ? [...members, subject] : members.filter((id) => id !== subject),
   );
-  const answer: Agreed = { type: "Agreed", op, epoch: next.change.now.epoch };
-  return { ...next, agreed: { ...service.agreed, [from]: answer }, leaving: null };
 }
 
 /** The last to have joined leaves if there are more than at the start; else the first that stands by joins. */
-function churned(service: Service): Partial<Service> {
-  const { members } = service.change.now;
-  const spare = service.nodes.find((each) => !members.includes(each));
-  return members.length > service.config.members.length || spare === undefined
-    ? changed(service, members.slice(0, -1))
-    : changed(service, [...members, spare]);
+function churn(node: ServiceNode): void {
+  const { nodes, change, config } = node.context;
+  const { members } = change.now;
+  const spare = nodes.find((id) => !members.includes(id));
+  const shrinks = members.length > config.members.length || spare === undefined;
+  beginChange(node, shrinks ? members.slice(0, -1) : [...members, spare]);
 }
 
-const kit = program<Service, typeof notes, HashingMessage>()({
+const { machine, action } = protocol<HashingMessage, typeof notes, Service>()({
+  initialContext,
+  durable: ["change", "unsettled", "agreed"],
   guards: {
     "made before": ({ agreed }, { from, op }: Request) => agreed[from]?.op === op,
     "under way": ({ agreed, change }, { from, op }: Request) =>
@@ -132,107 +138,73 @@ const kit = program<Service, typeof notes, HashingMessage>()({
     churnTime: ({ config }, luck) => between(luck, config.churnLow, config.churnHigh),
   },
 });
-const { change, note, send } = kit;
 
-const persist = kit.persist(({ change: now, unsettled, agreed }) => ({
-  change: now,
-  unsettled,
-  agreed,
-}));
+const saveRecord = action((node) => node.persist());
+const changePlacement = action((node) => beginChange(node, node.context.change.now.members));
 
-/** Tells the view to these. */
-const announce = (to: (service: Service) => readonly NodeId[]) =>
-  kit.broadcast((service) => ({
-    to: to(service),
-    message: { type: "NewView", change: service.change },
-  }));
-const announceAgain = announce(({ unsettled }) => unsettled);
-
-/** Tells which kind of change has begun. */
-const noteChange = (["joins", "leaves", "placed-anew"] as const).map((kind) =>
-  note(kind, ({ change: { before, now } }) => {
-    const came = now.members.find((each) => !before!.members.includes(each));
-    const went = before!.members.find((each) => !now.members.includes(each));
-    if (kind !== (came ? "joins" : went ? "leaves" : "placed-anew")) return null;
-    const { members, placement, epoch } = now;
-    return { node: came ?? went ?? "", members: members.length, placement, epoch };
-  }),
-);
-
-/** A change begins: it is on disk, then everybody hears of it. */
-const begin = <E>(next: (service: Service, message: E) => Partial<Service>) => ({
-  target: "changing",
-  actions: [
-    change(next),
-    persist,
-    announce(({ unsettled, clients }) => [...unsettled, ...clients]),
-    ...noteChange,
-  ],
+const announceAgain = action((node) => {
+  const { unsettled, change } = node.context;
+  node.send(unsettled, { type: "NewView", change });
 });
 
-const answer = (what: (service: Service, request: Request) => Answer) =>
-  send((service, request: Request) => ({ to: request.from, message: what(service, request) }));
+/** Checks that a node is reachable before it leaves, because no other node has its keys. */
+const askToLeave = action((node, leaving: Received<Leave>) => {
+  node.assign({ leaving });
+  node.send(leaving.node, { type: "CanYouLeave", epoch: node.context.change.now.epoch });
+});
 
-/** To the client that has asked for the change, once all have settled. */
-const answerAsked = kit.sendEach(({ change: { now }, agreed, unsettled }) =>
-  Object.entries(agreed)
-    .filter(([, { epoch }]) => unsettled.length === 0 && epoch === now.epoch)
-    .map(([to, message]) => ({ to, message })),
-);
+const grantLeave = action((node) => grant(node, node.context.leaving!));
+
+const refuseLeave = action((node) => {
+  const { from, op, node: subject } = node.context.leaving!;
+  const reason = `${subject} does not answer, and only it has its keys`;
+  node.send(from, { type: "Refused", op, reason });
+  node.assign({ leaving: null });
+});
+
+/** Records that a node has moved its keys. After the last one, answers the client that requested the change. */
+const countSettled = action((node, { from, epoch }: Received<Settled>) => {
+  const unsettled = node.context.unsettled.filter((id) => id !== from);
+  node.assign({ unsettled });
+  if (unsettled.length > 0) return;
+  node.log("all-settled", { epoch });
+  for (const [client, answer] of Object.entries(node.context.agreed))
+    if (answer.epoch === epoch) node.send(client, answer);
+});
 
 /** The answer may have been lost. */
 const again = {
   guard: "made before",
-  actions: answer(({ agreed }, { from }) => agreed[from]!),
+  actions: action((node, { from }: Request) => node.reply(node.context.agreed[from]!)),
 } as const;
 
 const refuse = {
   guard: "cannot be",
-  actions: answer((service, request) => ({
-    type: "Refused",
-    op: request.op,
-    reason: validateChange(service, request)!,
-  })),
+  actions: action((node, request: Request) =>
+    node.reply({ type: "Refused", op: request.op, reason: validateChange(node.context, request)! }),
+  ),
 } as const;
 
-const busy = { actions: answer((_, { op }) => ({ type: "Busy", op })) };
+const busy = { actions: action((node, { op }: Request) => node.reply({ type: "Busy", op })) };
 
 /** The membership service. `config` of its node is {@link MembershipConfig}. */
-export const membershipNode = kit.machine({
+export const membershipNode = machine({
   id: "membership",
-  context: ({ input }) => wake(input),
-  entry: [persist, announceAgain],
+  entry: [saveRecord, announceAgain],
   initial: "settled",
   states: {
     settled: {
       always: [
         { guard: "some have not settled", target: "changing" },
-        {
-          guard: "is to be placed otherwise",
-          ...begin((service) => changed(service, service.change.now.members)),
-        },
+        { guard: "is to be placed otherwise", target: "changing", actions: changePlacement },
       ],
       on: {
-        Join: [again, refuse, begin(asked)],
-        Leave: [
-          again,
-          refuse,
-          // A node that does not answer cannot hand over its keys, and nobody else has them.
-          {
-            target: "asking",
-            actions: [
-              change((_, leaving) => ({ leaving })),
-              send(({ change: { now } }, { node }: Leave) => ({
-                to: node,
-                message: { type: "CanYouLeave", epoch: now.epoch },
-              })),
-            ],
-          },
-        ],
+        Join: [again, refuse, { target: "changing", actions: action(grant) }],
+        Leave: [again, refuse, { target: "asking", actions: askToLeave }],
       },
       after: {
         churnTime: [
-          { guard: "comes and goes", ...begin(churned) },
+          { guard: "comes and goes", target: "changing", actions: action(churn) },
           { target: "settled", reenter: true },
         ],
       },
@@ -241,40 +213,16 @@ export const membershipNode = kit.machine({
       on: {
         Join: [again, busy],
         Leave: [again, busy],
-        CanLeave: { guard: "can leave", ...begin(asked) },
+        CanLeave: { guard: "can leave", target: "changing", actions: grantLeave },
       },
-      after: {
-        announceInterval: {
-          target: "settled",
-          actions: [
-            send(({ leaving }) => {
-              const { from, op, node } = leaving!;
-              const reason = `${node} does not answer, and only it has its keys`;
-              return { to: from, message: { type: "Refused", op, reason } };
-            }),
-            change(() => ({ leaving: null })),
-          ],
-        },
-      },
+      after: { announceInterval: { target: "settled", actions: refuseLeave } },
     },
     changing: {
       always: { guard: "all have settled", target: "settled" },
       on: {
         Join: [{ guard: "under way" }, again, busy],
         Leave: [{ guard: "under way" }, again, busy],
-        Settled: {
-          guard: "of this view",
-          actions: [
-            change(({ unsettled }, { from }) => ({
-              unsettled: unsettled.filter((each) => each !== from),
-            })),
-            kit.persist(({ unsettled }) => ({ unsettled })),
-            note("all-settled", ({ change: { now }, unsettled }) =>
-              unsettled.length === 0 ? { epoch: now.epoch } : null,
-            ),
-            answerAsked,
-          ],
-        },
+        Settled: { guard: "of this view", actions: countSettled },
       },
       after: {
         announceInterval: { target: "changing", reenter: true, actions: announceAgain },

@@ -1,11 +1,11 @@
 /**
- * What a node keeps, and what it does with views, keys and those who ask for them: pure functions. Of each key exactly one node may answer
+ * What a node keeps, and what it does with views, keys and those who ask for them. Of each key exactly one node may answer
  * at any time. The old node answers until it knows the new view; from then on it sends, and the new node answers once it has received.
  */
-import type { Boot, Disk, Effect, EffectParams, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
+import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
+import { ruleOn, type Settings } from "../../kernel/settings.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import type { Received as Delivered } from "../machine.ts";
-import type { Noted } from "../notes.ts";
 import type {
   Answer,
   Change,
@@ -20,7 +20,6 @@ import type {
 import type { notes } from "./en/notes.ts";
 import { tableOf, type Table } from "./placement.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
-import type { Params } from "../program.ts";
 
 /** A new node answers only for what it has received. */
 export const HANDOFF = "handoff";
@@ -40,11 +39,13 @@ export interface NodeConfig extends ServiceConfig {
 
 type Keys = Readonly<Record<string, Stored>>;
 
-/** All of it but the rules is on disk. */
+/** Everything from `load` on is durable. */
 export interface NodeContext {
   readonly id: NodeId;
   readonly config: NodeConfig;
   readonly rules: Settings["rules"];
+  /** Whether the node still has to load its share of the initial data set. */
+  readonly load: boolean;
   readonly change: Change;
   readonly keys: Keys;
   /** From whom keys are to come. */
@@ -56,38 +57,27 @@ export interface NodeContext {
 /** What a disk holds from the factory on: a data set that is to be loaded at the first start. */
 export const UNLOADED: Disk = { load: true };
 
-/** What a message makes a node do: write to its disk first, then send, then note. */
-export interface Reaction {
-  readonly next?: Partial<NodeContext>;
-  readonly persist?: Disk;
-  readonly sends?: Params<HashingMessage>["sendEach"];
-  readonly note?: Noted<typeof notes> | null;
-}
+type StorageNode = ProtocolNode<HashingMessage, typeof notes, NodeContext>;
 
-/** The same as effects, in order. */
-export function effectsOf({ persist, sends = [], note }: Reaction): readonly Effect[] {
-  return [
-    ...(persist ? [{ type: "persist", params: persist } as const] : []),
-    { type: "sendEach", params: sends },
-    ...(note ? [{ type: "note", params: note as EffectParams["note"] } as const] : []),
-  ];
-}
-
-/** The view, the keys and what is under way as they are after a start. */
-export function wake(boot: Boot): NodeContext {
-  const { id, settings } = boot;
-  const config = boot.config as NodeConfig;
-  const change = changeAtStart(boot);
-  const disk = boot.disk as Partial<NodeContext> & { readonly load?: boolean };
+/** Returns the context of a node with an empty disk. */
+export function initialContext(boot: Boot): NodeContext {
   return {
-    id,
-    config,
-    rules: settings.rules,
-    change,
-    keys: disk.load ? loaded(tableOf(change.now, config.keys), id) : (disk.keys ?? {}),
-    awaiting: disk.awaiting ?? [],
-    sending: disk.sending ?? {},
+    id: boot.id,
+    config: boot.config as NodeConfig,
+    rules: boot.settings.rules,
+    load: false,
+    change: changeAtStart(boot),
+    keys: {},
+    awaiting: [],
+    sending: {},
   };
+}
+
+/** Loads the node's share of the data set at its first boot, and saves its record at every boot. */
+export function start(node: StorageNode): void {
+  const { id, load, change, config } = node.context;
+  if (load) node.assign({ load: false, keys: loaded(tableOf(change.now, config.keys), id) });
+  node.persist();
 }
 
 /** The part of the data set that belongs to a node, each key with the value that it begins with. */
@@ -101,11 +91,6 @@ function loaded(table: Table, id: NodeId): Keys {
 /** What is stored under a key at the start. */
 export function firstValue(key: string): string {
   return `${key}.0`;
-}
-
-/** What its disk holds. */
-export function diskOf({ change, keys, awaiting, sending }: NodeContext): Disk {
-  return { load: false, change, keys, awaiting, sending };
 }
 
 export function isMember({ change, id }: NodeContext): boolean {
@@ -132,10 +117,17 @@ function ownerOf({ now }: Change, { keys }: ServiceConfig, key: string): NodeId 
 
 // ── Views ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
+/** The keys that a new view moves away from a node, by recipient. */
+type Leaving = Readonly<Record<NodeId, readonly string[]>>;
+
 /** A view comes: what belongs elsewhere now is sent there. Known views change nothing. */
-export function adopt(context: NodeContext, { change }: { readonly change: Change }): Reaction {
-  if (!isNewer(change, context.change)) return {};
-  const { id, config, rules } = context;
+export function adopt(node: StorageNode, { change }: { readonly change: Change }): void {
+  if (isNewer(change, node.context.change)) logMoves(node, switchView(node, change));
+}
+
+/** Switches to a newer view, saves the node's whole record, and sends each departing key to its new owner. */
+function switchView(node: StorageNode, change: Change): Leaving {
+  const { id, config, keys } = node.context;
   const table = tableOf(change.now, config.keys);
   const before = change.before === null ? null : tableOf(change.before, config.keys);
   const awaiting = new Set<NodeId>();
@@ -144,33 +136,24 @@ export function adopt(context: NodeContext, { change }: { readonly change: Chang
     if (owner === id && from !== id) awaiting.add(from);
   }
   const leaving: Record<NodeId, string[]> = {};
-  for (const key of Object.keys(context.keys)) {
+  for (const key of Object.keys(keys)) {
     const owner = table[key];
     if (owner !== undefined && owner !== id) (leaving[owner] ??= []).push(key);
   }
-  const gone = Object.values(leaving).flat();
-  const keeps = rules[KEEP_UNTIL_RECEIVED] !== false;
-  const next: NodeContext = {
-    ...context,
-    change,
-    awaiting: [...awaiting],
-    sending: keeps ? leaving : {},
-    keys: keeps ? context.keys : without(context.keys, gone),
-  };
-  return {
-    next,
-    persist: diskOf(next),
-    sends: Object.entries(leaving).map(([to, keys]) => ({
-      to,
-      message: transfer(change, context.keys, keys),
-    })),
-    note:
-      gone.length > 0
-        ? { note: "gives", about: { keys: gone.length, to: Object.keys(leaving), keeps } }
-        : awaiting.size > 0
-          ? { note: "waits", about: { from: [...awaiting] } }
-          : null,
-  };
+  node.assign({ change, awaiting: [...awaiting] });
+  if (ruleOn(node.context, KEEP_UNTIL_RECEIVED)) node.assign({ sending: leaving });
+  else node.assign({ sending: {}, keys: without(keys, Object.values(leaving).flat()) });
+  node.persist();
+  for (const [to, which] of Object.entries(leaving)) node.send(to, transfer(change, keys, which));
+  return leaving;
+}
+
+function logMoves(node: StorageNode, leaving: Leaving): void {
+  const { awaiting } = node.context;
+  const keys = Object.values(leaving).flat().length;
+  const keeps = ruleOn(node.context, KEEP_UNTIL_RECEIVED);
+  if (keys > 0) node.log("gives", { keys, to: Object.keys(leaving), keeps });
+  else if (awaiting.length > 0) node.log("waits", { from: awaiting });
 }
 
 function transfer(change: Change, keys: Keys, which: readonly string[]): Transfer {
@@ -189,55 +172,47 @@ function without(keys: Keys, which: readonly string[]): Keys {
 // ── Keys on their way ─────────────────────────────────────────────────────────────────────────────────────────
 
 /** Keys come. They are on disk before it says so; a node that has a newer version of one keeps that. */
-export function take(context: NodeContext, { change, keys, from }: Delivered<Transfer>): Reaction {
-  const adopted = adopt(context, { change });
-  const at = { ...context, ...adopted.next };
+export function take(node: StorageNode, { change, keys, from }: Delivered<Transfer>): void {
+  const leaving = isNewer(change, node.context.change) ? switchView(node, change) : null;
   const { epoch } = change.now;
-  const received: Received = { type: "Received", epoch };
-  const sends = [...(adopted.sends ?? []), { to: from, message: received }];
-  // Late copies of what came long ago: their sender may forget them.
-  if (epoch !== at.change.now.epoch || !at.awaiting.includes(from)) return { ...adopted, sends };
-  const merged: Record<string, Stored> = { ...at.keys };
-  for (const each of keys)
-    if ((merged[each.key]?.version ?? 0) < each.version) merged[each.key] = each;
-  const next = { ...at, keys: merged, awaiting: at.awaiting.filter((each) => each !== from) };
-  const about = { keys: keys.length, from, left: next.awaiting.length };
-  return { next, persist: diskOf(next), sends, note: { note: "received", about } };
+  if (epoch !== node.context.change.now.epoch || !node.context.awaiting.includes(from)) {
+    // Late copies of what came long ago: their sender may forget them.
+    node.reply({ type: "Received", epoch });
+    if (leaving) logMoves(node, leaving);
+    return;
+  }
+  const merged: Record<string, Stored> = { ...node.context.keys };
+  for (const stored of keys)
+    if ((merged[stored.key]?.version ?? 0) < stored.version) merged[stored.key] = stored;
+  const awaiting = node.context.awaiting.filter((sender) => sender !== from);
+  node.assign({ keys: merged, awaiting });
+  // If the view has just switched, that write already includes these keys.
+  if (!leaving) node.persist();
+  node.reply({ type: "Received", epoch });
+  node.log("received", { keys: keys.length, from, left: awaiting.length });
 }
 
 /** The new node has them: the old one forgets them. */
-export function forget(context: NodeContext, { epoch, from }: Delivered<Received>): Reaction {
-  const gone = context.sending[from];
-  if (gone === undefined || epoch !== context.change.now.epoch) return {};
-  const { [from]: _, ...sending } = context.sending;
-  const next = { ...context, sending, keys: without(context.keys, gone) };
-  const about = { keys: gone.length, to: from };
-  return { next, persist: diskOf(next), note: { note: "forgets", about } };
+export function forget(node: StorageNode, { epoch, from }: Delivered<Received>): void {
+  const { [from]: gone, ...sending } = node.context.sending;
+  if (gone === undefined || epoch !== node.context.change.now.epoch) return;
+  node.assign({ sending, keys: without(node.context.keys, gone) });
+  node.persist();
+  node.log("forgets", { keys: gone.length, to: from });
 }
 
 /** Somebody waits for keys: they are sent again, or it hears that there are none left for it. */
-export function sendAgain(context: NodeContext, { change, from }: Delivered<Fetch>): Reaction {
-  if (isNewer(change, context.change)) return adopt(context, { change });
-  if (change.now.epoch !== context.change.now.epoch) return {};
-  const message = transfer(context.change, context.keys, context.sending[from] ?? []);
-  return { sends: [{ to: from, message }] };
+export function sendAgain(node: StorageNode, fetch: Delivered<Fetch>): void {
+  const { change, keys, sending } = node.context;
+  if (fetch.change.now.epoch !== change.now.epoch) adopt(node, fetch);
+  else node.reply(transfer(change, keys, sending[fetch.from] ?? []));
 }
 
 /** It has waited for a while: it asks for what is to come, and sends again what is not known to be there. */
-export function remind({
-  change,
-  keys,
-  awaiting,
-  sending,
-}: NodeContext): Params<HashingMessage>["sendEach"] {
-  const message: Fetch = { type: "Fetch", change };
-  return [
-    ...awaiting.map((to) => ({ to, message })),
-    ...Object.entries(sending).map(([to, which]) => ({
-      to,
-      message: transfer(change, keys, which),
-    })),
-  ];
+export function remind(node: StorageNode): void {
+  const { change, keys, awaiting, sending } = node.context;
+  node.send(awaiting, { type: "Fetch", change });
+  for (const [to, which] of Object.entries(sending)) node.send(to, transfer(change, keys, which));
 }
 
 // ── Who asks ──────────────────────────────────────────────────────────────────────────────────────────────────
@@ -256,40 +231,39 @@ function refusal(context: NodeContext, { op, key, epoch }: Get | Put): Answer | 
     : null;
 }
 
-/** Answers a request, or says why not yet. */
-const answering =
-  <M extends Get | Put>(answer: (context: NodeContext, request: Delivered<M>) => Reaction) =>
-  (context: NodeContext, request: Delivered<M>): Reaction => {
-    const message = refusal(context, request);
-    if (!message) return answer(context, request);
-    const note = message.type === "Moved" ? "old-view" : "still-moving";
-    return { sends: [{ to: request.from, message }], note: { note } };
-  };
+/** Tells the client why its request can't be served yet, if that is so. Returns whether the request was rejected. */
+function rejectIfUnready(node: StorageNode, request: Get | Put): boolean {
+  const rejection = refusal(node.context, request);
+  if (!rejection) return false;
+  node.reply(rejection);
+  node.log(rejection.type === "Moved" ? "old-view" : "still-moving");
+  return true;
+}
 
 /** A lookup. */
-export const look = answering<Get>(({ keys }, { op, key, from }) => {
-  const stored = keys[key];
-  const message: Answer = stored
-    ? { type: "Hit", op, value: stored.value, version: stored.version }
-    : { type: "Miss", op };
-  return {
-    sends: [{ to: from, message }],
-    note: stored ? null : { note: "has-none", about: { key } },
-  };
-});
+export function look(node: StorageNode, request: Get): void {
+  if (rejectIfUnready(node, request)) return;
+  const { op, key } = request;
+  const stored = node.context.keys[key];
+  if (stored) return node.reply({ type: "Hit", op, value: stored.value, version: stored.version });
+  node.reply({ type: "Miss", op });
+  node.log("has-none", { key });
+}
 
 /** A write. One that has taken effect already is answered again. */
-export const store = answering<Put>((context, { op, key, value, from }) => {
-  const before = context.keys[key];
+export function store(node: StorageNode, request: Delivered<Put>): void {
+  if (rejectIfUnready(node, request)) return;
+  const { op, key, value, from } = request;
+  const { id, keys } = node.context;
+  const before = keys[key];
   const last = before?.seen[from] ?? 0;
   // A late copy of an older one: its client has long gone on.
-  if (last > op) return {};
+  if (last > op) return;
   const version = (before?.version ?? 0) + (last === op ? 0 : 1);
-  const done: Answer = { type: "Done", op, version };
-  const sends = [{ to: from, message: done }];
-  if (last === op) return { sends };
-  const seen = { ...before?.seen, [from]: op };
-  const stored: Stored = { key, value, version, seen, first: before?.first ?? context.id };
-  const keys = { ...context.keys, [key]: stored };
-  return { next: { keys }, persist: { keys }, sends };
-});
+  if (last < op) {
+    const seen = { ...before?.seen, [from]: op };
+    const stored: Stored = { key, value, version, seen, first: before?.first ?? id };
+    node.assign({ keys: { ...keys, [key]: stored } });
+  }
+  node.reply({ type: "Done", op, version });
+}

@@ -8,13 +8,15 @@
  *
  * There is one copy of each key and no replica, so a node that is down takes its keys along until it restarts.
  */
-import { program } from "../program.ts";
-import type { HashingMessage } from "./messages.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
+import type { CanYouLeave, HashingMessage } from "./messages.ts";
 import type { notes } from "./en/notes.ts";
 import * as state from "./node-state.ts";
-import { isMember, isMoving, type NodeContext, type Reaction } from "./node-state.ts";
+import { isMember, isMoving, type NodeContext } from "./node-state.ts";
 
-const kit = program<NodeContext, typeof notes, HashingMessage>()({
+const { machine, action } = protocol<HashingMessage, typeof notes, NodeContext>()({
+  initialContext: state.initialContext,
+  durable: ["load", "change", "keys", "awaiting", "sending"],
   guards: {
     "keys are moving": isMoving,
     "belongs to it": (node) => !isMoving(node) && isMember(node),
@@ -23,21 +25,16 @@ const kit = program<NodeContext, typeof notes, HashingMessage>()({
   delays: { resendInterval: ({ config }) => config.resend },
 });
 
-const react = <M>(to: (node: NodeContext, message: M) => Reaction) =>
-  kit.carryOut((node, message: M) => {
-    const reaction = to(node, message);
-    return { next: reaction.next ?? {}, effects: state.effectsOf(reaction) };
-  });
+const agreeToLeave = action((node, { epoch }: CanYouLeave) =>
+  node.reply({ type: "CanLeave", epoch }),
+);
 
 /** A node that knows the view and is settled says so again: the first time it may not have been heard. */
-const sendSettled = kit.send((node) =>
-  isMoving(node)
-    ? null
-    : {
-        to: node.config.membership,
-        message: { type: "Settled", epoch: node.change.now.epoch },
-      },
-);
+const sendSettled = action((node) => {
+  const { config, change } = node.context;
+  if (!isMoving(node.context))
+    node.send(config.membership, { type: "Settled", epoch: change.now.epoch });
+});
 
 const [toMoving, toSettled, toSpare] = [
   { guard: "keys are moving", target: "moving" },
@@ -46,20 +43,17 @@ const [toMoving, toSettled, toSpare] = [
 ] as const;
 
 /** A node. `config` of its spec is `NodeConfig`; its disk at the first start is `UNLOADED`. */
-export const hashNode = kit.machine({
+export const hashNode = machine({
   id: "node",
-  context: ({ input }) => state.wake(input),
-  entry: kit.persist(state.diskOf),
+  entry: action(state.start),
   on: {
-    CanYouLeave: {
-      actions: kit.reply((_, { epoch }) => ({ type: "CanLeave", epoch })),
-    },
-    Get: { actions: react(state.look) },
-    Put: { actions: react(state.store) },
-    NewView: { actions: [react(state.adopt), sendSettled] },
-    Transfer: { actions: [react(state.take), sendSettled] },
-    Received: { actions: [react(state.forget), sendSettled] },
-    Fetch: { actions: react(state.sendAgain) },
+    CanYouLeave: { actions: agreeToLeave },
+    Get: { actions: action(state.look) },
+    Put: { actions: action(state.store) },
+    NewView: { actions: [action(state.adopt), sendSettled] },
+    Transfer: { actions: [action(state.take), sendSettled] },
+    Received: { actions: [action(state.forget), sendSettled] },
+    Fetch: { actions: action(state.sendAgain) },
   },
   initial: "settled",
   states: {
@@ -67,7 +61,7 @@ export const hashNode = kit.machine({
     moving: {
       always: [toSettled, toSpare],
       after: {
-        resendInterval: { target: "moving", reenter: true, actions: kit.sendEach(state.remind) },
+        resendInterval: { target: "moving", reenter: true, actions: action(state.remind) },
       },
     },
     spare: { always: [toMoving, toSettled] },

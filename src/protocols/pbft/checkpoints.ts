@@ -1,33 +1,41 @@
 /** Garbage collection (§4.3): a state that 2f + 1 replicas have signed takes the place of the log before it. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { checkpointText, sign, stateDigest, type Checkpoint, type Stable } from "./messages.ts";
-import { above, believes, isInWindow, quorumOf, signersOf, type Replica } from "./state.ts";
-import type { Step } from "./step.ts";
+import {
+  above,
+  believes,
+  isInWindow,
+  multicast,
+  quorumOf,
+  signersOf,
+  type Replica,
+  type ReplicaNode,
+} from "./state.ts";
 
 export function ownCheckpoint({ id, checkpoints }: Replica, seq: number): Checkpoint {
   const digest = stateDigest(checkpoints[seq]!);
   return { type: "Checkpoint", seq, digest, signature: sign(id, checkpointText(seq, digest)) };
 }
 
-export function takeCheckpoint(step: Step): void {
-  const { checkpoints, executed, service } = step.replica;
-  step.write({ checkpoints: { ...checkpoints, [executed]: service } });
-  step.multicast(ownCheckpoint(step.replica, executed));
-  stabilise(step, executed);
+export function takeCheckpoint(node: ReplicaNode): void {
+  const { checkpoints, executed, service } = node.context;
+  node.assign({ checkpoints: { ...checkpoints, [executed]: service } });
+  multicast(node, ownCheckpoint(node.context, executed));
+  stabilise(node, executed);
 }
 
-export function countCheckpoint(step: Step, from: NodeId, vote: Checkpoint): void {
-  const { replica } = step;
+export function countCheckpoint(node: ReplicaNode, from: NodeId, vote: Checkpoint): void {
+  const replica = node.context;
   const { type, seq, digest, signature } = vote;
   if (!isInWindow(replica, seq)) return;
   if (!believes(replica, from, checkpointText(seq, digest), signature)) return;
   const ofSeq = { ...replica.checkpointVotes[seq], [from]: { type, seq, digest, signature } };
-  step.change({ checkpointVotes: { ...replica.checkpointVotes, [seq]: ofSeq } });
-  stabilise(step, seq);
+  node.assign({ checkpointVotes: { ...replica.checkpointVotes, [seq]: ofSeq } });
+  stabilise(node, seq);
 }
 
-function stabilise(step: Step, seq: number): void {
-  const { replica } = step;
+function stabilise(node: ReplicaNode, seq: number): void {
+  const replica = node.context;
   const service = replica.checkpoints[seq];
   if (!service) return;
   const own = ownCheckpoint(replica, seq);
@@ -35,7 +43,7 @@ function stabilise(step: Step, seq: number): void {
     .filter(([, { digest }]) => digest === own.digest)
     .map(([id, { signature }]) => [id, signature] as const);
   if (alike.length >= quorumOf(replica))
-    adopt(step, { seq, service, signatures: Object.fromEntries(alike) });
+    adopt(node, { seq, service, signatures: Object.fromEntries(alike) });
 }
 
 /** Whether 2f + 1 replicas have signed this very state. The state at the start needs no proof. */
@@ -46,22 +54,20 @@ export function isProven(replica: Replica, { seq, service, signatures }: Stable)
 }
 
 /** Discards all up to a stable checkpoint. A replica that has not come so far takes its state. */
-export function adopt(step: Step, stable: Stable): void {
-  const { replica } = step;
+export function adopt(node: ReplicaNode, stable: Stable): void {
+  const replica = node.context;
   const { seq, service } = stable;
   if (seq <= replica.stable.seq) return;
   const isBehind = replica.executed < seq;
-  step.write({
+  node.assign({
     stable,
     log: above(replica.log, seq),
     prepared: above(replica.prepared, seq),
     checkpoints: above(replica.checkpoints, seq),
     done: above(replica.done, seq),
     ...(isBehind && { executed: seq, service }),
-  });
-  step.change({
     votes: { Prepare: above(replica.votes.Prepare, seq), Commit: above(replica.votes.Commit, seq) },
     checkpointVotes: above(replica.checkpointVotes, seq),
   });
-  step.tell(isBehind ? "transferred" : "stable", { seq });
+  node.log(isBehind ? "transferred" : "stable", { seq });
 }

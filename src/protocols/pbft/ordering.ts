@@ -11,13 +11,14 @@ import {
   isChanging,
   isInWindow,
   isPrimary,
+  multicast,
   PREPARE_QUORUM,
   primaryOf,
   quorumOf,
   type Replica,
+  type ReplicaNode,
   type Slot,
 } from "./state.ts";
-import type { Step } from "./step.ts";
 
 /** Whether the client has signed it. */
 export const isAuthentic = (replica: Replica, request: Request | null): boolean =>
@@ -30,55 +31,58 @@ export const isPending = ({ pending }: Replica, { client, op }: Request): boolea
   pending.some((other) => other.client === client && other.op >= op);
 
 /** From now on it waits for this request to be executed. */
-export function awaitRequest(step: Step, request: Request): void {
-  const { replica } = step;
+export function awaitRequest(node: ReplicaNode, request: Request): void {
+  const replica = node.context;
   if (isExecuted(replica, request) || isPending(replica, request)) return;
   const { type, client, op, operation, signature } = request;
   const others = replica.pending.filter((other) => other.client !== client);
-  step.change({ pending: [...others, { type, client, op, operation, signature }] });
+  node.assign({ pending: [...others, { type, client, op, operation, signature }] });
 }
 
 /** The primary gives each waiting request the next sequence number. */
-export function assign(step: Step): void {
-  const { replica } = step;
-  if (!isPrimary(replica)) return;
-  for (const request of replica.pending) {
+export function assignSequenceNumbers(node: ReplicaNode): void {
+  if (!isPrimary(node.context)) return;
+  for (const request of node.context.pending) {
+    const replica = node.context;
     if (replica.held.includes(request.client)) continue;
     const [slots, digest] = [Object.values(replica.log), digestOf(request)];
     const seq = (slots.at(-1)?.prePrepare.seq ?? replica.stable.seq) + 1;
     if (!isInWindow(replica, seq) || slots.some((slot) => slot.digest === digest)) continue;
     const prePrepare = prePrepareOf(replica.id, { view: replica.view, seq, request });
-    step.tell("assigned", { seq, request: nameOf(digest) });
-    step.multicast(prePrepare);
-    accept(step, prePrepare);
+    node.log("assigned", { seq, request: nameOf(digest) });
+    multicast(node, prePrepare);
+    accept(node, prePrepare);
   }
 }
 
 /** The pre-prepare goes into the log, and a backup tells all the others. */
-export function accept(step: Step, { type, view, seq, request, signature }: PrePrepare): void {
-  const { replica } = step;
+export function accept(
+  node: ReplicaNode,
+  { type, view, seq, request, signature }: PrePrepare,
+): void {
+  const replica = node.context;
   const prePrepare = { type, view, seq, request, signature };
   const slot: Slot = { prePrepare, digest: digestOf(request), phase: "pre-prepared" };
-  step.write({ log: { ...replica.log, [seq]: slot } });
-  if (request) awaitRequest(step, request);
-  if (!isPrimary(replica)) step.multicast(ownVote(replica, "Prepare", slot));
-  advance(step, seq);
+  node.assign({ log: { ...replica.log, [seq]: slot } });
+  if (request) awaitRequest(node, request);
+  if (!isPrimary(replica)) multicast(node, ownVote(replica, "Prepare", slot));
+  advance(node, seq);
 }
 
 export const ownVote = ({ id }: Replica, type: Vote["type"], { prePrepare, digest }: Slot): Vote =>
   voteOf(id, { type, view: prePrepare.view, seq: prePrepare.seq, digest });
 
 /** Keeps a vote, also one of a view that it has not entered yet. */
-export function count(step: Step, from: NodeId, vote: Vote): void {
-  const { replica } = step;
+export function count(node: ReplicaNode, from: NodeId, vote: Vote): void {
+  const replica = node.context;
   const { type, view, seq, digest, signature } = vote;
   const heard = replica.votes[type][seq];
   if (!isInWindow(replica, seq) || view < replica.view || view <= (heard?.[from]?.view ?? -1))
     return;
   if (!believes(replica, from, assignmentText(view, seq, digest), signature)) return;
   const ofSeq = { ...heard, [from]: { type, view, seq, digest, signature } };
-  step.change({ votes: { ...replica.votes, [type]: { ...replica.votes[type], [seq]: ofSeq } } });
-  advance(step, seq);
+  node.assign({ votes: { ...replica.votes, [type]: { ...replica.votes[type], [seq]: ofSeq } } });
+  advance(node, seq);
 }
 
 /** Whose votes match a slot’s pre-prepare, its own among them. The primary sends no prepare. */
@@ -98,8 +102,8 @@ export function needed(replica: Replica, type: Vote["type"]): number {
   return ruleOn(replica, PREPARE_QUORUM) ? quorumOf(replica) - 1 : 0;
 }
 
-function advance(step: Step, seq: number): void {
-  const { replica } = step;
+function advance(node: ReplicaNode, seq: number): void {
+  const replica = node.context;
   let slot = replica.log[seq];
   if (!slot || isChanging(replica)) return;
   if (slot.phase === "pre-prepared") {
@@ -108,16 +112,16 @@ function advance(step: Step, seq: number): void {
     const { view, request } = slot.prePrepare;
     const signatures = signaturesOf(replica, slot, backups);
     slot = { ...slot, phase: "prepared" };
-    step.write({
+    node.assign({
       log: { ...replica.log, [seq]: slot },
       prepared: { ...replica.prepared, [seq]: { view, seq, request, signatures } },
     });
-    step.tell("prepared", { seq, request: nameOf(slot.digest), digest: slot.digest, view });
-    step.multicast(ownVote(replica, "Commit", slot));
+    node.log("prepared", { seq, request: nameOf(slot.digest), digest: slot.digest, view });
+    multicast(node, ownVote(replica, "Commit", slot));
   }
   if (slot.phase === "committed") return;
   if (matching(replica, "Commit", slot).length >= needed(replica, "Commit"))
-    step.write({ log: { ...replica.log, [seq]: { ...slot, phase: "committed" } } });
+    node.assign({ log: { ...node.context.log, [seq]: { ...slot, phase: "committed" } } });
 }
 
 function signaturesOf(replica: Replica, slot: Slot, backups: readonly NodeId[]): Signatures {
@@ -131,13 +135,13 @@ function signaturesOf(replica: Replica, slot: Slot, backups: readonly NodeId[]):
 }
 
 /** Executes what is committed, in the order of sequence numbers. A request that comes twice has its effect once. */
-export function execute(step: Step): void {
-  const { replica } = step;
-  while (replica.log[replica.executed + 1]?.phase === "committed") {
+export function execute(node: ReplicaNode): void {
+  while (node.context.log[node.context.executed + 1]?.phase === "committed") {
+    const replica = node.context;
     const { prePrepare, digest } = replica.log[replica.executed + 1]!;
     const { seq, request } = prePrepare;
-    step.write({ executed: seq, done: { ...replica.done, [seq]: digest } });
-    step.tell("executed", {
+    node.assign({ executed: seq, done: { ...replica.done, [seq]: digest } });
+    node.log("executed", {
       seq,
       request: nameOf(digest),
       digest,
@@ -148,12 +152,13 @@ export function execute(step: Step): void {
       const reads = operation.f === "read";
       const value = reads ? replica.service.value : operation.value;
       const reply: Reply = { type: "Reply", op, result: reads ? value : "ok" };
-      step.write({ service: { value, replies: { ...replica.service.replies, [client]: reply } } });
-      step.change({ attempts: 0 });
-      step.send(client, reply);
+      const replies = { ...replica.service.replies, [client]: reply };
+      node.assign({ service: { value, replies }, attempts: 0 });
+      node.send(client, reply);
     }
-    if (seq % CHECKPOINT_PERIOD === 0) takeCheckpoint(step);
+    if (seq % CHECKPOINT_PERIOD === 0) takeCheckpoint(node);
   }
+  const replica = node.context;
   const pending = replica.pending.filter((request) => !isExecuted(replica, request));
-  if (pending.length < replica.pending.length) step.change({ pending });
+  if (pending.length < replica.pending.length) node.assign({ pending });
 }

@@ -5,11 +5,10 @@
  * Beside the paper: lost messages are repeated (`status.ts`), and the primary runs the timer too. Otherwise it would wait for ever when
  * one backup has executed a request, one has left the view and the third is silent.
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId } from "../../kernel/behavior.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { Received } from "../machine.ts";
-import { planning } from "../plan.ts";
-import { program } from "../program.ts";
 import { adopt, countCheckpoint, isProven } from "./checkpoints.ts";
 import type { notes } from "./en/notes.ts";
 import { assignmentText, digestOf, nameOf } from "./messages.ts";
@@ -24,7 +23,7 @@ import type {
 } from "./messages.ts";
 import {
   accept,
-  assign,
+  assignSequenceNumbers,
   awaitRequest,
   count,
   execute,
@@ -37,13 +36,14 @@ import {
   isChanging,
   isInWindow,
   isPrimary,
+  multicast,
   primaryOf,
   quorumOf,
   startReplica,
   type Replica,
+  type ReplicaNode,
 } from "./state.ts";
 import { repeatFor, statusOf } from "./status.ts";
-import { Step } from "./step.ts";
 import {
   countChange,
   enter,
@@ -58,13 +58,24 @@ export const TIMEOUT = SECOND;
 /** Short enough that what was lost can be repeated before the timeout. */
 const STATUS = 700 * MILLISECOND;
 
-const { setTimer } = planning<typeof notes, PbftMessage>();
-
 /** How long the first replica holds each request back while it is the primary. */
 export const stallOf = ({ knobs }: Pick<Replica, "knobs">): Micros =>
   Number(knobs["stall"]) * MILLISECOND;
 
-const { machine, carryOut, note, reply, send } = program<Replica, typeof notes, PbftMessage>()({
+const { machine, action } = protocol<PbftMessage | Vote, typeof notes, Replica, PbftMessage>()({
+  initialContext: startReplica,
+  durable: [
+    "view",
+    "newView",
+    "log",
+    "prepared",
+    "stable",
+    "checkpoints",
+    "executed",
+    "done",
+    "service",
+  ],
+  writeUnchanged: true,
   guards: {
     "is primary": isPrimary,
     "is backup": (replica) => !isChanging(replica) && !isPrimary(replica),
@@ -94,19 +105,20 @@ const { machine, carryOut, note, reply, send } = program<Replica, typeof notes, 
       isValidNewView(replica, newView),
     "2f + 1 have signed it": (replica, { stable }: State) => isProven(replica, stable),
   },
-  delays: {},
 });
 
 /** A timer runs anew whenever it is for something else than before. */
-function keepTimer(step: Step, label: keyof Replica["timing"], what: string | null, delay: Micros) {
-  const { timing } = step.replica;
+function keepTimer(
+  node: ReplicaNode,
+  label: keyof Replica["timing"],
+  what: string | null,
+  delay: Micros,
+) {
+  const { timing } = node.context;
   if (timing[label] === what) return;
-  step.change({ timing: { ...timing, [label]: what } });
-  step.effects.push(
-    what === null
-      ? { type: "cancelTimer", params: { id: label } }
-      : setTimer(label, label, delay, {}),
-  );
+  node.assign({ timing: { ...timing, [label]: what } });
+  if (what === null) node.cancelTimer(label);
+  else node.setTimer(label, delay);
 }
 
 /** The oldest request that it waits for; in a view change the view, once 2f + 1 want it (§4.5.2). */
@@ -116,50 +128,62 @@ function awaited(replica: Replica): string | null {
   return pending[0] ? `${view} ${digestOf(pending[0])}` : null;
 }
 
-/** Does something, and then all that has become possible. */
-const doing = <E>(act: (step: Step, event: E) => void) =>
-  carryOut((before, event: E) => {
-    const step = new Step(before);
-    const { replica } = step;
-    act(step, event);
-    execute(step);
-    assign(step);
-    // With both quorums switched off, the primary commits what it assigns.
-    execute(step);
-    keepTimer(
-      step,
-      "viewTimeout",
-      awaited(replica),
-      TIMEOUT * 2 ** Math.max(0, replica.attempts - 1),
-    );
-    const isWaiting =
-      isChanging(replica) ||
-      replica.pending.length > 0 ||
-      Object.values(replica.log).some(({ phase }) => phase !== "committed");
-    keepTimer(step, "status", isWaiting ? `${replica.view} ${replica.executed}` : null, STATUS);
-    return step.plan();
+/** Executes and orders every request that is ready, then adjusts the timers to what the replica still waits for. */
+function makeProgress(node: ReplicaNode): void {
+  execute(node);
+  assignSequenceNumbers(node);
+  // With both quorums switched off, the primary commits what it assigns.
+  execute(node);
+
+  const replica = node.context;
+  keepTimer(
+    node,
+    "viewTimeout",
+    awaited(replica),
+    TIMEOUT * 2 ** Math.max(0, replica.attempts - 1),
+  );
+  const isWaiting =
+    isChanging(replica) ||
+    replica.pending.length > 0 ||
+    Object.values(replica.log).some(({ phase }) => phase !== "committed");
+  keepTimer(node, "status", isWaiting ? `${replica.view} ${replica.executed}` : null, STATUS);
+}
+
+/** Returns an action that handles an event and then makes whatever progress has become possible. */
+const handle = <E>(handler: (node: ReplicaNode, event: E) => void) =>
+  action((node, event: E) => {
+    handler(node, event);
+    makeProgress(node);
   });
 
-const holdBack = doing((step, request: Request) => {
+const holdBack = handle((node, request: Request) => {
   const { client } = request;
-  awaitRequest(step, request);
-  step.change({ held: [...step.replica.held.filter((each) => each !== client), client] });
-  step.effects.push(setTimer("stall", `stall ${client}`, stallOf(step.replica), { client }));
+  awaitRequest(node, request);
+  node.assign({ held: [...node.context.held.filter((each) => each !== client), client] });
+  node.setTimer("stall", stallOf(node.context), { id: `stall ${client}`, data: { client } });
 });
 
 const checkRequest = [
   { guard: "client has not signed it" },
   {
     guard: "is executed",
-    actions: reply(({ service }, { client, from }: Received<Request>) =>
-      from === client ? service.replies[client]! : null,
-    ),
+    actions: action((node, { client, from }: Received<Request>) => {
+      if (from === client) node.reply(node.context.service.replies[client]!);
+    }),
   },
 ] as const;
-const takeRequest = { actions: doing(awaitRequest) };
-const takeVote = { actions: doing((step, vote: Received<Vote>) => count(step, vote.from, vote)) };
+const takeRequest = { actions: handle(awaitRequest) };
+const takeVote = { actions: handle((node, vote: Received<Vote>) => count(node, vote.from, vote)) };
 const refuse = (what: string) =>
-  note("refused", (_, { from }: { readonly from: NodeId }) => ({ what, from }));
+  action((node, { from }: { readonly from: NodeId }) => node.log("refused", { what, from }));
+
+const forwardToPrimary = action((node, { type, client, op, operation, signature }: Request) =>
+  node.send(primaryOf(node.context, node.context.view), { type, client, op, operation, signature }),
+);
+
+const logForgery = action((node, { request, from }: Received<PrePrepare>) =>
+  node.log("forged", { request: nameOf(digestOf(request)), client: request!.client, from }),
+);
 
 const toPrimary = { guard: "is primary", target: "primary" } as const;
 const toBackup = { guard: "is backup", target: "backup" } as const;
@@ -167,47 +191,49 @@ const toChanging = { guard: "has left its view", target: "changing" } as const;
 
 export const replica = machine({
   id: "replica",
-  context: ({ input }) => startReplica(input),
   // After a restart it asks what it has missed.
-  entry: doing((step, { monotonic }: Stimulus) => {
-    if (monotonic > 0) step.multicast(statusOf(step.replica));
+  entry: handle((node) => {
+    if (node.monotonic > 0) multicast(node, statusOf(node.context));
   }),
   initial: "backup",
   on: {
     Prepare: takeVote,
     Commit: takeVote,
-    Checkpoint: { actions: doing((step, vote) => countCheckpoint(step, vote.from, vote)) },
+    Checkpoint: { actions: handle((node, vote) => countCheckpoint(node, vote.from, vote)) },
     ViewChange: [
       { guard: "is nothing new" },
-      { guard: "proves its claims", actions: doing(countChange) },
+      { guard: "proves its claims", actions: handle(countChange) },
       { actions: refuse("view-change") },
     ],
     NewView: [
       { guard: "view is entered or past" },
-      { guard: "follows from 2f + 1 view changes", actions: doing(enter) },
+      { guard: "follows from 2f + 1 view changes", actions: handle(enter) },
       { actions: refuse("new-view") },
     ],
-    Status: { actions: doing((step, status) => repeatFor(step, status.from, status)) },
+    Status: { actions: handle((node, status) => repeatFor(node, status.from, status)) },
     State: [
-      { guard: "2f + 1 have signed it", actions: doing((step, { stable }) => adopt(step, stable)) },
+      {
+        guard: "2f + 1 have signed it",
+        actions: handle((node, { stable }) => adopt(node, stable)),
+      },
       { actions: refuse("state") },
     ],
     viewTimeout: {
-      actions: doing((step) => {
-        const view = step.replica.view + 1;
-        step.tell("timeout", { view });
-        leaveFor(step, view);
+      actions: handle((node) => {
+        const view = node.context.view + 1;
+        node.log("timeout", { view });
+        leaveFor(node, view);
       }),
     },
     status: {
-      actions: doing((step) => {
-        step.multicast(statusOf(step.replica));
-        step.change({ timing: { ...step.replica.timing, status: null } });
+      actions: handle((node) => {
+        multicast(node, statusOf(node.context));
+        node.assign({ timing: { ...node.context.timing, status: null } });
       }),
     },
     stall: {
-      actions: doing((step, { client }: { readonly client: NodeId }) =>
-        step.change({ held: step.replica.held.filter((each) => each !== client) }),
+      actions: handle((node, { client }: { readonly client: NodeId }) =>
+        node.assign({ held: node.context.held.filter((each) => each !== client) }),
       ),
     },
   },
@@ -217,25 +243,12 @@ export const replica = machine({
       on: {
         Request: [
           ...checkRequest,
-          {
-            guard: "client asks again",
-            actions: send((backup, { type, client, op, operation, signature }) => ({
-              to: primaryOf(backup, backup.view),
-              message: { type, client, op, operation, signature },
-            })),
-          },
+          { guard: "client asks again", actions: forwardToPrimary },
           takeRequest,
         ],
         PrePrepare: [
-          {
-            guard: "request is forged",
-            actions: note("forged", (_, { request, from }) => ({
-              request: nameOf(digestOf(request)),
-              client: request!.client,
-              from,
-            })),
-          },
-          { guard: "number is free in this view", actions: doing(accept) },
+          { guard: "request is forged", actions: logForgery },
+          { guard: "number is free in this view", actions: handle(accept) },
         ],
       },
     },

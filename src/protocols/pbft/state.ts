@@ -1,11 +1,14 @@
 /** What a replica remembers, and what follows from it. */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import type { notes } from "./en/notes.ts";
 import { sign } from "./messages.ts";
 import type {
   Certificate,
   Checkpoint,
   NewView,
+  PbftMessage,
   PrePrepare,
   Request,
   Service,
@@ -77,6 +80,14 @@ export interface Replica extends Durable, Settings {
   readonly timing: Readonly<Record<"viewTimeout" | "status", string | null>>;
 }
 
+export type ReplicaNode = ProtocolNode<PbftMessage | Vote, typeof notes, Replica>;
+
+/** Sends a message to all other replicas. */
+export function multicast(node: ReplicaNode, message: PbftMessage | Vote): void {
+  const { id, replicas } = node.context;
+  for (const to of replicas) if (to !== id) node.send(to, message);
+}
+
 const EMPTY: Service = { value: null, replies: {} };
 
 export const NEW_DISK: Durable = {
@@ -91,11 +102,10 @@ export const NEW_DISK: Durable = {
   service: EMPTY,
 };
 
-export function startReplica({ id, members, settings, disk }: Boot): Replica {
+export function startReplica({ id, members, settings }: Boot): Replica {
   return {
     ...settings,
     ...NEW_DISK,
-    ...disk,
     id,
     replicas: members[REPLICA]!,
     pending: [],

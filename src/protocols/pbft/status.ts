@@ -3,8 +3,7 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { ownCheckpoint } from "./checkpoints.ts";
 import type { Status } from "./messages.ts";
 import { ownVote } from "./ordering.ts";
-import { isChanging, isPrimary, type Replica } from "./state.ts";
-import type { Step } from "./step.ts";
+import { isChanging, isPrimary, type Replica, type ReplicaNode } from "./state.ts";
 import { ownViewChange } from "./view-change.ts";
 
 export function statusOf(replica: Replica): Status {
@@ -19,20 +18,20 @@ export function statusOf(replica: Replica): Status {
   };
 }
 
-export function repeatFor(step: Step, to: NodeId, status: Status): void {
-  const { replica } = step;
+export function repeatFor(node: ReplicaNode, to: NodeId, status: Status): void {
+  const replica = node.context;
   const { stable, view, newView } = replica;
-  if (stable.seq > status.stable) step.send(to, { type: "State", stable });
+  if (stable.seq > status.stable) node.send(to, { type: "State", stable });
   for (const seq of Object.keys(replica.checkpoints).map(Number))
-    if (seq > status.stable) step.send(to, ownCheckpoint(replica, seq));
+    if (seq > status.stable) node.send(to, ownCheckpoint(replica, seq));
   if (status.view > view) return;
-  if (isChanging(replica)) return step.send(to, ownViewChange(replica));
+  if (isChanging(replica)) return node.send(to, ownViewChange(replica));
   const isOutside = status.view < view || status.changing;
-  if (isOutside && newView) step.send(to, newView);
+  if (isOutside && newView) node.send(to, newView);
   for (const slot of Object.values(replica.log)) {
     const { seq } = slot.prePrepare;
     if (seq <= status.stable || (!isOutside && status.committed.includes(seq))) continue;
-    step.send(to, isPrimary(replica) ? slot.prePrepare : ownVote(replica, "Prepare", slot));
-    if (slot.phase !== "pre-prepared") step.send(to, ownVote(replica, "Commit", slot));
+    node.send(to, isPrimary(replica) ? slot.prePrepare : ownVote(replica, "Prepare", slot));
+    if (slot.phase !== "pre-prepared") node.send(to, ownVote(replica, "Commit", slot));
   }
 }

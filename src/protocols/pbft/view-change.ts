@@ -17,12 +17,13 @@ import {
   faultsOf,
   isChanging,
   isInWindow,
+  multicast,
   primaryOf,
   quorumOf,
   signersOf,
   type Replica,
+  type ReplicaNode,
 } from "./state.ts";
-import type { Step } from "./step.ts";
 
 export function ownViewChange({ id, view, stable, prepared }: Replica): ViewChange {
   const certificates = Object.values(prepared);
@@ -36,11 +37,10 @@ export function ownViewChange({ id, view, stable, prepared }: Replica): ViewChan
 }
 
 /** It takes part in no earlier view any more, and tells all what it has prepared. */
-export function leaveFor(step: Step, view: number): void {
-  step.write({ view });
-  step.change({ attempts: step.replica.attempts + 1, held: [] });
-  step.multicast(ownViewChange(step.replica));
-  announce(step);
+export function leaveFor(node: ReplicaNode, view: number): void {
+  node.assign({ view, attempts: node.context.attempts + 1, held: [] });
+  multicast(node, ownViewChange(node.context));
+  announce(node);
 }
 
 function isCertified(replica: Replica, { view, seq, request, signatures }: Certificate): boolean {
@@ -64,17 +64,17 @@ export function isValidChange(replica: Replica, change: ViewChange): boolean {
   );
 }
 
-export function countChange(step: Step, change: ViewChange): void {
-  const { replica } = step;
+export function countChange(node: ReplicaNode, change: ViewChange): void {
+  const replica = node.context;
   const { type, view, replica: sender, stable, prepared, signature } = change;
   const kept = { type, view, replica: sender, stable, prepared, signature };
-  step.change({ changes: { ...replica.changes, [sender]: kept } });
-  const ahead = Object.values(replica.changes).filter((each) => each.view > replica.view);
+  node.assign({ changes: { ...replica.changes, [sender]: kept } });
+  const ahead = Object.values(node.context.changes).filter((each) => each.view > replica.view);
   // Of f + 1 one is correct. Fewer could be traitors that want to depose a good primary.
-  if (ahead.length <= faultsOf(replica)) return announce(step);
+  if (ahead.length <= faultsOf(replica)) return announce(node);
   const nearest = Math.min(...ahead.map((each) => each.view));
-  step.tell("joined", { view: nearest });
-  leaveFor(step, nearest);
+  node.log("joined", { view: nearest });
+  leaveFor(node, nearest);
 }
 
 /** How many replicas, itself among them, have left all views before the one that it wants. */
@@ -97,8 +97,8 @@ function carriedOver(view: number, changes: readonly ViewChange[]): Assignment[]
 }
 
 /** The next primary begins its view once 2f + 1 replicas want it. */
-function announce(step: Step): void {
-  const { replica } = step;
+function announce(node: ReplicaNode): void {
+  const replica = node.context;
   const { id, view } = replica;
   if (!isChanging(replica) || primaryOf(replica, view) !== id) return;
   const changes = replica.replicas
@@ -108,8 +108,8 @@ function announce(step: Step): void {
   const prePrepares = carriedOver(view, changes).map((each) => prePrepareOf(id, each));
   const signature = sign(id, newViewText({ view, changes }));
   const newView: NewView = { type: "NewView", view, changes, prePrepares, signature };
-  step.multicast(newView);
-  enter(step, newView);
+  multicast(node, newView);
+  enter(node, newView);
 }
 
 /** A backup does not trust the new primary: it checks the view-change messages, and computes O again. */
@@ -129,13 +129,16 @@ export function isValidNewView(replica: Replica, newView: NewView): boolean {
   );
 }
 
-export function enter(step: Step, { type, view, changes, prePrepares, signature }: NewView): void {
-  step.write({ view, newView: { type, view, changes, prePrepares, signature }, log: {} });
-  step.tell("entered", {
+export function enter(
+  node: ReplicaNode,
+  { type, view, changes, prePrepares, signature }: NewView,
+): void {
+  node.assign({ view, newView: { type, view, changes, prePrepares, signature }, log: {} });
+  node.log("entered", {
     view,
-    primary: primaryOf(step.replica, view),
+    primary: primaryOf(node.context, view),
     kept: prePrepares.map(({ seq, request }) => `#${seq} ${nameOf(digestOf(request))}`),
   });
-  adopt(step, latestStable(changes));
-  for (const each of prePrepares) if (isInWindow(step.replica, each.seq)) accept(step, each);
+  adopt(node, latestStable(changes));
+  for (const each of prePrepares) if (isInWindow(node.context, each.seq)) accept(node, each);
 }

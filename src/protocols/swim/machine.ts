@@ -12,8 +12,8 @@
  * known from the start.
  */
 import { ruleOn } from "../../kernel/settings.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
+import type { Received } from "../machine.ts";
 import type { Ack, SwimMessage } from "./messages.ts";
 import type { notes } from "./en/notes.ts";
 import { INCARNATION, INDIRECT_PROBE, protocolPeriod, SUSPICION } from "./parameters.ts";
@@ -23,7 +23,9 @@ import { isAwaited, isSilent, type MemberContext } from "./state.ts";
 const mayRefute = (member: MemberContext, { updates }: SwimMessage) =>
   ruleOn(member.settings, INCARNATION) && state.isSuspected(member, updates);
 
-const kit = program<MemberContext, typeof notes, SwimMessage>()({
+const { machine, action } = protocol<SwimMessage, typeof notes, MemberContext>()({
+  initialContext: state.initialContext,
+  durable: ["life"],
   guards: {
     "incarnation: suspected": mayRefute,
     awaited: isAwaited,
@@ -42,16 +44,9 @@ const kit = program<MemberContext, typeof notes, SwimMessage>()({
   },
 });
 
-const carryOut = kit.carryOut(({ wishes }) => ({ effects: state.effectsOf(wishes) }));
-
-const step = <M>(to: (member: MemberContext, event: M) => MemberContext) => [
-  kit.change(to),
-  carryOut,
-];
-
 /** Takes in a message. `refutes`: what it says of its receiver is answered by a higher incarnation number. */
 const receive = (refutes: boolean) =>
-  step((member, message: Received<SwimMessage>) => state.receive(member, message, refutes));
+  action((node, message: Received<SwimMessage>) => state.receive(node, message, refutes));
 
 const received = [
   { guard: "incarnation: suspected", actions: receive(true) },
@@ -67,20 +62,19 @@ const awaited = [
 const nextPeriod = {
   target: "period",
   reenter: true,
-  actions: step<StepInput>(state.nextPeriod),
+  actions: action(state.nextPeriod),
 } as const;
 
 /** A member. `config` of its node is `MemberConfig`. */
-export const memberNode = kit.machine({
+export const memberNode = machine({
   id: "member",
-  context: ({ input }) => state.wake(input),
-  entry: carryOut,
+  entry: action(state.join),
   initial: "joining",
   on: {
     Ping: received,
     PingReq: received,
     Ack: received,
-    SuspicionTimeout: { actions: step<StepInput>(state.timeOut) },
+    SuspicionTimeout: { actions: action(state.timeOut) },
   },
   states: {
     joining: { after: { firstPeriod: nextPeriod } },
@@ -103,7 +97,7 @@ export const memberNode = kit.machine({
               {
                 guard: "indirect probe: others to ask",
                 target: "requesting",
-                actions: step<StepInput>(state.askOthers),
+                actions: action(state.askOthers),
               },
               { target: "unanswered" },
             ],

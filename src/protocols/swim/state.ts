@@ -1,10 +1,11 @@
-/** A member's state and the pure functions that move it. */
-import type { Boot, Effect, EffectParams, NodeId } from "../../kernel/behavior.ts";
+/** A member's context, and its actions. */
+import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { between, drawAgain, pick, type Luck } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
-import type { StepInput, Received } from "../machine.ts";
-import type { AboutOf } from "../notes.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import type { Received } from "../machine.ts";
+import type { Noted } from "../notes.ts";
 import type { Ack, Standing, SwimMessage, Update } from "./messages.ts";
 import type { notes } from "./en/notes.ts";
 import { overrides } from "./overrides.ts";
@@ -44,40 +45,28 @@ export interface Probe {
   readonly answered: boolean;
 }
 
-/** What the last step wants done. */
-interface Wishes {
-  readonly sends: EffectParams["send"][];
-  readonly notes: EffectParams["note"][];
-  /** When the suspicion that ends first has to be looked at, from now; null: as before. */
-  readonly wake: Micros | null;
-  /** Nobody is suspected any more: nothing has to be looked at. */
-  readonly calm: boolean;
-  /** The life to write down; null when it has not changed. */
-  readonly life: number | null;
-}
-
-/** What a member remembers. Within a step its own copy is changed in place, and nobody else sees it before the end. */
-interface Member {
+/** What a member remembers. */
+export interface MemberContext {
   readonly id: NodeId;
   readonly config: MemberConfig;
   readonly settings: Settings;
-  life: number;
-  incarnation: number;
-  members: Readonly<Record<NodeId, Entry>>;
+  readonly life: number;
+  readonly incarnation: number;
+  readonly members: Readonly<Record<NodeId, Entry>>;
   /** Whom it will ping in this round, in this order. */
-  round: readonly NodeId[];
-  probe: Probe | null;
-  seq: number;
+  readonly round: readonly NodeId[];
+  readonly probe: Probe | null;
+  readonly seq: number;
   /** What it tells along, the freshest first. */
-  rumours: readonly Rumour[];
+  readonly rumours: readonly Rumour[];
   /** The suspicion of itself that it has spoken of last, so that it does so once. */
-  accused: string;
-  wishes: Wishes;
+  readonly accused: string;
 }
 
-export type MemberContext = Readonly<Member>;
+type MemberNode = ProtocolNode<SwimMessage, typeof notes, MemberContext>;
 
-const nothing = (): Wishes => ({ sends: [], notes: [], wake: null, calm: false, life: null });
+/** A change of opinion about a member, if there was one. It is logged after the messages that spread it. */
+type News = Noted<typeof notes> | null;
 
 /** On one message, beside what concerns sender, receiver and target. */
 const ALONG = 4;
@@ -87,14 +76,13 @@ export function sizeOf({ members }: Pick<MemberContext, "members">): number {
   return Object.keys(members).length + 1;
 }
 
-/** A member that starts: for the first time, or again, then in another life. */
-export function wake({ id, peers, disk, settings, config }: Boot): MemberContext {
-  const life = ((disk as MemberDisk).life ?? 0) + 1;
-  const member: Member = {
+/** Returns the context before the member has joined. Every peer is assumed to be alive. */
+export function initialContext({ id, peers, settings, config }: Boot): MemberContext {
+  return {
     id,
     config: config as MemberConfig,
     settings,
-    life,
+    life: 0,
     incarnation: 0,
     members: Object.fromEntries(
       peers.map((peer) => [peer, { status: "alive", life: 1, incarnation: 0, until: null }]),
@@ -104,31 +92,20 @@ export function wake({ id, peers, disk, settings, config }: Boot): MemberContext
     seq: 0,
     rumours: [],
     accused: "",
-    wishes: { ...nothing(), life },
   };
+}
+
+/** Begins a new life at every boot. */
+export function join(node: MemberNode): void {
+  const life = node.context.life + 1;
+  node.assign({ life });
   // At the first start everybody knows everybody.
-  if (life > 1) {
-    spread(member, ownUpdate(member));
-    note(member, "came-back", { life });
-  }
-  return member;
+  if (life === 1) return;
+  spread(node, ownUpdate(node.context));
+  node.log("came-back", { life });
 }
 
-// ── Steps ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** A member after one event. */
-function step(before: MemberContext, now: Micros, change: (member: Member) => void): MemberContext {
-  const after: Member = { ...before, wishes: nothing() };
-  change(after);
-  const [was, due] = [nextDue(before), nextDue(after)];
-  after.wishes = {
-    ...after.wishes,
-    wake: due === null || due === was ? null : Math.max(1, due - now),
-    calm: due === null && was !== null,
-    life: after.life === before.life ? null : after.life,
-  };
-  return after;
-}
+// ── Timers and messages ───────────────────────────────────────────────────────────────────────────────────────
 
 /** When the suspicion that ends first is over; null when nobody is suspected. */
 function nextDue({ members }: MemberContext): Micros | null {
@@ -138,23 +115,23 @@ function nextDue({ members }: MemberContext): Micros | null {
   return first;
 }
 
-/** What the last step wants done, in order. */
-export function effectsOf({ life, sends, wake: delay, calm, notes: told }: Wishes): Effect[] {
-  const id = "suspicion";
-  const event = { type: "SuspicionTimeout" };
-  const effects: Effect[] = [{ type: "sendEach", params: sends }];
-  if (life !== null) effects.unshift({ type: "persist", params: { life } });
-  if (delay !== null) effects.push({ type: "setTimer", params: { id, label: id, delay, event } });
-  if (calm) effects.push({ type: "cancelTimer", params: { id } });
-  return [...effects, ...told.map((params) => ({ type: "note", params }) as const)];
+/** One timer serves all suspicions. `due` is on the monotonic clock. */
+function setSuspicionTimer(node: MemberNode, due: Micros): void {
+  const delay = Math.max(1, due - node.monotonic);
+  node.setTimer("suspicion", delay, { data: { type: "SuspicionTimeout" } });
 }
 
-function note<K extends keyof typeof notes>(
-  { wishes }: Member,
-  name: K,
-  about: AboutOf<(typeof notes)[K]>,
-): void {
-  wishes.notes.push({ note: name, about });
+/** Moves or cancels the suspicion timer if the earliest deadline has changed since `before`. */
+function updateSuspicionTimer(node: MemberNode, before: MemberContext): void {
+  if (node.context.members === before.members) return;
+  const due = nextDue(node.context);
+  if (due === nextDue(before)) return;
+  if (due === null) node.cancelTimer("suspicion");
+  else setSuspicionTimer(node, due);
+}
+
+function logNews(node: MemberNode, news: News): void {
+  if (news) node.log(news.note, news.about);
 }
 
 type Unsent<M = SwimMessage> = M extends SwimMessage ? Omit<M, "updates"> : never;
@@ -163,27 +140,29 @@ type Unsent<M = SwimMessage> = M extends SwimMessage ? Omit<M, "updates"> : neve
  * What rides on a message: always how its sender is, what the receiver is held for if that is bad, and what is known of the member that it
  * is about; then the rumours that have been told least. `about`: whom it concerns beside the two.
  */
-function send(member: Member, to: NodeId, message: Unsent, about: NodeId | null = null): void {
-  const { id, members, rumours, wishes } = member;
+function send(node: MemberNode, to: NodeId, message: Unsent, about: NodeId | null = null): void {
+  const member = node.context;
+  const { id, members, rumours } = member;
   const updates = [ownUpdate(member)];
   if (members[to]!.status !== "alive") updates.push(updateOn(member, to));
   if (about !== null && about !== id && about !== to) updates.push(updateOn(member, about));
   const isIn = ({ update }: Rumour) => updates.some((each) => each.member === update.member);
   const least = rumours.filter((rumour) => !isIn(rumour)).toSorted((a, b) => b.left - a.left);
   updates.push(...least.slice(0, ALONG).map(({ update }) => update));
-  member.rumours = rumours
+  const remaining = rumours
     .map((rumour) => (isIn(rumour) ? { ...rumour, left: rumour.left - 1 } : rumour))
     .filter(({ left }) => left > 0);
-  const whole = { ...message, updates };
-  wishes.sends.push({ to, message: whole });
+  if (rumours.length > 0) node.assign({ rumours: remaining });
+  node.send(to, { ...message, updates });
 }
 
 // ── News ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** A rumour takes the place of an older one about the same member. */
-function spread(member: Member, update: Update): void {
-  const others = member.rumours.filter((rumour) => rumour.update.member !== update.member);
-  member.rumours = [{ update, left: parameters.retransmitLimit(sizeOf(member)) }, ...others];
+function spread(node: MemberNode, update: Update): void {
+  const others = node.context.rumours.filter((rumor) => rumor.update.member !== update.member);
+  const left = parameters.retransmitLimit(sizeOf(node.context));
+  node.assign({ rumours: [{ update, left }, ...others] });
 }
 
 function ownUpdate({ id, life, incarnation }: MemberContext): Update {
@@ -196,14 +175,15 @@ function updateOn({ members }: MemberContext, other: NodeId): Update {
 }
 
 /** Takes over how another member stands, and spreads it. */
-function regard(member: Member, update: Update, now: Micros): void {
+function regard(node: MemberNode, update: Update): void {
+  const { members, settings } = node.context;
   const { member: other, status, life, incarnation } = update;
   const until =
     status === "suspect"
-      ? now + parameters.suspicionTimeout(member.settings, sizeOf(member))
+      ? node.monotonic + parameters.suspicionTimeout(settings, sizeOf(node.context))
       : null;
-  member.members = { ...member.members, [other]: { status, life, incarnation, until } };
-  spread(member, update);
+  node.assign({ members: { ...members, [other]: { status, life, incarnation, until } } });
+  spread(node, update);
 }
 
 /** Whether an update holds its receiver, who is there, for suspect or failed. */
@@ -218,61 +198,63 @@ export function isSuspected(member: MemberContext, updates: readonly Update[]): 
 }
 
 /** Takes in what is said of the member itself. */
-function takeInOwn(member: Member, update: Update, from: NodeId, refutes: boolean): void {
+function takeInOwn(node: MemberNode, update: Update, from: NodeId, refutes: boolean): News {
+  const member = node.context;
   const { status, life, incarnation } = update;
   // After a loss of its disk it may be told of lives that it does not remember.
   if (life > member.life || (life === member.life && status === "confirm")) {
-    member.life = life + 1;
-    member.incarnation = 0;
-    spread(member, ownUpdate(member));
-    note(member, "joins-again", { life: member.life, from });
-  } else if (status === "alive") {
-    if (life === member.life) member.incarnation = Math.max(member.incarnation, incarnation);
-  } else if (isAccusation(member, update) && refutes) {
-    member.incarnation = incarnation + 1;
-    spread(member, ownUpdate(member));
-    note(member, "refutes", { from, incarnation: member.incarnation });
-  } else if (isAccusation(member, update) && member.accused !== `${life}.${incarnation}`) {
-    member.accused = `${life}.${incarnation}`;
-    note(member, "cannot-refute", { from });
+    node.assign({ life: life + 1, incarnation: 0 });
+    spread(node, ownUpdate(node.context));
+    return { note: "joins-again", about: { life: life + 1, from } };
   }
+  if (status === "alive" && life === member.life && incarnation > member.incarnation)
+    node.assign({ incarnation });
+  if (!isAccusation(member, update)) return null;
+  if (refutes) {
+    node.assign({ incarnation: incarnation + 1 });
+    spread(node, ownUpdate(node.context));
+    return { note: "refutes", about: { from, incarnation: incarnation + 1 } };
+  }
+  const accused = `${life}.${incarnation}`;
+  if (member.accused === accused) return null;
+  node.assign({ accused });
+  return { note: "cannot-refute", about: { from } };
 }
 
 /** Takes in what is said of another member. */
-function takeIn(member: Member, update: Update, from: NodeId, now: Micros): void {
+function takeIn(node: MemberNode, update: Update, from: NodeId): News {
   const { member: other, status, life, incarnation } = update;
-  const known = member.members[other]!;
-  if (!overrides(update, known)) return;
-  regard(member, update, now);
-  const told = { member: other, from, incarnation, life };
-  if (status === "suspect") note(member, "hears-suspicion", told);
-  else if (status === "confirm") note(member, "hears-failure", told);
-  else if (known.status === "suspect") note(member, "hears-refutation", told);
-  else if (known.status === "confirm") note(member, "takes-back", told);
+  const known = node.context.members[other]!;
+  if (!overrides(update, known)) return null;
+  regard(node, update);
+  const about = { member: other, from, incarnation, life };
+  if (status === "suspect") return { note: "hears-suspicion", about };
+  if (status === "confirm") return { note: "hears-failure", about };
+  if (known.status === "suspect") return { note: "hears-refutation", about };
+  return known.status === "confirm" ? { note: "takes-back", about } : null;
 }
 
 /**
  * A message: takes in what rides on it, and answers it, passes it on or counts it. `refutes`: what it says of its receiver is answered by a
  * higher incarnation number.
  */
-export function receive(
-  before: MemberContext,
-  message: Received<SwimMessage>,
-  refutes: boolean,
-): MemberContext {
-  const { from, seq, updates, monotonic } = message;
-  return step(before, monotonic, (member) => {
-    for (const update of updates)
-      if (update.member === member.id) takeInOwn(member, update, from, refutes);
-      else takeIn(member, update, from, monotonic);
-    if (message.type === "Ping")
-      send(member, from, { type: "Ack", seq, of: member.id, for: message.for }, message.for);
-    else if (message.type === "PingReq")
-      send(member, message.target, { type: "Ping", seq, for: from }, from);
-    else if (message.for !== null)
-      send(member, message.for, { type: "Ack", seq, of: message.of, for: null }, message.of);
-    else if (isAwaited(member, message)) member.probe = { ...member.probe!, answered: true };
-  });
+export function receive(node: MemberNode, message: Received<SwimMessage>, refutes: boolean): void {
+  const before = node.context;
+  const { from, seq, updates } = message;
+  const allNews = updates.map((update) =>
+    update.member === before.id
+      ? takeInOwn(node, update, from, refutes)
+      : takeIn(node, update, from),
+  );
+  if (message.type === "Ping")
+    send(node, from, { type: "Ack", seq, of: before.id, for: message.for }, message.for);
+  else if (message.type === "PingReq")
+    send(node, message.target, { type: "Ping", seq, for: from }, from);
+  else if (message.for !== null)
+    send(node, message.for, { type: "Ack", seq, of: message.of, for: null }, message.of);
+  else if (isAwaited(before, message)) node.assign({ probe: { ...before.probe!, answered: true } });
+  updateSuspicionTimer(node, before);
+  for (const news of allNews) logNews(node, news);
 }
 
 // ── Probes ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -289,21 +271,19 @@ export function isAwaited({ probe }: MemberContext, ack: Received<Ack>): boolean
 }
 
 /** No answer within the round-trip time: k others are asked, those confirmed as failed only if too few are left. */
-export function askOthers(before: MemberContext, { luck, monotonic }: StepInput): MemberContext {
-  return step(before, monotonic, (member) => {
-    const { members, settings } = member;
-    const probe = member.probe!;
-    const { seq, target } = probe;
-    const failed = (other: NodeId): number => (members[other]!.status === "confirm" ? 1 : 0);
-    const others = Object.keys(members).filter((other) => other !== target);
-    const asked = shuffled(others, luck)
-      .toSorted((a, b) => failed(a) - failed(b))
-      .slice(0, parameters.helpersAsked(settings));
-    member.probe = { ...probe, asked };
-    for (const helper of asked) send(member, helper, { type: "PingReq", seq, target }, target);
-    const suspected = members[target]!.status === "suspect";
-    note(member, "asks-others", { member: target, asked, suspected });
-  });
+export function askOthers(node: MemberNode): void {
+  const { members, settings } = node.context;
+  const probe = node.context.probe!;
+  const { seq, target } = probe;
+  const failed = (other: NodeId): number => (members[other]!.status === "confirm" ? 1 : 0);
+  const others = Object.keys(members).filter((other) => other !== target);
+  const asked = shuffled(others, node.random)
+    .toSorted((a, b) => failed(a) - failed(b))
+    .slice(0, parameters.helpersAsked(settings));
+  node.assign({ probe: { ...probe, asked } });
+  for (const helper of asked) send(node, helper, { type: "PingReq", seq, target }, target);
+  const suspected = members[target]!.status === "suspect";
+  node.log("asks-others", { member: target, asked, suspected });
 }
 
 /** Whether this period's member has to answer for its silence. */
@@ -313,7 +293,8 @@ export function isSilent({ probe, members }: MemberContext): boolean {
 }
 
 /** Nobody has heard from this period's member: suspect it, or, without suspicions, declare it failed. */
-function judgeSilence(member: Member, now: Micros): void {
+function judgeSilence(node: MemberNode): News {
+  const member = node.context;
   const { target, asked } = member.probe!;
   const known = member.members[target]!;
   const { life, incarnation } = known;
@@ -321,49 +302,51 @@ function judgeSilence(member: Member, now: Micros): void {
   const about = { member: target, life, incarnation, asked };
   const status = hasty ? "confirm" : "suspect";
   const verdict: Update = { member: target, status, life, incarnation };
-  if (!overrides(verdict, known)) return note(member, "still-silent", about);
-  regard(member, verdict, now);
-  if (hasty) note(member, "confirms", { ...about, hasty });
-  else note(member, "suspects", about);
+  if (!overrides(verdict, known)) return { note: "still-silent", about };
+  regard(node, verdict);
+  return hasty ? { note: "confirms", about: { ...about, hasty } } : { note: "suspects", about };
 }
 
 /** The period is over. The next one begins with a ping. */
-export function nextPeriod(
-  before: MemberContext,
-  { luck, monotonic: now }: StepInput,
-): MemberContext {
-  return step(before, now, (member) => {
-    if (isSilent(member)) judgeSilence(member, now);
-    const target = nextTarget(member, luck);
-    member.probe = null;
-    if (target === null) return;
-    const seq = ++member.seq;
-    const knock = member.members[target]!.status === "confirm";
-    const until = now + parameters.protocolPeriod(member.settings);
-    member.probe = { seq, target, knock, asked: [], until, answered: false };
-    send(member, target, { type: "Ping", seq, for: null });
-    if (knock) note(member, "knocks", { member: target });
-  });
+export function nextPeriod(node: MemberNode): void {
+  const before = node.context;
+  const news = isSilent(before) ? judgeSilence(node) : null;
+  const target = nextTarget(node);
+  if (target === null) node.assign({ probe: null });
+  else startProbe(node, target);
+  updateSuspicionTimer(node, before);
+  logNews(node, news);
+  const { probe } = node.context;
+  if (probe?.knock) node.log("knocks", { member: probe.target });
+}
+
+function startProbe(node: MemberNode, target: NodeId): void {
+  const { members, settings } = node.context;
+  const seq = node.context.seq + 1;
+  const knock = members[target]!.status === "confirm";
+  const until = node.monotonic + parameters.protocolPeriod(settings);
+  node.assign({ seq, probe: { seq, target, knock, asked: [], until, answered: false } });
+  send(node, target, { type: "Ping", seq, for: null });
 }
 
 /**
  * Whom to ping next. Round robin (§4.3): everybody once in a round, in an order that is drawn anew for each. At random (§3.1): anybody.
  * The last place of a round is for one of those confirmed as failed: it may have come back, or have been cut off.
  */
-function nextTarget(member: Member, luck: Luck): NodeId | null {
-  const { members, round, settings } = member;
+function nextTarget(node: MemberNode): NodeId | null {
+  const { members, round, settings } = node.context;
   const isMember = (other: NodeId): boolean => members[other]!.status !== "confirm";
   const present = Object.keys(members).filter(isMember);
   let rest = round.filter((other, i) => isMember(other) || i === round.length - 1);
   if (rest.length === 0) {
     const failed = Object.keys(members).filter((other) => !isMember(other));
-    const knock = shuffled(failed, drawAgain(luck, 1)).slice(0, 1);
-    rest = [...shuffled(present, drawAgain(luck, 2)), ...knock];
+    const knock = shuffled(failed, drawAgain(node.random, 1)).slice(0, 1);
+    rest = [...shuffled(present, drawAgain(node.random, 2)), ...knock];
   }
   const [first = null, ...others] = rest;
-  member.round = others;
+  node.assign({ round: others });
   const isDrawn = parameters.probeOrder(settings) === "random" && first !== null && isMember(first);
-  return isDrawn ? pick(drawAgain(luck, 3), present) : first;
+  return isDrawn ? pick(drawAgain(node.random, 3), present) : first;
 }
 
 /** Fisher and Yates's shuffle. */
@@ -377,18 +360,17 @@ function shuffled<T>(items: readonly T[], luck: Luck): T[] {
 }
 
 /** Those whose suspicion has lasted long enough are declared failed. */
-export function timeOut(before: MemberContext, { monotonic: now }: StepInput): MemberContext {
-  const after = step(before, now, (member) => {
-    for (const [other, { until, life, incarnation }] of Object.entries(before.members)) {
-      if (until === null || until > now) continue;
-      regard(member, { member: other, status: "confirm", life, incarnation }, now);
-      note(member, "confirms", { member: other, life, incarnation, hasty: false });
-    }
-  });
-  // It has rung: the suspicion that ends next needs it again.
-  const due = nextDue(after);
-  const delay = due === null ? null : Math.max(1, due - now);
-  return { ...after, wishes: { ...after.wishes, wake: delay, calm: false } };
+export function timeOut(node: MemberNode): void {
+  const expired = Object.entries(node.context.members).filter(
+    ([, { until }]) => until !== null && until <= node.monotonic,
+  );
+  for (const [member, { life, incarnation }] of expired)
+    regard(node, { member, status: "confirm", life, incarnation });
+  // The timer has just fired, so set it again even if the earliest deadline is the same.
+  const due = nextDue(node.context);
+  if (due !== null) setSuspicionTimer(node, due);
+  for (const [member, { life, incarnation }] of expired)
+    node.log("confirms", { member, life, incarnation, hasty: false });
 }
 
 /** Members do not ping in step. */

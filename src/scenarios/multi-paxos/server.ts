@@ -5,8 +5,7 @@
 import { between } from "../../kernel/chance.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { inDrill, RESTART_DELAY } from "../../protocols/crash-drill.ts";
-import { program } from "../../protocols/program.ts";
-import { stepping } from "../../protocols/step.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { lastSlot } from "./log.ts";
 import type { Got, MultiPaxosMessage } from "./messages.ts";
@@ -19,11 +18,16 @@ const WINDOW = 1_000;
 
 type OfBallot = Pick<Got<"Refused">, "ballot" | "from">;
 
-const { machine, carryOut, reply, broadcast, note, restart } = program<
-  Server,
-  typeof notes,
-  MultiPaxosMessage
->()({
+const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof notes, Server>()({
+  initialContext: ({ id, peers, members, settings }) => ({
+    ...EMPTY,
+    ...settings,
+    ...FOLLOWING,
+    id,
+    peers,
+    all: members["server"]!,
+  }),
+  durable: ["promised", "log"],
   guards: {
     "lower ballot": ({ promised }, { ballot }: OfBallot) => ballot < promised,
     "higher ballot": ({ promised }, { ballot }: OfBallot) => ballot > promised,
@@ -50,74 +54,64 @@ const { machine, carryOut, reply, broadcast, note, restart } = program<
   },
 });
 
-const plan = stepping<Server, typeof notes, MultiPaxosMessage>(["promised", "log"]);
-
 const refuse = {
   guard: "lower ballot",
-  actions: [
-    note("refused", ({ promised }, { ballot }: OfBallot) => ({ ballot, promised })),
-    reply(({ promised }, _: OfBallot) => ({ type: "Refused", ballot: promised })),
-  ],
+  actions: action((node, { ballot }: OfBallot) => {
+    const { promised } = node.context;
+    node.log("refused", { ballot, promised });
+    node.reply({ type: "Refused", ballot: promised });
+  }),
 } as const;
 
-const redirect = reply((server, { op }: Got<"ClientRequest">) => {
-  const leader = leaderKnownTo(server);
-  const other = leader === server.id ? null : leader;
-  return { type: "ClientReply", op, ok: false, value: null, leader: other };
+const redirect = action((node, { op }: Got<"ClientRequest">) => {
+  const leader = leaderKnownTo(node.context);
+  const other = leader === node.context.id ? null : leader;
+  node.reply({ type: "ClientReply", op, ok: false, value: null, leader: other });
 });
 
-const heartbeat = broadcast(({ peers, promised, log }) => ({
-  to: peers,
-  message: { type: "Heartbeat", ballot: promised, applied: log.machine.applied },
-}));
+const heartbeat = action((node) => {
+  const { peers, promised, log } = node.context;
+  node.send(peers, { type: "Heartbeat", ballot: promised, applied: log.machine.applied });
+});
 
-const answerHeartbeat = carryOut(plan(steps.answerHeartbeat));
+const answerHeartbeat = action(steps.answerHeartbeat);
 
 export const serverNode = machine({
   id: "server",
-  context: ({ input: { id, peers, members, disk, settings } }) => ({
-    ...EMPTY,
-    ...disk,
-    ...settings,
-    ...FOLLOWING,
-    id,
-    peers,
-    all: members["server"]!,
-  }),
   on: {
-    Prepare: [refuse, { target: ".follower", actions: carryOut(plan(steps.promise)) }],
-    Accept: [refuse, { target: ".follower", actions: carryOut(plan(steps.accept)) }],
+    Prepare: [refuse, { target: ".follower", actions: action(steps.promise) }],
+    Accept: [refuse, { target: ".follower", actions: action(steps.accept) }],
     Heartbeat: [refuse, { target: ".follower", actions: answerHeartbeat }],
-    Refused: { guard: "higher ballot", target: ".follower", actions: carryOut(plan(steps.follow)) },
+    Refused: { guard: "higher ballot", target: ".follower", actions: action(steps.follow) },
     ClientRequest: { actions: redirect },
   },
   initial: "follower",
   states: {
     follower: {
-      on: { Chosen: { actions: carryOut(plan<Got<"Chosen">>(steps.learn)) } },
+      on: { Chosen: { actions: action<Got<"Chosen">>(steps.learn) } },
       after: { electionTimeout: "candidate" },
     },
     candidate: {
-      entry: carryOut(plan(steps.prepare)),
+      entry: action(steps.prepare),
       always: { guard: "phase 1 quorum", target: "leader" },
-      on: { Promise: { guard: "new promise", actions: carryOut(plan(steps.collect)) } },
+      on: { Promise: { guard: "new promise", actions: action(steps.collect) } },
       after: { electionTimeout: { target: "candidate", reenter: true } },
     },
     leader: {
-      entry: carryOut(plan(steps.takeOver)),
+      entry: action(steps.takeOver),
       always: {
         guard: "drill is due",
         target: "stopped",
-        actions: carryOut(plan(steps.sendTwoAndStop)),
+        actions: action(steps.sendTwoAndStop),
       },
       on: {
-        ClientRequest: { guard: "window has room", actions: carryOut(plan(steps.serve)) },
-        Accepted: { guard: "its ballot", actions: carryOut(plan(steps.count)) },
-        Progress: { guard: "its ballot", actions: carryOut(plan(steps.helpCatchUp)) },
+        ClientRequest: { guard: "window has room", actions: action(steps.serve) },
+        Accepted: { guard: "its ballot", actions: action(steps.count) },
+        Progress: { guard: "its ballot", actions: action(steps.helpCatchUp) },
       },
       after: {
-        heartbeatInterval: { actions: [heartbeat, restart("heartbeatInterval")] },
-        resendTimeout: { actions: [carryOut(plan(steps.resend)), restart("resendTimeout")] },
+        heartbeatInterval: { actions: [heartbeat, restartTimer("heartbeatInterval")] },
+        resendTimeout: { actions: [action(steps.resend), restartTimer("resendTimeout")] },
       },
       initial: "serving",
       states: {
@@ -128,9 +122,9 @@ export const serverNode = machine({
             nextJob: [
               {
                 guard: "window has room",
-                actions: [carryOut(plan(steps.submitJob)), restart("nextJob")],
+                actions: [action(steps.submitJob), restartTimer("nextJob")],
               },
-              { actions: restart("nextJob") },
+              { actions: restartTimer("nextJob") },
             ],
           },
         },

@@ -1,9 +1,8 @@
 /** What a server does as acceptor, as learner and as leader. */
-import type { Stimulus } from "../../kernel/behavior.ts";
 import { describeOperation } from "../../kernel/operation.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { inDrill } from "../../protocols/crash-drill.ts";
-import type { Step as AnyStep } from "../../protocols/step.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { nextBallot } from "../../structures/ballots.ts";
 import type { notes } from "./en/notes.ts";
 import { applyChosen, entryAt, excerptAfter, lastSlot, NO_OP, waiting } from "./log.ts";
@@ -11,168 +10,169 @@ import { withChosen, withEntry, type Command, type Excerpt } from "./log.ts";
 import type { Got, MultiPaxosMessage } from "./messages.ts";
 import { FOLLOWING, PHASE_1, phase2Quorum, RESEND, type Proposal, type Server } from "./state.ts";
 
-type Step = AnyStep<Server, typeof notes, MultiPaxosMessage>;
-type Clock = Pick<Stimulus, "monotonic">;
+type PaxosNode = ProtocolNode<MultiPaxosMessage, typeof notes, Server>;
 
 // ── Acceptor ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Any message of a ballot counts as its prepare request: accepting 2 is promising 2. */
-export function follow(step: Step, { ballot }: { readonly ballot: number }): void {
-  if (ballot > step.node.promised) step.change({ ...FOLLOWING, promised: ballot });
+export function follow(node: PaxosNode, { ballot }: { readonly ballot: number }): void {
+  if (ballot > node.context.promised) node.assign({ ...FOLLOWING, promised: ballot });
 }
 
-export function promise(step: Step, { from, ballot, applied }: Got<"Prepare">): void {
-  follow(step, { ballot });
-  step.tell("promised", { ballot, leader: from });
-  step.send(from, { type: "Promise", ballot, ...excerptAfter(step.node.log, applied) });
+export function promise(node: PaxosNode, { from, ballot, applied }: Got<"Prepare">): void {
+  follow(node, { ballot });
+  node.log("promised", { ballot, leader: from });
+  node.reply({ type: "Promise", ballot, ...excerptAfter(node.context.log, applied) });
 }
 
-export function accept(step: Step, { from, ballot, slot, command }: Got<"Accept">): void {
-  follow(step, { ballot });
-  store(step, slot, command);
-  step.send(from, { type: "Accepted", ballot, slot });
+export function accept(node: PaxosNode, { ballot, slot, command }: Got<"Accept">): void {
+  follow(node, { ballot });
+  store(node, slot, command);
+  node.reply({ type: "Accepted", ballot, slot });
 }
 
-function store(step: Step, slot: number, command: Command): void {
-  const { log, promised: ballot } = step.node;
-  step.change({ log: withEntry(log, { slot, ballot, command, chosen: false }) });
-  step.tell("accepted", { slot, ballot, command: command.label, id: command.id });
+function store(node: PaxosNode, slot: number, command: Command): void {
+  const { log, promised: ballot } = node.context;
+  node.assign({ log: withEntry(log, { slot, ballot, command, chosen: false }) });
+  node.log("accepted", { slot, ballot, command: command.label, id: command.id });
 }
 
 // ── Learner ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-export function answerHeartbeat(step: Step, heartbeat: Got<"Heartbeat">): void {
-  follow(step, heartbeat);
-  const { applied } = step.node.log.machine;
-  if (applied < heartbeat.applied || inDrill(step.node))
-    step.send(heartbeat.from, { type: "Progress", ballot: heartbeat.ballot, applied });
+export function answerHeartbeat(node: PaxosNode, heartbeat: Got<"Heartbeat">): void {
+  follow(node, heartbeat);
+  const { applied } = node.context.log.machine;
+  if (applied < heartbeat.applied || inDrill(node.context))
+    node.reply({ type: "Progress", ballot: heartbeat.ballot, applied });
 }
 
 /** Records what is chosen and applies what it can. A leader answers the clients. */
-export function learn(step: Step, excerpt: Excerpt, leads = false): void {
-  const before = step.node.log.machine.applied;
-  const log = applyChosen(withChosen(step.node.log, excerpt), ({ request, drill }, after) => {
-    if (drill) step.tell("survived", drill);
+export function learn(node: PaxosNode, excerpt: Excerpt, leads = false): void {
+  const before = node.context.log.machine.applied;
+  const log = applyChosen(withChosen(node.context.log, excerpt), ({ request, drill }, after) => {
+    if (drill) node.log("survived", drill);
     const session = request && after.sessions[request.client];
     if (!leads || !request || session?.op !== request.op) return;
     const { f, key = "" } = request.operation;
     const answer = { ...session, ok: true, leader: null, ...(f === "read" && { reads: key }) };
-    step.send(request.client, { type: "ClientReply", ...answer });
+    node.send(request.client, { type: "ClientReply", ...answer });
   });
-  step.change({ log });
+  node.assign({ log });
   const last = log.machine.applied;
-  if (last > before) step.tell("applied", { first: before + 1, last });
+  if (last > before) node.log("applied", { first: before + 1, last });
 }
 
 // ── Phase 1 ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-export function prepare(step: Step): void {
-  const { id, all, peers, promised, log } = step.node;
+export function prepare(node: PaxosNode): void {
+  const { id, all, peers, promised, log } = node.context;
   const ballot = nextBallot(promised, all.indexOf(id), all.length);
-  follow(step, { ballot });
-  if (!ruleOn(step.node, PHASE_1)) return;
-  step.tell("preparing", { ballot, first: log.machine.applied + 1 });
-  step.send(peers, { type: "Prepare", ballot, applied: log.machine.applied });
+  follow(node, { ballot });
+  if (!ruleOn(node.context, PHASE_1)) return;
+  node.log("preparing", { ballot, first: log.machine.applied + 1 });
+  node.send(peers, { type: "Prepare", ballot, applied: log.machine.applied });
 }
 
-export function collect(step: Step, answer: Got<"Promise">): void {
-  const { heard, reported } = step.node;
-  step.change({ heard: [...heard, answer.from], reported: [...reported, ...answer.entries] });
-  learn(step, answer);
+export function collect(node: PaxosNode, answer: Got<"Promise">): void {
+  const { heard, reported } = node.context;
+  node.assign({ heard: [...heard, answer.from], reported: [...reported, ...answer.entries] });
+  learn(node, answer);
 }
 
 /** For each open slot it proposes the value with the highest ballot that it has heard of, or else a no-op. */
-export function takeOver(step: Step, clock: Clock): void {
-  const { log, reported, promised: ballot } = step.node;
+export function takeOver(node: PaxosNode): void {
+  const { log, reported, promised: ballot } = node.context;
   const known = reported.reduce(
     (best, entry) =>
       entry.ballot > (entryAt(best, entry.slot)?.ballot ?? 0) ? withEntry(best, entry) : best,
     log,
   );
-  step.change(FOLLOWING);
-  step.tell("leading", { ballot });
+  node.assign(FOLLOWING);
+  node.log("leading", { ballot });
   for (let slot = log.machine.applied + 1; slot <= lastSlot(known); slot++) {
     const entry = entryAt(known, slot);
     if (entry?.chosen) continue;
-    if (entry) step.tell("adopted", { slot, command: entry.command.label, ballot: entry.ballot });
-    else step.tell("gap-filled", { slot });
-    propose(step, entry?.command ?? NO_OP, clock, slot);
+    if (entry) node.log("adopted", { slot, command: entry.command.label, ballot: entry.ballot });
+    else node.log("gap-filled", { slot });
+    propose(node, entry?.command ?? NO_OP, slot);
   }
 }
 
 // ── Phase 2 ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-function propose(step: Step, command: Command, clock: Clock, slot = lastSlot(step.node.log) + 1) {
-  store(step, slot, command);
-  const proposal = { slot, command, acceptors: [step.node.id], tries: 0, due: 0 };
-  track(step, sendAccepts(step, proposal, clock));
+function propose(node: PaxosNode, command: Command, slot = lastSlot(node.context.log) + 1) {
+  store(node, slot, command);
+  const proposal = { slot, command, acceptors: [node.context.id], tries: 0, due: 0 };
+  track(node, sendAccepts(node, proposal));
 }
 
-function sendAccepts(step: Step, proposal: Proposal, { monotonic }: Clock): Proposal {
+function sendAccepts(node: PaxosNode, proposal: Proposal): Proposal {
   const { slot, command, acceptors, tries } = proposal;
-  const silent = step.node.peers.filter((peer) => !acceptors.includes(peer));
-  step.send(silent, { type: "Accept", ballot: step.node.promised, slot, command });
-  return { slot, command, acceptors, tries: tries + 1, due: monotonic + RESEND };
+  const silent = node.context.peers.filter((peer) => !acceptors.includes(peer));
+  node.send(silent, { type: "Accept", ballot: node.context.promised, slot, command });
+  return { slot, command, acceptors, tries: tries + 1, due: node.monotonic + RESEND };
 }
 
 /** Keeps a proposal until a quorum has accepted it. Then its slot is chosen. */
-function track(step: Step, proposal: Proposal): void {
+function track(node: PaxosNode, proposal: Proposal): void {
   const { slot, command, acceptors, tries } = proposal;
-  const { proposals, peers, promised: ballot } = step.node;
+  const { proposals, peers, promised: ballot } = node.context;
   const others = proposals.filter((each) => each.slot !== slot);
-  const chosen = acceptors.length >= phase2Quorum(step.node);
-  step.change({ proposals: chosen ? others : [...others, proposal] });
+  const chosen = acceptors.length >= phase2Quorum(node.context);
+  node.assign({ proposals: chosen ? others : [...others, proposal] });
   if (!chosen) return;
   const entries = [{ slot, ballot, command, chosen }];
-  step.tell("chosen", { slot, command: command.label, tries });
-  step.send(peers, { type: "Chosen", entries });
-  learn(step, { entries }, true);
-  const { log } = step.node;
+  node.log("chosen", { slot, command: command.label, tries });
+  node.send(peers, { type: "Chosen", entries });
+  learn(node, { entries }, true);
+  const { log } = node.context;
   const gap = log.machine.applied + 1;
-  if (slot > gap) step.tell("blocked", { slot, gap, waiting: waiting(log) });
+  if (slot > gap) node.log("blocked", { slot, gap, waiting: waiting(log) });
 }
 
-export function count(step: Step, { from, slot }: Got<"Accepted">): void {
-  const proposal = step.node.proposals.find((each) => each.slot === slot);
+export function count(node: PaxosNode, { from, slot }: Got<"Accepted">): void {
+  const proposal = node.context.proposals.find((each) => each.slot === slot);
   if (proposal && !proposal.acceptors.includes(from))
-    track(step, { ...proposal, acceptors: [...proposal.acceptors, from] });
+    track(node, { ...proposal, acceptors: [...proposal.acceptors, from] });
 }
 
-export function resend(step: Step, clock: Clock): void {
-  const proposals = step.node.proposals.map((proposal) => {
-    if (proposal.due > clock.monotonic) return proposal;
-    step.tell("resent", { slot: proposal.slot });
-    return sendAccepts(step, proposal, clock);
+export function resend(node: PaxosNode): void {
+  const proposals = node.context.proposals.map((proposal) => {
+    if (proposal.due > node.monotonic) return proposal;
+    node.log("resent", { slot: proposal.slot });
+    return sendAccepts(node, proposal);
   });
-  step.change({ proposals });
+  node.assign({ proposals });
 }
 
 /** Reads take a slot like writes: only a quorum can confirm that the leader still leads. */
-export function serve(step: Step, asked: Got<"ClientRequest">): void {
-  const { from: client, op, operation } = asked;
+export function serve(
+  node: PaxosNode,
+  { from: client, op, operation }: Got<"ClientRequest">,
+): void {
   const label = describeOperation(operation);
-  propose(step, { id: `${client}#${op}`, label, request: { client, op, operation } }, asked);
+  propose(node, { id: `${client}#${op}`, label, request: { client, op, operation } });
 }
 
-export function submitJob(step: Step, clock: Clock): void {
-  const slot = lastSlot(step.node.log) + 1;
-  propose(step, { id: `${step.node.promised}.${slot}`, label: "job" }, clock);
+export function submitJob(node: PaxosNode): void {
+  const slot = lastSlot(node.context.log) + 1;
+  propose(node, { id: `${node.context.promised}.${slot}`, label: "job" });
 }
 
-export function helpCatchUp(step: Step, { from, applied }: Got<"Progress">): void {
-  const { log, heard } = step.node;
-  if (!heard.includes(from)) step.change({ heard: [...heard, from] });
+export function helpCatchUp(node: PaxosNode, { from, applied }: Got<"Progress">): void {
+  const { log, heard } = node.context;
+  if (!heard.includes(from)) node.assign({ heard: [...heard, from] });
   if (applied >= log.machine.applied) return;
   const { entries, ...rest } = excerptAfter(log, applied);
-  step.send(from, { type: "Chosen", ...rest, entries: entries.filter(({ chosen }) => chosen) });
+  node.reply({ type: "Chosen", ...rest, entries: entries.filter(({ chosen }) => chosen) });
 }
 
-export function sendTwoAndStop(step: Step, clock: Clock): void {
-  const trial = step.node.promised;
-  step.tell("stopped", { trial });
+export function sendTwoAndStop(node: PaxosNode): void {
+  const trial = node.context.promised;
+  node.log("stopped", { trial });
   for (const nth of [1, 2] as const) {
     const label = nth === 1 ? "first" : "second";
-    propose(step, { id: `${trial}.${label}`, label, drill: { trial, nth } }, clock);
+    propose(node, { id: `${trial}.${label}`, label, drill: { trial, nth } });
   }
-  step.change(FOLLOWING);
+  node.assign(FOLLOWING);
 }

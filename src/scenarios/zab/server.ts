@@ -7,8 +7,7 @@ import { between } from "../../kernel/chance.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { inDrill, RESTART_DELAY } from "../../protocols/crash-drill.ts";
-import { program } from "../../protocols/program.ts";
-import { stepping } from "../../protocols/step.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import * as follower from "./follower.ts";
 import { compare, follows, lastZxid } from "./history.ts";
@@ -25,11 +24,15 @@ const hasQuorum = (server: Server) => server.heard.length + 1 >= quorumOf(server
 const isNew = (server: Server, proposal: Got<"Propose">) =>
   isCurrent(server, proposal) && compare(proposal.transaction.zxid, lastZxid(server.history)) > 0;
 
-const { machine, carryOut, change, reply, broadcast, note, restart } = program<
-  Server,
-  typeof notes,
-  ZabMessage
->()({
+const { machine, action, restartTimer } = protocol<ZabMessage, typeof notes, Server>()({
+  initialContext: ({ id, peers, settings }) => ({
+    ...EMPTY,
+    ...settings,
+    ...UNATTACHED,
+    id,
+    peers,
+  }),
+  durable: ["acceptedEpoch", "currentEpoch", "history", "state"],
   guards: {
     "older epoch": ({ acceptedEpoch }, { epoch }: OfEpoch) => epoch < acceptedEpoch,
     "newer epoch": ({ acceptedEpoch }, { epoch }: OfEpoch) => epoch > acceptedEpoch,
@@ -67,86 +70,49 @@ const { machine, carryOut, change, reply, broadcast, note, restart } = program<
   },
 });
 
-const plan = stepping<Server, typeof notes, ZabMessage>([
-  "acceptedEpoch",
-  "currentEpoch",
-  "history",
-  "state",
-]);
-const step = <E>(write: (step: follower.Step, event: E) => void) => carryOut(plan(write));
-
 /** Sends what a phase waits for again, to those that have not answered. */
-const retry = (send: (step: follower.Step) => void) => ({
-  actions: [step(send), restart("retryInterval")],
+const retry = (send: (node: follower.ZabNode) => void) => ({
+  actions: [action(send), restartTimer("retryInterval")],
 });
 
-const detach = change(() => UNATTACHED);
-const tellEpoch = reply(({ acceptedEpoch }) => ({ type: "CEpoch", epoch: acceptedEpoch }));
-const deliver = step<Got<"Commit" | "CommitLeader" | "Ping">>(follower.deliver);
-const read = { guard: "read, and not behind the client", actions: step(follower.read) } as const;
+const detach = action((node) => node.assign(UNATTACHED));
+const replyWithEpoch = action((node) =>
+  node.reply({ type: "CEpoch", epoch: node.context.acceptedEpoch }),
+);
+const deliver = action<Got<"Commit" | "CommitLeader">>(follower.deliver);
+const read = { guard: "read, and not behind the client", actions: action(follower.read) } as const;
 
-const redirect = reply((server, { op }: Request) => ({
-  type: "ClientReply",
-  op,
-  ok: false,
-  value: null,
-  leader: server.leader,
-}));
+const redirect = action((node, { op }: Request) =>
+  node.reply({ type: "ClientReply", op, ok: false, value: null, leader: node.context.leader }),
+);
 
-const follow = change((_, { from }: OfEpoch) => ({ ...UNATTACHED, leader: from }));
-
-const noteGap = note("gap", ({ history }, { transaction }: Got<"Propose">) => ({
-  ...transaction.zxid,
-  previous: lastZxid(history),
-}));
-
-const ping = broadcast(({ peers, currentEpoch, state, history }) => ({
-  to: peers,
-  message: { type: "Ping", epoch: currentEpoch, zxid: state.zxid, last: lastZxid(history) },
-}));
-
-const sendHistory = reply(({ currentEpoch: epoch, history }) => ({
-  type: "NewLeader",
-  epoch,
-  history,
-}));
-
-const confirm = reply(({ currentEpoch: epoch, state }) => ({
-  type: "CommitLeader",
-  epoch,
-  zxid: state.zxid,
-}));
+const restartQuorumCheck = action((node) => {
+  node.assign({ heard: [] });
+  node.restartTimer("quorumTimeout");
+});
 
 export const serverNode = machine({
   id: "server",
-  context: ({ input: { id, peers, disk, settings } }) => ({
-    ...EMPTY,
-    ...disk,
-    ...settings,
-    ...UNATTACHED,
-    id,
-    peers,
-  }),
   on: {
-    NewEpoch: { guard: "newer epoch", target: ".joining", actions: step(follower.promise) },
+    NewEpoch: { guard: "newer epoch", target: ".joining", actions: action(follower.promise) },
     // Only the one server that a majority has promised an epoch sends NEWLEADER for it.
     NewLeader: [
       { guard: "older epoch" },
-      { target: ".joining", actions: step(follower.synchronise) },
+      { target: ".joining", actions: action(follower.synchronise) },
     ],
     Propose: [
-      { guard: "leaves a gap", target: ".joining", actions: [noteGap, step(follower.rejoin)] },
-      { guard: "new proposal", actions: step(follower.append) },
+      { guard: "leaves a gap", target: ".joining", actions: action(follower.rejectGap) },
+      { guard: "new proposal", actions: action(follower.append) },
     ],
     Commit: { guard: "current epoch", actions: deliver },
     Ping: [
-      { guard: "older epoch", actions: tellEpoch },
+      { guard: "older epoch", actions: replyWithEpoch },
       {
         guard: "misses nothing",
         target: ".following",
-        actions: [follow, deliver, step(follower.acknowledge)],
+        actions: action(follower.answerPing),
       },
-      { target: ".joining", actions: step(follower.rejoin) },
+      { target: ".joining", actions: action(follower.rejoin) },
     ],
     ClientRequest: { actions: redirect },
   },
@@ -154,12 +120,12 @@ export const serverNode = machine({
   states: {
     looking: {
       entry: detach,
-      on: { Nominate: { target: "looking", reenter: true, actions: tellEpoch } },
+      on: { Nominate: { target: "looking", reenter: true, actions: replyWithEpoch } },
       after: { electionTimeout: "election" },
     },
     joining: {
       on: {
-        NewEpoch: { guard: "same offer", actions: step(follower.promise) },
+        NewEpoch: { guard: "same offer", actions: action(follower.promise) },
         CommitLeader: { guard: "current epoch", target: "following", actions: deliver },
       },
       after: { leaderTimeout: "looking" },
@@ -169,46 +135,46 @@ export const serverNode = machine({
       after: { leaderTimeout: "looking" },
     },
     election: {
-      entry: step(leader.nominate),
+      entry: action(leader.nominate),
       always: { guard: "quorum", target: "discovery" },
       on: {
-        CEpoch: { actions: step(leader.countEpoch) },
-        Nominate: { guard: "higher id", target: "looking", actions: tellEpoch },
+        CEpoch: { actions: action(leader.countEpoch) },
+        Nominate: { guard: "higher id", target: "looking", actions: replyWithEpoch },
       },
       after: { retryInterval: retry(leader.nominate) },
     },
     discovery: {
-      entry: step(leader.beginEpoch),
+      entry: action(leader.beginEpoch),
       always: { guard: "quorum", target: "synchronisation" },
-      on: { AckEpoch: { guard: "accepted epoch", actions: step(leader.compareHistory) } },
+      on: { AckEpoch: { guard: "accepted epoch", actions: action(leader.compareHistory) } },
       after: { retryInterval: retry(leader.offerEpoch), quorumTimeout: "looking" },
     },
     synchronisation: {
-      entry: step(leader.beginSynchronisation),
+      entry: action(leader.beginSynchronisation),
       always: { guard: "quorum is synchronised", target: "broadcast" },
-      on: { AckLeader: { guard: "current epoch", actions: step(leader.countAck) } },
+      on: { AckLeader: { guard: "current epoch", actions: action(leader.countAck) } },
       after: { retryInterval: retry(leader.offerHistory), quorumTimeout: "looking" },
     },
     broadcast: {
-      entry: step(leader.establish),
-      always: { guard: "drill is due", target: "stopped", actions: step(leader.sendTwoAndStop) },
+      entry: action(leader.establish),
+      always: { guard: "drill is due", target: "stopped", actions: action(leader.sendTwoAndStop) },
       on: {
-        ClientRequest: [{ guard: "increment", actions: step(leader.increment) }, read],
-        Ack: { guard: "current epoch", actions: step(leader.commit) },
-        AckLeader: { guard: "current epoch", actions: [step(leader.commit), confirm] },
-        CEpoch: [{ guard: "newer epoch", target: "looking" }, { actions: sendHistory }],
+        ClientRequest: [{ guard: "increment", actions: action(leader.increment) }, read],
+        Ack: { guard: "current epoch", actions: action(leader.commit) },
+        AckLeader: { guard: "current epoch", actions: action(leader.confirmFollower) },
+        CEpoch: [
+          { guard: "newer epoch", target: "looking" },
+          { actions: action(leader.admitFollower) },
+        ],
       },
       after: {
-        pingInterval: { actions: [ping, restart("pingInterval")] },
-        quorumTimeout: [
-          { guard: "quorum", actions: [change(() => ({ heard: [] })), restart("quorumTimeout")] },
-          { target: "looking" },
-        ],
+        pingInterval: { actions: [action(leader.ping), restartTimer("pingInterval")] },
+        quorumTimeout: [{ guard: "quorum", actions: restartQuorumCheck }, { target: "looking" }],
       },
     },
     stopped: {
       on: {
-        Ping: [{ guard: "newer epoch", target: "joining", actions: step(follower.rejoin) }, {}],
+        Ping: [{ guard: "newer epoch", target: "joining", actions: action(follower.rejoin) }, {}],
         NewEpoch: {},
         NewLeader: {},
         ClientRequest: {},
