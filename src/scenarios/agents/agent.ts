@@ -1,16 +1,16 @@
 /**
- * An agent: a contractor of the contract net and an A2A server. It publishes a card, bids, turns an award into a task, and reports each
- * change of the task's state. Saving the result takes time, so a cancellation can be stored after the work and before its completion.
+ * An agent is a contractor in the contract net and an A2A server. It publishes a card, bids, turns an award into a task, and reports
+ * each change in the task's state. Saving the result takes time, so a cancellation can be stored between the work and its completion.
  *
- * With `deduplicate` and `report-stored-state` off, it handles a repeated message and that race as @a2a-js/sdk 1.3.0 does.
+ * With `deduplicate` and `report-stored-state` off, it handles duplicate messages and that race the way @a2a-js/sdk 1.3.0 does.
  */
-import type { Boot, Effect, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan } from "../../protocols/program.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { isTerminal } from "./messages.ts";
 import type { AgentMessage, Award, Card, OfJob, OfTask, Status, TaskState } from "./messages.ts";
@@ -55,56 +55,24 @@ const statusOf = ({ job, taskId, state }: Status) =>
 const replaced = ({ tasks }: Agent, task: Task) =>
   tasks.map((old) => (old.taskId === task.taskId ? task : old));
 
-const { send, tell, setTimer } = planning<typeof notes, AgentMessage>();
-const report = (task: Task) => send(task.client, statusOf(task));
-const timer = (label: keyof typeof DELAYS, { taskId }: OfTask) =>
-  setTimer(label, taskId, DELAYS[label], { taskId });
+type AgentNode = ProtocolNode<AgentMessage, typeof notes, Agent>;
 
-/** Stores a task's new state, and only then reports it. */
-function move(agent: Agent, task: Task, state: TaskState, ...more: Effect[]): Plan<Agent> {
-  const moved = { ...task, state };
-  const next = { serial: agent.serial, tasks: replaced(agent, moved) };
-  const told = tell("stored", { job: task.job, taskId: task.taskId, state });
-  return { next, effects: [{ type: "persist", params: next }, told, report(moved), ...more] };
+function startTimer(node: AgentNode, name: keyof typeof DELAYS, { taskId }: OfTask): void {
+  node.setTimer(name, DELAYS[name], { id: taskId, data: { taskId } });
 }
 
-function create(agent: Agent, { messageId: job, from: client }: Received<Award>): Plan<Agent> {
-  const serial = agent.serial + 1;
-  const work = workOf(agent.knobs);
-  const task: Task = { taskId: `t${serial}`, job, client, state: "submitted", work, results: [] };
-  const kept = agent.tasks.filter((old, i, all) => isOpen(old) || i >= all.length - KEPT);
-  const tasks = [...kept, task];
-  return move({ ...agent, serial, tasks }, task, "submitted", timer("prepare", task));
+/** Stores a task's new state, and only then reports it to the client. */
+function setState(node: AgentNode, task: Task, state: TaskState): void {
+  const updated = { ...task, state };
+  node.assign({ tasks: replaced(node.context, updated) });
+  node.persist();
+  node.log("stored", { job: task.job, taskId: task.taskId, state });
+  node.send(task.client, statusOf(updated));
 }
 
-function step(agent: Agent, event: OfTask & Stimulus): Plan<Agent> {
-  const before = taskOf(agent, event)!;
-  const { job, work } = before;
-  const results = [...before.results, takeStep(work, event.luck)];
-  const task = { ...before, results };
-  const quality = qualityOf(results);
-  const worked = tell("worked", { job, quality, ...work });
-  if (quality === "failed") return move(agent, task, "failed", worked);
-  if (agent.knobs["question"] === "on" && results.length === Math.floor(work.steps / 2))
-    return move(agent, task, "input-required");
-  const effects =
-    results.length < work.steps ? [timer("step", task)] : [worked, timer("save", task)];
-  return { next: { tasks: replaced(agent, task) }, effects };
-}
-
-function refuseCompletion(agent: Agent, event: OfTask): Plan<Agent> {
-  const task = taskOf(agent, event)!;
-  const state = ruleOn(agent, REPORT_STORED_STATE) ? task.state : "completed";
-  const told = tell("completion-refused", { taskId: task.taskId });
-  return { effects: [told, report({ ...task, state })] };
-}
-
-function begin({ settings, config, disk, monotonic }: Boot): Agent {
-  // Without its disk it must not use a task's id again: the clock has gone on.
-  const { serial = monotonic, tasks = [] } = disk as Partial<Agent>;
-  // A crash ends all work in progress.
-  const ended = tasks.map((task): Task => (isOpen(task) ? { ...task, state: "failed" } : task));
-  return { ...settings, card: config as Card, serial, tasks: ended };
+function initialContext({ settings, config, monotonic }: Boot): Agent {
+  // If the disk was wiped, numbering tasks from the clock ensures that no ID is used twice.
+  return { ...settings, card: config as Card, serial: monotonic, tasks: [] };
 }
 
 const isIn =
@@ -113,11 +81,13 @@ const isIn =
     states.some((state) => state === taskOf(agent, event)?.state);
 const isRunning = isIn("submitted", "working", "input-required");
 
-const kit = program<Agent, typeof notes, AgentMessage>()({
+const { machine, action } = protocol<AgentMessage, typeof notes, Agent>()({
+  initialContext,
+  durable: ["serial", "tasks"],
   guards: {
     "has an open task": ({ tasks }) => tasks.some(isOpen),
     "has no open task": ({ tasks }) => !tasks.some(isOpen),
-    // Ids only grow, so a late copy is recognised even after its task was deleted.
+    // IDs only grow, so a late duplicate is recognized even after its task is deleted.
     "is not new": (agent, { messageId }: Award) =>
       ruleOn(agent, DEDUPLICATE) && agent.tasks.some(({ job }) => job >= messageId),
     "task is unknown": (agent, event: OfTask) => !taskOf(agent, event),
@@ -127,58 +97,103 @@ const kit = program<Agent, typeof notes, AgentMessage>()({
     "task may change": (agent, event: OfTask) =>
       isRunning(agent, event) || !ruleOn(agent, TERMINAL_IS_FINAL),
   },
-  delays: {},
 });
 
-const { machine, reply, note, persist } = kit;
+/** Runs at boot. A crash ends all work in progress, so every task that was open has failed. */
+const failOpenTasks = action((node) => {
+  const { tasks } = node.context;
+  node.assign({ tasks: tasks.map((task) => (isOpen(task) ? { ...task, state: "failed" } : task)) });
+  node.persist();
+});
+
+const sendCard = action((node) => node.reply({ type: "AgentCard", ...node.context.card }));
+
+/** The price is random because it stands for everything that the manager can't see, such as the agent's other work. */
+const bid = action((node, { job }: OfJob) =>
+  node.reply({ type: "Bid", job, price: between(node.random, 2, 9) }),
+);
+
+const createTask = action((node, { messageId: job, from: client }: Received<Award>) => {
+  const { knobs, tasks } = node.context;
+  const serial = node.context.serial + 1;
+  const work = workOf(knobs);
+  const task: Task = { taskId: `t${serial}`, job, client, state: "submitted", work, results: [] };
+  const kept = tasks.filter((old, i) => isOpen(old) || i >= tasks.length - KEPT);
+  node.assign({ serial, tasks: [...kept, task] });
+  setState(node, task, "submitted");
+  startTimer(node, "prepare", task);
+});
+
+const answerDuplicate = action((node, { messageId }: Award) => {
+  node.log("recognised", { job: messageId });
+  const task = node.context.tasks.find(({ job }) => job === messageId);
+  if (task) node.reply(statusOf(task));
+});
 
 const moveTo = (state: TaskState) =>
-  kit.carryOut((agent, event: OfTask) => {
-    const timers = state === "working" ? [timer("step", event)] : [];
-    return move(agent, taskOf(agent, event)!, state, ...timers);
+  action((node, event: OfTask) => {
+    setState(node, taskOf(node.context, event)!, state);
+    if (state === "working") startTimer(node, "step", event);
   });
-const answer = reply((agent, event: OfTask) => statusOf(taskOf(agent, event)!));
-const notFound = {
-  guard: "task is unknown",
-  actions: reply((_, { taskId }: OfTask) => ({ type: "TaskNotFound", taskId })),
-} as const;
-const answerAgain = [
-  note("recognised", (_, { messageId }: Award) => ({ job: messageId })),
-  reply(({ tasks }, { messageId }: Award) => {
-    const task = tasks.find(({ job }) => job === messageId);
-    return task ? statusOf(task) : null;
-  }),
-];
-/** A price stands for all that the manager cannot see, such as the agent's other work. So it is drawn. */
-const bid = reply((_, { job, luck }: Received<OfJob>) => ({
-  type: "Bid",
-  job,
-  price: between(luck, 2, 9),
-}));
 
-/** `config` of its node is a {@link Card}. */
+const runStep = action((node, event: OfTask) => {
+  const before = taskOf(node.context, event)!;
+  const { job, work } = before;
+  const results = [...before.results, takeStep(work, node.random)];
+  const task = { ...before, results };
+  const quality = qualityOf(results);
+  if (quality === "failed") {
+    setState(node, task, "failed");
+    node.log("worked", { job, quality, ...work });
+    return;
+  }
+  if (node.context.knobs["question"] === "on" && results.length === Math.floor(work.steps / 2)) {
+    setState(node, task, "input-required");
+    return;
+  }
+  // Progress stays in memory until the state changes, because a crash fails the task anyway.
+  node.assign({ tasks: replaced(node.context, task) }, { persist: false });
+  const isFinished = results.length >= work.steps;
+  if (isFinished) node.log("worked", { job, quality, ...work });
+  startTimer(node, isFinished ? "save" : "step", task);
+});
+
+const refuseCompletion = action((node, event: OfTask) => {
+  const task = taskOf(node.context, event)!;
+  const state = ruleOn(node.context, REPORT_STORED_STATE) ? task.state : "completed";
+  node.log("completion-refused", { taskId: task.taskId });
+  node.send(task.client, statusOf({ ...task, state }));
+});
+
+const sendStatus = action((node, event: OfTask) =>
+  node.reply(statusOf(taskOf(node.context, event)!)),
+);
+const sendError = (type: "TaskNotFound" | "TaskNotCancelable") =>
+  action((node, { taskId }: OfTask) => node.reply({ type, taskId }));
+const notFound = { guard: "task is unknown", actions: sendError("TaskNotFound") } as const;
+
+/** The agent. Its node's `config` is a {@link Card}. */
 export const agentNode = machine({
   id: "agent",
-  context: ({ input }) => ({ ...begin(input) }),
-  entry: persist(({ serial, tasks }) => ({ serial, tasks })),
+  entry: failOpenTasks,
   on: {
-    GetAgentCard: { actions: reply(({ card }) => ({ type: "AgentCard", ...card })) },
+    GetAgentCard: { actions: sendCard },
     TaskAnnouncement: { actions: bid },
-    SendMessage: [{ guard: "is not new", actions: answerAgain }, { actions: kit.carryOut(create) }],
+    SendMessage: [{ guard: "is not new", actions: answerDuplicate }, { actions: createTask }],
     FollowUp: { guard: "task needs input", actions: moveTo("working") },
-    GetTask: [notFound, { actions: answer }],
+    GetTask: [notFound, { actions: sendStatus }],
     CancelTask: [
       notFound,
       { guard: "task is open", actions: moveTo("canceled") },
-      { guard: "task is canceled", actions: answer },
-      { actions: reply((_, { taskId }: OfTask) => ({ type: "TaskNotCancelable", taskId })) },
+      { guard: "task is canceled", actions: sendStatus },
+      { actions: sendError("TaskNotCancelable") },
     ],
     prepare: { guard: "task is open", actions: moveTo("working") },
-    step: { guard: "task is open", actions: kit.carryOut(step) },
+    step: { guard: "task is open", actions: runStep },
     save: [
       { guard: "task is unknown" },
       { guard: "task may change", actions: moveTo("completed") },
-      { actions: kit.carryOut(refuseCompletion) },
+      { actions: refuseCompletion },
     ],
   },
   initial: "idle",

@@ -1,13 +1,14 @@
 /**
- * The manager of a contract net (Smith 1980), and an A2A client. It reads the agents' cards, announces a job to those with the skill,
- * and awards it to the lowest bid at the deadline. Then it follows the task to a terminal state. It has one job at a time.
+ * The manager of a contract net (Smith 1980), which is also an A2A client. It reads the agents' cards, announces a job to the agents with
+ * the right skill, and awards it to the lowest bidder at the deadline. Then it follows the task to a terminal state, one job at a time.
  */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { atWorkload } from "../../protocols/client-parts.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program, type ByHand } from "../../protocols/program.ts";
+import type { ByHand } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import { AGENT } from "./agent.ts";
 import type { notes } from "./en/notes.ts";
 import { isTerminal } from "./messages.ts";
@@ -49,17 +50,27 @@ const NO_JOB = {
   bids: {},
 };
 
-function begin({ settings, members, disk, monotonic }: Boot): Manager {
-  const fresh = { agents: members[AGENT]!, skills: {}, called: false, backlog: 0 };
-  // Without its disk it must not use a job's number again: the clock has gone on.
-  return { ...settings, ...NO_JOB, ...fresh, job: monotonic, ...(disk as Partial<Contract>) };
+function initialContext({ settings, members, monotonic }: Boot): Manager {
+  return {
+    ...settings,
+    ...NO_JOB,
+    // If the disk was wiped, numbering jobs from the clock ensures that no number is used twice.
+    job: monotonic,
+    agents: members[AGENT]!,
+    skills: {},
+    called: false,
+    backlog: 0,
+  };
 }
 
 const unread = ({ agents, skills }: Manager) => agents.filter((id) => !(id in skills));
 const isOwn = ({ job, contractor, taskId }: Manager, status: Received<Status>): boolean =>
   status.job === job && status.from === contractor && (taskId ?? status.taskId) === status.taskId;
 
-const kit = program<Manager, typeof notes, AgentMessage>()({
+const { machine, action, restartTimer } = protocol<AgentMessage, typeof notes, Manager>()({
+  initialContext,
+  // The contract is one record on disk, so actions rewrite all of it with `node.persist()`.
+  durable: ["job", "open", "contractor", "taskId", "canceling"],
   guards: {
     "has a contract": ({ open, contractor }) => open && contractor !== null,
     "has a job": ({ open }) => open,
@@ -83,81 +94,92 @@ const kit = program<Manager, typeof notes, AgentMessage>()({
     timeout: () => 2 * SECOND,
   },
 });
-const { change, note, restart } = kit;
 
-const write = kit.persist(({ job, open, contractor, taskId, canceling }) => ({
-  job,
-  open,
-  contractor,
-  taskId,
-  canceling,
-}));
+const addToBacklog = action((node) => node.assign({ backlog: node.context.backlog + 1 }));
+const takeFromBacklog = action((node) => node.assign({ backlog: node.context.backlog - 1 }));
 
-const start = [
-  change(({ job }) => ({ ...NO_JOB, job: job + 1, open: true, called: true })),
-  write,
-  kit.call(({ job }) => ({ op: job, operation: { f: "delegate" } })),
-];
+const startJob = action((node) => {
+  const job = node.context.job + 1;
+  node.assign({ ...NO_JOB, job, open: true, called: true });
+  node.persist();
+  node.call(job, { f: "delegate" });
+});
 
-/** Of equal bids the first to arrive wins. */
-const award = [
-  change(({ bids }) => ({
-    contractor: Object.keys(bids).toSorted((a, b) => bids[a]! - bids[b]!)[0]!,
-    taskId: null,
-  })),
-  write,
-  note("awarded", ({ job, contractor }) => ({ job, to: contractor! })),
-];
+const requestCards = action((node) => node.send(unread(node.context), { type: "GetAgentCard" }));
+const recordCard = action((node, { from, skill }: Received<Card>) =>
+  node.assign({ skills: { ...node.context.skills, [from]: skill } }),
+);
 
-/** Only the agent can name the task. Until it has, all that the manager can do is send the award again. */
-function requestOf({ job, taskId, canceling }: Manager): AgentMessage {
-  if (taskId === null) return { type: "SendMessage", messageId: job };
-  return { type: canceling ? "CancelTask" : "GetTask", taskId };
-}
-const ask = kit.send((manager) => ({ to: manager.contractor!, message: requestOf(manager) }));
-const cancel = [change(() => ({ canceling: true })), write];
-const hear = change(({ heard }, { state, taskId }: Status) => ({
-  taskId,
-  heard: [...new Set([...heard, state])],
-}));
+const announce = action((node) => {
+  const { agents, skills, job } = node.context;
+  const qualified = agents.filter((id) => skills[id] === SKILL);
+  node.assign({ bids: {} });
+  node.send(qualified, { type: "TaskAnnouncement", job });
+});
+const recordBid = action((node, { from, price }: Received<Bid>) =>
+  node.assign({ bids: { ...node.context.bids, [from]: price } }),
+);
 
-const follow = [
-  change((_, { taskId }: Status) => ({ taskId })),
-  write,
-  kit.reply(({ canceling }, { taskId, state }: Status) => {
-    if (canceling) return { type: "CancelTask", taskId };
-    return state === "input-required" ? { type: "FollowUp", taskId } : null;
-  }),
-  restart("timeout"),
-];
+/** Awards the job to the lowest bidder. In a tie, the bid that arrived first wins. */
+const award = action((node) => {
+  const { job, bids } = node.context;
+  const contractor = Object.keys(bids).toSorted((a, b) => bids[a]! - bids[b]!)[0]!;
+  node.assign({ contractor, taskId: null });
+  node.persist();
+  node.log("awarded", { job, to: contractor });
+});
 
-/** Unless a task has completed, the caller does not know how much of its work was done. */
+/** Polls or cancels the task. Only the agent can assign the task's ID, so until it does, the manager can only resend the award. */
+const askContractor = action((node) => {
+  const { contractor, job, taskId, canceling } = node.context;
+  if (taskId === null) node.send(contractor!, { type: "SendMessage", messageId: job });
+  else node.send(contractor!, { type: canceling ? "CancelTask" : "GetTask", taskId });
+});
+
+const setCanceling = (canceling: boolean) =>
+  action((node) => {
+    node.assign({ canceling });
+    node.persist();
+  });
+
+const followTask = action((node, { taskId, state }: Status) => {
+  node.assign({ taskId });
+  node.persist();
+  if (node.context.canceling) node.reply({ type: "CancelTask", taskId });
+  else if (state === "input-required") node.reply({ type: "FollowUp", taskId });
+  node.restartTimer("timeout");
+});
+
+/** Records a terminal state in memory. If that ends the job, `endJob` writes the contract to disk. */
+const recordTerminalState = action((node, { state, taskId }: Status) =>
+  node.assign({ taskId, heard: [...new Set([...node.context.heard, state])] }, { persist: false }),
+);
+
+/** Returns the job's outcome. Unless its task completed, the caller can't know how much of the work was done. */
 function outcomeOf({ contractor, heard: [state] }: Manager) {
   if (state === "completed") return { outcome: "ok" } as const;
   const reason = contractor ? (state ?? "task not found") : "withdrawn";
   return { outcome: contractor ? "unknown" : "fail", about: { reason, answered: true } } as const;
 }
-const end = [
-  change(() => ({ open: false })),
-  write,
-  kit.return((manager) => (manager.called ? { op: manager.job, ...outcomeOf(manager) } : null)),
-];
-const timedOut = note("timed-out", ({ contractor }) => ({ agent: contractor! }));
 
-export const managerNode = kit.machine({
+const endJob = action((node) => {
+  const { called, job } = node.context;
+  node.assign({ open: false });
+  node.persist();
+  if (called) node.return({ op: job, ...outcomeOf(node.context) });
+});
+
+const logTimeout = action((node) => node.log("timed-out", { agent: node.context.contractor! }));
+
+export const managerNode = machine({
   id: "manager",
-  context: ({ input }) => ({ ...begin(input) }),
-  entry: write,
+  entry: action((node) => node.persist()),
   on: {
     command: [
-      { guard: "is a cancellation", actions: cancel },
-      { actions: change(({ backlog }) => ({ backlog: backlog + 1 })) },
+      { guard: "is a cancellation", actions: setCanceling(true) },
+      { actions: addToBacklog },
     ],
-    AgentCard: {
-      actions: change(({ skills }, { from, skill }: Received<Card>) => ({
-        skills: { ...skills, [from]: skill },
-      })),
-    },
+    AgentCard: { actions: recordCard },
   },
   initial: "idle",
   states: {
@@ -165,45 +187,25 @@ export const managerNode = kit.machine({
       always: [
         { guard: "has a contract", target: "waiting" },
         { guard: "has a job", target: "discovering" },
-        {
-          guard: "has a backlog",
-          target: "discovering",
-          actions: [change(({ backlog }) => ({ backlog: backlog - 1 })), ...start],
-        },
+        { guard: "has a backlog", target: "discovering", actions: [takeFromBacklog, startJob] },
       ],
-      on: { TaskStatus: { guard: "ends its task", actions: hear } },
+      on: { TaskStatus: { guard: "ends its task", actions: recordTerminalState } },
       after: {
         nextJob: [
-          { guard: "workload is on", target: "discovering", actions: start },
-          { actions: restart("nextJob") },
+          { guard: "workload is on", target: "discovering", actions: startJob },
+          { actions: restartTimer("nextJob") },
         ],
       },
     },
     discovering: {
-      entry: kit.broadcast((manager) => ({
-        to: unread(manager),
-        message: { type: "GetAgentCard" },
-      })),
+      entry: requestCards,
       always: { guard: "has all cards", target: "announcing" },
       after: { deadline: "announcing" },
     },
     announcing: {
-      entry: [
-        change(() => ({ bids: {} })),
-        kit.broadcast(({ agents, skills, job }) => ({
-          to: agents.filter((id) => skills[id] === SKILL),
-          message: { type: "TaskAnnouncement", job },
-        })),
-      ],
-      always: { guard: "is canceled", target: "idle", actions: end },
-      on: {
-        Bid: {
-          guard: "is for this job",
-          actions: change(({ bids }, { from, price }: Received<Bid>) => ({
-            bids: { ...bids, [from]: price },
-          })),
-        },
-      },
+      entry: announce,
+      always: { guard: "is canceled", target: "idle", actions: endJob },
+      on: { Bid: { guard: "is for this job", actions: recordBid } },
       after: {
         deadline: [
           { guard: "has a bid", target: "waiting", actions: award },
@@ -212,23 +214,26 @@ export const managerNode = kit.machine({
       },
     },
     waiting: {
-      entry: ask,
+      entry: askContractor,
       on: {
-        command: { guard: "is a cancellation", actions: [...cancel, ask] },
+        command: { guard: "is a cancellation", actions: [setCanceling(true), askContractor] },
         TaskStatus: [
-          { guard: "ends its task", target: "idle", actions: [hear, ...end] },
-          { guard: "is of its task", actions: follow },
+          { guard: "ends its task", target: "idle", actions: [recordTerminalState, endJob] },
+          { guard: "is of its task", actions: followTask },
         ],
         TaskNotCancelable: {
           guard: "names its task",
-          actions: [change(() => ({ canceling: false })), write, ask],
+          actions: [setCanceling(false), askContractor],
         },
-        TaskNotFound: { guard: "names its task", target: "idle", actions: end },
+        TaskNotFound: { guard: "names its task", target: "idle", actions: endJob },
       },
       after: {
         timeout: [
-          { guard: "awards only once", actions: [timedOut, ask, restart("timeout")] },
-          { target: "announcing", actions: timedOut },
+          {
+            guard: "awards only once",
+            actions: [logTimeout, askContractor, restartTimer("timeout")],
+          },
+          { target: "announcing", actions: logTimeout },
         ],
       },
     },

@@ -1,60 +1,66 @@
 /**
- * The store's node. It answers statements at once and blocks nobody; a transaction learns at its commit whether it counts. What has
- * committed is on disk. A crash rolls back all that runs.
+ * The database node. It answers each statement immediately and never blocks, so a transaction finds out at commit time whether it
+ * succeeded. Committed data is on disk, and a crash rolls back every running transaction.
  */
-import type { Effect, NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Received } from "../../protocols/machine.ts";
-import type { Noted } from "../../protocols/notes.ts";
-import { program } from "../../protocols/program.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
-import type { Result, Rollback, Statement } from "./messages.ts";
+import type { Answer, Result, Rollback, Statement } from "./messages.ts";
 import { documentOf, hasDocuments, INITIAL, isAtLeast, RULES } from "./settings.ts";
 import * as store from "./store.ts";
 
 export interface Database extends store.Store, Settings {
-  /** The last transaction of each client, and whether it has committed: the answer to a statement that comes twice. */
+  /** Each client's latest transaction and whether it committed, which is enough to answer a duplicate statement. */
   readonly last: Readonly<Record<NodeId, { readonly number: number; readonly committed: boolean }>>;
 }
 
-/** The answer to a statement, the store after it, and what is noted. */
-type Done = readonly [Result, store.Store, Noted<typeof notes>?];
+type DatabaseNode = ProtocolNode<Answer, typeof notes, Database>;
 
-/** Commits or aborts. `since`: the last commit that the transaction's writes may overwrite. */
-function conclude(db: Database, txn: store.Transaction, since: number | null): Done {
+/**
+ * Commits the transaction, or aborts it if it conflicts with another one.
+ * @param since - The latest commit that its writes may overwrite, or null to allow any.
+ */
+function commitOrAbort(node: DatabaseNode, txn: store.Transaction, since: number | null): Result {
+  const db = node.context;
   const { by, writes } = txn;
   const keys = Object.keys(writes).flatMap((key) => documentOf(key, db));
   const isLate = since !== null && keys.some((key) => store.versionAt(db, key).commit > since);
   const checks = isAtLeast(db, "serializable") && ruleOn(db, RULES.serializable);
   if (isLate || (checks && store.isDangerous(db, txn))) {
-    const why = hasDocuments(db) ? "refused" : isLate ? "late" : "dangerous";
-    return [{ type: "Aborted" }, store.update(db, by), { note: why, about: { by } }];
+    node.assign(store.update(db, by));
+    node.log(hasDocuments(db) ? "refused" : isLate ? "late" : "dangerous", { by });
+    return { type: "Aborted" };
   }
-  const about = { by, writes };
-  return [{ type: "Committed" }, store.commit(db, txn), { note: "committed", about }];
+  node.assign(store.commit(db, txn));
+  node.log("committed", { by, writes });
+  return { type: "Committed" };
 }
 
-function execute(db: Database, txn: store.Transaction, statement: Statement): Done {
+function execute(node: DatabaseNode, txn: store.Transaction, statement: Statement): Result {
+  const db = node.context;
   const { by } = txn;
   if (statement.type === "Commit")
-    return conclude(db, txn, ruleOn(db, RULES.firstCommitterWins) ? txn.snapshot : null);
+    return commitOrAbort(node, txn, ruleOn(db, RULES.firstCommitterWins) ? txn.snapshot : null);
   if (statement.type === "Replace")
-    return conclude(db, { ...txn, writes: statement.values }, statement.revision);
+    return commitOrAbort(node, { ...txn, writes: statement.values }, statement.revision);
   if (statement.type === "Write") {
     const writes = statement.values;
-    const next = store.update(db, by, { ...txn, writes: { ...txn.writes, ...writes } });
-    return [{ type: "Written" }, next, { note: "wrote", about: { by, writes } }];
+    node.assign(store.update(db, by, { ...txn, writes: { ...txn.writes, ...writes } }));
+    node.log("wrote", { by, writes });
+    return { type: "Written" };
   }
   const { keys } = statement;
   const rows = keys.map((key) => store.read(db, txn, key, !isAtLeast(db, "read-committed")));
-  return [
-    { type: "Rows", rows, revision: db.commits },
-    hasDocuments(db) ? db : store.update(db, by, { ...txn, reads: [...txn.reads, ...keys] }),
-    { note: "read", about: { by, rows: store.valuesOf(rows) } },
-  ];
+  if (!hasDocuments(db))
+    node.assign(store.update(db, by, { ...txn, reads: [...txn.reads, ...keys] }));
+  node.log("read", { by, rows: store.valuesOf(rows) });
+  return { type: "Rows", rows, revision: db.commits };
 }
 
-/** The transaction that a statement begins or continues; none if that has ended, also by a crash. */
+/** Returns the transaction that a statement begins or continues, or undefined if it has ended or was lost in a crash. */
 function transactionOf(db: Database, { txn, step }: Statement): store.Transaction | undefined {
   const last = db.last[txn.by];
   const isNew = txn.number !== last?.number;
@@ -65,50 +71,53 @@ function transactionOf(db: Database, { txn, step }: Statement): store.Transactio
   return store.running(db).find(({ by, number }) => by === txn.by && number === txn.number);
 }
 
-const { machine, carryOut, change, note } = program<Database, typeof notes>()({
+const { machine, action } = protocol<Answer, typeof notes, Database, Statement | Rollback>()({
+  initialContext: ({ settings }) => ({
+    ...settings,
+    commits: 0,
+    versions: store.versionsOf(INITIAL, null, 0),
+    last: {},
+    transactions: [],
+  }),
+  durable: ["commits", "versions", "last"],
   guards: {
     "is not outdated": ({ last }, { txn }: Statement) => txn.number >= (last[txn.by]?.number ?? 0),
     "has something open": (db, { by }: Rollback) => store.running(db).some((txn) => txn.by === by),
     "transactions run": (db) => store.running(db).length > 0,
     "none runs": (db) => store.running(db).length === 0,
   },
-  delays: {},
 });
 
-const answer = carryOut((db, statement: Received<Statement>) => {
-  const { txn, step, from } = statement;
+const answer = action((node, statement: Received<Statement>) => {
+  const { txn, step } = statement;
   const { by, number } = txn;
-  const open = transactionOf(db, statement);
-  const type = db.last[by]?.number === number && db.last[by].committed ? "Committed" : "Aborted";
-  const [result, next, told]: Done = open ? execute(db, open, statement) : [{ type }, db];
-  const last = { ...db.last, [by]: { number, committed: result.type === "Committed" } };
-  const message = { ...result, txn, step };
-  const effects: Effect[] = [
-    { type: "persist", params: { commits: next.commits, versions: next.versions, last } },
-    ...(told ? [{ type: "note", params: told } as Effect] : []),
-    { type: "send", params: { to: from, message } },
-  ];
-  return { effects, next: { ...next, last } };
+  const { last } = node.context;
+  // Every statement costs one disk write, even a read.
+  node.persist();
+  const open = transactionOf(node.context, statement);
+  const hasCommitted = last[by]?.number === number && last[by].committed;
+  const result: Result = open
+    ? execute(node, open, statement)
+    : { type: hasCommitted ? "Committed" : "Aborted" };
+  node.assign({ last: { ...last, [by]: { number, committed: result.type === "Committed" } } });
+  node.reply({ ...result, txn, step });
 });
 const served = { guard: "is not outdated", actions: answer } as const;
 
-const FIRST = { commits: 0, versions: store.versionsOf(INITIAL, null, 0), last: {} };
+const rollBack = action((node, { by }: Rollback) => {
+  // A rollback only discards old versions, and it's harmless if a crash brings them back.
+  node.assign(store.update(node.context, by), { persist: false });
+  node.log("rolled-back", { by });
+});
 
 export const database = machine({
   id: "database",
-  context: ({ input }) => ({ ...FIRST, ...input.disk, ...input.settings, transactions: [] }),
   on: {
     Read: served,
     Write: served,
     Replace: served,
     Commit: served,
-    Rollback: {
-      guard: "has something open",
-      actions: [
-        note("rolled-back", (_, { by }: Rollback) => ({ by })),
-        change((db, { by }: Rollback) => store.update(db, by)),
-      ],
-    },
+    Rollback: { guard: "has something open", actions: rollBack },
   },
   initial: "idle",
   states: {

@@ -1,21 +1,28 @@
 /**
- * A doctor at a computer, one transaction at a time. If the store aborts it, the doctor's program waits a moment and does all of it
- * again, with what it reads then. If no answer comes, it gives up: before the commit was sent nothing has happened, afterwards
- * nobody knows.
+ * A doctor's program, which runs one transaction at a time. If the database aborts it, the program backs off and starts over with fresh
+ * reads. If no answer arrives, it gives up. The operation has failed if the commit wasn't sent yet, and otherwise its outcome is unknown.
  */
+import type { Command } from "../../kernel/behavior.ts";
 import { between, pick } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import * as client from "../../protocols/client-parts.ts";
-import type { StepInput } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import type { ByHand } from "../../protocols/program.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
-import type { Rollback, Statement } from "./messages.ts";
+import type { Answer, Rollback, Statement } from "./messages.ts";
 import { after, isAnswerTo, rowsOf, statementOf, writesOf, type Session } from "./session.ts";
 import { hasDocuments } from "./settings.ts";
 
-/** An operation has the number of the first transaction that tries it. */
-export type Doctor = client.ClosedLoop & Session & Settings;
+export interface Doctor extends client.ClosedLoop, Session, Settings {
+  /** The durable copy of the latest transaction's `number`, so that no number is used twice. */
+  readonly op: number;
+  /** Identifies the current operation in the history. It is the number of the operation's first transaction. */
+  readonly callId: number;
+}
+
+type DoctorNode = ProtocolNode<Statement | Rollback, typeof notes, Doctor>;
 
 /** The workload draws evenly from this list. */
 const WORK = ["sign-off", "sign-off", "sign-on", "sign-on", "admit", "admit", "count"];
@@ -30,7 +37,20 @@ function resultOf(doctor: Doctor): string {
   return stays(doctor) ? "stays on call" : Object.values(values).join(", then ");
 }
 
-const kit = program<Doctor, typeof notes, Statement | Rollback>()({
+const { machine, action } = protocol<Statement | Rollback, typeof notes, Doctor, Answer>()({
+  initialContext: (boot) => ({
+    ...boot.settings,
+    by: boot.id,
+    op: client.lastOp(boot),
+    number: client.lastOp(boot),
+    callId: 0,
+    operation: null,
+    queue: [],
+    last: null,
+    task: "",
+    answers: [],
+  }),
+  durable: ["op"],
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ knobs }) => knobs["workload"] !== "off",
@@ -44,55 +64,83 @@ const kit = program<Doctor, typeof notes, Statement | Rollback>()({
     backoff: (_, luck) => between(luck, 50 * MILLISECOND, 250 * MILLISECOND),
   },
 });
-const { change, send } = kit;
 
-const begin = <E>(next: client.NextOperation<Doctor, E>) => [
-  change((self, event: E) => ({ operation: next(self, event), op: self.number + 1, last: null })),
-  kit.call(({ op, operation }) => ({ op, operation: operation! })),
-];
-const ask = send((self) => due(self) && { to: "db", message: due(self)! });
-const goOn = { guard: "answers this", actions: [change(after), ask] } as const;
+function startOperation(node: DoctorNode, operation: Command): void {
+  const callId = node.context.number + 1;
+  node.assign({ operation, callId, last: null });
+  node.call(callId, operation);
+}
 
-const finish = [
-  kit.note("stays", (self) => (stays(self) ? {} : null)),
-  change((it) => ({ last: { operation: it.operation!, outcome: "ok", value: resultOf(it) } })),
-  kit.return(({ op, last }) => ({ op, outcome: "ok", value: last!.value })),
-];
+const startCommand = action((node, { operation }: ByHand) => startOperation(node, operation));
+const startRandom = action((node) => startOperation(node, { f: pick(node.random, WORK) }));
+const startQueued = action((node) => {
+  const [operation, ...queue] = node.context.queue;
+  node.assign({ queue });
+  startOperation(node, operation!);
+});
+const enqueue = action((node, command: ByHand) =>
+  node.assign(client.enqueue(node.context, command)),
+);
 
-const about = { reason: "nobody answered in time", answered: false };
-const giveUp = [
-  kit.note("gave-up", (self) => ({ unsure: mayCount(self) })),
-  kit.return((self) => ({ op: self.op, outcome: mayCount(self) ? "unknown" : "fail", about })),
-  send(({ by }) => ({ to: "db", message: { type: "Rollback", by } })),
-];
+function sendNextStatement(node: DoctorNode): void {
+  const statement = due(node.context);
+  if (statement) node.send("db", statement);
+}
 
-const NEW = { op: 0, operation: null, queue: [], last: null, task: "", answers: [] };
+const startTransaction = action((node) => {
+  const number = node.context.number + 1;
+  node.assign({ op: number, number, task: node.context.operation!.f, answers: [] });
+  sendNextStatement(node);
+});
 
-export const doctor = kit.machine({
+const recordAnswer = action((node, answer: Answer) => {
+  node.assign(after(node.context, answer));
+  sendNextStatement(node);
+});
+const answered = { guard: "answers this", actions: recordAnswer } as const;
+
+const finish = action((node) => {
+  const { callId, operation } = node.context;
+  const value = resultOf(node.context);
+  if (stays(node.context)) node.log("stays", {});
+  node.assign({ last: { operation: operation!, outcome: "ok", value } });
+  node.return({ op: callId, outcome: "ok", value });
+});
+
+const giveUp = action((node) => {
+  const { callId, by } = node.context;
+  const unsure = mayCount(node.context);
+  node.log("gave-up", { unsure });
+  node.return({
+    op: callId,
+    outcome: unsure ? "unknown" : "fail",
+    about: { reason: "nobody answered in time", answered: false },
+  });
+  node.send("db", { type: "Rollback", by });
+});
+
+export const doctor = machine({
   id: "doctor",
-  context: ({ input }) => ({
-    ...NEW,
-    ...input.settings,
-    by: input.id,
-    number: client.lastOp(input),
-  }),
   initial: "idle",
-  on: { command: { actions: change(client.enqueue) } },
+  on: { command: { actions: enqueue } },
   states: {
-    idle: client.idleState(kit, "busy", begin, (_, { luck }: StepInput) => ({
-      f: pick(luck, WORK),
-    })),
+    idle: {
+      always: { guard: "has something to ask", target: "busy", actions: startQueued },
+      on: { command: { target: "busy", actions: startCommand } },
+      after: {
+        thinkTime: [
+          { guard: "working", target: "busy", actions: startRandom },
+          { target: "idle", reenter: true },
+        ],
+      },
+    },
     busy: {
-      entry: [
-        change((self) => ({ number: self.number + 1, task: self.operation!.f, answers: [] })),
-        kit.persist(({ number }) => ({ op: number })),
-        ask,
-      ],
+      entry: startTransaction,
       always: { guard: "all is answered", target: "idle", actions: finish },
       on: {
-        Rows: goOn,
-        Written: goOn,
-        Committed: goOn,
+        Rows: answered,
+        Written: answered,
+        Committed: answered,
         Aborted: { guard: "answers this", target: "waiting" },
       },
       after: { patience: { target: "idle", actions: giveUp } },

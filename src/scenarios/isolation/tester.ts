@@ -1,10 +1,10 @@
 /**
- * Plays two transactions in every order in which their steps can fall, as PostgreSQL's own isolation tests do: one program with two
- * connections, which sends the next statement when the last one is answered.
+ * Runs two transactions in every possible interleaving, like PostgreSQL's own isolation tests. It is one program with two connections,
+ * and it sends the next statement only after the previous one is answered.
  */
 import { MILLISECOND } from "../../kernel/time.ts";
 import { lastOp } from "../../protocols/client-parts.ts";
-import { program } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import type { Answer, Statement } from "./messages.ts";
 import { after, isAnswerTo, rowsOf, statementOf, type Session } from "./session.ts";
@@ -25,6 +25,8 @@ function ordersOf(a: number, b: number): readonly (readonly Turn[])[] {
 export const ORDERS = ordersOf(3, 3);
 
 export interface Tester {
+  /** The durable copy of the current transaction number, so that no number is used twice. */
+  readonly op: number;
   readonly sessions: Readonly<Record<Turn, Session>>;
   /** The turns that are left of this order. */
   readonly turns: readonly Turn[];
@@ -33,7 +35,11 @@ export interface Tester {
 }
 
 /** An order and the reset after it. */
-function round(task: string, number: number, order: readonly Turn[] = []): Omit<Tester, "results"> {
+function round(
+  task: string,
+  number: number,
+  order: readonly Turn[] = [],
+): Pick<Tester, "sessions" | "turns"> {
   const a = { by: "ann", number, task, answers: [] };
   const sessions = { a, b: { ...a, by: "bob" }, reset: { ...a, by: "tester", task: "reset" } };
   return { sessions, turns: [...order, "reset", "reset", "reset"] };
@@ -48,21 +54,17 @@ function isWrong({ a, b, reset }: Tester["sessions"]): boolean {
   return patients !== INITIAL.patients + admitted || (ann === "off" && bob === "off");
 }
 
-function learn({ turns: [turn, ...left], ...was }: Tester, answer: Answer): Partial<Tester> {
-  const sessions = { ...was.sessions, [turn!]: after(was.sessions[turn!], answer) };
-  const turns = left.filter((each) => statementOf(sessions[each]));
-  if (turns.length > 0) return { sessions, turns };
-  const { task, number, answers } = sessions.a;
-  // An order must start from the initial rows: until a reset has committed, none is played.
-  if (!hasCommitted(sessions.reset)) return round(task, number + 1);
-  const results = answers.length > 0 ? [...was.results, isWrong(sessions)] : was.results;
-  return { ...round(task, number + 1, ORDERS[results.length]), results };
-}
-
 const isDone = ({ results }: Tester): boolean => results.length === ORDERS.length;
 const current = ({ sessions, turns }: Tester): Session => sessions[turns[0]!];
 
-const { machine, change, send, persist } = program<Tester, typeof notes, Statement>()({
+const { machine, action } = protocol<Statement, typeof notes, Tester, Answer>()({
+  initialContext: (boot) => ({
+    ...round(boot.config as string, lastOp(boot) + 1),
+    op: lastOp(boot),
+    results: [],
+  }),
+  durable: ["op"],
+  writeUnchanged: true,
   guards: {
     "all are played": isDone,
     "answers this": (self, answer: Answer) => isAnswerTo(current(self), answer),
@@ -70,20 +72,35 @@ const { machine, change, send, persist } = program<Tester, typeof notes, Stateme
   delays: { patience: () => 500 * MILLISECOND },
 });
 
-const again = { target: "asking", reenter: true };
-const answered = { ...again, guard: "answers this", actions: change(learn) } as const;
+const sendStatement = action((node) => {
+  const session = current(node.context);
+  node.assign({ op: session.number });
+  if (!isDone(node.context)) node.send("db", statementOf(session)!);
+});
 
-/** `config` of its node is the task of both transactions. */
+/** Moves on to the next turn. After the last one, it records the result and starts the next interleaving. */
+const recordAnswer = action((node, answer: Answer) => {
+  const [turn, ...remaining] = node.context.turns;
+  const sessions = { ...node.context.sessions, [turn!]: after(current(node.context), answer) };
+  const turns = remaining.filter((next) => statementOf(sessions[next]));
+  if (turns.length > 0) return node.assign({ sessions, turns });
+  const { task, number, answers } = sessions.a;
+  // Every interleaving must start from the initial rows, so repeat the reset until it commits.
+  if (!hasCommitted(sessions.reset)) return node.assign(round(task, number + 1));
+  if (answers.length > 0) node.assign({ results: [...node.context.results, isWrong(sessions)] });
+  node.assign(round(task, number + 1, ORDERS[node.context.results.length]));
+});
+
+const again = { target: "asking", reenter: true };
+const answered = { ...again, guard: "answers this", actions: recordAnswer } as const;
+
+/** The tester. Its node's `config` names the task that both transactions perform. */
 export const tester = machine({
   id: "tester",
-  context: ({ input }) => ({ ...round(input.config as string, lastOp(input) + 1), results: [] }),
   initial: "asking",
   states: {
     asking: {
-      entry: [
-        persist((self) => ({ op: current(self).number })),
-        send((self) => (isDone(self) ? null : { to: "db", message: statementOf(current(self))! })),
-      ],
+      entry: sendStatement,
       always: { guard: "all are played", target: "done" },
       on: { Rows: answered, Written: answered, Committed: answered, Aborted: answered },
       after: { patience: again },

@@ -1,15 +1,15 @@
 /**
- * A leader answers its clients at once and sends each changed row to all other leaders: lazy group replication (Gray et al. 1996).
- * It numbers its writes, so a receiver that finds a gap can ask for the rows that it has missed.
+ * A leader answers its clients immediately and then sends each changed row to the other leaders. This is lazy group replication
+ * (Gray et al. 1996). Writes are numbered, so a receiver that sees a gap can request the rows that it missed.
  */
 import type { Message, NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
-import type { Received, StepInput } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan } from "../../protocols/program.ts";
+import type { Received } from "../../protocols/machine.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import { seenBy } from "../../structures/siblings.ts";
 import type { notes } from "./en/notes.ts";
 import {
@@ -62,12 +62,20 @@ const receivedFrom = ({ received }: Leader, { from }: Got<"Changes">) => receive
 const underLoad = ({ knobs }: Leader) => knobs["load"] === "on";
 const hasSiblings = ({ table }: Leader) => Object.values(table[0]!).some((row) => row.length > 1);
 
-const { tell } = planning<typeof notes, LeaderMessage>();
-const { machine, carryOut, persist, change, reply, broadcast, note, restart } = program<
-  Leader,
-  typeof notes,
-  LeaderMessage
->()({
+type LeaderNode = ProtocolNode<LeaderMessage, typeof notes, Leader>;
+
+const { machine, action } = protocol<LeaderMessage, typeof notes, Leader>()({
+  initialContext: ({ id, peers, settings }) => ({
+    ...settings,
+    id,
+    peers,
+    table: EMPTY,
+    count: 0,
+    received: [id, ...peers].map(() => 0),
+    done: {},
+  }),
+  durable: ["table", "count", "received", "done"],
+  writeUnchanged: true,
   guards: {
     "new write": ({ done }, { from, op, operation }: Got<"ClientRequest">) =>
       operation.f === "write" && op > (done[from] ?? 0),
@@ -85,95 +93,96 @@ const { machine, carryOut, persist, change, reply, broadcast, note, restart } = 
   },
 });
 
-/** A write replaces all that this leader has of the row, unless timestamps decide and its own is too low. */
-function accept(leader: Leader, key: string, value: unknown, { now }: StepInput): Plan<Leader> {
-  const [own, count] = [rowAt(leader.table, key), leader.count + 1];
-  const write = { value, tag: { counter: count, by: leader.id }, vector: seenBy(own), at: now };
+/** Stores and replicates a write. It replaces every local version of the row, unless timestamps decide and its own is too old. */
+function accept(node: LeaderNode, key: string, value: unknown): void {
+  const leader = node.context;
+  const own = rowAt(leader.table, key);
+  const count = leader.count + 1;
+  const tag = { counter: count, by: leader.id };
+  const write = { value, tag, vector: seenBy(own), at: node.now };
   const row = byTimestamp(leader) ? reconcile(leader, own, [write]) : [write];
-  const next = { table: withRow(leader.table, key, row), count };
-  const message = { type: "Changes", after: leader.count, upTo: count, rows: { [key]: row } };
-  return {
-    next,
-    effects: [
-      { type: "persist", params: next },
-      tell("written", { key, write, kept: row[0]! }),
-      ...(own.length > 1 ? [tell("resolved", { key, value })] : []),
-      { type: "broadcast", params: { to: leader.peers, message } },
-    ],
-  };
+  node.assign({ table: withRow(leader.table, key, row), count });
+  node.log("written", { key, write, kept: row[0]! });
+  if (own.length > 1) node.log("resolved", { key, value });
+  node.send(leader.peers, { type: "Changes", after: count - 1, upTo: count, rows: { [key]: row } });
 }
 
-const apply = carryOut((leader, { from, upTo, rows }: Got<"Changes">) => {
+const acceptWrite = action((node, { operation }: Got<"ClientRequest">) =>
+  accept(node, operation.key!, operation.value),
+);
+
+const markDone = action((node, { from, op }: Got<"ClientRequest">) =>
+  node.assign({ done: { ...node.context.done, [from]: op } }),
+);
+
+const respond = action((node, { op, operation: { f, key } }: Got<"ClientRequest">) => {
+  const leader = node.context;
+  node.reply({
+    type: "ClientReply",
+    op,
+    ok: true,
+    leader: null,
+    value: null,
+    ...(f === "read" && { reads: key!, value: valueOf(leader, rowAt(leader.table, key!)) }),
+  });
+});
+
+const writeRandomRow = action((node) => {
+  const { id, count, knobs } = node.context;
+  const row = between(node.random, 1, Number(knobs["rows"]));
+  accept(node, loadKey(row), `${id}.${count + 1}`);
+  node.restartTimer("nextWrite");
+});
+
+const applyChanges = action((node, { from, upTo, rows }: Got<"Changes">) => {
+  const leader = node.context;
   let { table } = leader;
-  const told = Object.entries(rows).flatMap(([key, arriving]) => {
+  for (const [key, arriving] of Object.entries(rows)) {
     const own = rowAt(table, key);
     const row = reconcile(leader, own, arriving);
     table = withRow(table, key, row);
-    // The load would flood the event log.
-    if (underLoad(leader)) return [];
-    if (dropped(row, own).length === 0)
-      return [tell("ignored", { key, value: arriving[0]!.value })];
+    // Logging every row under load would flood the event log.
+    if (underLoad(leader)) continue;
     const values = row.map(({ value }) => value);
-    return [tell(row.length > 1 ? "conflict" : "applied", { key, values })];
-  });
-  const next = { table, received: leader.received.with(placeOf(from), upTo) };
-  return { next, effects: [{ type: "persist", params: next }, ...told] };
+    if (dropped(row, own).length === 0) node.log("ignored", { key, value: arriving[0]!.value });
+    else node.log(row.length > 1 ? "conflict" : "applied", { key, values });
+  }
+  node.assign({ table, received: leader.received.with(placeOf(from), upTo) });
 });
 
-const remember = ({ done }: Leader, { from, op }: Got<"ClientRequest">) => ({
-  done: { ...done, [from]: op },
-});
-const write = [
-  carryOut((leader, request: Got<"ClientRequest">) =>
-    accept(leader, request.operation.key!, request.operation.value, request),
-  ),
-  persist(remember),
-  change(remember),
-];
-const respond = reply((leader, { op, operation: { f, key } }: Got<"ClientRequest">) => ({
-  type: "ClientReply",
-  op,
-  ok: true,
-  leader: null,
-  value: null,
-  ...(f === "read" && { reads: key!, value: valueOf(leader, rowAt(leader.table, key!)) }),
-}));
-
-const writeAnyRow = carryOut((leader, step: StepInput) => {
-  const row = between(step.luck, 1, Number(leader.knobs["rows"]));
-  return accept(leader, loadKey(row), `${leader.id}.${leader.count + 1}`, step);
+const pull = action((node, changes: Got<"Changes">) => {
+  node.log("gap", { from: changes.from });
+  node.reply({ type: "Pull", after: receivedFrom(node.context, changes) });
 });
 
-const pull = [
-  note("gap", (_, { from }: Got<"Changes">) => ({ from })),
-  reply((leader, got: Got<"Changes">) => ({ type: "Pull", after: receivedFrom(leader, got) })),
-];
-const sendMissed = reply(({ id, table, count }, { after }: Got<"Pull">) => {
+const sendMissed = action((node, { after }: Got<"Pull">) => {
+  const { id, table, count } = node.context;
   const all = table.flatMap((page) => Object.entries(page));
   const rows = Object.fromEntries(all.filter(([, row]) => (seenBy(row)[id] ?? 0) > after));
-  return { type: "Changes", after, upTo: count, rows };
+  node.reply({ type: "Changes", after, upTo: count, rows });
 });
-/** So that the loss of its last write is noticed too. Under load, the next write does that. */
-const announce = broadcast(({ peers, count }) => ({
-  to: peers,
-  message: { type: "Changes", after: count, upTo: count, rows: {} },
-}));
+
+/** Sends the latest write number, so that a peer notices if that write was lost. Under load, the next write reveals the gap. */
+const announce = action((node) => {
+  const { peers, count } = node.context;
+  node.send(peers, { type: "Changes", after: count, upTo: count, rows: {} });
+  node.restartTimer("announce");
+});
 
 export const leaderNode = machine({
   id: "leader",
-  context: ({ input: { id, peers, disk, settings } }) => {
-    const received = [id, ...peers].map(() => 0);
-    return { table: EMPTY, count: 0, received, done: {}, ...disk, ...settings, id, peers };
-  },
   after: {
-    nextWrite: { guard: "under load", actions: [writeAnyRow, restart("nextWrite")] },
-    announce: { guard: "no load", actions: [announce, restart("announce")] },
+    nextWrite: { guard: "under load", actions: writeRandomRow },
+    announce: { guard: "no load", actions: announce },
   },
   on: {
-    ClientRequest: [{ guard: "new write", actions: [...write, respond] }, { actions: respond }],
+    ClientRequest: [
+      { guard: "new write", actions: [acceptWrite, markDone, respond] },
+      { actions: respond },
+    ],
     Changes: [
       { guard: "gap", actions: pull },
-      { guard: "news", actions: apply },
+      { guard: "news", actions: applyChanges },
     ],
     Pull: { actions: sendMissed },
   },
