@@ -1,13 +1,12 @@
 /**
- * A heartbeat failure detector (Chandra & Toueg 1996). Every node sends a heartbeat to every other once a period. It suspects a peer
- * that has been silent for its timeout, and trusts it again when a heartbeat arrives. Nothing is kept on disk.
+ * A heartbeat failure detector (Chandra & Toueg 1996). Once per period, every node sends a heartbeat to every other node. A node suspects
+ * a peer that stays silent for longer than its timeout, and trusts it again when a heartbeat arrives. Nothing is stored on disk.
  */
-import type { Boot, Effect, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import type { Noted } from "../../protocols/notes.ts";
-import { program } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { detectorOf, FIRST_GUESS, PERIOD, withGap, type Sample } from "./detectors.ts";
 import type { notes } from "./en/notes.ts";
@@ -46,7 +45,7 @@ export const WATCH_FROM_START = "watch-from-start";
 /** Off: a suspicion is never withdrawn. */
 export const TRUST_AGAIN = "trust-again";
 
-function begin({ id, peers, members: all, settings, monotonic: last }: Boot): Member {
+function initialContext({ id, peers, members: all, settings, monotonic: last }: Boot): Member {
   const unheard = { heard: false, last, sample: FIRST_GUESS, suspected: false, mistakes: 0 };
   return {
     ...settings,
@@ -72,7 +71,12 @@ function deadlinesOf(node: Member): (watch: Watch) => Micros {
     !suspected && (heard || fromStart) ? last + detector(sample, mistakes) : Infinity;
 }
 
-const words = program<Member, typeof notes, Heartbeat>()({
+const { machine, action, restartTimer, applySettings } = protocol<
+  Heartbeat,
+  typeof notes,
+  Member
+>()({
+  initialContext,
   guards: {
     "suspects a peer": ({ watches }) => watches.some(({ suspected }) => suspected),
     "suspects no peer": ({ watches }) => !watches.some(({ suspected }) => suspected),
@@ -88,66 +92,54 @@ const words = program<Member, typeof notes, Heartbeat>()({
     },
   },
 });
-const { machine, change, carryOut, broadcast, note, restart, restartTimer, learnSettings } = words;
 
-const noted = (params: Noted<typeof notes>): Effect => ({ type: "note", params });
-
-const noteWithdrawal = note("trusted", (node, { from: peer, monotonic }: Received<Heartbeat>) => {
-  const { suspected, last } = watchOf(node, peer);
-  return suspected && ruleOn(node, TRUST_AGAIN) ? { peer, silence: monotonic - last } : null;
+const sendHeartbeat = action((node) => {
+  node.log("sent", {});
+  node.send(node.context.peers, { type: "Heartbeat" });
+  node.restartTimer("heartbeat", PERIOD);
 });
 
-const receive = change((node, { from: peer, monotonic }: Received<Heartbeat>) => {
-  const index = node.peers.indexOf(peer);
-  const old = node.watches[index]!;
-  const withdrawn = old.suspected && ruleOn(node, TRUST_AGAIN);
+const receiveHeartbeat = action((node, { from: peer, monotonic }: Received<Heartbeat>) => {
+  const { peers, watches } = node.context;
+  const index = peers.indexOf(peer);
+  const old = watches[index]!;
+  const silence = monotonic - old.last;
+  const withdrawn = old.suspected && ruleOn(node.context, TRUST_AGAIN);
+  if (withdrawn) node.log("trusted", { peer, silence });
   const watch: Watch = {
     peer,
     heard: true,
     last: monotonic,
-    sample: old.heard ? withGap(old.sample, monotonic - old.last) : old.sample,
+    sample: old.heard ? withGap(old.sample, silence) : old.sample,
     suspected: old.suspected && !withdrawn,
     mistakes: old.mistakes + Number(withdrawn),
   };
-  return { watches: node.watches.with(index, watch) };
+  node.assign({ watches: watches.with(index, watch) });
+  node.restartTimer("timeout");
 });
 
-const suspectOverdue = carryOut((node, { monotonic }: Stimulus) => {
-  const deadlineOf = deadlinesOf(node);
-  const isOverdue = (watch: Watch): boolean => deadlineOf(watch) <= monotonic;
-  return {
-    effects: node.watches
-      .filter(isOverdue)
-      .map(({ peer, last }) =>
-        noted({ note: "suspected", about: { peer, silence: monotonic - last } }),
-      ),
-    next: {
-      watches: node.watches.map((each) => (isOverdue(each) ? { ...each, suspected: true } : each)),
-    },
-  };
+const suspectOverdue = action((node) => {
+  const deadlineOf = deadlinesOf(node.context);
+  for (const [index, watch] of node.context.watches.entries()) {
+    if (deadlineOf(watch) > node.monotonic) continue;
+    node.assign({ watches: node.context.watches.with(index, { ...watch, suspected: true }) });
+    node.log("suspected", { peer: watch.peer, silence: node.monotonic - watch.last });
+  }
 });
 
 export const member = machine({
   id: "member",
-  context: ({ input }) => ({ ...begin(input) }),
   initial: "up",
-  on: { settings: { actions: [...learnSettings(), restart("timeout")] } },
+  on: { settings: { actions: [...applySettings(), restartTimer("timeout")] } },
   states: {
     up: {
-      entry: note("started", () => ({})),
+      entry: action((node) => node.log("started", {})),
       after: {
-        heartbeat: {
-          actions: [
-            // On a slow node, arrivals may keep restarting the timeout while it waits for its turn.
-            suspectOverdue,
-            note("sent", () => ({})),
-            broadcast(({ peers }) => ({ to: peers, message: { type: "Heartbeat" } })),
-            restartTimer(() => ({ label: "heartbeat", delay: PERIOD })),
-          ],
-        },
-        timeout: { actions: [suspectOverdue, restart("timeout")] },
+        // Check deadlines here too. On a slow node, incoming heartbeats can keep restarting the timeout before it gets to fire.
+        heartbeat: { actions: [suspectOverdue, sendHeartbeat] },
+        timeout: { actions: [suspectOverdue, restartTimer("timeout")] },
       },
-      on: { Heartbeat: { actions: [noteWithdrawal, receive, restart("timeout")] } },
+      on: { Heartbeat: { actions: receiveHeartbeat } },
       initial: "trusting",
       states: {
         trusting: { always: { guard: "suspects a peer", target: "suspecting" } },

@@ -1,6 +1,6 @@
 /** An enterprise service bus for synchronous calls: it translates each message and routes it. A crash loses the messages inside. */
 import { MILLISECOND } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import type { ShopMessage } from "./services.ts";
 
@@ -9,7 +9,8 @@ export interface Bus {
   readonly inside: readonly ShopMessage[];
 }
 
-const kit = program<Bus, typeof notes, ShopMessage>()({
+const { machine, action } = protocol<ShopMessage, typeof notes, Bus>()({
+  initialContext: () => ({ inside: [] }),
   guards: { "has a message": ({ inside }) => inside.length > 0 },
   delays: { translation: () => MILLISECOND },
 });
@@ -23,21 +24,20 @@ function copyOf(message: ShopMessage): ShopMessage {
 }
 
 const accept = {
-  actions: kit.change(({ inside }, message: ShopMessage) => ({
-    inside: [...inside, copyOf(message)],
-  })),
+  actions: action((node, message: ShopMessage) =>
+    node.assign({ inside: [...node.context.inside, copyOf(message)] }),
+  ),
 };
-const route = [
-  kit.send(({ inside }) => {
-    const message = inside[0]!;
-    return { to: message.type === "Request" ? message.service : "shop", message };
-  }),
-  kit.change(({ inside }) => ({ inside: inside.slice(1) })),
-];
 
-export const bus = kit.machine({
+const route = action((node) => {
+  const { inside } = node.context;
+  const message = inside[0]!;
+  node.assign({ inside: inside.slice(1) });
+  node.send(message.type === "Request" ? message.service : "shop", message);
+});
+
+export const bus = machine({
   id: "bus",
-  context: () => ({ inside: [] }),
   on: { Request: accept, Response: accept, Rejected: accept },
   initial: "idle",
   states: {

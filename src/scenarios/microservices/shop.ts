@@ -1,16 +1,16 @@
 /**
- * The shop’s front service. For an order, its checkout calls stock and then pay; for a product page it calls recs. Each task holds a thread
- * until it ends, and is refused if none is free. A bulkhead (Nygard 2007) limits the threads that pages may hold.
+ * The shop's front end. An order calls the stock service and then the payment service, and a product page calls the recommendation
+ * service. Each task holds a thread until it ends, and is rejected if none is free. A bulkhead (Nygard 2007) limits the threads for pages.
  *
- * Customers come as Poisson streams, whether earlier ones were served or not. Nothing is retried, and no service is told of a timeout.
+ * Customers arrive as Poisson streams, whether or not earlier ones were served. Nothing is retried, and services aren't told about timeouts.
  */
-import type { Effect } from "../../kernel/behavior.ts";
 import { drawAgain, type Luck } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { LONGEST, SECOND, type Micros } from "../../kernel/time.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type ByHand, type Plan } from "../../protocols/program.ts";
+import type { ByHand } from "../../protocols/program.ts";
 import { exponentialTime } from "../../protocols/request-queue.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import type { Call, Service } from "./services.ts";
 import { BULKHEAD, PAGE_THREADS, threadsOf, timeoutOf } from "./settings.ts";
@@ -39,24 +39,25 @@ export const pagesIn = ({ tasks }: Shop): number =>
 const taskAt = (service: Service, op: number): Task => ({ id: `${service}.${op}`, service, op });
 const taskOf = ({ tasks }: Shop, { id }: OfCall) => tasks.find((task) => task.id === id);
 
-const { send, tell, setTimer } = planning<typeof notes, Call>();
+type ShopNode = ProtocolNode<Call, typeof notes, Shop>;
 
-function call(shop: Shop, { id, service }: Task): Effect[] {
-  const to = shop.knobs["wiring"] === "bus" ? "bus" : service;
-  const message: Call = { type: "Request", id, attempt: 1, service };
-  return [send(to, message), setTimer("timeout", id, timeoutOf(shop), { id })];
+function callService(node: ShopNode, { id, service }: Task): void {
+  const to = node.context.knobs["wiring"] === "bus" ? "bus" : service;
+  node.send(to, { type: "Request", id, attempt: 1, service });
+  node.setTimer("timeout", timeoutOf(node.context), { id, data: { id } });
 }
 
-function fail({ knobs }: Shop, { op, service }: Task, why: Failure): Effect[] {
-  const note = tell(why, { service });
-  // A fallback needs a thread to run on, too.
-  if (service === "recs" && knobs["fallback"] === "on" && why !== "no-thread")
-    return [note, { type: "return", params: { op, outcome: "ok", value: "bestsellers" } }];
-  const answered = why !== "timed-out";
-  // Only pay changes anything, and it may still do so.
+function failTask(node: ShopNode, { op, service }: Task, failure: Failure): void {
+  node.log(failure, { service });
+  // Even the fallback needs a thread to run on.
+  if (service === "recs" && node.context.knobs["fallback"] === "on" && failure !== "no-thread") {
+    node.return({ op, outcome: "ok", value: "bestsellers" });
+    return;
+  }
+  const answered = failure !== "timed-out";
+  // Only a payment has side effects, and one that timed out may still go through.
   const outcome = service === "pay" && !answered ? "unknown" : "fail";
-  const about = { reason: why.replace("-", " "), answered };
-  return [note, { type: "return", params: { op, outcome, about } }];
+  node.return({ op, outcome, about: { reason: failure.replace("-", " "), answered } });
 }
 
 function refusal(shop: Shop, { service }: Task): Failure | null {
@@ -65,45 +66,43 @@ function refusal(shop: Shop, { service }: Task): Failure | null {
   return full ? "bulkhead-full" : null;
 }
 
-function begin(shop: Shop, f: string): Plan<Shop> {
-  const op = shop.op + 1;
+function startTask(node: ShopNode, f: string): void {
+  const op = node.context.op + 1;
   const task = taskAt(f === "order" ? "stock" : "recs", op);
-  const refused = refusal(shop, task);
-  return {
-    effects: [
-      { type: "persist", params: { op } },
-      { type: "call", params: { op, operation: { f } } },
-      ...(refused ? fail(shop, task, refused) : call(shop, task)),
-    ],
-    next: { op, tasks: refused ? shop.tasks : [...shop.tasks, task] },
-  };
+  node.assign({ op });
+  node.call(op, { f });
+  const failure = refusal(node.context, task);
+  if (failure) return failTask(node, task, failure);
+  node.assign({ tasks: [...node.context.tasks, task] });
+  callService(node, task);
 }
 
-/** A call has ended. An order goes on from stock to pay; every other task frees its thread. */
-function proceed(shop: Shop, ended: OfCall, why: Failure | null): Plan<Shop> {
-  const task = taskOf(shop, ended)!;
-  const place = shop.tasks.indexOf(task);
-  const cancel: Effect = { type: "cancelTimer", params: { id: task.id } };
-  if (!why && task.service === "stock") {
-    const paying = taskAt("pay", task.op);
-    return {
-      effects: [cancel, ...call(shop, paying)],
-      next: { tasks: shop.tasks.with(place, paying) },
-    };
+/** Handles the end of a call. An order that is in stock moves on to payment, and every other task frees its thread. */
+function endCall(node: ShopNode, call: OfCall, failure: Failure | null): void {
+  const { tasks } = node.context;
+  const task = taskOf(node.context, call)!;
+  const index = tasks.indexOf(task);
+  node.cancelTimer(task.id);
+  if (!failure && task.service === "stock") {
+    const payment = taskAt("pay", task.op);
+    node.assign({ tasks: tasks.with(index, payment) });
+    callService(node, payment);
+    return;
   }
+  node.assign({ tasks: tasks.toSpliced(index, 1) });
+  if (failure) return failTask(node, task, failure);
   const value = task.service === "pay" ? "paid" : "recommendations";
-  const done: Effect = { type: "return", params: { op: task.op, outcome: "ok", value } };
-  return {
-    effects: [cancel, ...(why ? fail(shop, task, why) : [done])],
-    next: { tasks: shop.tasks.toSpliced(place, 1) },
-  };
+  node.return({ op: task.op, outcome: "ok", value });
 }
 
 /** The time to the next customer, if so many come each second. With none, it is longer than any run. */
 const gap = (luck: Luck, rate: number): Micros =>
   rate === 0 ? 2 * LONGEST : exponentialTime(luck, SECOND / rate);
 
-const kit = program<Shop, typeof notes, Call>()({
+const { machine, action, restartTimer, applySettings } = protocol<Call, typeof notes, Shop>()({
+  // If the disk was wiped, numbering tasks from the clock ensures that no ID is used twice.
+  initialContext: ({ settings, monotonic }) => ({ ...settings, op: monotonic, tasks: [] }),
+  durable: ["op"],
   guards: {
     "a thread waits for it": (shop, answer: OfCall) => taskOf(shop, answer) !== undefined,
     "all threads are busy": (shop) => shop.tasks.length >= threadsOf(shop),
@@ -115,29 +114,26 @@ const kit = program<Shop, typeof notes, Call>()({
   },
 });
 
-const onEnd = (why: Failure | null) => ({
+const startOrder = action((node) => startTask(node, "order"));
+const startPage = action((node) => startTask(node, "page"));
+
+const onEnd = (failure: Failure | null) => ({
   guard: "a thread waits for it" as const,
-  actions: kit.carryOut((shop, ended: OfCall) => proceed(shop, ended, why)),
+  actions: action((node, call: OfCall) => endCall(node, call, failure)),
 });
 
-export const shop = kit.machine({
+export const shop = machine({
   id: "shop",
-  context: ({ input }) => ({
-    ...input.settings,
-    // Without its disk it must not use an id again either: the clock has gone on.
-    op: Number(input.disk["op"] ?? input.monotonic),
-    tasks: [],
-  }),
   on: {
-    settings: { actions: kit.learnSettings({ orders: ["nextOrder"], pages: ["nextPage"] }) },
-    command: { actions: kit.carryOut((own, { operation }: ByHand) => begin(own, operation.f)) },
-    Response: [onEnd(null), { actions: kit.note("too-late", () => ({})) }],
+    settings: { actions: applySettings({ orders: ["nextOrder"], pages: ["nextPage"] }) },
+    command: { actions: action((node, { operation }: ByHand) => startTask(node, operation.f)) },
+    Response: [onEnd(null), { actions: action((node) => node.log("too-late", {})) }],
     Rejected: onEnd("rejected"),
     timeout: onEnd("timed-out"),
   },
   after: {
-    nextOrder: { actions: [kit.carryOut((own) => begin(own, "order")), kit.restart("nextOrder")] },
-    nextPage: { actions: [kit.carryOut((own) => begin(own, "page")), kit.restart("nextPage")] },
+    nextOrder: { actions: [startOrder, restartTimer("nextOrder")] },
+    nextPage: { actions: [startPage, restartTimer("nextPage")] },
   },
   initial: "accepting",
   states: {

@@ -1,11 +1,11 @@
 /**
- * The collector knows what services report, and nothing else. It joins spans by their trace id, and alerts while the error budget burns too
- * fast in both a long and a short window (The Site Reliability Workbook, chapter 5).
+ * The collector knows only what the services report. It groups spans by trace ID, and it alerts while the error budget is burning too
+ * fast over both a long and a short window (The Site Reliability Workbook, chapter 5).
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import type { StepInput, Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import type { Received } from "../../protocols/machine.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { FRONT } from "./shop.ts";
 import { SLO, type Counters, type LogLine, type Report, type Span } from "./telemetry.ts";
@@ -56,20 +56,8 @@ function joined(traces: readonly Trace[], span: Span): readonly Trace[] {
   return at < 0 ? [...traces, [span]].slice(-KEPT.traces) : traces.with(at, [...traces[at]!, span]);
 }
 
-function collect(ops: Collector, report: Received<Report>): Collector {
-  const { from, monotonic: time } = report;
-  const recent = (ops.counters[from] ?? []).filter(({ at }) => at > time - ALERT.long);
-  const lines = [...ops.lines, ...report.lines.map((line) => ({ ...line, arrived: time }))];
-  return {
-    time,
-    heard: { ...ops.heard, [from]: report.sent },
-    counters: { ...ops.counters, [from]: [...recent, { ...report.counters, at: time }] },
-    traces: report.spans.reduce(joined, ops.traces),
-    lines: lines.toSorted((a, b) => a.arrived - b.arrived || a.at - b.at).slice(-KEPT.lines),
-  };
-}
-
-const { machine, change, note, restart } = program<Collector, typeof notes>()({
+const { machine, action } = protocol<Report, typeof notes, Collector>()({
+  initialContext: () => ({ time: 0, heard: {}, counters: {}, traces: [], lines: [] }),
   guards: {
     "is newer": ({ heard }, { from, sent }: Received<Report>) => sent > (heard[from] ?? -1),
     "budget burns fast": burns,
@@ -79,26 +67,42 @@ const { machine, change, note, restart } = program<Collector, typeof notes>()({
   delays: { tick: () => SECOND },
 });
 
+const collect = action((node, report: Received<Report>) => {
+  const { from, monotonic: time } = report;
+  const { heard, counters, traces } = node.context;
+  const recent = (counters[from] ?? []).filter(({ at }) => at > time - ALERT.long);
+  const lines = [
+    ...node.context.lines,
+    ...report.lines.map((line) => ({ ...line, arrived: time })),
+  ];
+  node.assign({
+    time,
+    heard: { ...heard, [from]: report.sent },
+    counters: { ...counters, [from]: [...recent, { ...report.counters, at: time }] },
+    traces: report.spans.reduce(joined, traces),
+    lines: lines.toSorted((a, b) => a.arrived - b.arrived || a.at - b.at).slice(-KEPT.lines),
+  });
+});
+
+const dropReport = action((node, { from }: Received<Report>) =>
+  node.log("report-dropped", { from }),
+);
+
+const advanceWindows = action((node) => {
+  node.assign({ time: node.monotonic });
+  node.restartTimer("tick");
+});
+
 export const collector = machine({
   id: "collector",
-  context: () => ({ time: 0, heard: {}, counters: {}, traces: [], lines: [] }),
-  on: {
-    Report: [
-      { guard: "is newer", actions: change(collect) },
-      { actions: note("report-dropped", (_, { from }: Received<Report>) => ({ from })) },
-    ],
-  },
-  after: {
-    tick: {
-      actions: [change((_, { monotonic }: StepInput) => ({ time: monotonic })), restart("tick")],
-    },
-  },
+  on: { Report: [{ guard: "is newer", actions: collect }, { actions: dropReport }] },
+  after: { tick: { actions: advanceWindows } },
   initial: "quiet",
   states: {
     quiet: { always: { guard: "budget burns fast", target: "alerting" } },
     alerting: {
-      entry: note("alert-fired", (ops) => ({ rate: burnRate(ops)! })),
-      exit: note("alert-ended", () => ({})),
+      entry: action((node) => node.log("alert-fired", { rate: burnRate(node.context)! })),
+      exit: action((node) => node.log("alert-ended", {})),
       always: { guard: "budget burns slowly", target: "quiet" },
     },
   },

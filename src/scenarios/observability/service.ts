@@ -1,15 +1,15 @@
 /**
- * An instrumented service. For each request it opens a span, works, calls its dependencies one after the other, and answers. It serves any
- * number of requests at once. What it has recorded goes to the collector once a second, apart from the answers (Sigelman et al. 2010, §2.5.1).
+ * An instrumented service. For each request it opens a span, does some work, calls its dependencies in order, and responds. It can serve
+ * any number of requests at the same time. Once a second it sends its telemetry to the collector, out of band (Sigelman et al. 2010, §2.5.1).
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { between, drawAgain, happens } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
-import type { StepInput, Received } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan } from "../../protocols/program.ts";
+import type { Received } from "../../protocols/machine.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import { logTexts, type notes } from "./en/notes.ts";
 import { BUG, CALLS, FRONT, OPS, type Bug } from "./shop.ts";
 import { childOf, countersOf, PROPAGATE } from "./telemetry.ts";
@@ -56,128 +56,56 @@ export interface Service {
   readonly lines: readonly LogLine[];
 }
 
-/** A timer or an answer. */
-type Awaited = StepInput & Pick<Answer, "op">;
+/** An event that a job waits for: a timer or an answer. */
+type Awaited = Pick<Answer, "op">;
+
+type ServiceNode = ProtocolNode<ShopMessage, typeof notes, Service>;
 
 /** In this share of its calls any service logs a harmless warning. */
 const NOISE = 0.04;
 
 const jobOf = ({ jobs }: Service, { op }: Awaited) => jobs.find(({ awaits }) => awaits === op);
-const { send, tell, setTimer } = planning<typeof notes, ShopMessage>();
-const timer = (label: "work" | "timeout", op: number, delay: Micros) =>
-  setTimer(label, `${label}.${op}`, delay, { op });
 
-function begin(
-  { id, bug, settings, received, jobs }: Service,
-  request: Received<Call | ClientRequest>,
-): Plan<Service> {
-  const { from: caller, op, now: start, monotonic: began } = request;
-  // Requests that arrive in the same instant have the same luck, but need ids of their own.
-  const luck = drawAgain(request.luck, received);
-  const { order, context: parent } =
-    request.type === "Call" ? request : { order: luck, context: null };
-  const context = childOf(parent, settings, luck);
-  // A service that is named as the culprit is rolled back.
-  const exposed = began >= BUG.from && settings.knobs["culprit"] !== id;
-  const strikes = exposed && happens(drawAgain(luck, 4), BUG.share) ? bug : null;
-  const work = between(luck, 40, 80) * MILLISECOND + (strikes === "slow" ? BUG.delay : 0);
-  const left = strikes === "repeats" ? Array<NodeId>(BUG.repeats).fill(CALLS[id]![0]!) : CALLS[id]!;
-  const span = { context, parent: parent?.span ?? null, start, began };
-  const job = {
-    ...span,
-    caller,
-    op,
-    order,
-    left,
-    fails: strikes === "fails",
-    awaits: context.span,
-  };
-  const told = tell(parent ? "joined-trace" : "began-trace", { order, ...context });
-  return {
-    effects: [told, timer("work", job.awaits, work)],
-    next: { received: received + 1, jobs: [...jobs, job] },
-  };
+function startTimer(node: ServiceNode, name: "work" | "timeout", op: number, delay: Micros): void {
+  node.setTimer(name, delay, { id: `${name}.${op}`, data: { op } });
 }
 
-/** Calls the first of the services that are left, or answers if there is none. */
-function goOn(service: Service, job: Job, left: Job["left"], heard: StepInput): Plan<Service> {
-  if (left.length === 0) return end(service, job, null, heard);
+/** Calls the first service in `left`, or finishes the job if there is none. */
+function callNext(node: ServiceNode, job: Job, left: Job["left"]): void {
+  if (left.length === 0) return finish(node, job, null);
+  const { id, settings, jobs } = node.context;
   const op = drawAgain(job.awaits, 1);
-  const context = ruleOn(service.settings, PROPAGATE) ? job.context : null;
-  return {
-    effects: [
-      send(left[0]!, { type: "Call", op, order: job.order, context }),
-      // The front waits longer, so that the service nearest to the trouble gives up first.
-      timer("timeout", op, (service.id === FRONT ? 3 : 2) * SECOND),
-    ],
-    next: {
-      jobs: service.jobs.map((each) => (each === job ? { ...job, left, awaits: op } : each)),
-    },
-  };
+  const context = ruleOn(settings, PROPAGATE) ? job.context : null;
+  node.assign({ jobs: jobs.with(jobs.indexOf(job), { ...job, left, awaits: op }) });
+  node.send(left[0]!, { type: "Call", op, order: job.order, context });
+  // The front end waits longer, so that the service closest to the fault times out first.
+  startTimer(node, "timeout", op, (id === FRONT ? 3 : 2) * SECOND);
 }
 
-/** Answers, ends the span, and logs the error if there is one. */
-function end(service: Service, job: Job, error: string | null, heard: StepInput): Plan<Service> {
-  const { id, jobs, ended, lines } = service;
+/** Responds to the caller, ends the span, and writes a log line if there was an error. */
+function finish(node: ServiceNode, job: Job, error: string | null): void {
+  const { id, jobs, ended, lines } = node.context;
   const { op, context, parent, start, began } = job;
   const ok = error === null;
-  const answer: ShopMessage =
+  node.send(
+    job.caller,
     id === FRONT
       ? { type: "ClientReply", op, ok, value: null, leader: null, ...(!ok && { reason: "error" }) }
-      : { type: "Answer", op, ok };
-  const duration = heard.monotonic - began;
-  const text = error ?? (happens(heard.luck, NOISE) ? logTexts.harmless : null);
+      : { type: "Answer", op, ok },
+  );
+  const duration = node.monotonic - began;
+  node.assign({
+    jobs: jobs.filter((other) => other !== job),
+    ended: [...ended, { ...context, parent, service: id, start, duration, failed: !ok }],
+  });
+  const text = error ?? (happens(node.random, NOISE) ? logTexts.harmless : null);
+  if (text === null) return;
   const level = ok ? "warn" : "error";
-  const line = { at: heard.now, node: id, trace: context.trace, level } as const;
-  return {
-    effects: [send(job.caller, answer)],
-    next: {
-      jobs: jobs.filter((each) => each !== job),
-      ended: [...ended, { ...context, parent, service: id, start, duration, failed: !ok }],
-      lines: text === null ? lines : [...lines, { ...line, text }],
-    },
-  };
+  node.assign({ lines: [...lines, { at: node.now, node: id, trace: context.trace, level, text }] });
 }
 
-function worked(service: Service, rung: Awaited): Plan<Service> {
-  const job = jobOf(service, rung)!;
-  return job.fails ? end(service, job, logTexts.bug, rung) : goOn(service, job, job.left, rung);
-}
-
-function answered(service: Service, answer: Received<Answer>): Plan<Service> {
-  const job = jobOf(service, answer)!;
-  return answer.ok
-    ? goOn(service, job, job.left.slice(1), answer)
-    : end(service, job, logTexts.failed(answer.from), answer);
-}
-
-function timedOut(service: Service, rung: Awaited): Plan<Service> {
-  const job = jobOf(service, rung)!;
-  return end(service, job, logTexts.silent(job.left[0]!), rung);
-}
-
-function report({ ended, lines }: Service, { monotonic: sent }: StepInput): Plan<Service> {
-  if (ended.length === 0) return { effects: [] };
-  const spans = ended.filter(({ sampled }) => sampled);
-  return {
-    effects: [send(OPS, { type: "Report", sent, counters: countersOf(ended), spans, lines })],
-    next: { ended: [], lines: [] },
-  };
-}
-
-const kit = program<Service, typeof notes, ShopMessage>()({
-  guards: {
-    "is awaited": (service, answer: Awaited) => jobOf(service, answer) !== undefined,
-    "has a request": ({ jobs }) => jobs.length > 0,
-    "has answered all": ({ jobs }) => jobs.length === 0,
-  },
-  delays: { report: () => SECOND },
-});
-
-/** `config` of its node is its {@link Bug}, or null. */
-export const shopService = kit.machine({
-  id: "service",
-  context: ({ input: { id, config, settings } }) => ({
+const { machine, action, restartTimer } = protocol<ShopMessage, typeof notes, Service>()({
+  initialContext: ({ id, config, settings }) => ({
     id,
     bug: config as Bug | null,
     settings,
@@ -186,20 +114,85 @@ export const shopService = kit.machine({
     ended: [],
     lines: [],
   }),
-  on: {
-    ClientRequest: { actions: kit.carryOut(begin) },
-    Call: { actions: kit.carryOut(begin) },
-    work: { actions: kit.carryOut(worked) },
-    Answer: {
-      guard: "is awaited",
-      actions: [
-        kit.cancelTimer((_, { op }: Answer) => ({ id: `timeout.${op}` })),
-        kit.carryOut(answered),
-      ],
-    },
-    timeout: { actions: kit.carryOut(timedOut) },
+  guards: {
+    "is awaited": (service, answer: Awaited) => jobOf(service, answer) !== undefined,
+    "has a request": ({ jobs }) => jobs.length > 0,
+    "has answered all": ({ jobs }) => jobs.length === 0,
   },
-  after: { report: { actions: [kit.carryOut(report), kit.restart("report")] } },
+  delays: { report: () => SECOND },
+});
+
+const startJob = action((node, request: Received<Call | ClientRequest>) => {
+  const { id, bug, settings, received, jobs } = node.context;
+  // Requests that arrive at the same instant share a random value, but each needs its own IDs.
+  const random = drawAgain(node.random, received);
+  const { order, context: parent } =
+    request.type === "Call" ? request : { order: random, context: null };
+  const context = childOf(parent, settings, random);
+  // Naming a service as the culprit rolls it back, which removes its bug.
+  const isExposed = node.monotonic >= BUG.from && settings.knobs["culprit"] !== id;
+  const fault = isExposed && happens(drawAgain(random, 4), BUG.share) ? bug : null;
+  const work = between(random, 40, 80) * MILLISECOND + (fault === "slow" ? BUG.delay : 0);
+  const job: Job = {
+    context,
+    parent: parent?.span ?? null,
+    start: node.now,
+    began: node.monotonic,
+    caller: request.from,
+    op: request.op,
+    order,
+    left: fault === "repeats" ? Array<NodeId>(BUG.repeats).fill(CALLS[id]![0]!) : CALLS[id]!,
+    fails: fault === "fails",
+    awaits: context.span,
+  };
+  node.assign({ received: received + 1, jobs: [...jobs, job] });
+  node.log(parent ? "joined-trace" : "began-trace", { order, ...context });
+  startTimer(node, "work", job.awaits, work);
+});
+
+const finishWork = action((node, timer: Awaited) => {
+  const job = jobOf(node.context, timer)!;
+  if (job.fails) finish(node, job, logTexts.bug);
+  else callNext(node, job, job.left);
+});
+
+const handleAnswer = action((node, answer: Received<Answer>) => {
+  const job = jobOf(node.context, answer)!;
+  node.cancelTimer(`timeout.${answer.op}`);
+  if (answer.ok) callNext(node, job, job.left.slice(1));
+  else finish(node, job, logTexts.failed(answer.from));
+});
+
+const handleTimeout = action((node, timer: Awaited) => {
+  const job = jobOf(node.context, timer)!;
+  finish(node, job, logTexts.silent(job.left[0]!));
+});
+
+const sendReport = action((node) => {
+  const { ended, lines } = node.context;
+  if (ended.length === 0) return;
+  const spans = ended.filter(({ sampled }) => sampled);
+  node.send(OPS, {
+    type: "Report",
+    sent: node.monotonic,
+    counters: countersOf(ended),
+    spans,
+    lines,
+  });
+  node.assign({ ended: [], lines: [] });
+});
+
+/** A service. Its node's `config` is its {@link Bug}, or null. */
+export const shopService = machine({
+  id: "service",
+  on: {
+    ClientRequest: { actions: startJob },
+    Call: { actions: startJob },
+    work: { actions: finishWork },
+    Answer: { guard: "is awaited", actions: handleAnswer },
+    timeout: { actions: handleTimeout },
+  },
+  after: { report: { actions: [sendReport, restartTimer("report")] } },
   initial: "idle",
   states: {
     idle: { always: { guard: "has a request", target: "serving" } },

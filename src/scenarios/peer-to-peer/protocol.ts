@@ -1,15 +1,14 @@
 /**
- * A swarm after BitTorrent (Cohen 2003), with one upload at a time. A node whose uplink is free unchokes one neighbour. That one asks for
- * a chunk, or says that it is not interested. The upload takes its time, and then the node chooses again. Downloads have no limit.
+ * A swarm modeled on BitTorrent (Cohen 2003), with one upload at a time. A node with a free uplink unchokes one neighbor, which either
+ * requests a chunk or says that it isn't interested. When the upload finishes, the node chooses again. Downloads are unlimited.
  *
- * The server runs the same program. It has all chunks from the start, and unchokes the peers in turn.
+ * The server runs the same program. It starts with every chunk and unchokes the peers in turn.
  */
-import type { Boot, Effect, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot } from "../../kernel/behavior.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan, type Started } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import { countOf, every, has, isWhole, none, withChunk } from "./bitfield.ts";
 import { chunkToAskFor, neighbourToUnchoke, seemsInterested } from "./choices.ts";
 import type { notes } from "./en/notes.ts";
@@ -23,84 +22,35 @@ const REMEMBERED = 8;
 /** A peer tells all its neighbours what it has about so often in one download. Its other messages tell it, too. */
 const ANNOUNCEMENTS = 8;
 
-function begin({ config, settings, disk }: Boot): SwarmNode {
+function initialContext({ config, settings }: Boot): SwarmNode {
   const own = config as NodeConfig;
-  const have = (own.role === "server" ? every : none)(own.chunks);
   return {
-    ...{ ...settings, ...own, have, uploaded: none(own.chunks), ...disk },
-    ...{ known: {}, fetching: [], givers: [], declined: [], unchokes: 0, to: null, chunk: null },
+    ...settings,
+    ...own,
+    have: (own.role === "server" ? every : none)(own.chunks),
+    uploaded: none(own.chunks),
+    known: {},
+    fetching: [],
+    givers: [],
+    declined: [],
+    unchokes: 0,
+    to: null,
+    chunk: null,
   };
 }
 
-const { send, tell } = planning<typeof notes, SwarmMessage>();
-
+/** Returns `known`, updated with the bitfield that every message carries. */
 function knownAfter({ known }: SwarmNode, { from, have }: Received<SwarmMessage>) {
   if (known[from] === have) return known;
-  // Most steps come here, and a computed key in a literal is slow.
+  // This is a hot path, and a computed key in an object literal is slow.
   const next = { ...known };
   next[from] = have;
   return next;
 }
 
-function unchoke(node: SwarmNode, { luck }: Stimulus): Plan<SwarmNode> {
-  const { have, uploaded, role, unchokes } = node;
-  const choice = neighbourToUnchoke(node, luck);
-  const message: Unchoke = { type: "Unchoke", have, ...(role === "server" && { uploaded }) };
-  return {
-    next: { to: choice.to, unchokes: unchokes + 1 },
-    effects: [tell("unchoked", choice), send(choice.to, message)],
-  };
-}
-
-/** A new `Unchoke` shows that its sender uploads nothing else to this peer. */
-function ask(node: SwarmNode, offer: Received<Unchoke>): Plan<SwarmNode> {
-  const { from, monotonic } = offer;
-  const { have } = node;
-  const fetching = node.fetching.filter((each) => each.from !== from && each.until > monotonic);
-  const known = knownAfter(node, offer);
-  const next = { known, fetching };
-  const chunk = chunkToAskFor(node, next, offer);
-  if (chunk === null) return { next, effects: [send(from, { type: "NotInterested", have })] };
-  const until = monotonic + node.uploadTime + PATIENCE;
-  return {
-    next: { known, fetching: [...fetching, { from, chunk, until }] },
-    effects: [send(from, { type: "Request", chunk, have })],
-  };
-}
-
-function finishUpload(node: SwarmNode): Plan<SwarmNode> {
-  const { role, have } = node;
-  const [to, chunk] = [node.to!, node.chunk!];
-  const effects = [send(to, { type: "Piece", chunk, have })];
-  const next = { chunk: null, declined: [] };
-  if (role !== "server" || has(node.uploaded, chunk)) return { next, effects };
-  const uploaded = withChunk(node.uploaded, chunk);
-  if (isWhole(uploaded)) effects.push(tell("released", {}));
-  return {
-    next: { ...next, uploaded },
-    effects: [{ type: "persist", params: { uploaded } }, ...effects],
-  };
-}
-
-function store(node: SwarmNode, piece: Received<Piece>): Plan<SwarmNode> {
-  const { from, chunk } = piece;
-  const { chunks, neighbours } = node;
-  const have = withChunk(node.have, chunk);
-  const count = countOf(have);
-  const effects: Effect[] = [
-    { type: "persist", params: { have } },
-    tell("stored", { chunk, from, count }),
-  ];
-  if (count === chunks) effects.push(tell("completed", {}));
-  const announces = count === chunks || count % Math.ceil(chunks / ANNOUNCEMENTS) === 0;
-  if (announces && node.knobs["sharing"] === "on")
-    effects.push(...neighbours.map((other) => send(other, { type: "Have", have })));
-  const fetching = node.fetching.filter((each) => each.chunk !== chunk);
-  const givers = from === SERVER ? node.givers : [...node.givers, from].slice(-REMEMBERED);
-  return { next: { known: knownAfter(node, piece), have, fetching, givers }, effects };
-}
-
-const kit = program<SwarmNode, typeof notes, SwarmMessage>()({
+const { machine, action } = protocol<SwarmMessage, typeof notes, SwarmNode>()({
+  initialContext,
+  durable: ["have", "uploaded"],
   guards: {
     "shares, and somebody seems interested": (node) =>
       (node.role === "server" || (node.role === "peer" && node.knobs["sharing"] === "on")) &&
@@ -119,68 +69,118 @@ const kit = program<SwarmNode, typeof notes, SwarmMessage>()({
     noAnswer: () => PATIENCE,
   },
 });
-const { carryOut, change } = kit;
 
-const learns = {
-  actions: change((node, told: Received<SwarmMessage>) => ({ known: knownAfter(node, told) })),
-};
+/** Announces the node's chunks after a restart, because the others may think that it has more than it does. */
+const announceRestart = action((node) => {
+  const { role, neighbours, have } = node.context;
+  if (role !== "server" && node.monotonic >= SECOND)
+    node.send([SERVER, ...neighbours], { type: "Have", have });
+});
 
-export const swarmNode = kit.machine({
+const recordBitfield = action((node, message: Received<SwarmMessage>) =>
+  node.assign({ known: knownAfter(node.context, message) }),
+);
+
+const unchoke = action((node) => {
+  const { have, uploaded, role, unchokes } = node.context;
+  const choice = neighbourToUnchoke(node.context, node.random);
+  node.assign({ to: choice.to, unchokes: unchokes + 1 });
+  node.log("unchoked", choice);
+  node.send(choice.to, { type: "Unchoke", have, ...(role === "server" && { uploaded }) });
+});
+
+const answerUnchoke = action((node, offer: Received<Unchoke>) => {
+  const { from, monotonic } = offer;
+  const { have, uploadTime } = node.context;
+  const known = knownAfter(node.context, offer);
+  // A new `Unchoke` shows that its sender is no longer uploading anything to this peer.
+  const fetching = node.context.fetching.filter(
+    (fetch) => fetch.from !== from && fetch.until > monotonic,
+  );
+  const chunk = chunkToAskFor(node.context, { known, fetching }, offer);
+  if (chunk === null) {
+    node.assign({ known, fetching });
+    node.reply({ type: "NotInterested", have });
+    return;
+  }
+  const until = monotonic + uploadTime + PATIENCE;
+  node.assign({ known, fetching: [...fetching, { from, chunk, until }] });
+  node.reply({ type: "Request", chunk, have });
+});
+
+const startUpload = action((node, request: Received<Request>) =>
+  node.assign({ known: knownAfter(node.context, request), chunk: request.chunk }),
+);
+
+const recordDecline = action((node, message: Received<SwarmMessage>) =>
+  node.assign({
+    known: knownAfter(node.context, message),
+    declined: [...node.context.declined, message.from],
+  }),
+);
+
+const recordNoAnswer = action((node) => {
+  const { to, declined, givers } = node.context;
+  node.log("unanswered", { to: to! });
+  node.assign({ declined: [...declined, to!], givers: givers.filter((giver) => giver !== to) });
+});
+
+const finishUpload = action((node) => {
+  const { role, have, uploaded, to } = node.context;
+  const chunk = node.context.chunk!;
+  node.assign({ chunk: null, declined: [] });
+  node.send(to!, { type: "Piece", chunk, have });
+  if (role !== "server" || has(uploaded, chunk)) return;
+  node.assign({ uploaded: withChunk(uploaded, chunk) });
+  if (isWhole(node.context.uploaded)) node.log("released", {});
+});
+
+const storePiece = action((node, piece: Received<Piece>) => {
+  const { from, chunk } = piece;
+  const { chunks, neighbours, fetching, givers, knobs } = node.context;
+  const have = withChunk(node.context.have, chunk);
+  const count = countOf(have);
+  node.assign({
+    have,
+    known: knownAfter(node.context, piece),
+    fetching: fetching.filter((fetch) => fetch.chunk !== chunk),
+    givers: from === SERVER ? givers : [...givers, from].slice(-REMEMBERED),
+  });
+  node.log("stored", { chunk, from, count });
+  if (count === chunks) node.log("completed", {});
+  const announces = count === chunks || count % Math.ceil(chunks / ANNOUNCEMENTS) === 0;
+  if (announces && knobs["sharing"] === "on") node.send(neighbours, { type: "Have", have });
+});
+
+export const swarmNode = machine({
   id: "node",
-  context: ({ input }) => begin(input),
-  // After a restart the others may think that it has more than it has.
-  entry: kit.broadcast(({ role, neighbours, have }, { monotonic }: Started) =>
-    role === "server" || monotonic < SECOND
-      ? null
-      : { to: [SERVER, ...neighbours], message: { type: "Have", have } },
-  ),
+  entry: announceRestart,
   initial: "idle",
   on: {
-    Unchoke: { actions: carryOut(ask) },
-    Piece: { guard: "lacks it", actions: carryOut(store) },
-    Have: learns,
+    Unchoke: { actions: answerUnchoke },
+    Piece: { guard: "lacks it", actions: storePiece },
+    Have: { actions: recordBitfield },
   },
   states: {
     idle: {
       always: {
         guard: "shares, and somebody seems interested",
         target: "unchoking",
-        actions: carryOut(unchoke),
+        actions: unchoke,
       },
-      after: { askAgain: { actions: change(() => ({ declined: [] })) } },
+      after: { askAgain: { actions: action((node) => node.assign({ declined: [] })) } },
     },
     unchoking: {
       on: {
-        Request: {
-          guard: "answers this unchoke",
-          target: "uploading",
-          actions: change((node, request: Received<Request>) => ({
-            known: knownAfter(node, request),
-            chunk: request.chunk,
-          })),
-        },
+        Request: { guard: "answers this unchoke", target: "uploading", actions: startUpload },
         NotInterested: {
           guard: "is from the unchoked one",
           target: "idle",
-          actions: change((node, refusal: Received<SwarmMessage>) => ({
-            known: knownAfter(node, refusal),
-            declined: [...node.declined, refusal.from],
-          })),
+          actions: recordDecline,
         },
       },
-      after: {
-        noAnswer: {
-          target: "idle",
-          actions: [
-            kit.note("unanswered", ({ to }) => ({ to: to! })),
-            change(({ to, declined, givers }) => ({
-              declined: [...declined, to!],
-              givers: givers.filter((giver) => giver !== to),
-            })),
-          ],
-        },
-      },
+      after: { noAnswer: { target: "idle", actions: recordNoAnswer } },
     },
-    uploading: { after: { upload: { target: "idle", actions: carryOut(finishUpload) } } },
+    uploading: { after: { upload: { target: "idle", actions: finishUpload } } },
   },
 });
