@@ -1,7 +1,7 @@
 /**
- * A replica passes each write on once, and repairs what gets lost by comparing Merkle trees (DeCandia et al. 2007, §4.7). The two sides
- * take turns: each answers the hashes that differ with their children, and at the leaves with the rows. Neither remembers a repair,
- * so one that loses a message just ends, and the next one begins at the root.
+ * A replica forwards each write once, and repairs lost writes by comparing Merkle trees (DeCandia et al. 2007, §4.7). The two sides take
+ * turns: each one answers differing hashes with their children, or with the rows when it reaches the leaves. Neither side keeps any state
+ * for a repair, so a repair that loses a message simply ends, and the next one starts at the root.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { between, exponential } from "../../kernel/chance.ts";
@@ -10,8 +10,7 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
 import type { Received, StepInput } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { hashAt } from "./merkle.ts";
 import { CHECKSUM, damage, GRACE, GRACE_PERIOD, isIntact, keys, rowOf } from "./rows.ts";
@@ -74,7 +73,20 @@ const expired = (replica: Replica, { now }: StepInput) =>
 /** The row that the disk damages next. */
 const victim = ({ rows }: Replica) => keys.find((key) => rows[key]?.value && isIntact(rows[key]));
 
-const kit = program<Replica, typeof notes, ReplicaMessage>()({
+const { machine, action, restartTimer, applySettings } = protocol<
+  ReplicaMessage,
+  typeof notes,
+  Replica
+>()({
+  initialContext: ({ id, peers, settings }) => ({
+    ...settings,
+    id,
+    peers,
+    rows: {},
+    done: {},
+    repairs: 0,
+  }),
+  durable: ["rows", "done"],
   guards: {
     "new write": ({ done }, { from, op, operation }: Request) =>
       operation.f !== "read" && op > (done[from] ?? 0),
@@ -96,134 +108,115 @@ const kit = program<Replica, typeof notes, ReplicaMessage>()({
       Math.ceil(exponential(luck) * (knobs["disks"] === "failing" ? 8 * SECOND : 1000 * HOUR)),
   },
 });
-const { change, persist, send, reply, broadcast, note, carryOut, restart } = kit;
-const plan = planning<typeof notes, ReplicaMessage>();
 
-/** Changes disk and memory alike. */
-const store = <E>(next: (replica: Replica, event: E) => Partial<Stored>) => [
-  persist(next),
-  change(next),
-];
-
-/** A delete is a write of a tombstone. */
-const write = [
-  ...store(({ rows, done }, { from, op, now, operation: { f, key, value } }: Request) => {
-    const at = Math.max(now, (rows[key!]?.at ?? 0) + 1);
-    const row = rowOf(f === "delete" ? null : printValue(value), at);
-    return { rows: { ...rows, [key!]: row }, done: { ...done, [from]: op } };
-  }),
-  note("written", ({ rows }, { operation: { key } }: Request) => ({ key: key!, ...rows[key!]! })),
-  broadcast(({ peers, rows }, { operation: { key } }: Request) => ({
-    to: peers,
-    message: { type: "Write", rows: { [key!]: rows[key!]! } },
-  })),
-];
-const answer = (op: number, more: Partial<ClientReply>) =>
-  ({ type: "ClientReply", op, ok: true, value: null, leader: null, ...more }) as const;
-const respond = reply(({ rows }, { op, operation: { f, key } }: Request) =>
-  answer(op, f === "read" ? { reads: key!, value: rows[key!]?.value ?? null } : {}),
-);
-const refuse = [
-  note("bad-checksum", (_, { operation }: Request) => ({ key: operation.key! })),
-  reply(({ id, peers }, { op }: Request) =>
-    answer(op, { ok: false, leader: peers.find((peer) => peer > id) ?? peers[0]! }),
-  ),
-];
-
-const merge = carryOut((replica, { rows, from }: Got<"Write" | "Leaves">) => {
-  const newer = Object.entries<Row>(winners(replica, rows, replica.rows));
-  if (newer.length === 0) return { effects: [] };
-  const next = { rows: { ...replica.rows, ...Object.fromEntries(newer) } };
-  const told = newer
-    .filter(([key]) => !isNumbered(key))
-    .map(([key, row]) => plan.tell("stored", { key, from, ...row }));
-  return { next, effects: [{ type: "persist", params: next }, ...told] };
+/** Stores a write and forwards it to the peers. A delete writes a tombstone. */
+const write = action((node, { from, op, operation }: Request) => {
+  const { rows, done, peers } = node.context;
+  const key = operation.key!;
+  const at = Math.max(node.now, (rows[key]?.at ?? 0) + 1);
+  const row = rowOf(operation.f === "delete" ? null : printValue(operation.value), at);
+  node.assign({ rows: { ...rows, [key]: row }, done: { ...done, [from]: op } });
+  node.log("written", { key, ...row });
+  node.send(peers, { type: "Write", rows: { [key]: row } });
 });
 
-const begin = [
-  send((replica) => ({
-    to: replica.peers[replica.repairs % replica.peers.length]!,
-    message: hashesAt(replica, 0, [0]),
-  })),
-  change(({ repairs }) => ({ repairs: repairs + 1 })),
-  restart("repair"),
-];
-const descend = reply((replica, got: Got<"Hashes">) => {
-  const children = differing(replica, got).flatMap((place) => [2 * place, 2 * place + 1]);
-  return hashesAt(replica, got.level + 1, children);
+const clientReply = (op: number, fields: Partial<ClientReply>) =>
+  ({ type: "ClientReply", op, ok: true, value: null, leader: null, ...fields }) as const;
+
+const respond = action((node, { op, operation: { f, key } }: Request) => {
+  const { rows } = node.context;
+  node.reply(
+    clientReply(op, f === "read" ? { reads: key!, value: rows[key!]?.value ?? null } : {}),
+  );
 });
-const ship = carryOut((replica, got: Got<"Hashes">) => {
-  const [leaves, { large, perLeaf }] = [differing(replica, got), shapeOf(replica)];
-  const rows = rowsIn(replica, leaves);
+
+/** Refuses to return a corrupt row, and refers the client to the next replica. */
+const refuse = action((node, { op, operation }: Request) => {
+  const { id, peers } = node.context;
+  node.log("bad-checksum", { key: operation.key! });
+  node.reply(clientReply(op, { ok: false, leader: peers.find((peer) => peer > id) ?? peers[0]! }));
+});
+
+const merge = action((node, { rows, from }: Got<"Write" | "Leaves">) => {
+  const own = node.context.rows;
+  const newer = Object.entries<Row>(winners(node.context, rows, own));
+  if (newer.length === 0) return;
+  node.assign({ rows: { ...own, ...Object.fromEntries(newer) } });
+  for (const [key, row] of newer) if (!isNumbered(key)) node.log("stored", { key, from, ...row });
+});
+
+const startRepair = action((node) => {
+  const { peers, repairs } = node.context;
+  node.send(peers[repairs % peers.length]!, hashesAt(node.context, 0, [0]));
+  node.assign({ repairs: repairs + 1 });
+  node.restartTimer("repair");
+});
+
+const descend = action((node, message: Got<"Hashes">) => {
+  const children = differing(node.context, message).flatMap((index) => [2 * index, 2 * index + 1]);
+  node.reply(hashesAt(node.context, message.level + 1, children));
+});
+
+const sendLeaves = action((node, message: Got<"Hashes">) => {
+  const { large, perLeaf } = shapeOf(node.context);
+  const leaves = differing(node.context, message);
+  const rows = rowsIn(node.context, leaves);
   const count = large ? leaves.length * perLeaf : Object.keys(rows).length;
-  return {
-    effects: [
-      plan.tell("shipped", { to: got.from, leaves: leaves.length, rows: count }),
-      plan.send(got.from, { type: "Leaves", leaves, rows, count }),
-    ],
-  };
-});
-/** Now that it has both sides of these leaves, it can send just the rows that the other lacks. */
-const sendBack = reply((replica, { leaves, rows: theirs }: Got<"Leaves">) => {
-  const rows = winners(replica, rowsIn(replica, leaves), theirs);
-  return Object.keys(rows).length > 0 ? { type: "Write", rows } : null;
-});
-const agree = [
-  note("equal", (_, { from }: Got<"Hashes">) => ({ peer: from })),
-  reply((_, __: Got<"Hashes">) => ({ type: "Equal" })),
-];
-
-const purge = [
-  note("purged", (replica, step: StepInput) => ({ keys: expired(replica, step) })),
-  ...store((replica, step: StepInput) => {
-    const gone = expired(replica, step);
-    return { rows: rowsWhere(replica.rows, (key) => !gone.includes(key)) };
-  }),
-];
-/** The disk's doing, not the program's: the replica does not notice. */
-const rot = carryOut((replica) => {
-  const key = victim(replica)!;
-  const row = damage(replica.rows[key]!);
-  const next = { rows: { ...replica.rows, [key]: row } };
-  return {
-    next,
-    effects: [{ type: "persist", params: next }, plan.tell("rotted", { key, ...row })],
-  };
+  node.log("shipped", { to: message.from, leaves: leaves.length, rows: count });
+  node.reply({ type: "Leaves", leaves, rows, count });
 });
 
-export const replicaNode = kit.machine({
+/** The replica now has both versions of these leaves, so it sends back only the rows that the peer is missing. */
+const sendBack = action((node, { leaves, rows: theirs }: Got<"Leaves">) => {
+  const rows = winners(node.context, rowsIn(node.context, leaves), theirs);
+  if (Object.keys(rows).length > 0) node.reply({ type: "Write", rows });
+});
+
+const agree = action((node, { from }: Got<"Hashes">) => {
+  node.log("equal", { peer: from });
+  node.reply({ type: "Equal" });
+});
+
+const purge = action((node, timer: StepInput) => {
+  const purged = expired(node.context, timer);
+  node.log("purged", { keys: purged });
+  node.assign({ rows: rowsWhere(node.context.rows, (key) => !purged.includes(key)) });
+  node.persist("rows");
+});
+
+/** Corrupts one row. This models a disk fault, so the replica doesn't notice. */
+const rot = action((node) => {
+  const { rows } = node.context;
+  const key = victim(node.context)!;
+  const row = damage(rows[key]!);
+  node.assign({ rows: { ...rows, [key]: row } });
+  node.log("rotted", { key, ...row });
+});
+
+export const replicaNode = machine({
   id: "replica",
-  context: ({ input: { id, peers, disk, settings } }) => ({
-    rows: {},
-    done: {},
-    ...disk,
-    ...settings,
-    id,
-    peers,
-    repairs: 0,
-  }),
   after: {
-    repair: { target: ".comparing", actions: begin },
+    repair: { target: ".comparing", actions: startRepair },
     compaction: [
-      { guard: "tombstone expired", actions: [...purge, restart("compaction")] },
-      { actions: restart("compaction") },
+      { guard: "tombstone expired", actions: [purge, restartTimer("compaction")] },
+      { actions: restartTimer("compaction") },
     ],
     bitRot: [
-      { guard: "has a row", actions: [rot, restart("bitRot")] },
-      { actions: restart("bitRot") },
+      { guard: "has a row", actions: [rot, restartTimer("bitRot")] },
+      { actions: restartTimer("bitRot") },
     ],
   },
   on: {
-    settings: { actions: kit.learnSettings({ repair: ["repair"], disks: ["bitRot"] }) },
+    settings: { actions: applySettings({ repair: ["repair"], disks: ["bitRot"] }) },
     ClientRequest: [
-      { guard: "new write", actions: [...write, respond] },
+      { guard: "new write", actions: [write, respond] },
       { guard: "bad checksum", actions: refuse },
       { actions: respond },
     ],
     Write: { actions: merge },
     Hashes: [
       { guard: "all equal", target: ".idle", actions: agree },
-      { guard: "at the leaves", target: ".idle", actions: ship },
+      { guard: "at the leaves", target: ".idle", actions: sendLeaves },
       { target: ".comparing", actions: descend },
     ],
     Equal: ".idle",

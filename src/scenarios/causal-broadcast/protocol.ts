@@ -1,19 +1,19 @@
 /**
- * Causal broadcast by vector clocks (CBCAST: Birman, Schiper and Stephenson 1991), and a group chat on top of it. A member stamps each
- * message with how many messages of each member it has delivered. A receiver keeps the message in its hold-back queue until it has
- * delivered all of those, too.
+ * Causal broadcast with vector clocks (CBCAST: Birman, Schiper, and Stephenson 1991), with a group chat on top. A member stamps each
+ * message with the number of messages that it has delivered from each member. A receiver keeps the message in its hold-back queue until
+ * it has delivered all of those too.
  *
- * The paper takes channels for granted that lose nothing. Here each member now and then tells one other its vector, and gets what it
- * lacks, no matter who wrote it. A message is kept for that until all are known to have it.
+ * The paper assumes lossless channels. Here, each member periodically sends its vector to one peer, which replies with the messages that
+ * the member is missing, whoever wrote them. A member keeps each message until it knows that everyone has it.
  */
-import type { Boot, Effect, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
 import { atWorkload } from "../../protocols/client-parts.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan } from "../../protocols/program.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
 import type { notes } from "./en/notes.ts";
 import { answerTo, QUESTIONS } from "./en/talk.ts";
@@ -64,114 +64,91 @@ const ON_ITS_WAY = SECOND;
 /** The time to think before an answer, in local µs. */
 export const thinkingOf = ({ knobs }: Settings): Micros => Number(knobs["thinking"]) * MILLISECOND;
 
-function begin({ id, members, settings, disk }: Boot): Member {
+function initialContext({ id, members, settings }: Boot): Member {
   const group = members[MEMBER]!;
-  const place = group.indexOf(id);
+  const index = group.indexOf(id);
   return {
     ...settings,
     id,
-    peers: [...group.slice(place + 1), ...group.slice(0, place)],
-    ...{ vector: Object.fromEntries(group.map((member) => [member, 0])), chat: [], unstable: [] },
-    ...disk,
-    ...{ queue: [], early: [], known: {}, statuses: 0 },
+    peers: [...group.slice(index + 1), ...group.slice(0, index)],
+    vector: Object.fromEntries(group.map((member) => [member, 0])),
+    chat: [],
+    unstable: [],
+    queue: [],
+    early: [],
+    known: {},
+    statuses: 0,
   };
 }
 
-const { send, tell, setTimer } = planning<typeof notes, ChatMessage>();
-
-const toDisk = ({ vector, chat, unstable }: MemberDisk): Effect => ({
-  type: "persist",
-  params: { vector, chat, unstable },
-});
-
-const shown = ({ chat }: Member, post: Post) => ({ chat: [...chat, post].slice(-SCREEN) });
-const counted = ({ vector, unstable }: Member, post: Post, since: Micros) => ({
-  vector: { ...vector, [post.sender]: post.number },
-  unstable: [...unstable, { post, since }],
-});
-
-/** Stamps a message, delivers it to itself and sends it to all others. */
-function broadcast(
-  member: Member,
-  content: Pick<Post, "text" | "asks" | "answers">,
-  now: Micros,
-): Plan<Member> {
-  const { id: sender, peers } = member;
-  const number = member.vector[sender]! + 1;
-  const vector = { ...member.vector, [sender]: number };
-  const post: Post = { type: "Post", sender, number, vector, ...content };
-  const next = { ...shown(member, post), ...counted(member, post, now) };
-  const sends = peers.map((peer) => send(peer, post));
-  return { next, effects: [toDisk(next), ...sends, tell("posted", told(post))] };
-}
-
-function ask(member: Member, { monotonic }: Stimulus): Plan<Member> {
-  const { id, vector, peers, knobs } = member;
-  const turn = Object.keys(vector).indexOf(id) + 3 * vector[id]!;
-  const asks = knobs["answers"] === "friend" && { asks: peers[0]! };
-  return broadcast(member, { text: QUESTIONS[turn % QUESTIONS.length]!, ...asks }, monotonic);
-}
-
-/** A message as notes tell of it. */
-const told = ({ type: _, asks: __, ...post }: Post) => post;
+/** Returns the fields of a post that appear in the event log. */
+const logData = ({ type: _, asks: __, ...post }: Post) => post;
 
 const isAnswered = ({ chat }: Member, question: Post): boolean =>
   chat.some(({ answers }) => isSame(question, answers));
-
-/** The reader begins to think about a question that is meant for it. */
-function read(member: Member, post: Post): Effect[] {
-  const { id, knobs } = member;
-  if (post.answers || knobs["answers"] === "nobody" || (post.asks ?? id) !== id) return [];
-  return [setTimer("thinking", post.sender + post.number, thinkingOf(member), { question: post })];
-}
 
 const nextToDeliver = (member: Member): Post | undefined =>
   member.queue.find(
     (post) => !ruleOn(member, HOLD_BACK_QUEUE) || isDeliverable(member.vector, post),
   );
 
-/** Delivers all that may be delivered. Each delivery may free others. */
-function deliver(before: Member, { monotonic }: Stimulus): Plan<Member> {
-  let member = before;
-  const effects: Effect[] = [];
-  for (let post; (post = nextToDeliver(member));) {
-    const queue = member.queue.toSpliced(member.queue.indexOf(post), 1);
-    const early = [...member.early, post];
-    member = count({ ...member, ...shown(member, post), queue, early }, monotonic);
-    effects.push(tell("delivered", told(post)), ...read(member, post));
-  }
-  return { next: member, effects: [toDisk(member), ...effects] };
-}
-
-/** Lets the vector count the delivered messages that leave no gap. With the rule on, that is each one at once. */
-function count(member: Member, now: Micros): Member {
-  const post = member.early.find((each) => isDeliverable(member.vector, each));
-  if (!post) return member;
-  const early = member.early.filter((each) => each !== post);
-  return count({ ...member, ...counted(member, post, now), early }, now);
-}
-
-/** Sends a peer what it lacks, and forgets what everybody has. */
-function repair(member: Member, { from, vector, monotonic }: Received<Status>): Plan<Member> {
-  const known = { ...member.known, [from]: vector };
-  const unstable = member.unstable.filter(({ post }) =>
-    member.peers.some((peer) => !counts(known[peer] ?? {}, post)),
-  );
-  const lacking = unstable
-    .filter(({ post, since }) => !counts(vector, post) && monotonic - since >= ON_ITS_WAY)
-    .slice(0, MOST);
-  const effects = lacking.map(({ post }) => send(from, post));
-  if (lacking.length > 0) effects.push(tell("repaired", { to: from, count: lacking.length }));
-  return { next: { known, unstable }, effects };
-}
-
 /** What a `Post` says, without what the kernel adds when it arrives. */
 const postIn = ({ from: _, now: __, monotonic: ___, luck: ____, ...post }: Received<Post>) =>
   post as Post;
 
-type Thought = Stimulus & { readonly question: Post };
+/** The event of the `thinking` timer. */
+type Thought = { readonly question: Post };
 
-const kit = program<Member, typeof notes, ChatMessage>()({
+type MemberNode = ProtocolNode<ChatMessage, typeof notes, Member>;
+
+function show(node: MemberNode, post: Post): void {
+  node.assign({ chat: [...node.context.chat, post].slice(-SCREEN) });
+}
+
+/** Counts a delivered message in the vector, and keeps it for peers that may have missed it. */
+function count(node: MemberNode, post: Post): void {
+  const { vector, unstable } = node.context;
+  node.assign({
+    vector: { ...vector, [post.sender]: post.number },
+    unstable: [...unstable, { post, since: node.monotonic }],
+  });
+}
+
+/** Counts the delivered messages that leave no gap in the vector. With the rule on, every message qualifies as soon as it's delivered. */
+function countDelivered(node: MemberNode): void {
+  const { early, vector } = node.context;
+  const post = early.find((candidate) => isDeliverable(vector, candidate));
+  if (!post) return;
+  node.assign({ early: early.filter((other) => other !== post) });
+  count(node, post);
+  countDelivered(node);
+}
+
+/** Stamps a message, delivers it locally, and sends it to every other member. */
+function broadcast(node: MemberNode, content: Pick<Post, "text" | "asks" | "answers">): void {
+  const { id: sender, peers } = node.context;
+  const number = node.context.vector[sender]! + 1;
+  const vector = { ...node.context.vector, [sender]: number };
+  const post: Post = { type: "Post", sender, number, vector, ...content };
+  show(node, post);
+  count(node, post);
+  node.send(peers, post);
+  node.log("posted", logData(post));
+}
+
+/** Starts thinking about an answer if the post is a question that this member should answer. */
+function read(node: MemberNode, post: Post): void {
+  const { id, knobs } = node.context;
+  if (post.answers || knobs["answers"] === "nobody" || (post.asks ?? id) !== id) return;
+  node.setTimer("thinking", thinkingOf(node.context), {
+    id: post.sender + post.number,
+    data: { question: post },
+  });
+}
+
+const { machine, action, applySettings } = protocol<ChatMessage, typeof notes, Member>()({
+  initialContext,
+  durable: ["vector", "chat", "unstable"],
   guards: {
     "has it already": ({ vector, queue, early }, post: Post) =>
       counts(vector, post) || [...queue, ...early].some((each) => isSame(each, post)),
@@ -190,55 +167,78 @@ const kit = program<Member, typeof notes, ChatMessage>()({
     nextStatus: () => 2 * SECOND,
   },
 });
-const { carryOut, change, note, restart } = kit;
 
-const enqueue = change(({ queue }, post: Received<Post>) => ({ queue: [...queue, postIn(post)] }));
+const ask = action((node) => {
+  const { id, vector, peers, knobs } = node.context;
+  const turn = Object.keys(vector).indexOf(id) + 3 * vector[id]!;
+  const asks = knobs["answers"] === "friend" && { asks: peers[0]! };
+  broadcast(node, { text: QUESTIONS[turn % QUESTIONS.length]!, ...asks });
+  node.restartTimer("nextQuestion");
+});
 
-export const memberNode = kit.machine({
+const answer = action((node, { question }: Thought) =>
+  broadcast(node, { text: answerTo(question.text), answers: idOf(question) }),
+);
+
+const enqueue = action((node, post: Received<Post>) =>
+  node.assign({ queue: [...node.context.queue, postIn(post)] }),
+);
+
+const logHeld = action((node, post: Received<Post>) =>
+  node.log("held", { ...logData(postIn(post)), missing: missingFor(node.context.vector, post) }),
+);
+
+/** Delivers every message that is ready. Each delivery may unblock others. */
+const deliver = action((node) => {
+  node.persist();
+  for (let post; (post = nextToDeliver(node.context));) {
+    const { queue, early } = node.context;
+    node.assign({ queue: queue.toSpliced(queue.indexOf(post), 1), early: [...early, post] });
+    show(node, post);
+    countDelivered(node);
+    node.log("delivered", logData(post));
+    read(node, post);
+  }
+});
+
+const sendStatus = action((node) => {
+  const { peers, statuses, vector } = node.context;
+  node.send(peers[statuses % peers.length]!, { type: "Status", vector });
+  node.assign({ statuses: statuses + 1 });
+  node.restartTimer("nextStatus");
+});
+
+/** Sends a peer the messages that it's missing, and discards the ones that everyone has. */
+const repair = action((node, { from, vector }: Received<Status>) => {
+  const known = { ...node.context.known, [from]: vector };
+  const unstable = node.context.unstable.filter(({ post }) =>
+    node.context.peers.some((peer) => !counts(known[peer] ?? {}, post)),
+  );
+  // It's harmless if a crash brings discarded messages back, so this needs no disk write.
+  node.assign({ known, unstable }, { persist: false });
+  const missing = unstable
+    .filter(({ post, since }) => !counts(vector, post) && node.monotonic - since >= ON_ITS_WAY)
+    .slice(0, MOST);
+  for (const { post } of missing) node.reply(post);
+  if (missing.length > 0) node.log("repaired", { to: from, count: missing.length });
+});
+
+export const memberNode = machine({
   id: "member",
-  context: ({ input }) => begin(input),
   initial: "ready",
   on: {
-    settings: { actions: kit.learnSettings({ workload: ["nextQuestion"] }) },
+    settings: { actions: applySettings({ workload: ["nextQuestion"] }) },
     Post: [
       { guard: "has it already" },
       { guard: "may be delivered", actions: enqueue },
-      {
-        guard: "queue has room",
-        actions: [
-          note("held", ({ vector }, post: Received<Post>) => ({
-            ...told(postIn(post)),
-            missing: missingFor(vector, post),
-          })),
-          enqueue,
-        ],
-      },
+      { guard: "queue has room", actions: [logHeld, enqueue] },
     ],
-    Status: { actions: carryOut(repair) },
-    thinking: {
-      guard: "nobody has answered",
-      actions: carryOut((member, { question, monotonic }: Thought) =>
-        broadcast(member, { text: answerTo(question.text), answers: idOf(question) }, monotonic),
-      ),
-    },
+    Status: { actions: repair },
+    thinking: { guard: "nobody has answered", actions: answer },
   },
-  after: {
-    nextQuestion: { actions: [carryOut(ask), restart("nextQuestion")] },
-    nextStatus: {
-      actions: [
-        kit.send(({ peers, statuses, vector }) => ({
-          to: peers[statuses % peers.length]!,
-          message: { type: "Status", vector },
-        })),
-        change(({ statuses }) => ({ statuses: statuses + 1 })),
-        restart("nextStatus"),
-      ],
-    },
-  },
+  after: { nextQuestion: { actions: ask }, nextStatus: { actions: sendStatus } },
   states: {
     ready: { always: { guard: "queue is not empty", target: "holding" } },
-    holding: {
-      always: { guard: "one may be delivered", target: "ready", actions: carryOut(deliver) },
-    },
+    holding: { always: { guard: "one may be delivered", target: "ready", actions: deliver } },
   },
 });

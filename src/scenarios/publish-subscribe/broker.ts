@@ -1,14 +1,14 @@
 /**
- * A broker with one topic. It appends each event to a partition’s log, from which consumer groups fetch (Kreps et al. 2011), and sends it
- * once to each plain subscriber. It also coordinates the groups, as in Kafka’s classic protocol, except that it computes the assignment itself.
+ * A broker with one topic. It appends each event to a partition's log, which consumer groups fetch from (Kreps et al. 2011), and sends it
+ * once to each plain subscriber. It also coordinates the groups as in Kafka's classic protocol, except that it computes the assignment itself.
  */
-import type { Effect, NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MINUTE, parseDuration } from "../../kernel/time.ts";
 import type { ClientRequest } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan } from "../../protocols/program.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { assign, emptyGroup, join, remove, type Group } from "./group.ts";
 import type { Entry, Msg, TopicMessage } from "./messages.ts";
@@ -36,162 +36,171 @@ export const emptyTopic = (partitions: number, groups: readonly string[]): Store
   seen: {},
 });
 
-type Step = Plan<Broker>;
+type BrokerNode = ProtocolNode<TopicMessage, typeof notes, Broker>;
 type Numbered = Received<ClientRequest | Msg<"JoinGroup"> | Msg<"OffsetCommit">>;
 /** A message that concerns one consumer. */
 type About = Readonly<{ group: string; from: NodeId }>;
-
-const { send, tell, setTimer } = planning<typeof notes, TopicMessage>();
-const store = (next: Partial<Stored>, ...then: Effect[]): Step => ({
-  next,
-  effects: [{ type: "persist", params: next }, ...then],
-});
-
-const session = ({ knobs }: Broker, { group, from }: About) =>
-  setTimer("sessionTimeout", from, parseDuration(knobs["session"]!)!, { group, member: from });
-
-/** Limits the wait for a member that sends heartbeats but never joins. */
-const deadline = ({ name, rebalancing }: Group): Effect =>
-  rebalancing
-    ? setTimer("rebalanceTimeout", name, MINUTE, { group: name })
-    : { type: "cancelTimer", params: { id: name } };
 
 const memberOf = ({ groups }: Broker, { group, from }: About) =>
   groups[group]!.members.find(({ id }) => id === from);
 const numberOf = (request: Numbered) => ("op" in request ? request.op : request.seq);
 const channelOf = ({ from, type }: Numbered) => `${from} ${type}`;
-
-function append({ logs, subscribers }: Broker, { op, operation }: ClientRequest): Step {
-  const key = operation.key!;
-  // A hash that readers can follow: A is 0, B is 1, and so on.
-  const partition = ((key.codePointAt(0)! - 1) % 32) % logs.length;
-  const entry = { partition, offset: logs[partition]!.length, key, op };
-  return store(
-    { logs: logs.with(partition, [...logs[partition]!, entry]) },
-    tell("appended", entry),
-    ...subscribers.map((to) => send(to, { type: "Notify", entry })),
-  );
-}
-
-/** A batch comes from one partition: the one with the oldest event, even if another is fuller. Else a busy partition would starve a quiet one. */
-function answerFetches({ fetches, logs }: Broker): Step {
-  const batches = fetches.map(({ positions, least, most }) => {
-    const all = positions.map((at) => logs[at.partition]!.slice(at.offset, at.offset + most));
-    if (all.every(({ length }) => length < least)) return null;
-    return all.filter(({ length }) => length > 0).toSorted((a, b) => a[0]!.op - b[0]!.op)[0];
-  });
-  const effects = batches.flatMap((entries, i) =>
-    entries ? send(fetches[i]!.from, { type: "Records", entries }) : [],
-  );
-  const held = fetches.flatMap((fetch, i) => (batches[i] ? [] : { ...fetch, least: fetch.most }));
-  return { effects, next: { fetches: held } };
-}
-
-/** Stores a group whose members have changed, and ends its rebalance if all have joined. */
-function regroup({ groups }: Broker, changed: Group, ...effects: Effect[]): Step {
-  const ends = changed.rebalancing && changed.members.every(({ answer }) => !answer);
-  const group = ends ? assign(changed) : changed;
-  const { name, generation, members, rebalancing } = group;
-  if (ends || rebalancing !== groups[name]!.rebalancing) effects.push(deadline(group));
-  if (ends) {
-    effects.push(tell("rebalanced", { group: name, generation }));
-    effects.push(...members.map(({ id, answer }) => send(id, answer!)));
-  }
-  return store({ groups: { ...groups, [name]: group } }, ...effects);
-}
-
-function admit(broker: Broker, request: Received<Msg<"JoinGroup">>): Step {
-  const { group, from, seq } = request;
-  const [member, alive] = [memberOf(broker, request), session(broker, request)];
-  if (member?.seq === seq)
-    return { effects: member.answer ? [alive, send(from, member.answer)] : [alive] };
-  return regroup(broker, join(broker.groups[group]!, from, request), alive);
-}
-
-function expire(broker: Broker, due: { group: string; member?: NodeId }): Step {
-  const group = broker.groups[due.group]!;
-  // A session’s timer names its member. The timer of a rebalance means all that have not joined.
-  const late = group.members.filter(({ id, answer }) => (due.member ? id === due.member : answer));
-  const ids = late.map(({ id }) => id);
-  const told = ids.map((member) => tell("removed", { member }));
-  return ids.length > 0 ? regroup(broker, remove(group, ids), ...told) : { effects: [] };
-}
-
-function heartbeat(broker: Broker, beat: Received<Msg<"Heartbeat">>): Step {
-  const { generation, rebalancing } = broker.groups[beat.group]!;
-  const removed = !memberOf(broker, beat);
-  const effects = removed ? [] : [session(broker, beat)];
-  if (removed || rebalancing || generation !== beat.generation)
-    effects.push(send(beat.from, { type: "Rejoin", generation: beat.generation, removed }));
-  return { effects };
-}
-
-function commit(broker: Broker, request: Received<Msg<"OffsetCommit">>): Step {
-  const { group, from: member, partition, offset, since, seq } = request;
-  const old = broker.groups[group]!;
-  const owner = old.owners[partition];
-  const ok = (owner?.id === member && owner.since === since) || !ruleOn(broker, FENCE);
-  const reply = send(member, { type: "CommitReply", seq, ok });
-  const about = { group, member, partition, offset, lag: broker.logs[partition]!.length - offset };
-  if (!ok) return { effects: [tell("fenced", about), reply] };
-  const committed = old.committed.with(partition, offset);
-  const groups = { ...broker.groups, [group]: { ...old, committed } };
-  return store({ groups }, tell("committed", about), reply);
-}
-
 const rebalances = ({ groups }: Broker) => Object.values(groups).some((one) => one.rebalancing);
 
-const { machine, carryOut, change, reply } = program<Broker, typeof notes, TopicMessage>()({
+function renewSession(node: BrokerNode, { group, from }: About): void {
+  const timeout = parseDuration(node.context.knobs["session"]!)!;
+  node.setTimer("sessionTimeout", timeout, { id: from, data: { group, member: from } });
+}
+
+/** Starts or cancels the timer that limits the wait for a member that sends heartbeats but never joins. */
+function updateRebalanceTimer(node: BrokerNode, { name, rebalancing }: Group): void {
+  if (rebalancing) node.setTimer("rebalanceTimeout", MINUTE, { id: name, data: { group: name } });
+  else node.cancelTimer(name);
+}
+
+/** Stores a group whose membership has changed, and completes its rebalance if every member has joined. */
+function updateGroup(node: BrokerNode, changed: Group): void {
+  const { groups } = node.context;
+  const completes = changed.rebalancing && changed.members.every(({ answer }) => !answer);
+  const group = completes ? assign(changed) : changed;
+  const { name, generation, members, rebalancing } = group;
+  node.assign({ groups: { ...groups, [name]: group } });
+  if (completes || rebalancing !== groups[name]!.rebalancing) updateRebalanceTimer(node, group);
+  if (!completes) return;
+  node.log("rebalanced", { group: name, generation });
+  for (const { id, answer } of members) node.send(id, answer!);
+}
+
+const { machine, action } = protocol<TopicMessage, typeof notes, Broker>()({
+  initialContext: ({ config, settings }) => ({
+    ...(config as Stored),
+    ...settings,
+    subscribers: [],
+    fetches: [],
+  }),
+  durable: ["logs", "groups", "seen"],
   guards: {
     "is new": ({ seen }, it: Numbered) => numberOf(it) > (seen[channelOf(it)] ?? 0),
     "is the latest": ({ seen }, it: Numbered) => numberOf(it) >= (seen[channelOf(it)] ?? 0),
     "a group rebalances": rebalances,
     "no group rebalances": (broker) => !rebalances(broker),
   },
-  delays: {},
 });
 
-const see = carryOut(({ seen }, it: Numbered) =>
-  store({ seen: { ...seen, [channelOf(it)]: numberOf(it) } }),
-);
-const DONE = { type: "ClientReply", ok: true, value: null, leader: null } as const;
-const confirm = reply((_, { op }: ClientRequest) => ({ ...DONE, op }));
-const hold = change(({ fetches }, fetch: Received<Msg<"Fetch">>) => ({
-  fetches: [...fetches.filter(({ from }) => from !== fetch.from), fetch],
-}));
-const subscribe = change(({ subscribers }, { from }: About) => ({
-  subscribers: [...new Set([...subscribers, from])],
-}));
+/** Runs at boot. After a restart, each member gets a full session timeout to check in. */
+const startGroupTimers = action((node) => {
+  for (const group of Object.values(node.context.groups)) {
+    updateRebalanceTimer(node, group);
+    for (const { id } of group.members) renewSession(node, { group: group.name, from: id });
+  }
+});
 
-/** `config` of its node is an {@link emptyTopic}. */
+const markSeen = action((node, request: Numbered) =>
+  node.assign({ seen: { ...node.context.seen, [channelOf(request)]: numberOf(request) } }),
+);
+
+const append = action((node, { op, operation }: ClientRequest) => {
+  const { logs, subscribers } = node.context;
+  const key = operation.key!;
+  // This hash is easy to follow by eye: A is 0, B is 1, and so on.
+  const partition = ((key.codePointAt(0)! - 1) % 32) % logs.length;
+  const entry = { partition, offset: logs[partition]!.length, key, op };
+  node.assign({ logs: logs.with(partition, [...logs[partition]!, entry]) });
+  node.log("appended", entry);
+  node.send(subscribers, { type: "Notify", entry });
+});
+
+const acknowledge = action((node, { op }: ClientRequest) =>
+  node.reply({ type: "ClientReply", ok: true, value: null, leader: null, op }),
+);
+
+const subscribe = action((node, { from }: Received<Msg<"Subscribe">>) => {
+  node.assign({ subscribers: [...new Set([...node.context.subscribers, from])] });
+  node.reply({ type: "Subscribed" });
+});
+
+const holdFetch = action((node, fetch: Received<Msg<"Fetch">>) => {
+  const others = node.context.fetches.filter(({ from }) => from !== fetch.from);
+  node.assign({ fetches: [...others, fetch] });
+});
+
+/**
+ * Answers every fetch that has enough events. A batch comes from the partition with the oldest event, even if another partition
+ * has more, because otherwise a busy partition would starve a quiet one.
+ */
+const answerFetches = action((node) => {
+  const { fetches, logs } = node.context;
+  const waiting: Received<Msg<"Fetch">>[] = [];
+  for (const fetch of fetches) {
+    const { from, positions, least, most } = fetch;
+    const batches = positions.map((at) => logs[at.partition]!.slice(at.offset, at.offset + most));
+    const [entries] = batches
+      .filter(({ length }) => length > 0)
+      .toSorted((a, b) => a[0]!.op - b[0]!.op);
+    if (entries && batches.some(({ length }) => length >= least))
+      node.send(from, { type: "Records", entries });
+    else waiting.push({ ...fetch, least: most });
+  }
+  node.assign({ fetches: waiting });
+});
+
+const commitOffset = action((node, request: Received<Msg<"OffsetCommit">>) => {
+  const { group, from: member, partition, offset, since, seq } = request;
+  const { groups, logs } = node.context;
+  const old = groups[group]!;
+  const owner = old.owners[partition];
+  const ok = (owner?.id === member && owner.since === since) || !ruleOn(node.context, FENCE);
+  if (ok) {
+    const committed = old.committed.with(partition, offset);
+    node.assign({ groups: { ...groups, [group]: { ...old, committed } } });
+  }
+  const lag = logs[partition]!.length - offset;
+  node.log(ok ? "committed" : "fenced", { group, member, partition, offset, lag });
+  node.reply({ type: "CommitReply", seq, ok });
+});
+
+const admitMember = action((node, request: Received<Msg<"JoinGroup">>) => {
+  const { group, from, seq } = request;
+  const member = memberOf(node.context, request);
+  renewSession(node, request);
+  if (member?.seq !== seq) updateGroup(node, join(node.context.groups[group]!, from, request));
+  else if (member.answer) node.reply(member.answer);
+});
+
+const receiveHeartbeat = action((node, heartbeat: Received<Msg<"Heartbeat">>) => {
+  const { generation, rebalancing } = node.context.groups[heartbeat.group]!;
+  const removed = !memberOf(node.context, heartbeat);
+  if (!removed) renewSession(node, heartbeat);
+  if (removed || rebalancing || generation !== heartbeat.generation)
+    node.reply({ type: "Rejoin", generation: heartbeat.generation, removed });
+});
+
+/** A session timeout removes the member that it names. A rebalance timeout removes every member that hasn't rejoined. */
+const removeExpired = action((node, timer: { group: string; member?: NodeId }) => {
+  const group = node.context.groups[timer.group]!;
+  const expired = group.members
+    .filter(({ id, answer }) => (timer.member ? id === timer.member : answer))
+    .map(({ id }) => id);
+  for (const member of expired) node.log("removed", { member });
+  if (expired.length > 0) updateGroup(node, remove(group, expired));
+});
+
+/** The broker. Its node's `config` is an {@link emptyTopic}. */
 export const brokerNode = machine({
   id: "broker",
-  context: ({ input: { config, disk, settings } }) => ({
-    ...(config as Stored),
-    ...disk,
-    ...settings,
-    subscribers: [],
-    fetches: [],
-  }),
-  // After a restart each member gets a whole session to report.
-  entry: carryOut((broker) => ({
-    effects: Object.values(broker.groups).flatMap((group) => [
-      deadline(group),
-      ...group.members.map(({ id }) => session(broker, { group: group.name, from: id })),
-    ]),
-  })),
+  entry: startGroupTimers,
   on: {
     ClientRequest: [
-      { guard: "is new", actions: [see, carryOut(append), confirm, carryOut(answerFetches)] },
-      { guard: "is the latest", actions: confirm },
+      { guard: "is new", actions: [markSeen, append, acknowledge, answerFetches] },
+      { guard: "is the latest", actions: acknowledge },
     ],
-    Subscribe: { actions: [subscribe, reply(() => ({ type: "Subscribed" }))] },
-    Fetch: { actions: [hold, carryOut(answerFetches)] },
-    OffsetCommit: { guard: "is the latest", actions: [see, carryOut(commit)] },
-    JoinGroup: { guard: "is the latest", actions: [see, carryOut(admit)] },
-    Heartbeat: { actions: carryOut(heartbeat) },
-    sessionTimeout: { actions: carryOut(expire) },
-    rebalanceTimeout: { actions: carryOut(expire) },
+    Subscribe: { actions: subscribe },
+    Fetch: { actions: [holdFetch, answerFetches] },
+    OffsetCommit: { guard: "is the latest", actions: [markSeen, commitOffset] },
+    JoinGroup: { guard: "is the latest", actions: [markSeen, admitMember] },
+    Heartbeat: { actions: receiveHeartbeat },
+    sessionTimeout: { actions: removeExpired },
+    rebalanceTimeout: { actions: removeExpired },
   },
   initial: "stable",
   states: {

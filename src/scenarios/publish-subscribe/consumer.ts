@@ -1,11 +1,11 @@
 /**
- * A member of a consumer group: it fetches a batch, processes it and commits the next offset. It changes its partitions only between two
- * batches. To join a rebalance, an eager consumer gives up all of them; a cooperative one reads on (KIP-429). It has nothing on disk.
+ * A member of a consumer group. It fetches a batch, processes it, and commits the next offset, and it switches partitions only between
+ * batches. To join a rebalance, an eager consumer gives up all of its partitions, while a cooperative one keeps reading (KIP-429).
+ * It stores nothing on disk.
  */
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, parseDuration, SECOND } from "../../kernel/time.ts";
-import { planning } from "../../protocols/plan.ts";
-import { program, type Plan } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { BROKER, type Claim, type Entry, type Msg, type TopicMessage } from "./messages.ts";
 
@@ -31,7 +31,24 @@ export interface Consumer extends Settings {
 const claimFor = ({ claims }: Consumer, { entries: [first] }: Msg<"Records">) =>
   claims.find((it) => it.ready && it.partition === first!.partition && it.offset === first!.offset);
 
-const kit = program<Consumer, typeof notes, TopicMessage>()({
+const { machine, action, restartTimer, applySettings } = protocol<
+  TopicMessage,
+  typeof notes,
+  Consumer
+>()({
+  initialContext: ({ settings, config, monotonic }) => ({
+    ...settings,
+    group: config as string,
+    generation: 0,
+    // Starting from the clock makes this higher than any number used before a crash.
+    seq: monotonic,
+    claims: [],
+    batch: [],
+    commit: null,
+    join: null,
+    rejoin: { removed: true },
+    assignment: null,
+  }),
   guards: {
     "must process": (me) => me.batch.length > 0 && (ruleOn(me, COMMIT_AFTER) || !me.commit),
     "must commit": ({ commit }) => commit !== null,
@@ -53,109 +70,112 @@ const kit = program<Consumer, typeof notes, TopicMessage>()({
     commitRetry: () => SECOND,
   },
 });
-const { change, note, restart } = kit;
-const { tell, setTimer } = planning<typeof notes, TopicMessage>();
 
-const ask = (request: (me: Consumer) => TopicMessage) =>
-  kit.send((me) => ({ to: BROKER, message: request(me) }));
+/** Sends a heartbeat, or repeats the join request if it hasn't been answered yet. */
+const sendHeartbeat = action((node) => {
+  const { join, group, generation } = node.context;
+  node.send(BROKER, join ?? { type: "Heartbeat", group, generation });
+});
 
-/** A join that has no answer yet is repeated in place of the heartbeat. */
-const report = ask(
-  ({ join, group, generation }) => join ?? { type: "Heartbeat", group, generation },
-);
+const planJoin = action((node, { removed }: Msg<"Rejoin">) => node.assign({ rejoin: { removed } }));
 
+const joinGroup = action((node) => {
+  const { group, rejoin, knobs } = node.context;
+  const claims = rejoin!.removed || knobs["rebalancing"] === "eager" ? [] : node.context.claims;
+  const keeps = claims.map(({ partition }) => partition);
+  const seq = node.context.seq + 1;
+  const join = { type: "JoinGroup", group, seq, keeps } as const;
+  node.assign({ seq, claims, join, rejoin: null, assignment: null });
+  node.send(BROKER, join);
+  node.log("joins", { keeps });
+});
+
+const keepAssignment = action((node, assignment: Msg<"Assignment">) => node.assign({ assignment }));
+
+/** Continues reading the partitions that the consumer kept. A new partition starts at its committed offset once setup is done. */
+const adoptAssignment = action((node) => {
+  const { group, knobs, assignment, claims: previous } = node.context;
+  const setupTime = parseDuration(knobs["setup"]!)!;
+  const claims: Consumer["claims"][number][] = [];
+  for (const claim of assignment!.claims) {
+    const { partition, since } = claim;
+    const kept = previous.find((old) => old.partition === partition && old.since === since);
+    claims.push(kept ?? { ...claim, ready: setupTime === 0 });
+    if (kept) continue;
+    node.log("assigned", { group, ...claim });
+    if (setupTime > 0) node.setTimer("setup", setupTime, { id: `setup.${partition}`, data: claim });
+  }
+  node.assign({ generation: assignment!.generation, claims, join: null, assignment: null });
+});
+
+const endSetup = action((node, { since }: Claim) => {
+  const { claims } = node.context;
+  node.assign({
+    claims: claims.map((claim) => (claim.since === since ? { ...claim, ready: true } : claim)),
+  });
+});
+
+/** Requests the next events: either a full batch, or as many as there are. */
 const fetch = (batch: "full" | "any") =>
-  ask(({ claims, knobs }) => {
-    const [most, positions] = [Number(knobs["batch"]), claims.filter(({ ready }) => ready)];
-    return { type: "Fetch", positions, least: batch === "full" ? most : 1, most };
+  action((node) => {
+    const { claims, knobs } = node.context;
+    const most = Number(knobs["batch"]);
+    const positions = claims.filter(({ ready }) => ready);
+    node.send(BROKER, { type: "Fetch", positions, least: batch === "full" ? most : 1, most });
   });
 
-const prepareJoin = change((me) => {
-  const claims = me.rejoin!.removed || me.knobs["rebalancing"] === "eager" ? [] : me.claims;
-  const [seq, keeps] = [me.seq + 1, claims.map(({ partition }) => partition)];
-  const join = { type: "JoinGroup", group: me.group, seq, keeps } as const;
-  return { seq, claims, join, rejoin: null, assignment: null };
-});
-
-/** Reads on in the partitions that it has kept. New ones start at the committed offset, after the setup. */
-const adopt = kit.carryOut((me): Plan<Consumer> => {
-  const { generation, claims: given } = me.assignment!;
-  const delay = parseDuration(me.knobs["setup"]!)!;
-  const kept = ({ partition, since }: Claim) =>
-    me.claims.find((old) => old.partition === partition && old.since === since);
-  const claims = given.map((claim) => kept(claim) ?? { ...claim, ready: delay === 0 });
-  const effects = given.flatMap((claim) => {
-    if (kept(claim)) return [];
-    const told = tell("assigned", { group: me.group, ...claim });
-    return delay === 0 ? told : [told, setTimer("setup", `setup.${claim.partition}`, delay, claim)];
-  });
-  return { effects, next: { generation, claims, join: null, assignment: null } };
-});
-
-const endSetup = change(({ claims }, { since }: Claim) => ({
-  claims: claims.map((claim) => (claim.since === since ? { ...claim, ready: true } : claim)),
-}));
-
-const takeBatch = change((me, records: Msg<"Records">) => {
-  const claim = claimFor(me, records)!;
+const takeBatch = action((node, records: Msg<"Records">) => {
+  const { group, claims } = node.context;
+  const claim = claimFor(node.context, records)!;
   const { partition, since } = claim;
-  const [seq, offset] = [me.seq + 1, claim.offset + records.entries.length];
-  const claims = me.claims.map((each) => (each === claim ? { ...claim, offset } : each));
-  const commit = { type: "OffsetCommit", group: me.group, seq, partition, offset, since } as const;
-  return { seq, claims, commit, batch: records.entries };
+  const seq = node.context.seq + 1;
+  const offset = claim.offset + records.entries.length;
+  node.assign({
+    seq,
+    claims: claims.with(claims.indexOf(claim), { ...claim, offset }),
+    commit: { type: "OffsetCommit", group, seq, partition, offset, since },
+    batch: records.entries,
+  });
 });
 
-const processOne = [
-  note("processed", ({ group, batch }) => ({ group, ...batch[0]! })),
-  change(({ batch }) => ({ batch: batch.slice(1) })),
-];
-const endCommit = change((_, { ok }: Msg<"CommitReply">) =>
-  ok ? { commit: null } : { commit: null, batch: [], rejoin: { removed: true } },
-);
-const planJoin = change((_, { removed }: Msg<"Rejoin">) => ({ rejoin: { removed } }));
-const keepAssignment = change((_, assignment: Msg<"Assignment">) => ({ assignment }));
+const processOne = action((node) => {
+  const { group, batch } = node.context;
+  node.log("processed", { group, ...batch[0]! });
+  node.assign({ batch: batch.slice(1) });
+});
 
-/** `config` of its node is the name of its group. */
-export const consumerNode = kit.machine({
+const sendCommit = action((node) => node.send(BROKER, node.context.commit!));
+
+const endCommit = action((node, { ok }: Msg<"CommitReply">) => {
+  node.assign({ commit: null });
+  if (!ok) node.assign({ batch: [], rejoin: { removed: true } });
+});
+
+/** The consumer. Its node's `config` is the name of its group. */
+export const consumerNode = machine({
   id: "consumer",
-  context: ({ input }) => ({
-    ...input.settings,
-    group: input.config as string,
-    generation: 0,
-    // Higher than any number from before a crash, since the clock has gone on.
-    seq: input.monotonic,
-    claims: [],
-    batch: [],
-    commit: null,
-    join: null,
-    rejoin: { removed: true },
-    assignment: null,
-  }),
   on: {
-    settings: { actions: kit.learnSettings({ session: ["heartbeat"] }) },
+    settings: { actions: applySettings({ session: ["heartbeat"] }) },
     Rejoin: { guard: "is news", actions: planJoin },
     Assignment: { guard: "answers its join", actions: keepAssignment },
     setup: { actions: endSetup },
   },
-  after: { heartbeat: { actions: [report, restart("heartbeat")] } },
+  after: { heartbeat: { actions: [sendHeartbeat, restartTimer("heartbeat")] } },
   initial: "idle",
   states: {
     idle: {
       always: [
         { guard: "must process", target: "processing" },
         { guard: "must commit", target: "committing" },
-        {
-          guard: "must join",
-          actions: [prepareJoin, report, note("joins", ({ join }) => ({ keeps: join!.keeps }))],
-        },
-        { guard: "has an assignment", actions: adopt },
+        { guard: "must join", actions: joinGroup },
+        { guard: "has an assignment", actions: adoptAssignment },
         { guard: "can read", target: "fetching" },
       ],
     },
     fetching: {
       entry: fetch("full"),
       always: { guard: "group has changed", target: "idle" },
-      after: { fetchWait: { actions: [fetch("any"), restart("fetchWait")] } },
+      after: { fetchWait: { actions: [fetch("any"), restartTimer("fetchWait")] } },
       on: {
         Records: { guard: "are the next events", target: "idle", actions: takeBatch },
         setup: { target: "idle", actions: endSetup },
@@ -163,7 +183,7 @@ export const consumerNode = kit.machine({
     },
     processing: { after: { work: { target: "idle", actions: processOne } } },
     committing: {
-      entry: ask(({ commit }) => commit!),
+      entry: sendCommit,
       after: { commitRetry: { target: "committing", reenter: true } },
       on: { CommitReply: { guard: "answers its commit", target: "idle", actions: endCommit } },
     },

@@ -1,22 +1,23 @@
 /** A plain subscriber: the broker sends it each new event once, and it acknowledges nothing. */
 import { SECOND } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { notes } from "./en/notes.ts";
 import { BROKER, type Msg, type TopicMessage } from "./messages.ts";
 
-const { machine, send, note } = program<object, typeof notes, TopicMessage>()({
-  guards: {},
+const { machine, action } = protocol<TopicMessage, typeof notes>()({
   delays: { subscribeRetry: () => SECOND, renewal: () => 10 * SECOND },
 });
 
+const subscribe = action((node) => node.send(BROKER, { type: "Subscribe" }));
+const logEvent = action((node, { entry }: Msg<"Notify">) => node.log("notified", entry));
+
 export const subscriberNode = machine({
   id: "subscriber",
-  context: {},
-  on: { Notify: { actions: note("notified", (_, { entry }: Msg<"Notify">) => entry) } },
+  on: { Notify: { actions: logEvent } },
   initial: "subscribing",
   states: {
     subscribing: {
-      entry: send(() => ({ to: BROKER, message: { type: "Subscribe" } })),
+      entry: subscribe,
       after: { subscribeRetry: { target: "subscribing", reenter: true } },
       on: { Subscribed: "listening" },
     },
