@@ -1,33 +1,99 @@
 /**
- * A service that calls another for its users, with a circuit breaker before the call (Nygard 2007). While the breaker is *closed* calls
- * go through. When half of the last ten attempts have failed it *opens*: users are told at once that it does not work, and the server is
- * left alone. After the sleep window it is *half-open*: a single call tries. If it is answered the breaker closes, otherwise it opens
- * again.
+ * A service that calls another service on behalf of its users, through a circuit breaker (Nygard 2007). While the breaker is *closed*,
+ * calls go through. When half of the last ten attempts have failed, it *opens*: requests fail immediately, and the server is left alone.
+ * After the sleep window it is *half-open* and lets one trial call through. If that call is answered, the breaker closes, and otherwise
+ * it opens again.
  *
- * Users come as a Poisson stream, whether they are answered or not. An attempt that is not answered in time has failed; its request is
- * tried again after a wait that doubles each time, drawn at random below that bound (full jitter). Each request adds a tenth to a budget
- * of which each retry takes one, so that in the long run retries are at most a tenth of requests.
+ * Users arrive as a Poisson stream, whether or not earlier ones were answered. An attempt fails if it isn't answered in time. The request
+ * is then retried after a random wait (full jitter) whose upper bound doubles each time. Each request adds 0.1 to a retry budget and each
+ * retry takes 1 from it, so in the long run retries are at most a tenth of requests.
  *
- * A server cannot be told that nobody waits any more: it serves what was given up as well as the rest.
+ * There is no way to cancel a call, so the server also works on requests that their callers have abandoned.
  */
-import { raise, type AnyEventObject } from "xstate";
-import { luckOf } from "../machine.ts";
-import { program } from "../program.ts";
-import { exponentialTime, type Response } from "../request-queue.ts";
+import { raise } from "xstate";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
+import { exponentialTime, type Request, type Response } from "../request-queue.ts";
 import type { notes } from "./en/notes.ts";
 import * as state from "./state.ts";
-import { BREAKER, opOf, type CallerContext } from "./state.ts";
+import { BREAKER, opOf, REJECTED, RETRY_BUDGET, type Call, type CallerContext } from "./state.ts";
 
-/** The server has not answered in time, or the wait before a further attempt is over. */
-interface Rung {
+/** A request's timer: either its attempt timed out, or its backoff is over. */
+interface RequestTimer {
   readonly type: "timeout" | "again";
   readonly op: number;
 }
 
+type CallerNode = ProtocolNode<Request, typeof notes, CallerContext>;
+
+const timeoutId = (op: number): string => `timeout.${op}`;
+const findCall = ({ calls }: CallerContext, op: number) => calls.find((call) => call.op === op);
+
 const isAwaited = (caller: CallerContext, { id, attempt }: Response) =>
   state.isAwaited(caller, opOf(id), attempt);
 
-const kit = program<CallerContext, typeof notes>()({
+/** Records the start of a user's request in the history, and returns its number. */
+function startRequest(node: CallerNode): number {
+  const op = node.context.op + 1;
+  node.assign({ op });
+  node.call(op, { f: "request" });
+  return op;
+}
+
+function updateCall(node: CallerNode, updated: Call): void {
+  node.assign({
+    calls: node.context.calls.map((call) => (call.op === updated.op ? updated : call)),
+  });
+}
+
+function removeCall(node: CallerNode, op: number): void {
+  node.assign({ calls: node.context.calls.filter((call) => call.op !== op) });
+}
+
+function recordOutcome(node: CallerNode, ok: boolean): void {
+  const { outcomes, config } = node.context;
+  node.assign({ outcomes: [...outcomes, ok].slice(-config.window) });
+}
+
+function sendAttempt(node: CallerNode, op: number, attempt: number): void {
+  const { server, timeout } = node.context.config;
+  node.send(server, { type: "Request", id: state.idOf(node.context, op), attempt });
+  node.setTimer("timeout", timeout, { id: timeoutId(op), data: { op } });
+}
+
+/** Ends a request that was sent but never answered. Its outcome is unknown, because the server may have served it or may still. */
+function giveUp(node: CallerNode, op: number, reason: string): void {
+  removeCall(node, op);
+  node.assign({ failed: node.context.failed + 1 });
+  node.return({ op, outcome: "unknown", about: { reason, answered: false } });
+}
+
+/** Schedules a retry if the attempt limit and the budget allow one, and otherwise gives up. Returns whether there will be a retry. */
+function failAttempt(node: CallerNode, call: Call): boolean {
+  const { op, attempt } = call;
+  const { knobs, rules, budget } = node.context;
+  recordOutcome(node, false);
+  const isOverBudget = rules[RETRY_BUDGET] !== false && budget < 1;
+  if (attempt >= state.mostAttempts(knobs) || isOverBudget) {
+    giveUp(node, op, "nobody answered in time");
+    return false;
+  }
+  updateCall(node, { ...call, phase: "waiting" });
+  node.assign({ budget: Math.max(0, budget - 1) });
+  const delay = state.backoffAfter(node.context, op, attempt, node.random);
+  // The timer is named `backoff`, but the chart receives it as `again`.
+  node.setTimer("backoff", delay, { id: `backoff.${op}`, data: { type: "again", op } });
+  return true;
+}
+
+const { machine, action, restartTimer } = protocol<
+  Request,
+  typeof notes,
+  CallerContext,
+  Response
+>()({
+  initialContext: state.initialContext,
+  durable: ["op"],
   guards: {
     busy: ({ knobs }) => knobs["workload"] !== "off",
     "half of the last attempts failed": (caller) =>
@@ -37,7 +103,7 @@ const kit = program<CallerContext, typeof notes>()({
     "is awaited": isAwaited,
     "answers the trial": (caller, response: Response) =>
       isAwaited(caller, response) && opOf(response.id) === caller.trial,
-    "was the trial": ({ trial }, { op }: Rung) => op === trial,
+    "was the trial": ({ trial }, { op }: RequestTimer) => op === trial,
     "the trial is under way": ({ trial }) => trial !== 0,
   },
   delays: {
@@ -45,34 +111,81 @@ const kit = program<CallerContext, typeof notes>()({
     sleepWindow: ({ config }) => config.sleepWindow,
   },
 });
-const { carryOut, change, note, restart } = kit;
 
-const call = (asTrial: boolean) => carryOut((caller) => state.ask(caller, asTrial));
-const callAgain = (asTrial: boolean) =>
-  carryOut((caller, { op }: Rung) => state.retry(caller, op, asTrial));
-const refuse = { actions: carryOut(state.reject) };
-const refuseAgain = {
-  actions: carryOut((caller, { op }: Rung) => state.rejectRetry(caller, op)),
-};
-const succeed = carryOut((caller, { id }: Response) => state.succeed(caller, opOf(id)));
-const fail = carryOut((caller, event: Rung & AnyEventObject) =>
-  state.fail(caller, event.op, luckOf(event)),
-);
-const reset = carryOut((caller, event: AnyEventObject) => state.reset(caller, luckOf(event)));
+const call = (asTrial: boolean) =>
+  action((node) => {
+    const op = startRequest(node);
+    const { calls, budget, config } = node.context;
+    node.assign({
+      calls: [...calls, { op, attempt: 1, phase: "sent" }],
+      budget: Math.min(config.saved, budget + config.ratio),
+    });
+    if (asTrial) node.assign({ trial: op });
+    sendAttempt(node, op, 1);
+  });
 
-const forget = change(() => ({ outcomes: [] }));
-const endTrial = change(() => ({ trial: 0 }));
-const noteFailing = note("still-failing", state.failures);
+const retry = (asTrial: boolean) =>
+  action((node, { op }: RequestTimer) => {
+    const previous = findCall(node.context, op);
+    if (!previous) return;
+    const attempt = previous.attempt + 1;
+    updateCall(node, { op, attempt, phase: "sent" });
+    if (asTrial) node.assign({ trial: op });
+    sendAttempt(node, op, attempt);
+  });
+
+/** Fails a new request immediately, without calling the server. */
+const reject = action((node) => {
+  const op = startRequest(node);
+  const { failed, rejected } = node.context;
+  node.assign({ failed: failed + 1, rejected: rejected + 1 });
+  node.return({ op, outcome: "fail", about: { reason: REJECTED, answered: true } });
+});
+
+const rejectRetry = action((node, { op }: RequestTimer) => {
+  if (!findCall(node.context, op)) return;
+  node.assign({ rejected: node.context.rejected + 1 });
+  giveUp(node, op, REJECTED);
+});
+
+const succeed = action((node, { id }: Response) => {
+  const op = opOf(id);
+  removeCall(node, op);
+  recordOutcome(node, true);
+  node.assign({ answered: node.context.answered + 1 });
+  node.cancelTimer(timeoutId(op));
+  node.return({ op, outcome: "ok" });
+});
+
+const fail = action((node, { op }: RequestTimer) => {
+  const timedOut = findCall(node.context, op);
+  if (timedOut?.phase === "sent") failAttempt(node, timedOut);
+});
+
+/** The server has restarted, so every attempt that was in progress fails at the same time. */
+const reset = action((node) => {
+  const lost = node.context.calls.filter(({ phase }) => phase === "sent");
+  let retries = 0;
+  for (const attempt of lost) {
+    node.cancelTimer(timeoutId(attempt.op));
+    if (failAttempt(node, attempt)) retries++;
+  }
+  if (lost.length > 0) node.log("reset", { failed: lost.length, again: retries });
+});
+
+const clearOutcomes = action((node) => node.assign({ outcomes: [] }));
+const endTrial = action((node) => node.assign({ trial: 0 }));
+const logFailures = (name: "opened" | "tries" | "closed" | "still-failing") =>
+  action((node) => node.log(name, state.failures(node.context)));
 
 const response = [
   { guard: "is awaited", actions: succeed },
-  { actions: change(({ wasted }) => ({ wasted: wasted + 1 })) },
+  { actions: action((node) => node.assign({ wasted: node.context.wasted + 1 })) },
 ] as const;
 
-/** A caller. `config` of its node is `CallerConfig`. */
-export const callerNode = kit.machine({
+/** A caller. Its node's `config` is a `CallerConfig`. */
+export const callerNode = machine({
   id: "caller",
-  context: ({ input }) => state.wake(input),
   on: {
     command: { actions: raise({ type: "ask" }) },
     Response: response,
@@ -81,8 +194,8 @@ export const callerNode = kit.machine({
   },
   after: {
     arrival: [
-      { guard: "busy", actions: [restart("arrival"), raise({ type: "ask" })] },
-      { actions: restart("arrival") },
+      { guard: "busy", actions: [restartTimer("arrival"), raise({ type: "ask" })] },
+      { actions: restartTimer("arrival") },
     ],
   },
   initial: "closed",
@@ -91,37 +204,41 @@ export const callerNode = kit.machine({
       always: {
         guard: "half of the last attempts failed",
         target: "open",
-        actions: note("opened", state.failures),
+        actions: logFailures("opened"),
       },
-      on: { ask: { actions: call(false) }, again: { actions: callAgain(false) } },
+      on: { ask: { actions: call(false) }, again: { actions: retry(false) } },
     },
     open: {
-      entry: forget,
+      entry: clearOutcomes,
       always: { guard: "no breaker", target: "closed" },
       after: { sleepWindow: "halfOpen" },
-      on: { ask: refuse, again: refuseAgain },
+      on: { ask: { actions: reject }, again: { actions: rejectRetry } },
     },
     halfOpen: {
-      entry: [endTrial, note("tries", state.failures)],
+      entry: [endTrial, logFailures("tries")],
       exit: endTrial,
       always: { guard: "no breaker", target: "closed" },
       on: {
-        ask: [{ guard: "nobody tries yet", actions: call(true) }, refuse],
-        again: [{ guard: "nobody tries yet", actions: callAgain(true) }, refuseAgain],
+        ask: [{ guard: "nobody tries yet", actions: call(true) }, { actions: reject }],
+        again: [{ guard: "nobody tries yet", actions: retry(true) }, { actions: rejectRetry }],
         Response: [
           {
             guard: "answers the trial",
             target: "closed",
-            actions: [succeed, forget, note("closed", state.failures)],
+            actions: [succeed, clearOutcomes, logFailures("closed")],
           },
           ...response,
         ],
         timeout: [
-          { guard: "was the trial", target: "open", actions: [fail, noteFailing] },
+          { guard: "was the trial", target: "open", actions: [fail, logFailures("still-failing")] },
           { actions: fail },
         ],
         Reset: [
-          { guard: "the trial is under way", target: "open", actions: [reset, noteFailing] },
+          {
+            guard: "the trial is under way",
+            target: "open",
+            actions: [reset, logFailures("still-failing")],
+          },
           { actions: reset },
         ],
       },

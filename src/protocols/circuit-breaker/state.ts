@@ -1,12 +1,8 @@
-/**
- * What a caller remembers, and the pure functions that move it. Each gives its next state and what it asks of the kernel, in order.
- */
-import type { Boot, Effect, NodeId } from "../../kernel/behavior.ts";
+/** A caller's configuration and context, and the pure functions that read them. */
+import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { between, drawAgain, type Luck } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
-import type * as program from "../program.ts";
-import type { Request } from "../request-queue.ts";
 
 /** After failures in a row nobody is called for a while. */
 export const BREAKER = "breaker";
@@ -71,9 +67,7 @@ export interface CallerContext extends Settings {
   readonly wasted: number;
 }
 
-type Plan = program.Plan<CallerContext>;
-
-export function wake({ id, config, settings, members, disk, monotonic }: Boot): CallerContext {
+export function initialContext({ id, config, settings, members, monotonic }: Boot): CallerContext {
   const own = config as CallerConfig;
   return {
     id,
@@ -81,8 +75,8 @@ export function wake({ id, config, settings, members, disk, monotonic }: Boot): 
     knobs: settings.knobs,
     rules: settings.rules,
     callers: (members[CALLER] ?? []).length,
-    // Without its disk it must not use a number again either: the clock has gone on.
-    op: Number(disk["op"] ?? monotonic),
+    // If the disk was wiped, numbering requests from the clock ensures that no number is used twice.
+    op: monotonic,
     calls: [],
     outcomes: [],
     budget: own.saved,
@@ -129,134 +123,14 @@ export function opOf(id: string): number {
   return Number(id.slice(id.lastIndexOf(".") + 1));
 }
 
-// ── Attempts ──────────────────────────────────────────────────────────────────────────────────────────────────
-
-function timeoutId(op: number): string {
-  return `timeout.${op}`;
-}
-
-/** One attempt goes out. */
-function send(context: CallerContext, op: number, attempt: number): readonly Effect[] {
-  const message: Request = { type: "Request", id: idOf(context, op), attempt };
-  return [
-    { type: "send", params: { to: context.config.server, message } },
-    {
-      type: "setTimer",
-      params: {
-        id: timeoutId(op),
-        label: "timeout",
-        delay: context.config.timeout,
-        event: { type: "timeout", op } as { type: string },
-      },
-    },
-  ];
-}
-
-function begin(op: number): readonly Effect[] {
-  return [
-    { type: "persist", params: { op } },
-    { type: "call", params: { op, operation: { f: "request" } } },
-  ];
-}
-
-/** A user asks, and the server is called. */
-export function ask(context: CallerContext, asTrial: boolean): Plan {
-  const op = context.op + 1;
-  const { ratio, saved } = context.config;
-  return {
-    next: {
-      op,
-      calls: [...context.calls, { op, attempt: 1, phase: "sent" }],
-      budget: Math.min(saved, context.budget + ratio),
-      ...(asTrial ? { trial: op } : {}),
-    },
-    effects: [...begin(op), ...send(context, op, 1)],
-  };
-}
-
 /** Why a request has failed that was not even tried. */
 export const REJECTED = "the breaker is open";
-const EXHAUSTED = "nobody answered in time";
-
-/** It was never sent. */
-function refused(op: number): Effect {
-  const about = { reason: REJECTED, answered: true };
-  return { type: "return", params: { op, outcome: "fail", about } };
-}
-
-/** It was sent, and nobody has heard of it again. The server may have served it, or may still. */
-function unanswered(op: number, reason: string): Effect {
-  const about = { reason, answered: false };
-  return { type: "return", params: { op, outcome: "unknown", about } };
-}
-
-/** A user asks, and is told at once that it does not work now. */
-export function reject(context: CallerContext): Plan {
-  const op = context.op + 1;
-  return {
-    next: { op, failed: context.failed + 1, rejected: context.rejected + 1 },
-    effects: [...begin(op), refused(op)],
-  };
-}
-
-function without(calls: readonly Call[], op: number): readonly Call[] {
-  return calls.filter((call) => call.op !== op);
-}
-
-function remembered(
-  { outcomes, config }: CallerContext,
-  ok: boolean,
-): Pick<CallerContext, "outcomes"> {
-  return { outcomes: [...outcomes, ok].slice(-config.window) };
-}
-
-/** The wait before a further attempt is over: it goes out. */
-export function retry(context: CallerContext, op: number, asTrial: boolean): Plan {
-  const call = context.calls.find((each) => each.op === op);
-  if (!call) return { effects: [] };
-  const attempt = call.attempt + 1;
-  return {
-    next: {
-      calls: context.calls.map((each) => (each === call ? { op, attempt, phase: "sent" } : each)),
-      ...(asTrial ? { trial: op } : {}),
-    },
-    effects: send(context, op, attempt),
-  };
-}
-
-/** The wait is over, and the breaker is open: the request fails. */
-export function rejectRetry(context: CallerContext, op: number): Plan {
-  if (!context.calls.some((each) => each.op === op)) return { effects: [] };
-  return {
-    next: {
-      calls: without(context.calls, op),
-      failed: context.failed + 1,
-      rejected: context.rejected + 1,
-    },
-    effects: [unanswered(op, REJECTED)],
-  };
-}
 
 /** Whether an answer belongs to the attempt that is under way. */
 export function isAwaited(context: CallerContext, op: number, attempt: number): boolean {
   return context.calls.some(
     (call) => call.op === op && call.attempt === attempt && call.phase === "sent",
   );
-}
-
-/** The answer that a caller waits for. */
-export function succeed(context: CallerContext, op: number): Plan {
-  return {
-    next: {
-      calls: without(context.calls, op),
-      answered: context.answered + 1,
-      ...remembered(context, true),
-    },
-    effects: [
-      { type: "cancelTimer", params: { id: timeoutId(op) } },
-      { type: "return", params: { op, outcome: "ok" } },
-    ],
-  };
 }
 
 /** How long to wait before the next attempt. With jitter any time up to that (“full jitter”). */
@@ -269,59 +143,4 @@ export function backoffAfter(
   const longest = Math.min(config.longest, config.backoff * 2 ** (attempt - 1));
   // What fails in one instant has the same luck, but for its number.
   return rules[JITTER] === false ? longest : between(drawAgain(luck, op), 1, longest);
-}
-
-/** An attempt has failed: there will be another one, if there may be, or the request has failed. */
-export function fail(context: CallerContext, op: number, luck: Luck): Plan {
-  const call = context.calls.find((each) => each.op === op);
-  if (!call || call.phase !== "sent") return { effects: [] };
-  const noted = remembered(context, false);
-  const budgeted = context.rules[RETRY_BUDGET] !== false;
-  const again = call.attempt < mostAttempts(context.knobs) && (!budgeted || context.budget >= 1);
-  if (!again)
-    return {
-      next: { ...noted, calls: without(context.calls, op), failed: context.failed + 1 },
-      effects: [unanswered(op, EXHAUSTED)],
-    };
-  const waiting: Call = { ...call, phase: "waiting" };
-  const delay = backoffAfter(context, op, call.attempt, luck);
-  return {
-    next: {
-      ...noted,
-      calls: context.calls.map((each) => (each === call ? waiting : each)),
-      budget: Math.max(0, context.budget - 1),
-    },
-    effects: [
-      {
-        type: "setTimer",
-        params: {
-          id: `backoff.${op}`,
-          label: "backoff",
-          delay,
-          event: { type: "again", op } as { type: string },
-        },
-      },
-    ],
-  };
-}
-
-/** The server has started anew: whatever was under way there has failed, all at once. */
-export function reset(context: CallerContext, luck: Luck): Plan {
-  const under = context.calls.filter(({ phase }) => phase === "sent");
-  let now = context;
-  const effects: Effect[] = [];
-  for (const { op } of under) {
-    const plan = fail(now, op, luck);
-    now = { ...now, ...plan.next };
-    effects.push({ type: "cancelTimer", params: { id: timeoutId(op) } }, ...plan.effects);
-  }
-  const { calls, outcomes, failed, budget } = now;
-  const again = calls.filter(({ phase }) => phase === "waiting").length;
-  const waited = context.calls.filter(({ phase }) => phase === "waiting").length;
-  if (under.length > 0)
-    effects.push({
-      type: "note",
-      params: { note: "reset", about: { failed: under.length, again: again - waited } },
-    });
-  return { next: { calls, outcomes, failed, budget }, effects };
 }

@@ -1,12 +1,12 @@
 /**
- * Everybody who uses the service, as one node: requests come as a Poisson stream (the times between two are exponentially distributed),
- * whether earlier ones are answered or not. Such a client is called open: however slow the service, it asks as much. One that has
- * waited for too long goes away, and nobody tells the servers.
+ * All of the service's users, modeled as one node. Requests arrive as a Poisson stream, whether or not earlier ones were answered. This is
+ * an open-loop client: it keeps sending at the same rate however slow the service gets. A user who waits too long leaves, and the servers
+ * aren't told.
  */
 import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
-import { lastOp } from "../client-parts.ts";
-import { program } from "../program.ts";
+import type { ProtocolNode } from "../../sdk/protocol/node.ts";
+import { protocol } from "../../sdk/protocol/protocol.ts";
 import { exponentialTime, type Response } from "../request-queue.ts";
 import type { Refused, BalancerMessage } from "./messages.ts";
 import type { notes } from "./en/notes.ts";
@@ -54,7 +54,32 @@ function opIn({ id, waiting }: CrowdContext, reply: Reply): number {
   return waiting.some((each) => each.op === op) ? op : 0;
 }
 
-const kit = program<CrowdContext, typeof notes, BalancerMessage>()({
+type CrowdNode = ProtocolNode<BalancerMessage, typeof notes, CrowdContext>;
+
+/** Sets the one timer that all requests share to the deadline of the oldest request. */
+function startTimeout(node: CrowdNode): void {
+  const oldest = node.context.waiting[0];
+  if (oldest) node.setTimer("patience", Math.max(1, oldest.until - node.monotonic));
+}
+
+function stopWaiting(node: CrowdNode, op: number): void {
+  node.assign({ waiting: node.context.waiting.filter((request) => request.op !== op) });
+}
+
+const { machine, action, restartTimer } = protocol<BalancerMessage, typeof notes, CrowdContext>()({
+  initialContext: ({ id, config, settings, members, monotonic }) => ({
+    id,
+    config: config as CrowdConfig,
+    knobs: settings.knobs,
+    servers: (members[SERVER] ?? []).length,
+    // If the disk was wiped, numbering requests from the clock ensures that no ID is used twice.
+    op: monotonic,
+    waiting: [],
+    answered: 0,
+    refused: 0,
+    gone: 0,
+  }),
+  durable: ["op"],
   guards: {
     "is waited for": (crowd, reply: Reply) => opIn(crowd, reply) > 0,
     "the first has waited for long enough": ({ waiting }, { monotonic }: Stimulus) =>
@@ -67,100 +92,61 @@ const kit = program<CrowdContext, typeof notes, BalancerMessage>()({
       exponentialTime(luck, config.service / (loadIn(knobs) * servers)),
   },
 });
-const { change } = kit;
 
-/** One clock for all: who asked first has waited for longest. */
-function patience({ waiting }: CrowdContext, { monotonic }: Stimulus) {
-  const first = waiting[0];
-  if (!first) return null;
-  const delay = Math.max(1, first.until - monotonic);
-  return { id: "patience", label: "patience", delay, event: { type: "patience" } };
-}
+const sendRequest = action((node) => {
+  const { id, config, waiting } = node.context;
+  const op = node.context.op + 1;
+  node.assign({ op, waiting: [...waiting, { op, until: node.monotonic + config.patience }] });
+  node.call(op, { f: "request" });
+  node.send(config.balancer, { type: "Request", id: `${id}.${op}`, attempt: 1 });
+  // If other requests were waiting, the timer is already running.
+  if (waiting.length === 0) startTimeout(node);
+});
 
-const request = [
-  change(({ op, config, waiting }, { monotonic }: Stimulus) => ({
-    op: op + 1,
-    waiting: [...waiting, { op: op + 1, until: monotonic + config.patience }],
-  })),
-  kit.persist(({ op }) => ({ op })),
-  kit.call(({ op }) => ({ op, operation: { f: "request" } })),
-  kit.send(({ id, op, config }) => ({
-    to: config.balancer,
-    message: { type: "Request", id: `${id}.${op}`, attempt: 1 },
-  })),
-  // Only who waits alone starts the clock: otherwise it runs already.
-  kit.setTimer((crowd, event: Stimulus) =>
-    crowd.waiting.length === 1 ? patience(crowd, event) : null,
-  ),
-];
+const receiveResponse = action((node, reply: Reply) => {
+  const op = opIn(node.context, reply);
+  stopWaiting(node, op);
+  node.assign({ answered: node.context.answered + 1 });
+  node.return({ op, outcome: "ok" });
+});
 
-const without = (crowd: CrowdContext, reply: Reply) => {
-  const op = opIn(crowd, reply);
-  return crowd.waiting.filter((each) => each.op !== op);
-};
+const receiveRefusal = action((node, reply: Reply) => {
+  const op = opIn(node.context, reply);
+  stopWaiting(node, op);
+  node.assign({ refused: node.context.refused + 1 });
+  node.return({ op, outcome: "fail", about: { reason: "no server is up", answered: true } });
+});
 
-/** The clients. `config` of their node is {@link CrowdConfig}. */
-export const crowdNode = kit.machine({
+const giveUp = action((node) => {
+  const { waiting, gone } = node.context;
+  const { op } = waiting[0]!;
+  node.assign({ waiting: waiting.slice(1), gone: gone + 1 });
+  node.return({
+    op,
+    outcome: "unknown",
+    about: { reason: "nobody answered in time", answered: false },
+  });
+  node.log("left", { op });
+  startTimeout(node);
+});
+
+/** The clients. Their node's `config` is a {@link CrowdConfig}. */
+export const crowdNode = machine({
   id: "clients",
-  context: ({ input }) => ({
-    id: input.id,
-    config: input.config as CrowdConfig,
-    knobs: input.settings.knobs,
-    servers: (input.members[SERVER] ?? []).length,
-    op: lastOp(input),
-    waiting: [],
-    answered: 0,
-    refused: 0,
-    gone: 0,
-  }),
   on: {
-    command: { actions: request },
-    Response: {
-      guard: "is waited for",
-      actions: [
-        kit.return((crowd, reply: Reply) => ({ op: opIn(crowd, reply), outcome: "ok" })),
-        change((crowd, reply: Reply) => ({
-          waiting: without(crowd, reply),
-          answered: crowd.answered + 1,
-        })),
-      ],
-    },
-    Refused: {
-      guard: "is waited for",
-      actions: [
-        kit.return((crowd, reply: Reply) => ({
-          op: opIn(crowd, reply),
-          outcome: "fail",
-          about: { reason: "no server is up", answered: true },
-        })),
-        change((crowd, reply: Reply) => ({
-          waiting: without(crowd, reply),
-          refused: crowd.refused + 1,
-        })),
-      ],
-    },
+    command: { actions: sendRequest },
+    Response: { guard: "is waited for", actions: receiveResponse },
+    Refused: { guard: "is waited for", actions: receiveRefusal },
     patience: [
-      {
-        guard: "the first has waited for long enough",
-        actions: [
-          kit.return(({ waiting }) => ({
-            op: waiting[0]!.op,
-            outcome: "unknown",
-            about: { reason: "nobody answered in time", answered: false },
-          })),
-          kit.note("left", ({ waiting }) => ({ op: waiting[0]!.op })),
-          change(({ waiting, gone }) => ({ waiting: waiting.slice(1), gone: gone + 1 })),
-          kit.setTimer(patience),
-        ],
-      },
-      { actions: kit.setTimer(patience) },
+      { guard: "the first has waited for long enough", actions: giveUp },
+      { actions: action(startTimeout) },
     ],
   },
   initial: "asking",
   states: {
     asking: {
       always: { guard: "quiet", target: "quiet" },
-      after: { arrival: { actions: [...request, kit.restart("arrival")] } },
+      after: { arrival: { actions: [sendRequest, restartTimer("arrival")] } },
     },
     quiet: { always: { guard: "busy", target: "asking" } },
   },

@@ -1,9 +1,10 @@
-/** The balancer's steps by themselves, where a run would need a coincidence. */
+/** Drives the balancer directly, to test orderings that a simulated run would reach only by coincidence. */
 import { expect, test } from "vitest";
-import type { Boot, Message } from "../../kernel/behavior.ts";
+import type { Boot } from "../../kernel/behavior.ts";
 import { SECOND } from "../../kernel/time.ts";
-import type { Plan } from "../program.ts";
-import { check, passOn, receiveAlive, route, wake, type BalancerContext } from "./state.ts";
+import { contextOf } from "../machine.ts";
+import { balancerNode } from "./balancer.ts";
+import type { BalancerContext } from "./state.ts";
 
 const boot: Boot = {
   id: "lb",
@@ -19,62 +20,68 @@ const boot: Boot = {
 
 const MOMENT = { now: 0, monotonic: 0, luck: 1 };
 
-function received<const M extends Message>(from: string, message: M) {
-  return { ...message, ...MOMENT, from };
-}
+/** Boots a balancer. Its methods deliver one event each, and return what the balancer sent and logged. */
+function startBalancer() {
+  const started = balancerNode.boot(boot);
+  const [healthTimer] = started.effects.flatMap(({ type, params }) =>
+    type === "setTimer" ? [params.event] : [],
+  );
+  let { state } = started;
+  const context = () => contextOf<BalancerContext>({ state })!;
 
-function after(context: BalancerContext, { next }: Plan<BalancerContext>): BalancerContext {
-  return { ...context, ...next };
-}
+  function handle(event: { readonly type: string; readonly [field: string]: unknown }) {
+    const step = balancerNode.react(state, { ...event, ...MOMENT });
+    state = step.state;
+    return {
+      sends: step.effects.flatMap(({ type, params }) => (type === "send" ? [params] : [])),
+      notes: step.effects.flatMap(({ type, params }) => (type === "note" ? [params] : [])),
+    };
+  }
 
-/** What a step sends, and what it notes. */
-function doneBy({ effects }: Plan<BalancerContext>) {
   return {
-    sends: effects.flatMap(({ type, params }) => (type === "sendEach" ? params : [])),
-    notes: effects.flatMap(({ type, params }) => (type === "note" ? [params] : [])),
+    context,
+    check: () => handle(healthTimer!),
+    request: () => handle({ type: "Request", from: "c1", id: "c1.1", attempt: 1 }),
+    respond: (from: string, attempt: number) =>
+      handle({ type: "Response", from, id: "c1.1", attempt }),
+    alive: (from: string, start: number) =>
+      handle({ type: "Alive", from, round: context().round, start }),
   };
 }
 
-function answer(context: BalancerContext, server: string, start: number) {
-  return receiveAlive(context, received(server, { type: "Alive", round: context.round, start }));
+/** Returns a balancer whose only request is at s1, which is about to miss its second probe in a row. */
+function withFailingServer() {
+  const balancer = startBalancer();
+  balancer.alive("s1", 1);
+  balancer.alive("s2", 1);
+  balancer.request();
+  expect(balancer.context().requests).toMatchObject([{ server: "s1", round: 1 }]);
+  balancer.check();
+  balancer.alive("s2", 1);
+  balancer.check();
+  balancer.alive("s2", 1);
+  return balancer;
 }
-
-function alive(context: BalancerContext, server: string, start: number): BalancerContext {
-  return after(context, answer(context, server, start));
-}
-
-const request = received("c1", { type: "Request", id: "c1.1", attempt: 1 });
 
 test("a round's probes leave before what is dispatched again in it, so that a restart in between is seen", () => {
-  let context = wake(boot);
-  context = alive(alive(context, "s1", 1), "s2", 1);
-  context = after(context, route(context, request));
-  expect(context.requests).toMatchObject([{ server: "s1", round: 1 }]);
-  context = after(context, check(context, MOMENT));
-  context = after(alive(context, "s2", 1), check(alive(context, "s2", 1), MOMENT));
-  // s1 has failed once; after its second failure it is out, and its request goes to s2.
-  const out = check(alive(context, "s2", 1), MOMENT);
-  const { sends, notes } = doneBy(out);
+  const balancer = withFailingServer();
+  const { sends, notes } = balancer.check();
   expect(notes).toMatchObject([{ note: "taken-out", about: { servers: "s1", moved: 1 } }]);
   expect(sends.map(({ to, message }) => [to, message.type])).toEqual([
     ["s1", "Probe"],
     ["s2", "Probe"],
     ["s2", "Request"],
   ]);
-  context = after(context, out);
-  // An answer to that very probe by a server that has started anew says nothing of the request behind it.
-  expect(doneBy(answer(context, "s2", 2)).sends).toEqual([]);
+  // A restart reported in the answer to this probe can't have lost the request, which was sent after the probe.
+  expect(balancer.alive("s2", 2).sends).toEqual([]);
 });
 
 test("the first answer counts, whichever server gives it", () => {
-  let context = wake(boot);
-  context = after(context, route(context, request));
-  const [dispatched] = context.requests;
-  context = { ...context, requests: [{ ...dispatched!, server: "s2", attempt: 2 }] };
-  const answers = (attempt: number) => ({ type: "Response", id: "c1.1", attempt }) as const;
-  const late = passOn(context, received("s1", answers(1)));
-  expect(doneBy(late).sends).toMatchObject([{ to: "c1" }]);
-  const second = doneBy(passOn(after(context, late), received("s2", answers(2))));
+  const balancer = withFailingServer();
+  balancer.check();
+  expect(balancer.context().requests).toMatchObject([{ server: "s2", attempt: 2 }]);
+  expect(balancer.respond("s1", 1).sends).toMatchObject([{ to: "c1" }]);
+  const second = balancer.respond("s2", 2);
   expect(second.sends).toEqual([]);
   expect(second.notes).toMatchObject([{ note: "answered-twice" }]);
 });
