@@ -1,17 +1,18 @@
 /**
- * A server as queueing theory has it (Kendall's M/M/c): requests wait in one queue, first come, first served; each of its workers
- * serves one at a time, for a time that is drawn from the exponential distribution. Nothing in it is bounded and nothing is dropped:
- * a node that sends more than it can serve makes the queue grow. A node that asked may have given up long ago; the server does not know and
- * works on. A crash empties the queue. Probes of its health are answered at once, past the queue.
+ * An M/M/c server from queueing theory. Requests wait in one first-come, first-served queue, and each worker serves one at a time, for an
+ * exponentially distributed duration. By default nothing is bounded or dropped, so the queue grows under overload. The server keeps working
+ * on a request even if its sender gave up long ago. A crash empties the queue, and health probes bypass it.
  *
- * How fast it works at a moment is the lesson's: {@link Pace}. A lesson may also bound the queue or change its order: {@link Discipline}.
+ * The lesson supplies the server's current speed ({@link Pace}), and may also bound the queue or change its order ({@link Discipline}).
  */
 import type { Behavior, NodeId, Stimulus } from "../kernel/behavior.ts";
 import { drawAgain, exponential, type Luck } from "../kernel/chance.ts";
 import type { Micros } from "../kernel/time.ts";
+import type { ProtocolNode } from "../sdk/protocol/node.ts";
+import { protocol } from "../sdk/protocol/protocol.ts";
 import type { Received } from "./machine.ts";
 import type { Note } from "./notes.ts";
-import { program, type Started } from "./program.ts";
+import type { Started } from "./program.ts";
 
 export interface Request {
   readonly type: "Request";
@@ -107,6 +108,9 @@ interface Done {
 /** What it notes; the sentences are the protocol's. */
 type QueueNotes = Readonly<Record<"started-empty", Note<object>>>;
 
+type QueueMessage = Response | Rejected | Alive | Reset;
+type QueueNode = ProtocolNode<QueueMessage, QueueNotes, QueueContext>;
+
 /** How long something takes whose time is exponentially distributed, in whole µs and at least one. */
 export function exponentialTime(luck: Luck, mean: Micros): Micros {
   return Math.max(1, Math.round(mean * exponential(luck)));
@@ -121,7 +125,7 @@ function jobIn({ from, id, attempt }: Received<Request>): Job {
   return { from, id, attempt };
 }
 
-/** A server that works at such a pace. `config` of its node is `QueueConfig`. */
+/** Creates a server that works at the given pace. Its node's `config` is a `QueueConfig`. */
 export function queueNode(
   pace: Pace,
   discipline?: (context: QueueContext) => Discipline,
@@ -135,7 +139,30 @@ export function queueNode(
     return server.queue.filter(({ queued }) => monotonic - queued! <= maxWait);
   }
 
-  const kit = program<QueueContext, QueueNotes, Response | Rejected | Alive | Reset>()({
+  function startService(node: QueueNode, worker: number, job: Job): void {
+    const { config, served } = node.context;
+    // Two workers that become free at the same instant share a random value, so each derives its own.
+    const random = drawAgain(node.random, worker);
+    const delay = exponentialTime(random, config.service / pace(node.context));
+    const done: Done = { type: "done", worker };
+    node.setTimer("serviceTime", delay, { id: `serviceTime.${worker}`, data: done });
+    node.assign({ served: served.with(worker, job) });
+  }
+
+  const { machine, action } = protocol<QueueMessage, QueueNotes, QueueContext, Request | Probe>()({
+    initialContext({ id, config, settings }) {
+      const own = config as QueueConfig;
+      return {
+        id,
+        config: own,
+        knobs: settings.knobs,
+        ...(discipline && { rules: settings.rules }),
+        queue: [],
+        served: Array.from({ length: own.workers }, () => null),
+        start: 0,
+      };
+    },
+    durable: ["start"],
     guards: {
       "a worker is free": ({ served }) => served.includes(null),
       "somebody waits": (server, done: Stimulus) => unexpired(server, done).length > 0,
@@ -143,88 +170,62 @@ export function queueNode(
       "others work": ({ served }, { worker }: Done) =>
         served.some((job, i) => job !== null && i !== worker),
     },
-    delays: {},
-  });
-  const { change, send } = kit;
-
-  /** For the worker who is done, or for one who is free. */
-  const startService = kit.setTimer((server, event: Stimulus & Partial<Done>) => {
-    const worker = event.worker ?? server.served.indexOf(null);
-    const done: Done = { type: "done", worker };
-    // Two workers that become free in the same instant draw from the same luck.
-    const luck = drawAgain(event.luck, worker);
-    const delay = exponentialTime(luck, server.config.service / pace(server));
-    return { id: `serviceTime.${worker}`, label: "serviceTime", delay, event: done };
-  });
-  const serve = [
-    startService,
-    change((server, request: Received<Request>) => ({
-      served: server.served.with(server.served.indexOf(null), jobIn(request)),
-    })),
-  ];
-  const respond = send(({ served }, { worker }: Done) => {
-    const { from, id, attempt } = served[worker]!;
-    return { to: from, message: { type: "Response", id, attempt } };
-  });
-  const rest = change(({ served }, { worker }: Done) => ({
-    served: served.with(worker, null),
-    queue: [],
-  }));
-  const enqueue = change(({ queue }, request: Received<Request>) => ({
-    queue: [...queue, { ...jobIn(request), ...(discipline && { queued: request.monotonic }) }],
-  }));
-  const lastInLine = (server: QueueContext): number => (disciplineOf(server).newestFirst ? 0 : -1);
-  const shed = {
-    guard: "the queue is full" as const,
-    actions: [
-      enqueue,
-      send((server) => {
-        const { from, id, attempt } = server.queue.at(lastInLine(server))!;
-        return { to: from, message: { type: "Rejected", id, attempt } };
-      }),
-      change((server) => ({ queue: server.queue.toSpliced(lastInLine(server), 1) })),
-    ],
-  };
-  const takeNext = change((server, done: Stimulus & Done) => {
-    const queue = unexpired(server, done);
-    const next = disciplineOf(server).newestFirst ? -1 : 0;
-    return {
-      served: server.served.with(done.worker, queue.at(next)!),
-      queue: next === 0 ? queue.slice(1) : queue.slice(0, -1),
-    };
   });
 
-  return kit.machine({
+  /** Counts this boot. After a restart, it also tells callers that their requests are gone. */
+  const boot = action((node, { input }: Started) => {
+    const { config, start } = node.context;
+    node.assign({ start: start + 1 });
+    if (start === 0) return;
+    node.log("started-empty", {});
+    if (config.resets !== undefined)
+      node.send(input.members[config.resets] ?? [], { type: "Reset" });
+  });
+
+  const answerProbe = action((node, { round }: Probe) =>
+    node.reply({ type: "Alive", round, start: node.context.start }),
+  );
+
+  const serve = action((node, request: Received<Request>) =>
+    startService(node, node.context.served.indexOf(null), jobIn(request)),
+  );
+
+  const enqueue = action((node, request: Received<Request>) => {
+    const job = { ...jobIn(request), ...(discipline && { queued: node.monotonic }) };
+    node.assign({ queue: [...node.context.queue, job] });
+  });
+
+  /** Rejects the request that would be served last. */
+  const rejectLast = action((node) => {
+    const { queue } = node.context;
+    const last = disciplineOf(node.context).newestFirst ? 0 : -1;
+    const { from, id, attempt } = queue.at(last)!;
+    node.send(from, { type: "Rejected", id, attempt });
+    node.assign({ queue: queue.toSpliced(last, 1) });
+  });
+  const shed = { guard: "the queue is full", actions: [enqueue, rejectLast] } as const;
+
+  const respond = action((node, { worker }: Done) => {
+    const { from, id, attempt } = node.context.served[worker]!;
+    node.send(from, { type: "Response", id, attempt });
+  });
+
+  const takeNext = action((node, done: Stimulus & Done) => {
+    const queue = unexpired(node.context, done);
+    const next = disciplineOf(node.context).newestFirst ? -1 : 0;
+    startService(node, done.worker, queue.at(next)!);
+    node.assign({ queue: next === 0 ? queue.slice(1) : queue.slice(0, -1) });
+  });
+
+  /** Frees the worker. Any requests still in the queue have expired. */
+  const rest = action((node, { worker }: Done) =>
+    node.assign({ served: node.context.served.with(worker, null), queue: [] }),
+  );
+
+  return machine({
     id: "server",
-    context: ({ input }) => {
-      const config = input.config as QueueConfig;
-      return {
-        id: input.id,
-        config,
-        knobs: input.settings.knobs,
-        ...(discipline && { rules: input.settings.rules }),
-        queue: [],
-        served: Array.from({ length: config.workers }, () => null),
-        start: Number(input.disk["start"] ?? 0) + 1,
-      };
-    },
-    entry: [
-      kit.persist(({ start }) => ({ start })),
-      kit.note("started-empty", ({ start }) => (start === 1 ? null : {})),
-      kit.broadcast(({ start, config }, { input }: Started) => ({
-        to: start === 1 || config.resets === undefined ? [] : (input.members[config.resets] ?? []),
-        message: { type: "Reset" },
-      })),
-    ],
-    on: {
-      Probe: {
-        actions: kit.reply(({ start }, { round }: Received<Probe>) => ({
-          type: "Alive",
-          round,
-          start,
-        })),
-      },
-    },
+    entry: boot,
+    on: { Probe: { actions: answerProbe } },
     initial: "idle",
     states: {
       idle: { on: { Request: { target: "busy", actions: serve } } },
@@ -236,7 +237,7 @@ export function queueNode(
             { actions: enqueue },
           ],
           done: [
-            { guard: "somebody waits", actions: [respond, startService, takeNext] },
+            { guard: "somebody waits", actions: [respond, takeNext] },
             { guard: "others work", actions: [respond, rest] },
             { target: "idle", actions: [respond, rest] },
           ],
