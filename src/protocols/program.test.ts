@@ -36,12 +36,6 @@ const counter = (on = {}) =>
         ],
       },
       Wait: { actions: kit.restart("tick") },
-      Plan: {
-        actions: kit.carryOut(() => ({
-          effects: [{ type: "persist", params: { count: 7 } }],
-          next: { count: 7 },
-        })),
-      },
       ...on,
     },
   });
@@ -114,13 +108,6 @@ test("a restarted timer draws its delay again", () => {
   expect(deliver("Wait", { luck: 9 }).effects).toEqual([
     ["restartTimer", { label: "tick", delay: 129 }],
   ]);
-});
-
-test("a plan gives effects and a change at once", () => {
-  expect(deliver("Plan")).toMatchObject({
-    memory: { count: 7 },
-    effects: [["persist", { count: 7 }]],
-  });
 });
 
 test("a node learns those settings that have a place in its memory", () => {

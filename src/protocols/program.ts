@@ -5,15 +5,13 @@
  *     const { machine, change, send, note } = program<Server, typeof notes, Message>()({ guards: {…}, delays: {…} });
  *     export const server = machine({ …, on: { Vote: { guard: "has no vote", actions: [change(f), send(g)] } } });
  */
-import { assign, enqueueActions } from "xstate";
+import { assign } from "xstate";
 import type { Boot, Command, EffectParams, Message, NodeId, Stimulus } from "../kernel/behavior.ts";
 import { setupMachine, withArgs, type Delays, type Guards } from "../sdk/protocol/setup.ts";
-import { effects, type Plan } from "../statechart/stepper.ts";
+import { effects } from "../statechart/stepper.ts";
 import type { Action } from "./chart.ts";
 import type { Received } from "./machine.ts";
 import type { AboutOf, Notes } from "./notes.ts";
-
-export type { Plan };
 
 /** A guard, a change or the parameters of an effect, for the message (or timer, or start) `E`. */
 type On<C, R, E = never> = (context: C, message: E) => R;
@@ -76,17 +74,6 @@ export function program<
           const message = answer(context, cause);
           return message && { to: (cause as Received<E>).from, message };
         }),
-      /** Does what a plan says: for steps whose effects and changes follow from one computation. */
-      carryOut<E>(this: void, planOf: On<C, Plan<C>, E>): Action<E> {
-        const plan = withArgs(planOf);
-        const action = enqueueActions(({ enqueue, ...args }) => {
-          const { effects: all, next } = plan(args as never);
-          for (const effect of all) enqueue(effect as never);
-          if (next) enqueue.assign(next as never);
-        });
-        // A compiled chart asks for the plan directly.
-        return Object.assign(action, { plan });
-      },
       /** Lets a timer run again, as long as its delay says. */
       restart: restartTimer,
       /** Tells what has happened, in the words of the protocol's notes. */

@@ -2,7 +2,7 @@
  * Compiles an XState machine into direct transitions. XState works out at every step which transitions an event may take, and which
  * states they exit and enter (the SCXML algorithm). That depends on the chart alone, so here it is worked out once.
  *
- * Covered: nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` by a function, plans and the kernel's effects.
+ * Covered: nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` by a function, sequential actions, and the kernel's effects.
  * XState is the oracle: the tests of every lesson give each stimulus to both, and compare states and effects.
  */
 import type { AnyStateMachine, AnyStateNode, EventObject, StateValue } from "xstate";
@@ -15,7 +15,7 @@ import {
   valueOf,
   type Microstep,
 } from "./microsteps.ts";
-import { effects, modeOf, timerLabel, type Plan, type Snapshot, type Stepper } from "./stepper.ts";
+import { effects, modeOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
 
 /** A step in the making. Guards and actions get it in place of XState's `{ context, event }`. */
 interface Frame {
@@ -163,13 +163,12 @@ function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<bool
   return test as Expression<boolean>;
 }
 
-/** What XState's built-in actions, plans and effects carry, each some of it. */
+/** What XState's built-in actions, sequential actions, and effects carry, each some of it. */
 interface Action {
   readonly type: string;
   /** A sequential action, which works directly on the frame. */
   readonly run?: Expression<void>;
   readonly params?: unknown;
-  readonly plan?: Expression<Plan<object>>;
   readonly assignment?: unknown;
   readonly event?: unknown;
   readonly id?: string;
@@ -184,13 +183,7 @@ function expression<T, A = Frame>(given: unknown): (args: A) => T {
 
 function compileAction(machine: AnyStateMachine, action: Action): Expression<void> {
   if (action.run) return action.run;
-  const { type, plan, assignment, id, delay } = action;
-  if (plan)
-    return (frame) => {
-      const { effects: planned, next } = plan(frame);
-      for (const effect of planned) frame.effects.push(effect);
-      if (next) assign(frame, next);
-    };
+  const { type, assignment, id, delay } = action;
   if (typeof assignment === "function") return (frame) => assign(frame, assignment(frame));
   if (Object.hasOwn(effects, type)) return effectBy(type, expression(action.params));
   if (type === "xstate.cancel" && typeof action.sendId === "string")

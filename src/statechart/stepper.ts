@@ -20,12 +20,6 @@ export interface ActionFrame<C = object> {
 /** Runs a statechart one step at a time. A step that changes nothing gives back the very same snapshot. */
 export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "mode">;
 
-/** A step that is computed at once: what the node does, in this order, and then what has changed in what it knows. */
-export interface Plan<C> {
-  readonly effects: readonly Effect[];
-  readonly next?: Partial<C>;
-}
-
 /**
  * The kernel's effects as XState actions: `{ type: "send", params: ({ context }) => ({ to, message }) }`. Where `params` come
  * out as null, nothing is done.
