@@ -23,7 +23,7 @@ export default defineConfig({
   workers: 2,
   // Nothing here is timed: these only end what hangs, also on a machine that has other work.
   timeout: 120_000,
-  reporter: [["list"]],
+  reporter: [["list"], ["./e2e/no-skips.ts"]],
   snapshotPathTemplate: "{testDir}/__screenshots__/{arg}{ext}",
   expect: {
     timeout: 15_000,

@@ -3,10 +3,14 @@ import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import { contentSecurityPolicy } from "./build/content-security-policy.ts";
 import { licenses } from "./build/licenses.ts";
+import { noSkips } from "./build/no-skips.ts";
 import { offline } from "./build/offline.ts";
+import { findSizedTests } from "./build/sized-tests.ts";
 import { texts } from "./build/texts.ts";
 
 const MOCKING = ["src/cli/run.test.ts", "src/store/reading.test.ts"];
+const SLOW = "{src,build,lint,scripts}/**/*.slow.test.ts";
+const NOT_TESTS = ["lint/planted/**", "src/template/**"];
 
 export default defineConfig({
   // Relative: the same files work at /, at /netsplit/ and at /any/sub/path/.
@@ -40,11 +44,22 @@ export default defineConfig({
           name: "unit",
           isolate: false,
           include: ["src/**/*.test.{ts,tsx}", "{build,lint,scripts,recorder/src}/**/*.test.ts"],
-          exclude: ["lint/planted/**", "src/template/**", ...MOCKING],
+          exclude: [...NOT_TESTS, ...MOCKING, SLOW],
         },
       },
       { extends: true, test: { name: "isolated", include: MOCKING } },
+      {
+        extends: true,
+        test: {
+          name: "slow",
+          isolate: false,
+          env: { NETSPLIT_TIER: "slow" },
+          include: [SLOW, ...findSizedTests()],
+          exclude: NOT_TESTS,
+        },
+      },
     ],
+    reporters: ["default", noSkips()],
     // Simulations make much short-lived garbage; in a large young generation it dies before it is copied.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
     setupFiles: ["build/property-seed.ts"],

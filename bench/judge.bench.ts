@@ -1,10 +1,10 @@
 /**
  * Verdicts on whole histories, reading and proof included, in operations for each second of processor time: Jepsen's etcd
- * histories and Porcupine's key–value ones where they are at hand, then generated ones. A history that is not decided
+ * histories and Porcupine's key–value ones if NETSPLIT_CASES names their folder, then generated ones. A history that is not decided
  * in time counts as 0. Porcupine, compiled Go, needs well under 1 s for 102 etcd histories, and 0.3 s for the hardest.
  */
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { judge } from "../src/judge/check.ts";
 import { readHistory } from "../src/judge/formats/read-history.ts";
@@ -16,8 +16,8 @@ import { historyText, type Workload } from "./histories.ts";
 const PATIENCE = 5;
 /** The argument with which it starts itself. */
 const CHILD = "--judge-input";
-// An older build runs in a temporary folder; npm tells where the project is.
-const FOLDER = `${process.env["npm_config_local_prefix"] ?? "."}/../shared/cases/linearizability`;
+/** The absolute path of the external suites, as described in docs/testing.md. */
+const CASES = process.env["NETSPLIT_CASES"];
 
 const GENERATED: Readonly<Record<string, Workload>> = {
   "key–value, 50 clients": { object: "text", operations: 2_000, clients: 50, keys: 10 },
@@ -87,16 +87,16 @@ if (process.argv[2] === CHILD) {
   process.exit(0);
 }
 
-if (existsSync(FOLDER))
+if (CASES !== undefined)
   for (const folder of ["jepsen", "kv"]) {
-    const texts = readdirSync(`${FOLDER}/${folder}`).map((name) =>
-      readFileSync(`${FOLDER}/${folder}/${name}`, "utf8"),
+    const texts = readdirSync(`${CASES}/linearizability/${folder}`).map((name) =>
+      readFileSync(`${CASES}/linearizability/${folder}/${name}`, "utf8"),
     );
     reportAll(`${folder}: ${texts.length} files in one process`, [inProcess(texts)]);
     const slowest = Math.max(...texts.map((text) => inProcess([text]).seconds));
     report(`${folder}: the slowest file alone`, 60 / slowest, "a minute");
   }
-else console.log("External histories: skipped, because they are not beside the project.");
+else console.log("Set NETSPLIT_CASES to also measure the external histories.");
 
 for (const [name, workload] of Object.entries(GENERATED))
   reportAll(name, [inProcess([historyText(workload)])]);

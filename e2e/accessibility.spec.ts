@@ -64,7 +64,7 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   await scan("palette", OVERLAY);
 });
 
-test("an alarm has nothing that the scan objects to", async ({ page }) => {
+test("an alarm has nothing that the scan objects to @fast", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(10);
@@ -89,7 +89,7 @@ test("nothing is drawn when nothing changes", async ({ page }) => {
   expect(await draws()).toBe(before);
 });
 
-test("no third-party address is asked for anything", async ({ page, baseURL }) => {
+test("no third-party address is asked for anything @fast", async ({ page, baseURL }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   const lab = new Lab(page);

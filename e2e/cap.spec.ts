@@ -10,7 +10,7 @@ test.describe("the CAP lesson", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("it opens already running, with messages in flight", async ({ page }) => {
+  test("it opens already running, with messages in flight @fast", async ({ page }) => {
     await page.goto("./#/cap/lab");
     await lab.ready("cap");
     await expect.poll(async () => (await lab.state()).playing).toBe(true);
@@ -33,7 +33,7 @@ test.describe("the CAP lesson", () => {
     }).toPass();
   });
 
-  test("a partition drawn with the mouse: under CP the small side refuses and says so", async ({
+  test("a partition drawn with the mouse: under CP the small side refuses and says so @fast", async ({
     page,
   }) => {
     await lab.open("cap");
@@ -60,7 +60,7 @@ test.describe("the CAP lesson", () => {
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
   });
 
-  test("switched to AP both sides answer, stale answers are marked, and after the heal the copies agree", async ({
+  test("switched to AP both sides answer, stale answers are marked, and after the heal the copies agree @fast", async ({
     page,
   }) => {
     await lab.open("cap");

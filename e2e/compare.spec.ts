@@ -64,7 +64,7 @@ test.describe("futures", () => {
 });
 
 test.describe("two runs of the same script", () => {
-  test("CP beside AP: whatever a hand does happens in both, and the numbers tell them apart", async ({
+  test("CP beside AP: whatever a hand does happens in both, and the numbers tell them apart @fast", async ({
     page,
   }) => {
     const lab = new Lab(page);

@@ -33,7 +33,7 @@ async function ask(page: Page, message: object): Promise<unknown> {
 }
 
 test.describe("a page with the laboratory in a frame", () => {
-  test("crashes the leader, heals, and shows what the frame tells", async ({ page }) => {
+  test("crashes the leader, heals, and shows what the frame tells @fast", async ({ page }) => {
     const lab = new Lab(page);
     await page.goto("./embed/");
     const frame = await frameOf(page);

@@ -43,7 +43,8 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
 }
 
 for (const lesson of LESSONS) {
-  test(lesson, async ({ page }) => {
+  // One lesson stands in for the rest in the fast tier.
+  test(lesson === "cap" ? `${lesson} @fast` : lesson, async ({ page }) => {
     const lab = new Lab(page);
     const reader = new Reader(page);
     const scenes = scenesOf(lesson);

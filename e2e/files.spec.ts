@@ -5,7 +5,7 @@ import { Lab } from "./pages/lab.ts";
 const SCRIPT = "# a remark\nscenario raft-election\nseed 7\nat 2s crash n1\n";
 const RECORDING = "scenario raft-election\nversion 1\nseed 7\nat 2s crash n1\nuntil 4s\n";
 
-test("a script that is dropped opens, and the address leads to it", async ({ page }) => {
+test("a script that is dropped opens, and the address leads to it @fast", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("lecture.netsplit", SCRIPT);

@@ -13,7 +13,7 @@ async function open(page: Page) {
   return { term, popover: page.locator("[data-definition]:popover-open") };
 }
 
-test("a click opens the definition and stays in the lesson", async ({ page }) => {
+test("a click opens the definition and stays in the lesson @fast", async ({ page }) => {
   const { term, popover } = await open(page);
   await term.click();
   await expect(popover).toContainText(expert);

@@ -16,7 +16,7 @@ test.describe("the beginning", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("shows every lesson on the map; a click opens one, and it plays", async ({ page }) => {
+  test("shows every lesson on the map; a click opens one, and it plays @fast", async ({ page }) => {
     await home.open();
     for (const id of LESSONS) await expect(home.lesson(id)).toBeVisible();
     await expect(page).toHaveTitle("Netsplit");

@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test";
 import { CheckPage } from "./pages/check.ts";
 import { Lab } from "./pages/lab.ts";
 
-test("on a phone: a history of one's own, from an example to its proof", async ({ page }) => {
+test("on a phone: a history of one's own, from an example to its proof @fast", async ({ page }) => {
   const check = new CheckPage(page);
   await check.open();
   await page.getByRole("button", { name: "A stale read" }).tap();

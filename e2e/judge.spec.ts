@@ -119,7 +119,9 @@ const STALE = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 1, :type :ok, :f :read, :value 1}
 `;
 
-test("an own history that is broken: no, with the operations and their lines", async ({ page }) => {
+test("an own history that is broken: no, with the operations and their lines @fast", async ({
+  page,
+}) => {
   const check = new CheckPage(page);
   await check.open();
   await check.paste(STALE);

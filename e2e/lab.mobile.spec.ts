@@ -23,7 +23,7 @@ async function swipe(fingers: readonly Place[], by: Place): Promise<void> {
   await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
 }
 
-test("crash, cut, partition, switch the mode, and switch the level, without scrolling", async ({
+test("crash, cut, partition, switch the mode, and switch the level, without scrolling @fast", async ({
   page,
 }) => {
   await expect(page.locator("[data-gesture-hint]")).toContainText("Tap a server");

@@ -13,7 +13,7 @@ const statusOf = async (id: string) => (await lab.state()).nodes.find((n) => n.i
 const WEST = ["n1", "n2", "c1"];
 const EAST = ["n3", "n4", "n5", "c2"];
 
-test("entered from a scene, the lab has traffic, and an outage shows within seconds", async ({
+test("entered from a scene, the lab has traffic, and an outage shows within seconds @fast", async ({
   page,
 }) => {
   await page.goto("./#/cap");
@@ -43,7 +43,7 @@ test("an old link to the laboratory still opens the lab", async ({ page }) => {
   await expect(lab.button("More tools")).toBeVisible();
 });
 
-test("a click crashes a node and another restarts it, and the pane says why it still works", async () => {
+test("a click crashes a node and another restarts it, and the pane says why it still works @fast", async () => {
   await lab.open("cap");
   await lab.node("n3").click();
   await expect.poll(() => statusOf("n3")).toBe("crashed");
@@ -134,7 +134,7 @@ test("hovering says what a click does, and Inspect leaves the explanation in pla
   await expect(page.getByRole("region", { name: "Inspector" })).toHaveCount(0);
 });
 
-test("the keyboard can do what the mouse can", async ({ page }) => {
+test("the keyboard can do what the mouse can @fast", async ({ page }) => {
   await lab.open("cap");
   await lab.node("n1").focus();
   await expect(lab.node("n1")).toHaveAttribute("aria-description", "Press to crash n1");
@@ -150,7 +150,7 @@ test("the keyboard can do what the mouse can", async ({ page }) => {
   await expect.poll(() => statusOf("n1")).toBe("up");
 });
 
-test("“Heal all” also restarts crashed nodes, and Undo takes that back", async () => {
+test("“Heal all” also restarts crashed nodes, and Undo takes that back @fast", async () => {
   await lab.open("cap");
   await lab.node("n3").click();
   await lab.drawPartition(WEST, EAST);

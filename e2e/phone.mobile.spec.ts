@@ -40,7 +40,7 @@ test("by touch: a tap crashes a node, and its inspector restarts it", async ({ p
   await expect.poll(status).toBe("up");
 });
 
-test("a partition drawn with a finger", async ({ page }) => {
+test("a partition drawn with a finger @fast", async ({ page }) => {
   const lab = new Lab(page);
   await page.goto("./#/cap/lab");
   await lab.ready("cap");

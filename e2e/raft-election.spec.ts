@@ -14,7 +14,7 @@ test.describe("the Raft election lesson", () => {
   const leaders = async () =>
     (await lab.state()).nodes.filter((node) => node.role === "leader").map((node) => node.id);
 
-  test("a leader is elected; when it crashes another one follows", async () => {
+  test("a leader is elected; when it crashes another one follows @fast", async () => {
     await lab.goTo(10);
     const [first] = await leaders();
     expect(first).toBeDefined();
@@ -46,7 +46,7 @@ test.describe("the Raft election lesson", () => {
     expect(await leaders()).toHaveLength(1);
   });
 
-  test("a rule switched off breaks its promise: the run stops, names the two leaders, and goes back before it", async ({
+  test("a rule switched off breaks its promise: the run stops, names the two leaders, and goes back before it @fast", async ({
     page,
   }) => {
     await lab.goTo(10);
@@ -74,7 +74,7 @@ test.describe("the Raft election lesson", () => {
       .toBe("holds");
   });
 
-  test("scrub back, act, and the old future is still there", async ({ page }) => {
+  test("scrub back, act, and the old future is still there @fast", async ({ page }) => {
     await lab.goTo(16);
     const hash = (await lab.state()).hash;
     await lab.moreTools();
@@ -105,7 +105,7 @@ test.describe("the Raft election lesson", () => {
     expect(on).not.toBe(hash);
   });
 
-  test("every line of the log answers why, back to its cause", async ({ page }) => {
+  test("every line of the log answers why, back to its cause @fast", async ({ page }) => {
     await lab.goTo(10);
     await lab.openView("Event log");
     const row = page

@@ -13,7 +13,7 @@ async function opened(page: Page): Promise<{ lab: Lab; bad: BadRuns }> {
   return { lab, bad: new BadRuns(lab) };
 }
 
-test("a rule is taken away, and the page finds out why it was there", async ({ page }) => {
+test("a rule is taken away, and the page finds out why it was there @fast", async ({ page }) => {
   const { lab, bad } = await opened(page);
   await lab.goTo(3);
   const own = await lab.state();

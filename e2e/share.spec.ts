@@ -19,7 +19,7 @@ function netsplit(...words: string[]): { hash: string; hashMatches?: boolean } {
   }
 }
 
-test("a copied link replays exactly this run in a fresh page, and in the terminal", async ({
+test("a copied link replays exactly this run in a fresh page, and in the terminal @fast", async ({
   page,
   browser,
   baseURL,

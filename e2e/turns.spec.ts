@@ -4,7 +4,7 @@ import { placeText } from "../src/store/scene-places.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
-test("too late: one goes back in time and does it a moment earlier", async ({ page }) => {
+test("too late: one goes back in time and does it a moment earlier @fast", async ({ page }) => {
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });

@@ -1,4 +1,5 @@
-# Runs `npm test` for every push and pull request. On main, it then publishes the build that passed.
+# Runs the full test suite for every push and pull request: `npm test` in one job, and the slow tier
+# in shards beside it. On main, it then publishes the build, but only if every job passed.
 name: CI
 
 on:
@@ -29,7 +30,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npx playwright install --with-deps chromium
-      # This builds dist and runs the browser tests against it.
+      # This builds dist and runs the main user flows against it.
       - run: npm test
       - uses: actions/upload-pages-artifact@v5
         if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
@@ -43,8 +44,36 @@ jobs:
           path: test-results
           if-no-files-found: ignore
 
+  slow:
+    name: ${{ matrix.stage }} ${{ matrix.shard }}/3
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [unit-slow, e2e-slow]
+        shard: [1, 2, 3]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci
+      - run: npx playwright install --with-deps chromium
+        if: matrix.stage == 'e2e-slow'
+      - run: npm test -- --only ${{ matrix.stage }} --shard ${{ matrix.shard }}/3
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: playwright-traces-${{ matrix.stage }}-${{ matrix.shard }}
+          path: test-results
+          if-no-files-found: ignore
+
   publish:
-    needs: test
+    needs: [test, slow]
     if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
     permissions:
       contents: read

@@ -4,6 +4,7 @@
  * NETSPLIT_SEEDS changes the number of seeds.
  */
 import { expect, test } from "vitest";
+import { seedCount } from "../../build/test-tiers.ts";
 import { judge } from "../judge/check.ts";
 import { historyOf } from "../judge/formats/client-operations.ts";
 import { operationsIn } from "../judge/run-operations.ts";
@@ -15,7 +16,7 @@ import { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../kernel/time.ts";
 
-const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 30);
+const SEEDS = seedCount(30);
 const END = 20 * SECOND;
 
 const lessons = import.meta.glob<LessonScenario>(

@@ -1,8 +1,4 @@
-/**
- * Configurations against the cases of etcd's `confchange` package (etcd-io/raft, Apache-2.0), which are read from outside the
- * project where they are at hand, and against the laws for which the two ways of changing members exist.
- */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+/** Checks the properties that simple and joint membership changes must have. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -17,89 +13,9 @@ import {
   simple,
   votersOf,
   votersOnly,
-  type ChangeRefused,
   type MemberChange,
   type Membership,
 } from "./configuration.ts";
-import { casesIn } from "./testing/datadriven.ts";
-
-const FOLDER = new URL("../../../shared/cases/raft/confchange/", import.meta.url);
-const found = existsSync(FOLDER);
-if (!found)
-  console.log(
-    "etcd's cases of changed members: skipped, because shared/cases/raft/confchange is not beside the project.",
-  );
-
-const MAKES = { v: "voter", l: "learner", r: "absent", u: "update" } as const;
-
-/** `v1 l2 r3`. etcd replaces the server of a step that was called off by zero. */
-function changesOf(input: string): MemberChange[] {
-  return input.split(/\s+/).flatMap((token) => {
-    if (token === "") return [];
-    const make = MAKES[token[0] as keyof typeof MAKES];
-    if (make === undefined) throw new Error(`unknown token ${token}`);
-    return [{ make, server: token === `${token[0]}0` ? null : token.slice(1) }];
-  });
-}
-
-/** As etcd prints a configuration and its progress. */
-function print({ configuration, progress }: Membership): string {
-  const set = (servers: readonly string[]) => `(${servers.join(" ")})`;
-  const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
-  const first = [
-    `voters=${set(voters)}${outgoing.length > 0 ? `&&${set(outgoing)}` : ""}`,
-    ...(learners.length > 0 ? [`learners=${set(learners)}`] : []),
-    ...(learnersNext.length > 0 ? [`learners_next=${set(learnersNext)}`] : []),
-    ...(autoLeave ? ["autoleave"] : []),
-  ].join(" ");
-  const rows = Object.entries(progress)
-    .sort(([a], [b]) => Number(a) - Number(b))
-    .map(
-      ([server, { match, next }]) =>
-        `${server}: StateProbe match=${match} next=${next}${learners.includes(server) ? " learner" : ""}`,
-    );
-  return [first, ...rows].join("\n");
-}
-
-describe.skipIf(!found)("etcd's cases of changed members", () => {
-  const files = found ? readdirSync(FOLDER).sort() : [];
-
-  test("all nine files are read", () => {
-    expect(files).toHaveLength(9);
-  });
-
-  test.each(files)("%s", (file) => {
-    let membership = NOBODY;
-    const cases = casesIn(readFileSync(new URL(file, FOLDER), "utf8"));
-    expect(cases.length).toBeGreaterThan(0);
-    cases.forEach(({ line, command, given, input, expected }, lastIndex) => {
-      const after = run(membership, command, given, changesOf(input), lastIndex);
-      expect(`line ${line}: ${"refused" in after ? after.refused : print(after)}`).toBe(
-        `line ${line}: ${expected}`,
-      );
-      if (!("refused" in after)) membership = after;
-    });
-  });
-});
-
-function run(
-  membership: Membership,
-  command: string,
-  given: Readonly<Record<string, readonly string[]>>,
-  changes: readonly MemberChange[],
-  lastIndex: number,
-): Membership | ChangeRefused {
-  switch (command) {
-    case "simple":
-      return simple(membership, changes, lastIndex);
-    case "enter-joint":
-      return enterJoint(membership, changes, lastIndex, given["autoleave"]?.[0] === "true");
-    case "leave-joint":
-      return leaveJoint(membership);
-    default:
-      throw new Error(`unknown command ${command}`);
-  }
-}
 
 const server: fc.Arbitrary<string> = fc.constantFrom("n1", "n2", "n3", "n4", "n5", "n10");
 const change: fc.Arbitrary<MemberChange> = fc.record({

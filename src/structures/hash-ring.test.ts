@@ -1,6 +1,5 @@
 /** The ring: what it promises, how even it is beside what is expected, and ketama's published spread. */
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -13,13 +12,7 @@ import {
   virtualNodes,
   type HashRing,
 } from "./hash-ring.ts";
-
-const VECTORS = new URL("../../../shared/cases/vectors/vectors.json", import.meta.url);
-const here = existsSync(VECTORS);
-if (!here)
-  console.info(
-    "Ketama’s spread is not checked, because shared/cases/vectors is not beside the project.",
-  );
+import ketama from "./hash-ring.fixture.json";
 
 /** MD5 as ketama uses it: each digest is four 32-bit numbers, the least byte first. */
 function md5(text: string): readonly number[] {
@@ -118,10 +111,8 @@ describe("evenness", () => {
   });
 });
 
-test.runIf(here)("ketama: 100,000 keys on ten servers with 160 points each", () => {
-  const { ketama_10x100000_foo: published } = JSON.parse(readFileSync(VECTORS, "utf8")) as {
-    ketama_10x100000_foo: Record<string, number>;
-  };
+test("ketama: 100,000 keys on ten servers with 160 points each", () => {
+  const published = ketama.keysPerServer;
   const ring = ringOf(
     Object.keys(published).flatMap((node) =>
       Array.from({ length: 40 }, (_, i) => md5(`${node}-${i}`))

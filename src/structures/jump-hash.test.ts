@@ -1,27 +1,9 @@
-import { existsSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { jumpHash } from "./jump-hash.ts";
+import jump from "./jump-hash.fixture.json";
 
-const VECTORS = new URL("../../../shared/cases/vectors/vectors.json", import.meta.url);
-const here = existsSync(VECTORS);
-if (!here)
-  console.info(
-    "Published jump hashes are not checked, because shared/cases/vectors is not beside the project.",
-  );
-
-/** Whole lines, since numbers of 64 bits do not survive being read as such. */
-const text = here ? readFileSync(VECTORS, "utf8").replaceAll(/(?<=\[\s*)(\d{10,})/g, '"$1"') : "{}";
-
-interface Vectors {
-  readonly sequences: Readonly<Record<string, readonly number[]>>;
-  readonly golden100: readonly number[];
-  readonly points: readonly (readonly [key: string | number, buckets: number, bucket: number])[];
-}
-
-describe.runIf(here)("published values", () => {
-  const { jump } = JSON.parse(text) as { jump: Vectors };
-
+describe("published values", () => {
   test("a key through growing numbers of buckets", () => {
     for (const [key, sequence] of Object.entries(jump.sequences))
       for (const [i, bucket] of sequence.entries())
@@ -33,7 +15,7 @@ describe.runIf(here)("published values", () => {
   });
 
   test("single points", () => {
-    for (const [key, buckets, bucket] of jump.points)
+    for (const { key, buckets, bucket } of jump.points)
       expect(jumpHash(BigInt(key), buckets), `${key} of ${buckets}`).toBe(bucket);
   });
 });

@@ -1,30 +1,18 @@
 /** Messages of OM(m) as published, beside those that are sent. */
-import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { bearable, messagesOf } from "./counts.ts";
 import { camp } from "./testing/camp.ts";
+import fixture from "./counts.fixture.json";
 
-const file = new URL("../../../../shared/cases/vectors/vectors.json", import.meta.url);
-const published = existsSync(file)
-  ? Object.entries(
-      (
-        JSON.parse(readFileSync(file, "utf8")) as {
-          readonly OM_messages: Readonly<Record<string, number>>;
-        }
-      ).OM_messages,
-    ).map(([row, count]) => {
-      const [, n, m] = /^n=(\d+),m=(\d+)$/.exec(row)!;
-      return [Number(n), Number(m), count] as const;
-    })
-  : [];
+const published = fixture.rows as [n: number, m: number, count: number][];
 
 /** More than these are not sent in a test: n = 13, m = 4 takes 108,384. */
 const MOST = 5_000;
 
-describe.skipIf(published.length === 0)("as published (skipped without the table)", () => {
+describe("as published", () => {
   test.each(published)("%d generals, OM(%d): %d messages by the formula", (n, m, count) => {
     expect(messagesOf(n, m)).toBe(count);
   });

@@ -4,7 +4,6 @@
  * differences, whose variance binomial trials bound). Times and residues: means of independent runs, within four of their own
  * standard errors, as they scatter among themselves, and what the papers’ figures are rounded by.
  */
-import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
@@ -21,18 +20,13 @@ import {
 } from "./published.ts";
 import type { Mode } from "./state.ts";
 import { town } from "./testing/town.ts";
-
-const CASES = new URL("../../../../shared/cases/vectors/serf_convergence.json", import.meta.url);
+import serf from "./serf.fixture.json";
 
 describe("formulas", () => {
-  test.runIf(existsSync(CASES))("Serf’s convergence simulator", () => {
+  test("Serf’s convergence simulator", () => {
     /** The rounds after which its file tells the share. */
     const ROUNDS = [0, 1, 2, 3, 5, 8, 10];
-    const cases = JSON.parse(readFileSync(CASES, "utf8")) as Record<
-      string,
-      { readonly rounds_to_99_99: number; readonly conv: readonly number[] }
-    >;
-    for (const [name, { conv, rounds_to_99_99 }] of Object.entries(cases)) {
+    for (const [name, { conv, rounds_to_99_99 }] of Object.entries(serf.cases)) {
       const [n, fanOut, loss] = [...name.matchAll(/=([\d.]+)/g)].map(([, number]) =>
         Number(number),
       ) as [number, number, number];
@@ -44,8 +38,6 @@ describe("formulas", () => {
       expect(serfShare(setting, rounds_to_99_99 - 1)).toBeLessThan(0.9999);
     }
   });
-  if (!existsSync(CASES))
-    console.info("Serf’s curve: not held against its cases, which are not beside the project.");
 
   test("one contact, very many members: s·e^(s−1) by push, s² by pull", () => {
     const setting = { n: 1e7, fanOut: 1, loss: 0 };

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compare, leaderOf, pack, receive, START, tick, unpack, type HLC } from "./clock.ts";
+import fixture from "./clock.fixture.json";
 
 /** Figure 5, as it stands in the paper, line by line. */
 function figure5(own: HLC, message: HLC | null, pt: number): HLC {
@@ -60,29 +61,18 @@ test("packed into one number timestamps compare as before, and come out again", 
 });
 
 describe("published", () => {
-  interface Row {
-    readonly wall: number;
-    readonly ev: "SEND" | "RECV";
-    readonly in?: readonly [number, number];
-    readonly exp: readonly [number, number];
-  }
-  const file = new URL("../../../../shared/cases/vectors/hlc.json", import.meta.url);
-  test.skipIf(!existsSync(file))(
-    "CockroachDB’s TestHLCClock comes out by Figure 5 (skipped without the table)",
-    () => {
-      const { steps } = JSON.parse(readFileSync(file, "utf8")) as {
-        readonly steps: readonly Row[];
-      };
-      expect(steps.length).toBe(8);
-      let own = START;
-      for (const { wall, ev, in: stamp, exp } of steps) {
-        // In each row the test reads the clock; where something is received, once before and once after.
-        own = tick(own, wall);
-        if (ev === "RECV") own = receive(own, { l: stamp![0], c: stamp![1] }, wall);
-        expect([own.l, own.c], JSON.stringify({ wall, ev, stamp })).toEqual(exp);
-      }
-    },
-  );
+  const { steps } = fixture;
+
+  test("CockroachDB’s TestHLCClock comes out by Figure 5", () => {
+    expect(steps.length).toBe(8);
+    let own = START;
+    for (const { wall, ev, in: stamp, exp } of steps) {
+      // In each row the test reads the clock; where something is received, once before and once after.
+      own = tick(own, wall);
+      if (ev === "RECV") own = receive(own, { l: stamp![0]!, c: stamp![1]! }, wall);
+      expect([own.l, own.c], JSON.stringify({ wall, ev, stamp })).toEqual(exp);
+    }
+  });
 
   test("what the lesson shows of that table is that table", () => {
     const text = readFileSync(
@@ -102,8 +92,6 @@ describe("published", () => {
       if (event === "receive") own = receive(own, { l, c }, Number(wall));
       expect(values.map(Number), line).toEqual([own.l, own.c, own.l, own.c]);
     }
-    if (!existsSync(file)) return;
-    const { steps } = JSON.parse(readFileSync(file, "utf8")) as { readonly steps: readonly Row[] };
     expect(rows.map(([, wall, , , l, c]) => [wall, l, c].map(Number))).toEqual(
       steps.map(({ wall, exp }) => [wall, ...exp]),
     );

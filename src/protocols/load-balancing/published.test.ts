@@ -6,7 +6,6 @@
  * scatter among themselves. For random choice the published figure (M/M/1) is exact for any number of servers; for two choices it is
  * the limit for very many. How far 100 servers are from it is of the order of 1/n, which is allowed beside the scatter.
  */
-import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
@@ -14,30 +13,19 @@ import { SECOND } from "../../kernel/time.ts";
 import { measuredTail, queueLengths, timeAtServer } from "./meters.ts";
 import { mm1Time, supermarketTime, tailOf } from "./published.ts";
 import { balanced, SMALL } from "./testing/balanced.ts";
+import fixture from "./published.fixture.json";
 
-const FOLDER = new URL("../../../../shared/cases/vectors/", import.meta.url);
-const here = existsSync(FOLDER);
-if (!here)
-  console.info(
-    "Published waits: held against the formulas alone, because shared/cases/vectors is not beside the project.",
-  );
-
-function read(name: string): Record<string, Record<string, unknown>> {
-  return JSON.parse(readFileSync(new URL(name, FOLDER), "utf8")) as never;
-}
-
-describe.runIf(here)("the formulas give the published figures", () => {
+describe("the formulas give the published figures", () => {
   test("M/M/1", () => {
-    const table = read("vectors.json")["mm1"] as Record<string, { "W/service": number }>;
-    for (const [load, row] of Object.entries(table))
-      expect(mm1Time(Number(load)), load).toBeCloseTo(row["W/service"], 3);
+    for (const [load, time] of Object.entries(fixture.mm1))
+      expect(mm1Time(Number(load)), load).toBeCloseTo(time, 3);
   });
 
   test("the supermarket model with one, two, three and five choices", () => {
-    for (const [load, row] of Object.entries(read("supermarket.json")))
+    for (const [load, row] of Object.entries(fixture.supermarket))
       for (const [choices, time] of Object.entries(row))
         expect(supermarketTime(Number(load), Number(choices)), `${load}, ${choices}`).toBeCloseTo(
-          time as number,
+          time,
           3,
         );
   });

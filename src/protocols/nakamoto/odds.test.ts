@@ -1,30 +1,27 @@
 /** The odds of a double spend, against what Nakamoto and Rosenfeld printed, against each other, and against the walk itself. */
-import { existsSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { effectiveShare, forkOdds, impatientOdds, rosenfeldOdds, whitepaperOdds } from "./odds.ts";
+import vectors from "./odds.fixture.json";
 
-const FILE = new URL("../../../../shared/cases/vectors/vectors.json", import.meta.url);
-type Vectors = Readonly<Record<string, Readonly<Record<string, number>>>>;
-const vectors = existsSync(FILE) ? (JSON.parse(readFileSync(FILE, "utf8")) as Vectors) : null;
-if (!vectors)
-  console.info("Published odds: skipped, because shared/cases/vectors is not beside the project.");
-
-describe.runIf(vectors)("as published", () => {
-  test.each(["0.1", "0.3"])("the whitepaper's P for q = %s, to the last printed digit", (q) => {
-    for (const [z, published] of Object.entries(vectors![`bitcoin_q${q}`]!))
-      expect(whitepaperOdds(Number(q), Number(z)), `z = ${z}`).toBeCloseTo(published, 7);
-  });
+describe("as published", () => {
+  test.each(["0.1", "0.3"] as const)(
+    "the whitepaper's P for q = %s, to the last printed digit",
+    (q) => {
+      for (const [z, published] of Object.entries(vectors[`bitcoin_q${q}`]))
+        expect(whitepaperOdds(Number(q), Number(z)), `z = ${z}`).toBeCloseTo(published, 7);
+    },
+  );
 
   test("the whitepaper's depths for P < 0.1 %", () => {
-    for (const [q, z] of Object.entries(vectors!["bitcoin_P<0.1%"]!)) {
+    for (const [q, z] of Object.entries(vectors["bitcoin_P<0.1%"])) {
       expect(whitepaperOdds(Number(q), z), `q = ${q}`).toBeLessThan(0.001);
       expect(whitepaperOdds(Number(q), z - 1), `q = ${q}`).toBeGreaterThanOrEqual(0.001);
     }
   });
 
   test("Rosenfeld's exact values for q = 0.1", () => {
-    for (const [z, published] of Object.entries(vectors!["rosenfeld_exact_q0.1"]!))
+    for (const [z, published] of Object.entries(vectors["rosenfeld_exact_q0.1"]))
       expect(rosenfeldOdds(0.1, Number(z)), `z = ${z}`).toBeCloseTo(published, 7);
   });
 });

@@ -2,14 +2,14 @@
  * The protocol's own race between the chain and the attacker, many seeds pooled, against the exact odds. Blocks travel in a microsecond
  * and the attacker hardly ever gives up, as in Rosenfeld's model. The tolerance is the statistics' own: four standard errors.
  */
-import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import type { Reading } from "../../kernel/monitor.ts";
 import { Run } from "../../kernel/run.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { impatientOdds, rosenfeldOdds, whitepaperOdds } from "./odds.ts";
+import { impatientOdds, whitepaperOdds } from "./odds.ts";
 import { networkOf } from "./testing/network.ts";
+import vectors from "./odds.fixture.json";
 
 const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 40);
 const LENGTH = 200 * SECOND;
@@ -47,17 +47,10 @@ function expectOdds(measured: { readonly all: number; readonly won: number }, od
   expect(Math.abs(won / all - odds), `${won} of ${all}, ${odds} expected`).toBeLessThan(4 * error);
 }
 
-const FILE = new URL("../../../../shared/cases/vectors/vectors.json", import.meta.url);
-if (!existsSync(FILE))
-  console.info("Rosenfeld's values: from the formula, because shared/cases/vectors is not there.");
-
-/** As published, where the file is there. */
+/** Returns Rosenfeld's odds for q = 0.1 and `z` confirmations. */
 function published(z: number): number {
-  if (!existsSync(FILE)) return rosenfeldOdds(0.1, z);
-  const vectors = JSON.parse(readFileSync(FILE, "utf8")) as {
-    readonly "rosenfeld_exact_q0.1": Readonly<Record<string, number>>;
-  };
-  return vectors["rosenfeld_exact_q0.1"][z]!;
+  const odds: Readonly<Record<number, number>> = vectors["rosenfeld_exact_q0.1"];
+  return odds[z]!;
 }
 
 test.each([1, 2, 3])("q = 0.1, z = %d: as Rosenfeld has it", (z) => {

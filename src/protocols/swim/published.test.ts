@@ -4,7 +4,6 @@
  * Each measured figure is the mean of independent runs and must lie within four of its own standard errors, as the runs scatter among
  * themselves.
  */
-import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
@@ -22,35 +21,21 @@ import {
   roundRobinShare,
 } from "./published.ts";
 import { group } from "./testing/group.ts";
+import fixture from "./published.fixture.json";
 
-const FOLDER = new URL("../../../../shared/cases/vectors/", import.meta.url);
-const here = existsSync(FOLDER);
-if (!here)
-  console.info(
-    "Published detection times and time-outs: held against the formulas alone, because shared/cases/vectors is not beside the project.",
-  );
-
-function read(name: string): Record<string, unknown> {
-  return JSON.parse(readFileSync(new URL(name, FOLDER), "utf8")) as never;
-}
-
-describe.runIf(here)("the formulas give the published figures", () => {
+describe("the formulas give the published figures", () => {
   test("periods to the first detection, and their limit e/(e − 1)", () => {
-    const table = read("vectors.json")["swim_expected_first_detection_periods"];
-    for (const [n, mean] of Object.entries(table as Record<string, number>))
+    for (const [n, mean] of Object.entries(fixture.swim.firstDetection))
       expect(expectedFirstDetection(Number(n)), n).toBeCloseTo(mean, 4);
-    expect(expectedFirstDetection(1_000_000)).toBeCloseTo(
-      read("vectors.json")["swim_limit"] as number,
-      5,
-    );
+    expect(expectedFirstDetection(1_000_000)).toBeCloseTo(fixture.swim.limit, 5);
   });
 
   test("memberlist’s suspicion time-out and retransmit limit", () => {
     const { suspicionTimeout_mult3_interval1s_div3_ms: times, retransmitLimit_mult3: limits } =
-      read("memberlist.json") as Record<string, Record<string, number>>;
-    for (const [n, ms] of Object.entries(times!))
+      fixture.memberlist;
+    for (const [n, ms] of Object.entries(times))
       expect((1_000 * memberlistSuspicion(3, Number(n))) / 3, n).toBeCloseTo(ms, 6);
-    for (const [n, limit] of Object.entries(limits!))
+    for (const [n, limit] of Object.entries(limits))
       expect(memberlistRetransmits(3, Number(n)), n).toBe(limit);
   });
 });

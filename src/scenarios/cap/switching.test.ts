@@ -1,5 +1,6 @@
 /** Switching modes, conflict handling and silence handling while clients work and things break. */
 import { expect, test } from "vitest";
+import { seedCount } from "../../../build/test-tiers.ts";
 import { between, drawAgain, mix, pick } from "../../kernel/chance.ts";
 import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
@@ -7,7 +8,7 @@ import { Run } from "../../kernel/run.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { scenario } from "./scenario.ts";
 
-const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 200);
+const SEEDS = seedCount(200);
 const TROUBLE = 30 * SECOND;
 
 /** Settings that change at any moment, now and then two at once. */

@@ -1,11 +1,11 @@
 /** What a total order costs in messages. */
-import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
+import fixture from "./costs.fixture.json";
 
 /** One update of each process, one after the other, without trouble. */
 function calm(): Run {
@@ -26,15 +26,8 @@ test("an update takes n(n − 1) messages: one multicast and n − 1 acknowledge
   expect(readings.find(({ id }) => id === "everywhere")?.value).toBe(3);
 });
 
-const file = new URL("../../../../shared/cases/vectors/vectors.json", import.meta.url);
-test.skipIf(!existsSync(file))(
-  "for three processes that is as many as Lamport’s mutual exclusion takes by Ricart and Agrawala’s count (skipped without the table)",
-  () => {
-    const table = JSON.parse(readFileSync(file, "utf8")) as {
-      readonly ricart_agrawala: Readonly<Record<string, { readonly lamport: number }>>;
-    };
-    for (const [n, { lamport }] of Object.entries(table.ricart_agrawala))
-      expect(lamport).toBe(3 * (Number(n) - 1));
-    expect(calm().world.counters.sent / 3).toBe(table.ricart_agrawala["3"]!.lamport);
-  },
-);
+test("for three processes that is as many as Lamport’s mutual exclusion takes by Ricart and Agrawala’s count", () => {
+  for (const [n, messages] of Object.entries(fixture.messages))
+    expect(messages).toBe(3 * (Number(n) - 1));
+  expect(calm().world.counters.sent / 3).toBe(fixture.messages["3"]);
+});

@@ -1,5 +1,6 @@
 /** Lease and work may be changed under way, whatever else happens. NETSPLIT_SEEDS changes the number of seeds. */
 import { expect, test } from "vitest";
+import { seedCount } from "../../../build/test-tiers.ts";
 import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
@@ -7,7 +8,7 @@ import { brokenPromise } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { scenario } from "./scenario.ts";
 
-const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 200);
+const SEEDS = seedCount(200);
 const TROUBLE = 12 * SECOND;
 
 test(`changing lease and work under way breaks no promise in ${SEEDS} seeds`, () => {

@@ -1,5 +1,6 @@
 /** What is promised while the knobs are turned, and what is lost where nothing is promised. */
 import { expect, test } from "vitest";
+import { seedCount } from "../../../build/test-tiers.ts";
 import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
@@ -8,7 +9,7 @@ import { brokenPromise } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { scenario } from "./scenario.ts";
 
-const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 200);
+const SEEDS = seedCount(200);
 const TROUBLE = 9 * SECOND;
 const WAYS = scenario.knobs[0]!.values.map(({ value }) => value);
 

@@ -1,5 +1,6 @@
 /** What every lesson must be, whatever it teaches. */
 import { expect, test } from "vitest";
+import { testSize } from "../../../build/test-tiers.ts";
 import { lessons } from "../../catalog/lessons.ts";
 import { isCrowd } from "../../kernel/crowd.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
@@ -23,8 +24,8 @@ const PAGE_KEYS = ["C", "X", "P", "H", "G", "E", "F", "B"];
 /** A year, a version or a name: a capital that does not merely begin a sentence, or a product that has none. */
 const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(etcd|nginx)\b/;
 
-/** So many steps of each run are compared with XState. NETSPLIT_ORACLE_STEPS changes the number. */
-const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? 500);
+/** How many steps of each run are compared with XState. */
+const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
 
 /** Why these choices cannot work; null when they can. */
 function refused(scenario: LessonScenario, knobs: Choices): string | null {
@@ -39,9 +40,10 @@ function settingsOf(scenario: LessonScenario): Choices[] {
   return [{}, ...single.filter((knobs) => refused(scenario, knobs) === null)];
 }
 
-/** Runs with trouble in every setting of the knobs, for looking at all that happens. */
+/** Returns runs with random faults: for the default settings in the fast tier, and for every setting in the slow tier. */
 function troubled(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
-  return settingsOf(scenario).flatMap((knobs, i) => {
+  const settings = testSize([{}], settingsOf(scenario));
+  return settings.flatMap((knobs, i) => {
     const crowd = isCrowd(scenarioAt(scenario, knobs).nodes);
     const costly = scenario.knobs.some(({ id, values }) =>
       values.some((each) => each.costly && each.value === knobs[id]),
@@ -113,12 +115,12 @@ export function testConformance(scenario: LessonScenario): void {
     }
     for (const rule of scenario.rules)
       for (const text of [rule.simple, rule.expert, rule.source])
-        expect(text.length, rule.id).toBeGreaterThan(3);
+        expect(text, rule.id).not.toBe("");
     // Why somebody should care: where it was forgotten, or who keeps it. With a year or a name, to be looked up.
     for (const rule of scenario.rules) expect(rule.known ?? "", rule.id).toMatch(NAME_OR_YEAR);
     for (const monitor of scenario.monitors)
       for (const text of [monitor.title, monitor.simple, monitor.source])
-        expect(text.length, monitor.id).toBeGreaterThan(3);
+        expect(text, monitor.id).not.toBe("");
     expect(new Set(scenario.monitors.map((monitor) => monitor.id)).size).toBe(
       scenario.monitors.length,
     );

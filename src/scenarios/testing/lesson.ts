@@ -1,5 +1,6 @@
 /** All that is tested of every lesson. A lesson’s own `lesson.test.ts` calls it, so one lesson can be tested alone. */
 import { describe } from "vitest";
+import { IS_SLOW_TIER } from "../../../build/test-tiers.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { testConformance } from "./conformance.ts";
 import { testRecords } from "./records.ts";
@@ -16,6 +17,8 @@ export function testLesson(scenario: LessonScenario, trouble?: Trouble): void {
   describe("survives its faults", () => {
     testSeeds(scenario, trouble);
   });
+  // The remaining tests have only one size, so the slow tier doesn't repeat them.
+  if (IS_SLOW_TIER) return;
   describe("needs its rules", () => {
     testRules(scenario);
     testRecords(scenario);

@@ -14,7 +14,7 @@ const PATIENCE = 60 * SECOND;
 export function testRecords(scenario: LessonScenario): void {
   const records = recordsOf(scenario).map((record) => [record.rule, record] as const);
 
-  test.runIf(records.length > 0).each(records)(
+  test.each(records)(
     "without %s, the search’s run is the record, and an attempt by hand is judged against it",
     (rule, { opens, actions, breaks }) => {
       const script = [`scenario ${scenario.id}`, ...opens, ...actions].join("\n");

@@ -11,7 +11,7 @@ export function testRuns(scenario: LessonScenario): void {
   const files = existsSync(folder)
     ? readdirSync(folder).filter((file) => file.endsWith(".txt"))
     : [];
-  test.runIf(files.length > 0).each(files)("what %s says is true", async (file) => {
+  test.each(files)("what %s says is true", async (file) => {
     const text = readFileSync(new URL(file, folder), "utf8");
     const claims = checkClaims(await scenarioNamedIn(text), text);
     expect(claims.length).toBeGreaterThan(0);

@@ -91,6 +91,8 @@ export function testScenes(scenario: LessonScenario): void {
       },
     );
 
+    // The remaining tests apply only to scenes with an exercise.
+    if (turn === null) return;
     const attempt = async (task: Task, lines: readonly string[]) => {
       const run = await play(task.script);
       const attempted = new Attempt(run, { is: "task", task });
@@ -102,11 +104,11 @@ export function testScenes(scenario: LessonScenario): void {
       run.seek(PATIENCE);
       return attempted.look();
     };
-    test.runIf(turn !== null)("its turn offers the tools that its solution takes", async () => {
-      const vocabulary = vocabularyOf((await play(turn!.script)).scenario);
-      const steps = parseActions(turn!.solution.join("\n"), vocabulary, 0);
+    test("its turn offers the tools that its solution takes", async () => {
+      const vocabulary = vocabularyOf((await play(turn.script)).scenario);
+      const steps = parseActions(turn.solution.join("\n"), vocabulary, 0);
       const isOffered = (what: Intervention): boolean =>
-        turn!.tools.some((tool) => {
+        turn.tools.some((tool) => {
           if (what.do === "set") return tool === `set ${what.knob}`;
           if (what.do === "rule") return tool === `rule ${what.rule}`;
           if (what.do === "client")
@@ -115,13 +117,13 @@ export function testScenes(scenario: LessonScenario): void {
         });
       expect(steps.filter(({ what }) => !isOffered(what))).toEqual([]);
     });
-    test.runIf(turn !== null)("its turn can be taken, and not by doing nothing", async () => {
-      expect(await attempt(turn!, turn!.solution), turn!.title).toMatchObject({
+    test("its turn can be taken, and not by doing nothing", async () => {
+      expect(await attempt(turn, turn.solution), turn.title).toMatchObject({
         unfit: null,
         forbidden: null,
-        met: { actions: turn!.solution.length },
+        met: { actions: turn.solution.length },
       });
-      expect(await attempt(turn!, []), turn!.title).toMatchObject({ met: null });
+      expect(await attempt(turn, []), turn.title).toMatchObject({ met: null });
     });
   });
 }

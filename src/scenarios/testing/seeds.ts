@@ -3,6 +3,7 @@
  * with the rule off it breaks its promise, with the rule on the same run breaks none. NETSPLIT_SEEDS changes the number of seeds.
  */
 import { describe, expect, test } from "vitest";
+import { seedCount } from "../../../build/test-tiers.ts";
 import { emptyScript, type Script, type TimedIntervention } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
@@ -16,7 +17,7 @@ import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { causesOf } from "../../search/causes.ts";
 import { convictAgain } from "../../search/found.ts";
 
-const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 200);
+const SEEDS = seedCount(200);
 const STALLED_SEEDS = Math.ceil(SEEDS / 10);
 
 /** What is particular to a lesson's random trouble. */
@@ -56,9 +57,8 @@ export function testSeeds(scenario: LessonScenario, trouble: Trouble = {}): void
     }
   });
 
-  test.runIf(scenario.faults.stall)(
-    `nor do ${STALLED_SEEDS} seeds over TCP, where cuts are stalls`,
-    () => {
+  if (scenario.faults.stall)
+    test(`nor do ${STALLED_SEEDS} seeds over TCP, where cuts are stalls`, () => {
       for (let seed = 1; seed <= STALLED_SEEDS; seed++) {
         const script = scriptOf(seed);
         const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
@@ -71,8 +71,7 @@ export function testSeeds(scenario: LessonScenario, trouble: Trouble = {}): void
         expect(brokenPromise(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
         trouble.recovered?.(run, seed);
       }
-    },
-  );
+    });
 }
 
 /** Every rule matters: its recorded run breaks a promise without it, and none with it. */

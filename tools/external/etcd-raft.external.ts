@@ -1,16 +1,12 @@
-/**
- * Raft against the tables of etcd's paper tests (etcd-io/raft, `raft_paper_test.go` and `raft_test.go`, Apache-2.0), which
- * are read from outside the project where they are at hand.
- */
-import { existsSync, readFileSync } from "node:fs";
+/** Checks Raft against the tables in etcd's `raft_paper_test.go` and `raft_test.go` (etcd-io/raft, Apache-2.0). */
 import { describe, expect, test } from "vitest";
-import type { Snapshot } from "../machine.ts";
-import { type Boot, type Disk, type Effect } from "../../kernel/behavior.ts";
-import { Run } from "../../kernel/run.ts";
-import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
-import { SECOND } from "../../kernel/time.ts";
+import type { Snapshot } from "../../src/protocols/machine.ts";
+import { type Boot, type Disk, type Effect } from "../../src/kernel/behavior.ts";
+import { Run } from "../../src/kernel/run.ts";
+import type { LessonScenario } from "../../src/sdk/lesson-scenario.ts";
+import { parseScript } from "../../src/kernel/script.ts";
+import { bareLesson } from "../../src/sdk/testing/bare-lesson.ts";
+import { SECOND } from "../../src/kernel/time.ts";
 import {
   appendAfter,
   compactTo,
@@ -21,21 +17,15 @@ import {
   probeAfterHint,
   termAt,
   type Log,
-} from "../../structures/log.ts";
-import { raftClient, type RaftClientConfig } from "./client.ts";
-import { raftServer } from "./machine.ts";
-import type { Command, Entry } from "./messages.ts";
-import { clientPresenter } from "../client-view.ts";
-import { committable } from "./replication.ts";
-import { startState, type RaftConfig, type RaftContext } from "./state.ts";
-import { serverPresenter, viewMessage } from "./view.ts";
-
-const FILE = new URL("../../../../shared/cases/raft/paper_tables.json", import.meta.url);
-const found = existsSync(FILE);
-if (!found)
-  console.log(
-    "Raft's paper tables: skipped, because shared/cases/raft/paper_tables.json is not beside the project.",
-  );
+} from "../../src/structures/log.ts";
+import { raftClient, type RaftClientConfig } from "../../src/protocols/raft/client.ts";
+import { raftServer } from "../../src/protocols/raft/machine.ts";
+import type { Command, Entry } from "../../src/protocols/raft/messages.ts";
+import { clientPresenter } from "../../src/protocols/client-view.ts";
+import { committable } from "../../src/protocols/raft/replication.ts";
+import { startState, type RaftConfig, type RaftContext } from "../../src/protocols/raft/state.ts";
+import { serverPresenter, viewMessage } from "../../src/protocols/raft/view.ts";
+import { readCase } from "./cases.ts";
 
 interface Tables {
   election_one_round: { size: number; votes: Record<string, 0 | 1>; state: string; term: number }[];
@@ -87,7 +77,7 @@ interface Tables {
   };
 }
 
-const tables: Tables = found ? (JSON.parse(readFileSync(FILE, "utf8")) as Tables) : ({} as Tables);
+const tables = JSON.parse(readCase("raft/paper_tables.json")) as Tables;
 
 /** Nobody's timer rings by itself: only the hand that fires it. */
 const times: RaftConfig = {
@@ -209,7 +199,7 @@ function endsOf(run: Run): Record<string, [string, number, number]> {
   );
 }
 
-describe.skipIf(!found)("Raft's paper tables", () => {
+describe("Raft's paper tables", () => {
   test("an election in one round", () => {
     for (const row of tables.election_one_round) {
       const one = server(row.size, {}, { "pre-vote": false }).campaign();

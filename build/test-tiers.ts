@@ -1,0 +1,24 @@
+/**
+ * Sizes tests for the two tiers. A test file that imports this module runs small in the
+ * fast tier (`npm test`) and again at full size in the slow tier (`npm run test:full`).
+ */
+
+/** Whether the test is running in the slow tier. `vite.config.ts` sets the variable. */
+export const IS_SLOW_TIER = process.env["NETSPLIT_TIER"] === "slow";
+
+const FAST_SEEDS = 3;
+
+/** Returns `fast` in the fast tier and `full` in the slow tier. */
+export function testSize<T>(fast: T, full: T): T {
+  return IS_SLOW_TIER ? full : fast;
+}
+
+/** Returns how many seeds to run: three in the fast tier, and `full` in the slow tier. NETSPLIT_SEEDS overrides both. */
+export function seedCount(full: number): number {
+  return Number(process.env["NETSPLIT_SEEDS"] ?? testSize(FAST_SEEDS, full));
+}
+
+/** Returns how many cases a property test generates: `full` in the slow tier, and a tenth of that in the fast tier. */
+export function propertyRuns(full: number): number {
+  return testSize(Math.ceil(full / 10), full);
+}

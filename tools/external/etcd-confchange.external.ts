@@ -1,0 +1,84 @@
+/** Checks membership changes against the cases of etcd's `confchange` package (etcd-io/raft, Apache-2.0). */
+import { describe, expect, test } from "vitest";
+import {
+  enterJoint,
+  leaveJoint,
+  NOBODY,
+  simple,
+  type ChangeRefused,
+  type MemberChange,
+  type Membership,
+} from "../../src/structures/configuration.ts";
+import { listCases, readCase } from "./cases.ts";
+import { casesIn } from "./datadriven.ts";
+
+const MAKES = { v: "voter", l: "learner", r: "absent", u: "update" } as const;
+
+/** `v1 l2 r3`. etcd replaces the server of a step that was called off by zero. */
+function changesOf(input: string): MemberChange[] {
+  return input.split(/\s+/).flatMap((token) => {
+    if (token === "") return [];
+    const make = MAKES[token[0] as keyof typeof MAKES];
+    if (make === undefined) throw new Error(`unknown token ${token}`);
+    return [{ make, server: token === `${token[0]}0` ? null : token.slice(1) }];
+  });
+}
+
+/** As etcd prints a configuration and its progress. */
+function print({ configuration, progress }: Membership): string {
+  const set = (servers: readonly string[]) => `(${servers.join(" ")})`;
+  const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
+  const first = [
+    `voters=${set(voters)}${outgoing.length > 0 ? `&&${set(outgoing)}` : ""}`,
+    ...(learners.length > 0 ? [`learners=${set(learners)}`] : []),
+    ...(learnersNext.length > 0 ? [`learners_next=${set(learnersNext)}`] : []),
+    ...(autoLeave ? ["autoleave"] : []),
+  ].join(" ");
+  const rows = Object.entries(progress)
+    .sort(([a], [b]) => Number(a) - Number(b))
+    .map(
+      ([server, { match, next }]) =>
+        `${server}: StateProbe match=${match} next=${next}${learners.includes(server) ? " learner" : ""}`,
+    );
+  return [first, ...rows].join("\n");
+}
+
+describe("etcd's cases of changed members", () => {
+  const files = listCases("raft/confchange");
+
+  test("all nine files are read", () => {
+    expect(files).toHaveLength(9);
+  });
+
+  test.each(files)("%s", (file) => {
+    let membership = NOBODY;
+    const cases = casesIn(readCase(`raft/confchange/${file}`));
+    expect(cases.length).toBeGreaterThan(0);
+    cases.forEach(({ line, command, given, input, expected }, lastIndex) => {
+      const after = run(membership, command, given, changesOf(input), lastIndex);
+      expect(`line ${line}: ${"refused" in after ? after.refused : print(after)}`).toBe(
+        `line ${line}: ${expected}`,
+      );
+      if (!("refused" in after)) membership = after;
+    });
+  });
+});
+
+function run(
+  membership: Membership,
+  command: string,
+  given: Readonly<Record<string, readonly string[]>>,
+  changes: readonly MemberChange[],
+  lastIndex: number,
+): Membership | ChangeRefused {
+  switch (command) {
+    case "simple":
+      return simple(membership, changes, lastIndex);
+    case "enter-joint":
+      return enterJoint(membership, changes, lastIndex, given["autoleave"]?.[0] === "true");
+    case "leave-joint":
+      return leaveJoint(membership);
+    default:
+      throw new Error(`unknown command ${command}`);
+  }
+}

@@ -1,0 +1,54 @@
+/** Checks histories with known answers: Jepsen's etcd logs and Porcupine's key-value tests (anishathalye/porcupine, MIT). */
+import { describe, expect, test } from "vitest";
+import { judge } from "../../src/judge/check.ts";
+import { readHistory } from "../../src/judge/formats/read-history.ts";
+import { modelNamed } from "../../src/judge/models/index.ts";
+import type { History } from "../../src/judge/operation.ts";
+import { allKeys } from "../../src/judge/sequential/all-keys.ts";
+import { bruteForce } from "../../src/judge/testing/oracle.ts";
+import { listCases, readCase } from "./cases.ts";
+
+const expected = readCase("linearizability/expected.tsv")
+  .trim()
+  .split("\n")
+  .slice(1)
+  .map((row) => row.split("\t"))
+  .filter(([, model]) => model === "cas-register")
+  .map((row) => ({ name: row[0]!, answer: row.at(-1) === "True" ? "yes" : "no" }));
+
+function open(path: string): History {
+  return readHistory(readCase(`linearizability/${path}`), { failedCas: "mismatch" }).history;
+}
+
+describe("external histories", () => {
+  test("every Jepsen history has an expected answer", () => {
+    expect(expected.map(({ name }) => `${name}.log`).sort()).toEqual(
+      listCases("linearizability/jepsen"),
+    );
+  });
+
+  test.each(expected)("$name is $answer", ({ name, answer }) => {
+    const history = open(`jepsen/${name}.log`);
+    expect(history.model).toBe("cas-register");
+    const verdict = judge(history);
+    expect(verdict.answer).toBe(answer);
+    if (verdict.answer !== "no") return;
+    // By themselves they have no order either.
+    const alone = verdict.culprits!.map((id) => history.operations[id]!);
+    expect(alone.length).toBeGreaterThan(0);
+    expect(alone.map((op) => op.id)).toContain(verdict.last);
+    if (alone.length <= 8)
+      expect(bruteForce(alone, modelNamed("cas-register")!, "real time")).toBe(false);
+  });
+
+  const stores = listCases("linearizability/kv");
+  test.each(stores)("%s", (name) => {
+    const history = open(`kv/${name}`);
+    const model = modelNamed("key-value")!;
+    expect(history.model).toBe("key-value");
+    const answer = name.includes("-ok") ? "yes" : "no";
+    expect(judge(history, { model }).answer).toBe(answer);
+    // All keys at once, which takes its time where there is no order.
+    if (answer === "yes") expect(judge(history, { model: allKeys(model) }).answer).toBe(answer);
+  });
+});

@@ -1,0 +1,12 @@
+/** Runs other projects' test suites. See `npm run test:external` in docs/testing.md. */
+import { defineConfig } from "vitest/config";
+import { noSkips } from "../../build/no-skips.ts";
+
+export default defineConfig({
+  test: {
+    include: ["tools/external/*.external.ts"],
+    reporters: ["default", noSkips()],
+    isolate: false,
+    testTimeout: 240_000,
+  },
+});
