@@ -36,6 +36,7 @@ export default defineConfig({
   },
   test: {
     environment: "node",
+    env: { NETSPLIT_TIER: "fast" },
     // A process for each file costs more than most files' tests. Files that replace a module need their own.
     projects: [
       {

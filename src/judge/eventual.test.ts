@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { propertyRuns, testSize } from "../../build/test-tiers.ts";
 import { bruteForce } from "./testing/oracle.ts";
 import { smallHistory } from "./testing/histories.ts";
 import { registerHistories } from "./testing/register-histories.ts";
@@ -59,9 +60,9 @@ describe("eventual consistency", () => {
         assert.equal(verdict.answer, expected);
         if (verdict.answer !== "yes") assert.match(verdict.expert, /\.$/);
       }),
-      { numRuns: 3_000 },
+      { numRuns: propertyRuns(3_000) },
     );
-    expect(Math.min(count.yes, count.no, count.unknown)).toBeGreaterThan(50);
+    expect(Math.min(count.yes, count.no, count.unknown)).toBeGreaterThan(testSize(0, 50));
   });
 
   it("is never broken by a linearizable history", () => {
@@ -72,9 +73,9 @@ describe("eventual consistency", () => {
         linearizable++;
         assert.notEqual(check({ operations }).answer, "no");
       }),
-      { numRuns: 1_500 },
+      { numRuns: propertyRuns(1_500) },
     );
-    expect(linearizable).toBeGreaterThan(300);
+    expect(linearizable).toBeGreaterThan(testSize(0, 300));
   });
 
   it("names the two reads that do not agree", () => {

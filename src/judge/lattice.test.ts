@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { propertyRuns, testSize } from "../../build/test-tiers.ts";
 import { CHECKERS } from "./check.ts";
 import {
   latticeOf,
@@ -66,9 +67,9 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
           if (answer !== "unknown") assert.equal(answer, standing.answer);
         }
       }),
-      { numRuns: 500 },
+      { numRuns: propertyRuns(500) },
     );
-    expect(Math.min(implied.yes, implied.no)).toBeGreaterThan(50);
+    expect(Math.min(implied.yes, implied.no)).toBeGreaterThan(testSize(0, 50));
   });
 
   it("places every consistency that can be asked", () => {
@@ -79,7 +80,7 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
         const asked = CHECKERS.filter((each) => each.applies(history, model) === null);
         expect([...found].sort()).toEqual(asked.map(({ consistency }) => consistency).sort());
       }),
-      { numRuns: 20 },
+      { numRuns: propertyRuns(20) },
     );
   });
 });
@@ -99,9 +100,9 @@ describe("two ways to one answer", () => {
           assert.equal(of("linearizable").answer, answer);
           if (of("sequential").answer === "yes") assert.equal(of("serializable").answer, "yes");
         }),
-        { numRuns: 500 },
+        { numRuns: propertyRuns(500) },
       );
-      expect(Math.min(count.yes, count.no)).toBeGreaterThan(50);
+      expect(Math.min(count.yes, count.no)).toBeGreaterThan(testSize(0, 50));
     },
   );
 });

@@ -1,4 +1,5 @@
 import { assert, describe, expect, it } from "vitest";
+import { propertyRuns } from "../../build/test-tiers.ts";
 import { between, drawAgain, mix } from "../kernel/chance.ts";
 import type { NodeId, Operation, Outcome } from "../kernel/behavior.ts";
 import type { Finding } from "../kernel/monitor.ts";
@@ -66,7 +67,7 @@ describe("linearizability of a register", () => {
     it(`agrees with trying all orders, ${unique ? "unique values" : "colliding values"}`, () => {
       let yes = 0;
       let no = 0;
-      for (let seed = 1; seed <= 20_000; seed++) {
+      for (let seed = 1; seed <= propertyRuns(20_000); seed++) {
         const history = randomHistory(unique ? seed : seed + 1_000_000, unique);
         const expected = bruteForce(history, [null]);
         const verdict = hasOrder(history, [null]);
@@ -75,12 +76,12 @@ describe("linearizability of a register", () => {
         else no++;
       }
       // Both answers are well represented, or the comparison shows little.
-      expect(Math.min(yes, no)).toBeGreaterThan(2_000);
+      expect(Math.min(yes, no)).toBeGreaterThan(propertyRuns(2_000));
     });
   }
 
   it("agrees with trying all orders, writes of an earlier time still to take effect", () => {
-    for (let seed = 1; seed <= 5_000; seed++) {
+    for (let seed = 1; seed <= propertyRuns(5_000); seed++) {
       const history = randomHistory(seed + 2_000_000, false);
       const lingering: Pending[] = [
         { id: -1, f: "write", value: 1 },

@@ -1,6 +1,7 @@
 /** What the kernel promises, whatever protocol runs on it: properties over random scripts of a scenario that only talks. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { propertyRuns } from "../../build/test-tiers.ts";
 import type { Behavior } from "./behavior.ts";
 import { emptyScript, type Script } from "./intervention.ts";
 import { randomFaults } from "./random-faults.ts";
@@ -36,19 +37,19 @@ describe("determinism", () => {
         expect(stateHash(b.world)).toBe(stateHash(a.world));
         expect(traceOf(b)).toEqual(traceOf(a));
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 
   test("hundreds of seeds of random trouble give as many different hashes, each of them twice", () => {
     const hashes = new Set<string>();
-    for (let seed = 1; seed <= 300; seed++) {
+    for (let seed = 1; seed <= propertyRuns(300); seed++) {
       const script = { ...emptyScript("chatter", seed), steps: randomFaults(scenario, seed, SPAN) };
       const hash = stateHash(played(script).world);
       expect(stateHash(played(script).world)).toBe(hash);
       hashes.add(hash);
     }
-    expect(hashes.size).toBe(300);
+    expect(hashes.size).toBe(propertyRuns(300));
   });
 
   test("random trouble survives being written down", () => {
@@ -72,7 +73,7 @@ describe("determinism", () => {
         expect(stateHash(sliced.world)).toBe(hash);
         expect(stateHash(stepped.world)).toBe(hash);
       }),
-      { numRuns: 100 },
+      { numRuns: propertyRuns(100) },
     );
   });
 
@@ -125,7 +126,7 @@ describe("history", () => {
           expect(stateHash(run.world)).toBe(stateHash(played(script, at).world));
         }
       }),
-      { numRuns: 100 },
+      { numRuns: propertyRuns(100) },
     );
   });
 
@@ -143,7 +144,7 @@ describe("history", () => {
         for (let i = 0; i < back; i++) run.stepForward();
         expect(stateHash(run.world)).toBe(hash);
       }),
-      { numRuns: 100 },
+      { numRuns: propertyRuns(100) },
     );
   });
 
@@ -185,7 +186,7 @@ describe("history", () => {
         expect(stateHash(run.world)).toBe(fork.hash);
         expect(stateHash(played(fork.script).world)).toBe(fork.hash);
       }),
-      { numRuns: 100 },
+      { numRuns: propertyRuns(100) },
     );
   });
 
@@ -204,7 +205,7 @@ describe("history", () => {
         if (run.record().steps.length === recording.steps.length)
           expect(stateHash(again.world)).toBe(stateHash(run.world));
       }),
-      { numRuns: 200 },
+      { numRuns: propertyRuns(200) },
     );
   });
 
@@ -256,7 +257,7 @@ describe("network laws", () => {
         }
         expect([...under.keys()]).toEqual([...run.world.flights.keys()].sort((a, b) => a - b));
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 
@@ -275,7 +276,7 @@ describe("network laws", () => {
           cut = cutDirections(run.world);
         }
       }),
-      { numRuns: 150 },
+      { numRuns: propertyRuns(150) },
     );
   });
 
@@ -300,7 +301,7 @@ describe("network laws", () => {
           last.set(link, event.message);
         }
       }),
-      { numRuns: 200 },
+      { numRuns: propertyRuns(200) },
     );
   });
 
@@ -352,7 +353,7 @@ describe("nodes", () => {
           expect(after.said).toBe(wiped ? 0 : before.said);
         },
       ),
-      { numRuns: 100 },
+      { numRuns: propertyRuns(100) },
     );
   });
 
@@ -377,7 +378,7 @@ describe("nodes", () => {
         );
         expect(caught.map((event) => event.message).slice(0, missed.length)).toEqual(missed);
       }),
-      { numRuns: 60 },
+      { numRuns: propertyRuns(60) },
     );
   });
 

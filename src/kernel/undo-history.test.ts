@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stateHash } from "./testing/state-hash.ts";
+import { propertyRuns } from "../../build/test-tiers.ts";
 import { UndoHistory } from "./undo-history.ts";
 import { emptyScript, type TimedIntervention } from "./intervention.ts";
 import { ActionError, Run } from "./run.ts";
@@ -63,7 +64,7 @@ describe("undo and redo", () => {
           expect(() => undoHistory.redo()).toThrow(ActionError);
         },
       ),
-      { numRuns: 200 },
+      { numRuns: propertyRuns(200) },
     );
   });
 
@@ -148,6 +149,6 @@ test("the world before the playhead is what a step back shows, and looking distu
       if (!run.stepBack()) return;
       expect(before?.nodes).toEqual(run.world.nodes);
     }),
-    { numRuns: 100 },
+    { numRuns: propertyRuns(100) },
   );
 });

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { propertyRuns, testSize } from "../../../build/test-tiers.ts";
 import { register } from "../models/register.ts";
 import type { History, Operation } from "../operation.ts";
 import { SESSIONS } from "../sessions/index.ts";
@@ -227,9 +228,9 @@ describe.each(CHECKERS)("$consistency", (checker) => {
           count[expected]++;
           assert.equal(check(history).answer, expected);
         }),
-        { numRuns: 700 },
+        { numRuns: propertyRuns(700) },
       );
-      expect(Math.min(count.yes, count.no)).toBeGreaterThan(25);
+      expect(Math.min(count.yes, count.no)).toBeGreaterThan(testSize(0, 25));
     },
   );
 
@@ -250,7 +251,7 @@ describe.each(CHECKERS)("$consistency", (checker) => {
           assert.match(simple, /^[A-Zc].*\.$/);
           assert.match(expert, /\.$/);
         }),
-        { numRuns: 300 },
+        { numRuns: propertyRuns(300) },
       );
     },
   );
@@ -263,7 +264,7 @@ describe.each(CHECKERS)("$consistency", (checker) => {
           assert.equal(check(renamed(history)).answer, check(history).answer);
         },
       ),
-      { numRuns: 200 },
+      { numRuns: propertyRuns(200) },
     );
   });
 
@@ -282,7 +283,7 @@ describe.each(CHECKERS)("$consistency", (checker) => {
           if (check(without).answer === "yes") assert.equal(check({ operations }).answer, "yes");
         },
       ),
-      { numRuns: 200 },
+      { numRuns: propertyRuns(200) },
     );
   });
 });
@@ -333,7 +334,7 @@ describe("what implies what", () => {
               assert.equal(answers.get(weak), "yes", `${strong} implies ${weak}`);
         },
       ),
-      { numRuns: 400 },
+      { numRuns: propertyRuns(400) },
     );
   });
 });

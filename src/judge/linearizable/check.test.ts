@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { propertyRuns } from "../../../build/test-tiers.ts";
 import { judge } from "../check.ts";
 import { MODELS } from "../models/index.ts";
 import { flawIn } from "../one-pass/index.ts";
@@ -12,7 +13,7 @@ import { smallHistory } from "../testing/histories.ts";
 import { SEARCHES } from "../testing/searches.ts";
 import { AMPLE, type Verdict } from "../verdict.ts";
 
-const RUNS = 3_000;
+const RUNS = propertyRuns(3_000);
 const QUESTIONS = [
   { consistency: "linearizable", keeps: "real time" },
   { consistency: "sequential", keeps: "programs" },
@@ -97,7 +98,7 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
           }));
           assert.equal(ask([...operations, ...extra]).answer, "yes");
         }),
-        { numRuns: 300 },
+        { numRuns: propertyRuns(300) },
       );
     });
 
@@ -122,7 +123,7 @@ describe("between the two", () => {
           if (judge(history, { model, consistency: "linearizable" }).answer === "yes")
             assert.equal(judge(history, { model, consistency: "sequential" }).answer, "yes");
         }),
-        { numRuns: 500 },
+        { numRuns: propertyRuns(500) },
       );
     },
   );

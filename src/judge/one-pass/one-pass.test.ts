@@ -1,6 +1,7 @@
 /** That a pass never objects to a history that has an order is tested with the searches, on the same histories. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { propertyRuns } from "../../../build/test-tiers.ts";
 import { counter } from "../models/counter.ts";
 import { set } from "../models/set.ts";
 import { smallHistory } from "../testing/histories.ts";
@@ -49,7 +50,7 @@ test("a set that only grows is decided as by trying all orders", () => {
         !bruteForce([...new Set([flaw.accused, ...flaw.others])], set, "real time")
       );
     }),
-    { numRuns: 3_000 },
+    { numRuns: propertyRuns(3_000) },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([undefined, "missing element", "incompatible orders"]),
@@ -86,7 +87,7 @@ test("a counter that goes up by 1 is ordered without a search, whenever it has a
         ? isWitness(operations, order, counter, true)
         : !bruteForce(operations, counter, "real time");
     }),
-    { numRuns: 3_000 },
+    { numRuns: propertyRuns(3_000) },
   );
   expect(judged(inTurn("0 add 1", "1 read 1"))).toMatchObject({ answer: "yes", explored: 0 });
 });

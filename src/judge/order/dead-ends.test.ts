@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { propertyRuns, testSize } from "../../../build/test-tiers.ts";
 import { judge } from "../check.ts";
 import { readHistory } from "../formats/read-history.ts";
 import { MODELS } from "../models/index.ts";
@@ -82,9 +83,9 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
             pictures++;
           }
         }),
-        { numRuns: 400 },
+        { numRuns: propertyRuns(400) },
       );
-      expect(pictures).toBeGreaterThan(5);
+      expect(pictures).toBeGreaterThanOrEqual(testSize(0, 6));
     },
   );
 });

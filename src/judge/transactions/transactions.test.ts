@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { propertyRuns, testSize } from "../../../build/test-tiers.ts";
 import { withInitial } from "../formats/initial.ts";
 import { weakerThan } from "../lattice.ts";
 import { transactions } from "../models/transactions.ts";
@@ -222,9 +223,9 @@ describe.each(STRONG)("%s", (consistency) => {
         count[expected]++;
         assert.equal(verdict(consistency, history).answer, expected);
       }),
-      { numRuns: 2_000 },
+      { numRuns: propertyRuns(2_000) },
     );
-    expect(Math.min(count.yes, count.no)).toBeGreaterThan(150);
+    expect(Math.min(count.yes, count.no)).toBeGreaterThan(testSize(0, 150));
   });
 
   it("agrees with carrying it out from an initial value that is also written", () => {
@@ -243,7 +244,7 @@ describe.each(STRONG)("%s", (consistency) => {
           holds ? "yes" : "no",
         );
       }),
-      { numRuns: 400 },
+      { numRuns: propertyRuns(400) },
     );
   });
 });
@@ -257,9 +258,9 @@ describe("read-committed", () => {
         count[expected]++;
         assert.equal(verdict("read-committed", given).answer, expected);
       }),
-      { numRuns: 3_000 },
+      { numRuns: propertyRuns(3_000) },
     );
-    expect(Math.min(count.yes, count.no)).toBeGreaterThan(60);
+    expect(Math.min(count.yes, count.no)).toBeGreaterThan(testSize(0, 60));
   });
 });
 
@@ -284,7 +285,7 @@ describe.each(DISTINCT)("$consistency", (checker) => {
           assert.match(simple, /\.$/);
           assert.match(expert, /\.$/);
         }),
-        { numRuns: 500 },
+        { numRuns: propertyRuns(500) },
       );
     },
   );
@@ -294,7 +295,7 @@ describe.each(DISTINCT)("$consistency", (checker) => {
       fc.property(transactionHistories({ most: 7, lists: true }), (history) => {
         assert.equal(check(renamed(history)).answer, check(history).answer);
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 
@@ -307,7 +308,7 @@ describe.each(DISTINCT)("$consistency", (checker) => {
         const without = { operations: history.operations.filter((_, i) => i !== at) };
         if (check(without).answer === "yes") assert.notEqual(check({ operations }).answer, "no");
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 });
@@ -320,7 +321,7 @@ it.each(SHAPES)("each level follows from every stronger one: $lists $repeated", 
       );
       expect(kept.flatMap(weakerThan).filter((each) => !kept.includes(each))).toEqual([]);
     }),
-    { numRuns: 300 },
+    { numRuns: propertyRuns(300) },
   );
 });
 
@@ -646,7 +647,7 @@ describe("anomalies", () => {
         );
         expect(store).not.toBeNull();
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 });

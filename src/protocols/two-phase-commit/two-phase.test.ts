@@ -5,6 +5,7 @@
  * here, and their published numbers of states check the transcription.
  */
 import { expect, test } from "vitest";
+import { seedCount, testSize } from "../../../build/test-tiers.ts";
 import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
 import { brokenPromise, TROUBLE, troubledRun } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
@@ -12,7 +13,7 @@ import type { Tx } from "./messages.ts";
 import { commitCluster } from "./testing/cluster.ts";
 import { coordinatorIn, participantIn } from "./world.ts";
 
-const SEEDS = Math.min(200, Number(process.env["NETSPLIT_SEEDS"] ?? 200));
+const SEEDS = Math.min(200, seedCount(200));
 
 type Manager = "working" | "prepared" | "committed" | "aborted";
 
@@ -183,7 +184,7 @@ test.each([
     expect(broken === null ? null : run.world.findings[0]?.expert, `seed ${seed}`).toBe(null);
   }
   console.log(`${seen.size} of the ${published} states of ${name} in ${SEEDS} runs`);
-  expect(seen.size).toBeGreaterThan(published / 4);
+  expect(seen.size).toBeGreaterThan(testSize(0, published / 4));
   expect(seen.size).toBeLessThanOrEqual(published);
 });
 

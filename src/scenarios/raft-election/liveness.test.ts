@@ -3,6 +3,7 @@
  * minutes of each seed: which rules it takes in which network. Nothing here is about safety, which must hold throughout.
  */
 import { describe, expect, test } from "vitest";
+import { testSize } from "../../../build/test-tiers.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
 import type { Trouble } from "../../sdk/teaching/preset.ts";
@@ -14,7 +15,7 @@ import { leaderOf, raftOf, SERVER } from "../../protocols/raft/world.ts";
 import { partialPartition, strandedLeader } from "./partial-partitions.ts";
 import { scenario } from "./scenario.ts";
 
-const SEEDS = 20;
+const SEEDS = testSize(1, 20);
 /** Ten minutes in all, of which the first may be turmoil. */
 const WATCHED = 10 * MINUTE;
 const SETTLED = 1 * MINUTE;

@@ -1,6 +1,6 @@
 /** What every lesson must be, whatever it teaches. */
 import { expect, test } from "vitest";
-import { testSize } from "../../../build/test-tiers.ts";
+import { IS_SLOW_TIER, testSize } from "../../../build/test-tiers.ts";
 import { lessons } from "../../catalog/lessons.ts";
 import { isCrowd } from "../../kernel/crowd.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
@@ -40,7 +40,7 @@ function settingsOf(scenario: LessonScenario): Choices[] {
   return [{}, ...single.filter((knobs) => refused(scenario, knobs) === null)];
 }
 
-/** Returns runs with random faults: for the default settings in the fast tier, and for every setting in the slow tier. */
+/** Returns runs with random faults: one in the fast tier, and at least one per setting in the slow tier. */
 function troubled(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
   const settings = testSize([{}], settingsOf(scenario));
   return settings.flatMap((knobs, i) => {
@@ -49,7 +49,7 @@ function troubled(scenario: LessonScenario, seconds: number): Run<LessonScenario
       values.some((each) => each.costly && each.value === knobs[id]),
     );
     const until = (crowd || costly ? 3 : seconds) * SECOND;
-    return (i === 0 ? [1, 2, 3] : [1]).map((seed) => {
+    return (i === 0 ? testSize([1], [1, 2, 3]) : [1]).map((seed) => {
       const run = new Run(scenario, {
         ...emptyScript(scenario.id, seed + i),
         knobs,
@@ -221,7 +221,8 @@ export function testConformance(scenario: LessonScenario): void {
       .flatMap((variant) => variant.nodes)
       .flatMap((node) => node.behavior.chart?.().transitions ?? [])
       .map((transition) => transition.event.replace("after ", ""));
-    for (const label of timers)
+    // Only the slow tier has enough runs to fire every timer.
+    for (const label of IS_SLOW_TIER ? timers : [])
       expect(rung.has(label) || charted.includes(label), label).toBe(true);
   });
 
@@ -242,7 +243,7 @@ export function testConformance(scenario: LessonScenario): void {
       if (event.kind === "send")
         expect(presenter?.message(event.data.message).label, event.data.message.type).toMatch(/\S/);
     }
-    expect(notes.size).toBeGreaterThan(3);
+    if (IS_SLOW_TIER) expect(notes.size).toBeGreaterThan(3);
   });
 
   test("every node shows itself, up and down, without holes", () => {

@@ -1,5 +1,5 @@
 /**
- * What a crash leaves of two transactions. The other side of the comparison is `multi-paxos/published.test.ts`.
+ * What a crash leaves of two transactions. The other side of the comparison is `multi-paxos/published.slow.test.ts`.
  * NETSPLIT_SAMPLE plays that many crashes.
  */
 import { readFileSync } from "node:fs";
