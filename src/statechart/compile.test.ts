@@ -1,6 +1,7 @@
 /** Random statecharts under random events: the compiled chart does what XState does. The lessons' own charts: `conformance.ts`. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { propertyRuns } from "../../build/test-tiers.ts";
 import { assign, createMachine, not, raise, type AnyStateMachine } from "xstate";
 import type { Boot } from "../kernel/behavior.ts";
 import { compile } from "./compile.ts";
@@ -97,7 +98,7 @@ test.each([
         let step = node.boot(CLOCKS as Boot);
         for (const type of events) step = node.react(step.state, { type, ...CLOCKS });
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   },
 );

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { testSize } from "../../build/test-tiers.ts";
 import {
   clockwiseFrom,
   expectedSpread,
@@ -91,7 +92,7 @@ describe("evenness", () => {
     [5, 100],
     [10, 50],
   ])("%d nodes with %d points each are as uneven as expected", (nodes, virtual) => {
-    const rings = 300;
+    const rings = testSize(30, 300);
     const squares = Array.from({ length: rings }, (_, i) => {
       const members = Array.from({ length: nodes }, (_, n) => `ring ${i}, node ${n}`);
       return spreadOf(virtualNodes(members, virtual, hash)) ** 2;

@@ -1,5 +1,6 @@
 /** What the presets are for, and what the texts say of them, under many seeds and from the midst of a busy run. */
 import { describe, expect, test } from "vitest";
+import { testSize } from "../../../build/test-tiers.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { TROUBLE, troubledRun } from "../../kernel/testing/troubled.ts";
@@ -8,7 +9,7 @@ import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import { coordinatorIn, participantIn } from "../../protocols/two-phase-commit/world.ts";
 import { scenario } from "./scenario.ts";
 
-const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: testSize(3, 20) }, (_, i) => i + 1);
 const vocabulary = vocabularyOf(scenario);
 
 /** A run that has gone on for 12 s, then a preset, then 9 s more. */
