@@ -129,7 +129,7 @@ function useAddress(): void {
   const lab = useLab();
   const [location] = useHashLocation();
   useEffect(() => {
-    void lab.open({ address: location });
+    void lab.opening.open({ address: location });
   }, [lab, location]);
   const title = usePage(titleOf);
   useEffect(() => {

@@ -13,7 +13,7 @@ export function CheckPage() {
   return (
     <>
       <header className={styles.header}>
-        <a href={lab.address}>
+        <a href={lab.opening.address}>
           <ArrowLeft aria-hidden="true" />
           Netsplit home
         </a>
@@ -21,7 +21,7 @@ export function CheckPage() {
         <Button
           look="plain"
           aria-label={`Theme: ${themeName(theme)}`}
-          onClick={() => lab.setTheme(nextTheme(theme))}
+          onClick={() => lab.appearance.setTheme(nextTheme(theme))}
         >
           {`Theme: ${themeName(theme)}`}
         </Button>

@@ -13,7 +13,7 @@ export function CompanionView({ companion }: { readonly companion: Companion }) 
     const element = place.current;
     if (!element) return;
     const refuse = (): void =>
-      lab.toast(
+      lab.notifications.toast(
         lab.page.getState().manifest?.recording
           ? "To act on this run, choose “Open in the lab.”"
           : "This run follows the other one. Make your changes there.",
@@ -24,9 +24,9 @@ export function CompanionView({ companion }: { readonly companion: Companion }) 
       { live: companion.live, manifest: () => companion.manifest },
       {
         act: refuse,
-        select: (target) => lab.select(inBoth(target)),
-        point: (target) => lab.point(inBoth(target)),
-        hold: () => lab.hold(),
+        select: (target) => lab.selection.select(inBoth(target)),
+        point: (target) => lab.selection.point(inBoth(target)),
+        hold: () => lab.transport.hold(),
         menu: refuse,
       },
     );

@@ -7,7 +7,7 @@ import { Notice } from "../panels/over-stage/Notice.tsx";
 import { Part } from "../panels/parts/Part.tsx";
 import { Splitter } from "../panels/parts/Splitter.tsx";
 import { Transport } from "../panels/transport/Transport.tsx";
-import { showsToolColumn } from "../store/page.ts";
+import { showsToolColumn } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
 import { ChallengeDock, ToolColumn } from "./instruments.tsx";
 import { RunBar } from "./RunBar.tsx";

@@ -32,7 +32,7 @@ export function Drawer() {
         {...HEIGHT}
         onSize={(next) => {
           setSizes({ ...sizes, [kind]: next });
-          if (!open) lab.setDrawerOpen(true);
+          if (!open) lab.panels.setDrawerOpen(true);
         }}
       />
       <section
@@ -47,7 +47,7 @@ export function Drawer() {
           value={tab}
           onChange={(drawer) => {
             lab.page.setState({ drawer });
-            lab.setDrawerOpen(true);
+            lab.panels.setDrawerOpen(true);
           }}
           aside={
             <div className={styles.aside}>
@@ -56,7 +56,7 @@ export function Drawer() {
                 look="plain"
                 aria-expanded={open}
                 aria-label={open ? "Collapse panel" : "Expand panel"}
-                onClick={() => lab.setDrawerOpen(!open)}
+                onClick={() => lab.panels.setDrawerOpen(!open)}
               >
                 {open ? <ChevronDown aria-hidden="true" /> : <ChevronUp aria-hidden="true" />}
               </Button>

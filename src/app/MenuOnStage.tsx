@@ -12,7 +12,7 @@ export function MenuOnStage() {
   const open = usePage((page) => page.menu !== null);
   return (
     open && (
-      <Part failure={<Failure onClose={() => lab.closeMenu()} />}>
+      <Part failure={<Failure onClose={() => lab.selection.closeMenu()} />}>
         <StageMenu />
       </Part>
     )

@@ -45,7 +45,7 @@ export function Overlays() {
   const lab = useLab();
   const overlay = usePage((page) => page.overlay);
   return (
-    <Part key={overlay} failure={<Failure onClose={() => lab.setOverlay(null)} />}>
+    <Part key={overlay} failure={<Failure onClose={() => lab.overlays.setOverlay(null)} />}>
       {overlay === "lessons" && <LessonsDrawer />}
       {overlay === "palette" && <Palette />}
       {overlay === "keys" && <KeysDialog />}

@@ -12,7 +12,7 @@ import { Part } from "../panels/parts/Part.tsx";
 import { Tabs } from "../panels/parts/Tabs.tsx";
 import { Transport } from "../panels/transport/Transport.tsx";
 import { useViews } from "../panels/view-list.ts";
-import type { Sheet } from "../store/page.ts";
+import type { Sheet } from "../store/slices/panels.ts";
 import styles from "./App.module.css";
 import { ChallengeDock, DrawerPart, PanelPart } from "./instruments.tsx";
 import { RunBar } from "./RunBar.tsx";
@@ -28,7 +28,7 @@ export function PhoneLayout() {
   const sheet = usePage((page) => page.sheet);
   const moreTools = usePage((page) => page.moreTools);
   // A window that has just become narrow starts with its canvas uncovered.
-  useEffect(() => lab.showStage(), [lab]);
+  useEffect(() => lab.panels.showStage(), [lab]);
   // The button that starts a comparison is far enough down that the canvases would be out of view.
   const main = useRef<HTMLElement>(null);
   const isCompared = usePage((page) => page.compared !== null);
@@ -67,7 +67,7 @@ function OpenSheet({ sheet }: { readonly sheet: Sheet }) {
   const panel = panelsFor(useRecording() !== undefined).find(({ id }) => id === sheet);
   const title = panel?.label ?? (sheet === "hold" ? "Pending messages" : "Panels");
   return (
-    <Dialog title={title} from="sheet" onClose={() => lab.showStage()}>
+    <Dialog title={title} from="sheet" onClose={() => lab.panels.showStage()}>
       {panel ? (
         <PanelPart panel={panel.id} />
       ) : sheet === "hold" ? (

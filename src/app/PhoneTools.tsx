@@ -18,11 +18,11 @@ export function PhoneTools() {
     <section aria-label="Tools" className={styles.phoneTools}>
       <div>
         {panelsFor(isRecording).map(({ id, label }) => (
-          <Button key={id} aria-haspopup="dialog" onClick={() => lab.openPanel(id)}>
+          <Button key={id} aria-haspopup="dialog" onClick={() => lab.panels.openPanel(id)}>
             {label}
           </Button>
         ))}
-        <Button aria-haspopup="dialog" onClick={() => lab.openView(chosen)}>
+        <Button aria-haspopup="dialog" onClick={() => lab.panels.openView(chosen)}>
           {chosen === "dashboard" ? "Dashboard" : "Panels"}
         </Button>
       </div>

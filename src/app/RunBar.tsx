@@ -20,7 +20,7 @@ export function RunBar({ narrow = false }: { readonly narrow?: boolean }) {
   return (
     <div className={styles.runBar}>
       <MainSetting narrow={narrow} />
-      <Button onClick={() => lab.compare(null)}>Stop comparing</Button>
+      <Button onClick={() => lab.comparison.compare(null)}>Stop comparing</Button>
     </div>
   );
 }

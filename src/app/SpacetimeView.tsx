@@ -17,20 +17,20 @@ const SHOWN = ["manifest", "selected", "pointed", "dark"] as const;
 function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
   let wasPlaying = false;
   const diagram = mountSpacetime(element, {
-    select: (target) => lab.select(target),
-    point: (target) => lab.point(target),
+    select: (target) => lab.selection.select(target),
+    point: (target) => lab.selection.point(target),
     // As on the time line: a run that played goes on when its playhead is let go.
     seek: (time) => {
-      wasPlaying ||= lab.playing;
-      lab.pause();
-      void lab.seek(time);
+      wasPlaying ||= lab.transport.playing;
+      lab.transport.pause();
+      void lab.transport.seek(time);
     },
     rest: () => {
-      if (wasPlaying) lab.play();
+      if (wasPlaying) lab.transport.play();
       wasPlaying = false;
     },
-    visit: (event) => void lab.visit(event),
-    why: (event) => lab.askWhy(event),
+    visit: (event) => void lab.transport.visit(event),
+    why: (event) => lab.explanations.askWhy(event),
     ...heard,
   });
   const draw = (): void => {
@@ -82,6 +82,6 @@ function sceneOf(lab: Lab): SpacetimeScene | null {
   return {
     ...{ manifest, selected, pointed, dark, revision, time, end, event, flights },
     rows: rows.all,
-    playing: lab.playing,
+    playing: lab.transport.playing,
   };
 }

@@ -36,16 +36,19 @@ export function StageView({ insets }: { readonly insets?: Insets | undefined }) 
       },
       {
         act: (line) =>
-          void lab.tryTo(line).then((done) => done && hasInspector && recordGesture(line)),
+          void lab.interventions
+            .tryTo(line)
+            .then((done) => done && hasInspector && recordGesture(line)),
         clickAction(target) {
           const { manifest, overTcp } = lab.page.getState();
           return manifest && clickAction(target, lab.live.getState(), manifest, overTcp);
         },
-        select: (target) => (target && hasInspector ? lab.inspect(target) : lab.select(target)),
-        ...(hasInspector && { inspect: (target: Target) => lab.inspect(target) }),
-        point: (target) => lab.point(target),
-        hold: () => lab.hold(),
-        menu: (target, at) => lab.openMenu(target, at),
+        select: (target) =>
+          target && hasInspector ? lab.selection.inspect(target) : lab.selection.select(target),
+        ...(hasInspector && { inspect: (target: Target) => lab.selection.inspect(target) }),
+        point: (target) => lab.selection.point(target),
+        hold: () => lab.transport.hold(),
+        menu: (target, at) => lab.selection.openMenu(target, at),
       },
     );
     mounted.current.redraw = redraw;

@@ -11,7 +11,7 @@ const TwoStages = lazy(() =>
 export function Stages() {
   const lab = useLab();
   const compared = usePage((page) => page.compared);
-  const { companion } = lab;
+  const { companion } = lab.comparison;
   if (!compared || !companion) return <StageBox />;
   return (
     <Part
@@ -19,7 +19,7 @@ export function Stages() {
       failure={
         <>
           <StageBox />
-          <Failure onClose={() => lab.compare(null)} />
+          <Failure onClose={() => lab.comparison.compare(null)} />
         </>
       }
     >

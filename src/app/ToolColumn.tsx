@@ -15,8 +15,8 @@ export function ToolColumn() {
   const panels = panelsFor(useRecording() !== undefined);
   const { id, label } = panels.find((panel) => panel.id === wanted) ?? panels[0]!;
   const close = (): void => {
-    lab.select(null);
-    lab.setPanel(null);
+    lab.selection.select(null);
+    lab.panels.setPanel(null);
     document.getElementById("stage")?.focus({ preventScroll: true });
   };
   if (!moreTools)
@@ -40,7 +40,7 @@ export function ToolColumn() {
         tab.id === "verdicts" ? { ...tab, label: <VerdictsLabel /> } : tab,
       )}
       value={id}
-      onChange={(next) => lab.setPanel(next)}
+      onChange={(next) => lab.panels.setPanel(next)}
     >
       <PanelPart panel={id} />
     </Tabs>

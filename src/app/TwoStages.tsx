@@ -5,7 +5,7 @@ import { usePage, useRun, useRecording } from "../panels/lab-context.ts";
 import { Legend, LegendOf } from "../panels/over-stage/Legend.tsx";
 import { ReadingsOf } from "../panels/over-stage/Readings.tsx";
 import type { Companion } from "../store/companion.ts";
-import type { Compared } from "../store/comparison.ts";
+import type { Compared } from "../store/slices/comparison.ts";
 import styles from "./App.module.css";
 import { CompanionView } from "./CompanionView.tsx";
 import { StageBox } from "./StageBox.tsx";

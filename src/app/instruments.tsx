@@ -1,6 +1,6 @@
 import { lazy } from "react";
 import { usePage } from "../panels/lab-context.ts";
-import type { DrawerTab, Panel } from "../store/page.ts";
+import type { DrawerTab, Panel } from "../store/slices/panels.ts";
 import { lazyAhead } from "../panels/parts/lazy-ahead.tsx";
 import { Part } from "../panels/parts/Part.tsx";
 import styles from "./App.module.css";

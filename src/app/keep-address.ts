@@ -14,16 +14,16 @@ export function keepAddress(lab: Lab): void {
     timer = undefined;
     const shown = location.hash;
     // A run that is too long for a link keeps the last address that it had.
-    const hash = await lab.link("lecturer").catch(() => shown);
+    const hash = await lab.queries.link("lecturer").catch(() => shown);
     const { place, embed } = lab.page.getState();
     const stands = location.hash === shown && lab.playback.phase !== "loading";
     if (stands && place.is === "lesson" && embed === null && hash !== shown)
-      lab.replaceAddress(hash);
+      lab.opening.replaceAddress(hash);
   };
   const writeSoon = (): void => {
-    if (!lab.playing) clearTimeout(timer);
+    if (!lab.transport.playing) clearTimeout(timer);
     else if (timer !== undefined) return;
-    timer = window.setTimeout(() => void write(), lab.playing ? PLAYING : PAUSED);
+    timer = window.setTimeout(() => void write(), lab.transport.playing ? PLAYING : PAUSED);
   };
   lab.page.subscribe((page, before) => {
     if (page.place.is === "lesson" && (isKept(page) || isKept(before))) writeSoon();

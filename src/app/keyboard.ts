@@ -6,21 +6,23 @@ import { LEVELS } from "../wire/level.ts";
 
 /** The page's keys. Lessons may give their presets the letters that are left. */
 const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
-  " ": (lab) => lab.toggle(),
-  ",": (lab) => void lab.step(-1),
-  ".": (lab) => void lab.step(1),
-  "[": (lab) => lab.changeSpeed(-1),
-  "]": (lab) => lab.changeSpeed(1),
-  "?": (lab) => lab.setOverlay("keys"),
+  " ": (lab) => lab.transport.toggle(),
+  ",": (lab) => void lab.transport.step(-1),
+  ".": (lab) => void lab.transport.step(1),
+  "[": (lab) => lab.transport.changeSpeed(-1),
+  "]": (lab) => lab.transport.changeSpeed(1),
+  "?": (lab) => lab.overlays.setOverlay("keys"),
   c: crash,
   x: cut,
-  p: (lab) => lab.setOverlay("partition"),
-  h: (lab) => void lab.healAll(),
-  g: (lab) => void lab.tryTo(holdOrRelease(lab.live.getState())),
+  p: (lab) => lab.overlays.setOverlay("partition"),
+  h: (lab) => void lab.interventions.healAll(),
+  g: (lab) => void lab.interventions.tryTo(holdOrRelease(lab.live.getState())),
   e: (lab) =>
-    lab.setLevel(LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!),
+    lab.appearance.setLevel(
+      LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!,
+    ),
   f: present,
-  b: (lab) => lab.findBadRun(),
+  b: (lab) => lab.explanations.findBadRun(),
   Escape: back,
 };
 
@@ -34,7 +36,7 @@ export function listenToKeys(lab: Lab): void {
     if (event.key === "Control" || event.key === "Meta") Palette.fetch().catch(() => undefined);
     if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
       event.preventDefault();
-      lab.setOverlay(lab.page.getState().overlay === "palette" ? null : "palette");
+      lab.overlays.setOverlay(lab.page.getState().overlay === "palette" ? null : "palette");
       return;
     }
     if (undoes(lab, event)) return;
@@ -44,7 +46,7 @@ export function listenToKeys(lab: Lab): void {
     if (isTyping(event.target) || document.querySelector("dialog[open]")) return;
     const { overlay, search } = lab.page.getState();
     if (overlay !== null) {
-      if (event.key === "Escape") lab.setOverlay(null);
+      if (event.key === "Escape") lab.overlays.setOverlay(null);
       if (event.key.length !== 1) return;
       event.preventDefault();
       lab.page.setState({ search: search + event.key });
@@ -72,7 +74,7 @@ function undoes(lab: Lab, event: KeyboardEvent): boolean {
   if (isTyping(event.target) || document.querySelector("dialog[open]")) return false;
   if (lab.page.getState().place.is !== "lesson") return false;
   event.preventDefault();
-  void (key === "y" || event.shiftKey ? lab.redo() : lab.undo());
+  void (key === "y" || event.shiftKey ? lab.interventions.redo() : lab.interventions.undo());
   return true;
 }
 
@@ -80,7 +82,7 @@ function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
   const preset = lab.page
     .getState()
     .manifest?.presets.find((each) => each.key?.toLowerCase() === key);
-  return preset ? () => void lab.preset(preset.id) : null;
+  return preset ? () => void lab.interventions.preset(preset.id) : null;
 }
 
 /** Returns the node or link that a key applies to: the one that's hovered or has keyboard focus, or else the selected one. */
@@ -93,15 +95,18 @@ function keyTarget(lab: Lab): Target | null {
 
 function crash(lab: Lab): void {
   const target = keyTarget(lab);
-  if (target?.is === "node") void lab.tryTo(crashOrRestart(lab.live.getState(), target.id));
-  else lab.toast("Click a node to crash it, or point at one and press C.");
+  if (target?.is === "node")
+    void lab.interventions.tryTo(crashOrRestart(lab.live.getState(), target.id));
+  else lab.notifications.toast("Click a node to crash it, or point at one and press C.");
 }
 
 function cut(lab: Lab): void {
   const { tool, overTcp } = lab.page.getState();
   const target = keyTarget(lab);
-  if (target?.is !== "link") return lab.setTool(tool === "cut" ? "point" : "cut");
-  void lab.tryTo(overTcpIf(overTcp, cutOrHeal(lab.live.getState(), target.from, target.to)));
+  if (target?.is !== "link") return lab.tools.setTool(tool === "cut" ? "point" : "cut");
+  void lab.interventions.tryTo(
+    overTcpIf(overTcp, cutOrHeal(lab.live.getState(), target.from, target.to)),
+  );
 }
 
 /** A frame of another page is no lecture hall: its own page is presented. */
@@ -122,9 +127,9 @@ function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
 /** One step out of whatever one is in, but never out of a presentation: clickers send Escape, too. */
 function back(lab: Lab): void {
   const { tool, selected, moreTools } = lab.page.getState();
-  if (tool !== "point") return lab.setTool("point");
-  if (selected) lab.select(null);
-  if (!moreTools) lab.setPanel(null);
+  if (tool !== "point") return lab.tools.setTool("point");
+  if (selected) lab.selection.select(null);
+  if (!moreTools) lab.panels.setPanel(null);
 }
 
 /** Letters belong to the field they are typed into. */

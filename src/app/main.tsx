@@ -52,7 +52,7 @@ listenToKeys(lab);
 keepAddress(lab);
 returnFocus();
 watchInstall(lab);
-putPageObject(lab, lab.open({ address: location.hash }));
+putPageObject(lab, lab.opening.open({ address: location.hash }));
 reopenPanels(lab);
 if (window.parent !== window) {
   void import("./messages/answer.ts").then(({ answerEmbeddingPage }) =>

@@ -83,24 +83,24 @@ export function putPageObject(lab: Lab, opened: Promise<unknown>): void {
   window.netsplit = {
     ready: opened.then(() => undefined),
     async do(script) {
-      const refusal = await lab.act(script);
+      const refusal = await lab.interventions.act(script);
       if (refusal) throw new Error(withLine(refusal));
     },
     async open(script) {
-      const refusal = await lab.open({ script });
+      const refusal = await lab.opening.open({ script });
       if (refusal) throw new Error(asSentence(refusal));
     },
     state: () => stateOf(lab),
-    history: () => lab.history(),
+    history: () => lab.queries.history(),
     search: async (options = {}) =>
       await (await import("./search-for-page.ts")).searchForPage(lab, options),
     async seek(micros) {
       if (!Number.isFinite(micros)) throw new TypeError("seek takes a number of simulated µs.");
-      await lab.seek(micros);
+      await lab.transport.seek(micros);
     },
-    step: (by) => lab.step(by),
-    play: () => lab.play(),
-    pause: () => lab.pause(),
+    step: (by) => lab.transport.step(by),
+    play: () => lab.transport.play(),
+    pause: () => lab.transport.pause(),
     on(event, f) {
       const send = f as (value: unknown) => void;
       if (event === "open") {
@@ -133,6 +133,6 @@ function stateOf(lab: Lab): PageState {
     verdicts: run.verdicts.map(({ id, finding }) => ({ name: id, verdict: finding.verdict })),
     hash: run.hash,
     event: run.event,
-    playing: lab.playing,
+    playing: lab.transport.playing,
   };
 }

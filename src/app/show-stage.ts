@@ -5,7 +5,7 @@ import type { Lit } from "../stage/light.ts";
 import type { Insets, Scene, Stage, StageHandlers } from "../stage/scene.ts";
 import { onStage } from "../store/echo.ts";
 import type { Lab } from "../store/lab.ts";
-import type { Staged } from "../store/page.ts";
+import type { Staged } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import { lostSince } from "./losses.ts";
@@ -95,7 +95,7 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
     ...drawnOn(run, staged),
     time: run.time,
     flights: run.flights,
-    fallen: since === null || lab.playing ? run.fallen : lostSince(run, since),
+    fallen: since === null || lab.transport.playing ? run.fallen : lostSince(run, since),
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? onStage(run, lit) : lit,
@@ -105,7 +105,7 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
     divide: page.divide,
     overTcp: page.overTcp,
     speed: page.speed,
-    playing: lab.playing,
+    playing: lab.transport.playing,
     dark: page.dark,
     reducedMotion: page.reducedMotion,
     presenter: page.presenter || staged !== null,

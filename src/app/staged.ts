@@ -1,6 +1,6 @@
 /** A lesson's scene on the stage: only the nodes that have a role, where the scene puts them. */
 import type { Scene } from "../stage/scene.ts";
-import type { Staged } from "../store/page.ts";
+import type { Staged } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../wire/manifest.ts";
 

@@ -1,5 +1,5 @@
 import { usePage } from "../panels/lab-context.ts";
-import { showsToolColumn } from "../store/page.ts";
+import { showsToolColumn } from "../store/slices/panels.ts";
 import { useMedia } from "./use-media.ts";
 
 /** Returns whether the lab's canvas has room for the legend. Otherwise the explanation pane shows it. */

@@ -1,4 +1,4 @@
-import type { Panel } from "../store/page.ts";
+import type { Panel } from "../store/slices/panels.ts";
 
 interface PanelEntry {
   readonly id: Panel;

@@ -1,4 +1,4 @@
-import type { DrawerTab } from "../store/page.ts";
+import type { DrawerTab } from "../store/slices/panels.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import { usePage } from "./lab-context.ts";
 

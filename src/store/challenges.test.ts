@@ -3,8 +3,7 @@ import { createStore } from "zustand/vanilla";
 import type { Standing } from "../wire/frame.ts";
 import type { SearchRecord } from "../wire/manifest.ts";
 import type { Follow } from "../wire/sentences.ts";
-import { Challenges } from "./challenges.ts";
-import type { Lab } from "./lab.ts";
+import { Challenges, type ChallengeDependencies } from "./challenges.ts";
 import type { Done } from "./progress.ts";
 
 const records: readonly SearchRecord[] = [
@@ -32,27 +31,32 @@ class Bench {
     opened: 1,
     attempt: null,
   }));
-  readonly challenges = new Challenges(this as unknown as Lab, {
+  readonly attempts = {
+    onFollowed: (callback: (standing: Standing) => void): void => {
+      this.sendStanding = callback;
+    },
+    follow: async (what: Follow | null): Promise<null> => {
+      this.followed.push(what);
+      return null;
+    },
+  };
+  readonly opening = {
+    open: async ({ script }: { readonly script: string }): Promise<null> => {
+      this.opened.push(script);
+      this.page.setState({ opened: Number(this.page.getState()["opened"]) + 1 });
+      return null;
+    },
+  };
+  readonly transport = {
+    play: (): void => {
+      this.playing = true;
+    },
+  };
+  readonly notifications = { toast(): void {} };
+  readonly panels = { showStage(): void {} };
+  readonly challenges = new Challenges(this as unknown as ChallengeDependencies, {
     done: (entry) => this.done.push(entry),
   });
-
-  onFollowed(callback: (standing: Standing) => void): void {
-    this.sendStanding = callback;
-  }
-  async open({ script }: { readonly script: string }): Promise<null> {
-    this.opened.push(script);
-    this.page.setState({ opened: Number(this.page.getState()["opened"]) + 1 });
-    return null;
-  }
-  async follow(what: Follow | null): Promise<null> {
-    this.followed.push(what);
-    return null;
-  }
-  play(): void {
-    this.playing = true;
-  }
-  toast(): void {}
-  showStage(): void {}
 }
 
 const follows: Follow = { is: "record", rule: "quorum" };

@@ -2,20 +2,31 @@
  * The laboratory's challenges: without one of the lesson's rules, break a promise with your own hands, in fewer actions than the
  * search has needed. The worker judges; here stands how far the attempt has come.
  */
+import type { StoreApi } from "zustand/vanilla";
 import type { Standing } from "../wire/frame.ts";
 import type { SearchRecord } from "../wire/manifest.ts";
 import { linkToAttempt } from "./address.ts";
-import type { Lab } from "./lab.ts";
+import type { Attempts } from "./attempts.ts";
+import type { Opening } from "./opening.ts";
 import { progress, type Progress } from "./progress.ts";
+import type { Queries } from "./queries.ts";
 import { asSentence } from "./refusal.ts";
+import type { ChallengeSlice } from "./slices/challenge.ts";
+import type { NavigationSlice } from "./slices/navigation.ts";
+import type { NotificationActions } from "./slices/notifications.ts";
+import type { PanelActions } from "./slices/panels.ts";
+import type { SessionSlice } from "./slices/session.ts";
+import type { Transport } from "./transport.ts";
 
-export interface ChallengeAttempt {
-  readonly lesson: string;
-  /** The rule that is off. */
-  readonly rule: string;
-  /** How many hints have been asked for. */
-  readonly hints: number;
-  readonly standing: Standing | null;
+/** The parts of the lab that challenges use. */
+export interface ChallengeDependencies {
+  readonly page: StoreApi<ChallengeSlice & NavigationSlice & SessionSlice>;
+  readonly attempts: Attempts;
+  readonly notifications: NotificationActions;
+  readonly opening: Pick<Opening, "open">;
+  readonly panels: Pick<PanelActions, "showStage">;
+  readonly queries: Pick<Queries, "link">;
+  readonly transport: Pick<Transport, "play">;
 }
 
 /** What a challenge is called among a learner's achievements. */
@@ -27,10 +38,10 @@ export class Challenges {
   #opening = false;
 
   constructor(
-    private readonly lab: Lab,
+    private readonly lab: ChallengeDependencies,
     private readonly progressStore: Pick<Progress, "done"> = progress,
   ) {
-    lab.onFollowed((standing) => this.#update(standing));
+    lab.attempts.onFollowed((standing) => this.#update(standing));
     lab.page.subscribe(({ attempt, opened, lesson, place }, before) => {
       if (!attempt || this.#opening) return;
       if (place.is === "scenes" || lesson !== attempt.lesson) lab.page.setState({ attempt: null });
@@ -60,7 +71,7 @@ export class Challenges {
   /** Ends the attempt. The run stays. */
   leave(): void {
     this.lab.page.setState({ attempt: null });
-    void this.lab.follow(null);
+    void this.lab.attempts.follow(null);
   }
 
   /** Plays the search's run without a rule. An attempt that was under way is over. */
@@ -68,12 +79,12 @@ export class Challenges {
     const record = this.#recordOf(rule);
     if (!record) return;
     this.leave();
-    if (await this.#open([...record.opens, ...record.actions])) this.lab.play();
+    if (await this.#open([...record.opens, ...record.actions])) this.lab.transport.play();
   }
 
   /** The address of the attempt, from its `#` on; opening it judges the attempt anew. @throws Error with a sentence */
   async link(rule: string): Promise<string> {
-    return linkToAttempt(await this.lab.link(), rule);
+    return linkToAttempt(await this.lab.queries.link(), rule);
   }
 
   #recordOf(rule: string): SearchRecord | undefined {
@@ -83,13 +94,13 @@ export class Challenges {
   async #open(lines: readonly string[]): Promise<boolean> {
     const { lesson } = this.lab.page.getState();
     this.#opening = true;
-    const refusal = await this.lab
+    const refusal = await this.lab.opening
       .open({ script: [`scenario ${lesson}`, ...lines, ""].join("\n") })
       .finally(() => {
         this.#opening = false;
       });
-    if (refusal) this.lab.toast(asSentence(refusal), "wrong");
-    else this.lab.showStage();
+    if (refusal) this.lab.notifications.toast(asSentence(refusal), "wrong");
+    else this.lab.panels.showStage();
     return refusal === null;
   }
 
@@ -100,7 +111,7 @@ export class Challenges {
   }
 
   async #follow(rule: string): Promise<void> {
-    await this.lab.follow({ is: "record", rule });
+    await this.lab.attempts.follow({ is: "record", rule });
   }
 
   #update(standing: Standing): void {
@@ -115,10 +126,10 @@ export class Challenges {
   }
 }
 
-const known = new WeakMap<Lab, Challenges>();
+const known = new WeakMap<ChallengeDependencies, Challenges>();
 
 /** The laboratory's one. */
-export function challengesOf(lab: Lab): Challenges {
+export function challengesOf(lab: ChallengeDependencies): Challenges {
   const challenges = known.get(lab) ?? new Challenges(lab);
   known.set(lab, challenges);
   return challenges;

@@ -1,24 +1,11 @@
 import type { StoreApi } from "zustand/vanilla";
-import type { ScriptChanges } from "../wire/sentences.ts";
 import { Companion } from "./companion.ts";
 import { unpack } from "./link.ts";
-import type { Page } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import type { Run } from "./run.ts";
-
-/** What stands beside the run: one of its other futures, such a future as a link carries it, or the same script under another setting. */
-export type Beside =
-  | { readonly lane: number }
-  | { readonly packed: string }
-  | { readonly changes: ScriptChanges };
-
-/** Two runs side by side, as the page speaks of them. */
-export interface Compared {
-  readonly beside: Beside;
-  /** `CP` and `AP`; `this future` and `before you crash n1`. */
-  readonly left: string;
-  readonly right: string;
-}
+import type { Beside, Compared, ComparisonSlice } from "./slices/comparison.ts";
+import type { PanelsSlice } from "./slices/panels.ts";
+import type { SessionSlice } from "./slices/session.ts";
 
 /** A recording with its simulation beside it. */
 export const BESIDE_TWIN: Compared = {
@@ -29,7 +16,7 @@ export const BESIDE_TWIN: Compared = {
 
 /** What a comparison needs of the laboratory. */
 interface Side {
-  readonly page: StoreApi<Page>;
+  readonly page: StoreApi<ComparisonSlice & PanelsSlice & SessionSlice>;
   readonly live: StoreApi<Run>;
   readonly makeWorker: () => WorkerLike;
   /** Wall ms. */
@@ -38,11 +25,38 @@ interface Side {
   readonly toast: (text: string, tone: "wrong") => void;
 }
 
+/** Shows a second run beside the lab's own. */
+export interface ComparisonActions {
+  /** The second run, or null if nothing is being compared. */
+  readonly companion: Companion | null;
+  /** Starts a comparison, or ends it if `compared` is null. */
+  compare(compared: Compared | null): void;
+}
+
+export function createComparisonActions(side: Side): ComparisonActions {
+  let comparison: Comparison | null = null;
+  side.page.subscribe(({ compared }, before) => {
+    if (compared === before.compared) return;
+    comparison?.close();
+    comparison = compared && new Comparison(side, compared.beside);
+  });
+  return {
+    get companion() {
+      return comparison?.companion ?? null;
+    },
+    compare(compared) {
+      // Two canvases need the room that the tool column and the drawer take.
+      const collapsed = { drawerOpen: false, moreTools: false, panel: null };
+      side.page.setState({ compared, ...(compared && collapsed) });
+    },
+  };
+}
+
 /**
  * Keeps a second run beside the laboratory's, under the same clock. The second run's script follows from the first one's:
  * whatever a hand does, undoes or returns to there happens here too, under the other setting.
  */
-export class Comparison {
+class Comparison {
   readonly companion: Companion;
   readonly #quit: () => void;
   #steps = "";

@@ -1,10 +1,13 @@
 /** Asks a worker of its own why the open run has broken a promise: the run itself is not disturbed. */
 import type { Explanation, SearchReply } from "../wire/searching.ts";
-import type { Lab } from "./lab.ts";
+import type { Searched } from "./searching.ts";
 
 /** @throws Error with a sentence */
-export async function explainBreak(lab: Lab, monitor: string): Promise<Explanation> {
-  const { text } = await lab.record();
+export async function explainBreak(
+  lab: Pick<Searched, "queries" | "searchers">,
+  monitor: string,
+): Promise<Explanation> {
+  const { text } = await lab.queries.record();
   const worker = lab.searchers.make();
   try {
     const reply = await new Promise<SearchReply>((resolve, reject) => {

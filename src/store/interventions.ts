@@ -1,13 +1,15 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { Manifest } from "../wire/manifest.ts";
 import type { TroubleLevel } from "../wire/sentences.ts";
-import type { Controls } from "./controls.ts";
 import type { Opening } from "./opening.ts";
-import type { Page } from "./page.ts";
 import type { Queries } from "./queries.ts";
 import { asSentence, refusalIn, withoutLine, type Refusal } from "./refusal.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
+import type { ExplanationActions } from "./slices/explanations.ts";
+import type { InterventionsSlice } from "./slices/interventions.ts";
+import type { NotificationActions } from "./slices/notifications.ts";
+import type { SessionSlice } from "./slices/session.ts";
 
 export type Interventions = ReturnType<typeof createInterventions>;
 
@@ -17,8 +19,9 @@ export type Interventions = ReturnType<typeof createInterventions>;
  */
 export function createInterventions(
   simulation: Simulation,
-  page: StoreApi<Page>,
-  { toast, findBadRun }: Pick<Controls, "toast" | "findBadRun">,
+  page: StoreApi<InterventionsSlice & SessionSlice>,
+  { toast }: Pick<NotificationActions, "toast">,
+  { findBadRun }: Pick<ExplanationActions, "findBadRun">,
   { link, record }: Pick<Queries, "link" | "record">,
   { open }: Pick<Opening, "open">,
 ) {
@@ -72,9 +75,25 @@ export function createInterventions(
   /** Like {@link act}, and shows a refusal on the page. */
   const tryTo = async (text: string): Promise<boolean> => succeeded(await act(text));
 
+  /** Sets the level of chaos mode. The faults that it injects are recorded in the script like the user's own. */
+  const setTrouble = async (level: TroubleLevel): Promise<void> => {
+    page.setState({ trouble: level });
+    succeeded(await simulation.attempt({ do: "trouble", level }));
+  };
+
+  /** Returns to the run that the current one replaced. */
+  const restoreReplacedRun = async (): Promise<void> => {
+    const { replacedRuns } = page.getState();
+    const last = replacedRuns.at(-1);
+    if (!last || !succeeded(await open({ script: last.script, plays: simulation.playing }))) return;
+    page.setState({ replacedRuns: replacedRuns.slice(0, -1) });
+    toast(`Undone: ${last.change}`);
+  };
+
   return {
     act,
     tryTo,
+    setTrouble,
 
     /** Heals every link, and restarts or resumes every node that's down. */
     async healAll(): Promise<void> {
@@ -83,14 +102,24 @@ export function createInterventions(
       else await tryTo(lines);
     },
 
-    /** Returns to the run that the current one replaced. */
-    async restoreReplacedRun(): Promise<void> {
-      const { replacedRuns } = page.getState();
-      const last = replacedRuns.at(-1);
-      if (!last || !succeeded(await open({ script: last.script, plays: simulation.playing })))
-        return;
-      page.setState({ replacedRuns: replacedRuns.slice(0, -1) });
-      toast(`Undone: ${last.change}`);
+    /** Turns chaos mode off, or else undoes the last intervention, or else returns to the run that this one replaced. */
+    async undo(): Promise<void> {
+      const { trouble, replacedRuns } = page.getState();
+      const { undo } = simulation.live.getState().undo;
+      // Chaos mode goes first, or it would inject an undone fault again.
+      if (trouble > 0) {
+        await setTrouble(0);
+        toast("Chaos mode is off.");
+      } else if (undo !== null) {
+        if (succeeded(await simulation.attempt({ do: "undo" }))) toast(`Undone: ${undo}`);
+      } else if (replacedRuns.length > 0) await restoreReplacedRun();
+      else toast("Nothing to undo.");
+    },
+
+    async redo(): Promise<void> {
+      const { redo } = simulation.live.getState().undo;
+      if (redo === null) toast("Nothing to redo.");
+      else if (succeeded(await simulation.attempt({ do: "redo" }))) toast(`Redone: ${redo}`);
     },
 
     async preset(id: string): Promise<void> {
@@ -118,12 +147,6 @@ export function createInterventions(
         .filter(([id, on]) => on === (id === rule))
         .map(([id, on]) => `rule ${id} ${on ? "off" : "on"}`);
       if (lines.length === 0 || (await tryTo(lines.join("; ")))) findBadRun();
-    },
-
-    /** Random trouble from now on. It stands in the script like what people do. */
-    async setTrouble(level: TroubleLevel): Promise<void> {
-      page.setState({ trouble: level });
-      succeeded(await simulation.attempt({ do: "trouble", level }));
     },
   };
 }

@@ -81,8 +81,8 @@ describe("the judge of a run", () => {
     const lab = {
       page: createStore(() => firstPage(false, false)),
       live,
-      playing: false,
-      history: () => Promise.resolve([]),
+      transport: { playing: false },
+      queries: { history: () => Promise.resolve([]) },
       makeJudge: () => bench,
     };
     const settled = async (): Promise<void> => void (await vi.advanceTimersByTimeAsync(0));
@@ -124,7 +124,7 @@ describe("the judge of a run", () => {
 
   test("a run that plays is judged now and then, in the end as it is then", async () => {
     const { lab, bench, judge, returns, reply, settled } = setUp();
-    lab.playing = true;
+    lab.transport.playing = true;
     judge.watch();
     await settled();
     reply(0);

@@ -1,9 +1,10 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { JudgeReply, JudgeRequest, Standing } from "../wire/judging.ts";
-import type { ClientOperation } from "../wire/sentences.ts";
-import type { Page } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
+import type { Queries } from "./queries.ts";
 import type { Run } from "./run.ts";
+import type { SessionSlice } from "./slices/session.ts";
+import type { Transport } from "./transport.ts";
 
 /** A line to a judge's worker, which is made when it is first needed. */
 export class Judge {
@@ -62,10 +63,10 @@ export interface Judged {
 
 /** What judging a run needs of the laboratory. */
 interface Judging {
-  readonly page: StoreApi<Page>;
+  readonly page: StoreApi<SessionSlice>;
   readonly live: StoreApi<Run>;
-  readonly playing: boolean;
-  history(): Promise<readonly ClientOperation[]>;
+  readonly transport: Pick<Transport, "playing">;
+  readonly queries: Pick<Queries, "history">;
   makeJudge(): WorkerLike;
 }
 
@@ -128,7 +129,7 @@ export class RunJudge {
     const key = this.#key();
     this.#busy = true;
     this.#asked = key;
-    const operations = await this.lab.history().catch((error: Error) => error);
+    const operations = await this.lab.queries.history().catch((error: Error) => error);
     // Nobody has watched meanwhile, or somebody again: what follows is theirs.
     if (!this.#busy || this.#asked !== key) return;
     const receive = (reply: JudgeReply): void => {
@@ -136,7 +137,7 @@ export class RunJudge {
       else if (reply.is === "refused")
         this.judged.setState({ standing: null, failed: reply.sentence });
       this.#busy = false;
-      if (!this.lab.playing) return this.#heed();
+      if (!this.lab.transport.playing) return this.#heed();
       this.#timer = setTimeout(() => {
         this.#timer = null;
         this.#heed();

@@ -1,9 +1,6 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Standing } from "../wire/frame.ts";
-import type { Follow } from "../wire/sentences.ts";
-import type { Companion } from "./companion.ts";
-import { Comparison, type Compared } from "./comparison.ts";
-import { createControls, type Controls } from "./controls.ts";
+import { createAttempts, type Attempts } from "./attempts.ts";
+import { createComparisonActions, type ComparisonActions } from "./comparison.ts";
 import { createInterventions, type Interventions } from "./interventions.ts";
 import { createLanes, type Lanes } from "./lanes.ts";
 import { createOpening, type Opening } from "./opening.ts";
@@ -12,9 +9,15 @@ import type { Playback } from "./playback.ts";
 import { createPlayer, type Display } from "./player.ts";
 import type { WorkerLike } from "./port.ts";
 import { createQueries, type Queries } from "./queries.ts";
-import type { Refusal } from "./refusal.ts";
 import type { Run } from "./run.ts";
 import { Simulation } from "./simulation.ts";
+import { createAppearanceActions, type AppearanceActions } from "./slices/appearance.ts";
+import { createExplanationActions, type ExplanationActions } from "./slices/explanations.ts";
+import { createNotificationActions, type NotificationActions } from "./slices/notifications.ts";
+import { createOverlayActions, type OverlayActions } from "./slices/overlays.ts";
+import { createPanelActions, type PanelActions } from "./slices/panels.ts";
+import { createSelectionActions, type SelectionActions } from "./slices/selection.ts";
+import { createToolActions, type ToolActions } from "./slices/tools.ts";
 import { Taps } from "./taps.ts";
 import { createTransport, type Transport } from "./transport.ts";
 
@@ -46,23 +49,30 @@ export interface Picture {
   svg(): Promise<string>;
 }
 
-/** The laboratory: the state of the page, and everything that can be done with it, by topic. */
-export interface Lab extends Controls, Transport, Lanes, Queries, Interventions, Opening {
+/** The lab: the page's state, and one member for each feature's actions. */
+export interface Lab {
   /** What panels show; it changes a few times a second. */
   readonly page: StoreApi<Page>;
   /** The run after every frame, for what draws. */
   readonly live: StoreApi<Run>;
   readonly playback: Playback;
   readonly taps: Taps;
-  readonly playing: boolean;
-  /** The run that stands beside this one, while two are compared. */
-  readonly companion: Companion | null;
-  /** Puts a second run beside this one, or with null takes it away. */
-  compare(compared: Compared | null): void;
-  /** Has the worker judge the run as an attempt; null: not any more. Returns why not. */
-  follow(what: Follow | null): Promise<Refusal | null>;
-  /** Calls back whenever the standing of the attempt has changed. */
-  onFollowed(callback: (standing: Standing) => void): void;
+
+  readonly appearance: AppearanceActions;
+  readonly attempts: Attempts;
+  readonly comparison: ComparisonActions;
+  readonly explanations: ExplanationActions;
+  readonly interventions: Interventions;
+  readonly lanes: Lanes;
+  readonly notifications: NotificationActions;
+  readonly opening: Opening;
+  readonly overlays: OverlayActions;
+  readonly panels: PanelActions;
+  readonly queries: Queries;
+  readonly selection: SelectionActions;
+  readonly tools: ToolActions;
+  readonly transport: Transport;
+
   /** The stage's picture, while there is one. */
   readonly picture: Picture | null;
   /** Makes a stage's picture available. Returns what ends that. */
@@ -79,9 +89,11 @@ export function createLab(around: Surroundings): Lab {
   const taps = new Taps((callback) => around.display.request(callback));
   const simulation = new Simulation(page, around.makeWorker, around.now, taps);
   const { live, playback } = simulation;
-  const controls = createControls(page);
-  const transport = createTransport(simulation, page, controls);
-  const lanes = createLanes(simulation, controls, transport);
+  const notifications = createNotificationActions(page);
+  const panels = createPanelActions(page);
+  const selection = createSelectionActions(page, panels);
+  const explanations = createExplanationActions(page, panels, selection);
+  const transport = createTransport(simulation, page, selection);
   const queries = createQueries(simulation, page);
   const opening = createOpening({
     simulation,
@@ -90,8 +102,22 @@ export function createLab(around: Surroundings): Lab {
     showAddress: around.showAddress,
     judgeAttempt: async (rule) => (await import("./challenges.ts")).challengesOf(lab).judge(rule),
   });
-  const interventions = createInterventions(simulation, page, controls, queries, opening);
-  let comparison: Comparison | null = null;
+  const interventions = createInterventions(
+    simulation,
+    page,
+    notifications,
+    explanations,
+    queries,
+    opening,
+  );
+  const comparison = createComparisonActions({
+    page,
+    live,
+    makeWorker: around.makeWorker,
+    now: around.now,
+    laneScript: queries.laneScript,
+    toast: (text, tone) => notifications.toast(text, tone),
+  });
   let picture: Picture | null = null;
 
   const hasEnded = (): boolean =>
@@ -115,68 +141,26 @@ export function createLab(around: Surroundings): Lab {
     // A recording that has ended plays again from its start.
     void transport.seek(0).then(() => simulation.playing && player.start());
   });
-  page.subscribe(({ compared }, before) => {
-    if (compared === before.compared) return;
-    comparison?.close();
-    const { makeWorker, now } = around;
-    comparison =
-      compared &&
-      new Comparison(
-        {
-          page,
-          live,
-          makeWorker,
-          now,
-          laneScript: (id) => queries.laneScript(id),
-          toast: (text, tone) => controls.toast(text, tone),
-        },
-        compared.beside,
-      );
-  });
 
   const lab: Lab = {
     page,
     live,
     playback,
     taps,
-    ...controls,
-    ...transport,
-    get end() {
-      return transport.end;
-    },
-    ...lanes,
-    ...queries,
-    ...interventions,
-    undo() {
-      const { trouble, replacedRuns } = page.getState();
-      // Chaos mode goes first, or it would inject an undone fault again.
-      if (trouble > 0)
-        return interventions.setTrouble(0).then(() => controls.toast("Chaos mode is off."));
-      const isAtStart = live.getState().undo.undo === null;
-      return isAtStart && replacedRuns.length > 0
-        ? interventions.restoreReplacedRun()
-        : lanes.undo();
-    },
-    open: (what) => opening.open(what),
-    replaceAddress: (hash) => opening.replaceAddress(hash),
-    get address() {
-      return opening.address;
-    },
-    get playing() {
-      return simulation.playing;
-    },
-    get companion() {
-      return comparison?.companion ?? null;
-    },
-    compare(compared) {
-      // Two canvases need the room that the tool column and the drawer take.
-      const collapsed = { drawerOpen: false, moreTools: false, panel: null };
-      page.setState({ compared, ...(compared && collapsed) });
-    },
-    follow: (what) => simulation.attempt({ do: "follow", what }),
-    onFollowed(callback) {
-      simulation.followers.add(callback);
-    },
+    appearance: createAppearanceActions(page),
+    attempts: createAttempts(simulation),
+    comparison,
+    explanations,
+    interventions,
+    lanes: createLanes(simulation, notifications, transport),
+    notifications,
+    opening,
+    overlays: createOverlayActions(page),
+    panels,
+    queries,
+    selection,
+    tools: createToolActions(page),
+    transport,
     get picture() {
       return picture;
     },

@@ -1,36 +1,23 @@
-import type { Controls } from "./controls.ts";
 import { asSentence } from "./refusal.ts";
 import type { Simulation } from "./simulation.ts";
 import type { Transport } from "./transport.ts";
 import type { Request } from "../wire/sentences.ts";
+import type { NotificationActions } from "./slices/notifications.ts";
 
 export type Lanes = ReturnType<typeof createLanes>;
 
-/** Undo, redo, and the futures of a run: each is a lane. */
+/** Switches between, names, and deletes the branches of a run. */
 export function createLanes(
   simulation: Simulation,
-  { toast }: Pick<Controls, "toast">,
+  { toast }: Pick<NotificationActions, "toast">,
   { pause }: Pick<Transport, "pause">,
 ) {
-  const attempt = async (request: Request, done?: string): Promise<void> => {
+  const attempt = async (request: Request): Promise<void> => {
     const refusal = await simulation.attempt(request);
     if (refusal) toast(asSentence(refusal), "wrong");
-    else if (done !== undefined) toast(done);
   };
 
   return {
-    async undo(): Promise<void> {
-      const { undo } = simulation.live.getState().undo;
-      if (undo === null) return toast("Nothing to undo.");
-      await attempt({ do: "undo" }, `Undone: ${undo}`);
-    },
-
-    async redo(): Promise<void> {
-      const { redo } = simulation.live.getState().undo;
-      if (redo === null) return toast("Nothing to redo.");
-      await attempt({ do: "redo" }, `Redone: ${redo}`);
-    },
-
     async switchLane(id: number): Promise<void> {
       pause();
       await simulation.request({ do: "lane", id });

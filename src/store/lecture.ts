@@ -1,24 +1,37 @@
 /** What a lecturer prepares, alike for a lesson's scenes and for a run in the laboratory: captions, and the link to it all. */
-import type { Lab } from "./lab.ts";
-import { MOST_CAPTIONS, type Captions } from "./presentation.ts";
-import { readingOf } from "./reading.ts";
+import { MOST_CAPTIONS } from "./presentation.ts";
+import type { Queries } from "./queries.ts";
+import { readingOf, type ReadingDependencies } from "./reading.ts";
+import type { NotificationActions } from "./slices/notifications.ts";
+import type { Captions } from "./slices/presenter.ts";
 
-const inScenes = (lab: Lab): boolean => lab.page.getState().place.is === "scenes";
+/** The parts of the lab that a lecture uses. */
+interface LectureDependencies extends ReadingDependencies {
+  readonly notifications: NotificationActions;
+  readonly queries: Pick<Queries, "link">;
+}
+
+const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().place.is === "scenes";
 
 /**
  * The hash of what is on the screen. A link for the class leaves out how it is presented.
  *
  * @throws Error with a sentence
  */
-export async function linkToScreen(lab: Lab, audience: "lecturer" | "class"): Promise<string> {
+export async function linkToScreen(
+  lab: LectureDependencies,
+  audience: "lecturer" | "class",
+): Promise<string> {
   const reading = readingOf(lab);
   // What was done by hand in a turn is a run of its own.
   const byHand = audience === "class" && reading.state.getState().turn !== null;
-  return inScenes(lab) && !byHand ? reading.link(audience) : lab.link(audience);
+  return inScenes(lab) && !byHand ? reading.link(audience) : lab.queries.link(audience);
 }
 
 /** The lecturer's own caption at the present beat or moment; null at a lesson's end. An empty text takes it away. */
-export function ownCaption(lab: Lab): { readonly text: string; set(text: string): void } | null {
+export function ownCaption(
+  lab: LectureDependencies,
+): { readonly text: string; set(text: string): void } | null {
   const reading = readingOf(lab);
   const at = inScenes(lab) ? reading.beat : String(lab.live.getState().time);
   if (at === null) return null;
@@ -28,7 +41,7 @@ export function ownCaption(lab: Lab): { readonly text: string; set(text: string)
     text,
     set(next) {
       if (Object.keys(others).length >= MOST_CAPTIONS)
-        return lab.toast(
+        return lab.notifications.toast(
           `A link can hold at most ${MOST_CAPTIONS} captions. Remove one first.`,
           "wrong",
         );

@@ -147,7 +147,7 @@ class Bench implements WorkerLike {
 
 async function opened(): Promise<Bench> {
   const bench = new Bench();
-  await bench.lab.open({ lesson: "raft-election", seed: 7 });
+  await bench.lab.opening.open({ lesson: "raft-election", seed: 7 });
   return bench;
 }
 
@@ -157,10 +157,10 @@ describe("a knob that is chosen before the start", () => {
   test("starts the run anew with seed and settings kept, and a way back to the one before", async () => {
     const bench = await opened();
     const { lab } = bench;
-    await lab.act("rule pre-vote off");
-    await lab.act("crash n5");
-    lab.select({ is: "node", id: "n5" });
-    expect(await lab.act("set servers 3")).toBeNull();
+    await lab.interventions.act("rule pre-vote off");
+    await lab.interventions.act("crash n5");
+    lab.selection.select({ is: "node", id: "n5" });
+    expect(await lab.interventions.act("set servers 3")).toBeNull();
     expect(bench.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset servers 3\nrule pre-vote off",
     );
@@ -172,9 +172,9 @@ describe("a knob that is chosen before the start", () => {
     const [{ hash, before } = { hash: "", before: "" }] = bench.addresses;
     expect(await runIn(hash)).toContain("set servers 3");
     expect(await runIn(before!)).toContain("at 1s crash n5");
-    expect(lab.address).toBe(hash);
+    expect(lab.opening.address).toBe(hash);
     // The choices add up, whether or not hands have done anything since.
-    await lab.act("set start figure-7");
+    await lab.interventions.act("set start figure-7");
     expect(bench.opened.at(-1)).toContain("set servers 3\nset start figure-7\nrule pre-vote off");
     expect(lab.page.getState().toast?.text).toBe(
       "Started a new run (Start: figure-7). Undo takes you back.",
@@ -183,14 +183,14 @@ describe("a knob that is chosen before the start", () => {
 
   test("what is selected stays where it still stands", async () => {
     const { lab } = await opened();
-    lab.select({ is: "node", id: "n2" });
-    await lab.act("set start figure-7");
+    lab.selection.select({ is: "node", id: "n2" });
+    await lab.interventions.act("set start figure-7");
     expect(lab.page.getState().selected).toEqual({ is: "node", id: "n2" });
   });
 
   test("a refused choice leaves what is open as it is, and says why without a line number", async () => {
     const bench = await opened();
-    expect(await bench.lab.act("set servers 11")).toEqual({
+    expect(await bench.lab.interventions.act("set servers 11")).toEqual({
       why: "There is no value “11”",
       line: 0,
     });
@@ -201,7 +201,7 @@ describe("a knob that is chosen before the start", () => {
   test("other lines act on the run as ever", async () => {
     const bench = await opened();
     for (const line of ["set workload off", "crash n1; set workload on"]) {
-      await bench.lab.act(line);
+      await bench.lab.interventions.act(line);
       expect(bench.asked.at(-1)).toMatchObject({ do: "act", text: line });
     }
     expect(bench.opened).toHaveLength(1);
@@ -212,20 +212,20 @@ describe("a run that the lesson sets up", () => {
   test("takes the open one's place, from the lesson's own settings and with its seed", async () => {
     const bench = await opened();
     const { lab } = bench;
-    await lab.act("rule pre-vote off");
-    await lab.preset("figure-7");
+    await lab.interventions.act("rule pre-vote off");
+    await lab.interventions.preset("figure-7");
     expect(bench.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset start figure-7\nuntil 1s",
     );
     expect(await runIn(bench.addresses[0]!.before!)).toContain("rule pre-vote off");
     expect(lab.page.getState().toast?.text).toMatch(/^Started a new run \(Figure 7\)/);
-    await lab.preset("lucky");
+    await lab.interventions.preset("lucky");
     expect(bench.opened.at(-1)).toBe("scenario raft-election\nseed 7\nseed 99");
   });
 
   test("a trouble acts on the run as ever", async () => {
     const bench = await opened();
-    await bench.lab.preset("split-vote");
+    await bench.lab.interventions.preset("split-vote");
     expect(bench.asked.at(-1)).toMatchObject({ do: "preset", id: "split-vote" });
     expect(bench.opened).toHaveLength(1);
   });

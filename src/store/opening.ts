@@ -4,11 +4,24 @@ import type { ScriptChanges } from "../wire/sentences.ts";
 import { linkTo, linkToLaboratory, placeOf, readAddress, type Address } from "./address.ts";
 import { BESIDE_TWIN } from "./comparison.ts";
 import { fitsLink, LinkError, pack, unpack } from "./link.ts";
-import type { Page } from "./page.ts";
 import { readPresentation } from "./presentation.ts";
 import { asSentence, refusalIn, withLine, type Refusal } from "./refusal.ts";
 import { freshScript } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
+import type { AppearanceSlice } from "./slices/appearance.ts";
+import type { ComparisonSlice } from "./slices/comparison.ts";
+import type { ExplanationsSlice } from "./slices/explanations.ts";
+import type { InterventionsSlice } from "./slices/interventions.ts";
+import type { NavigationSlice } from "./slices/navigation.ts";
+import type { NotificationsSlice } from "./slices/notifications.ts";
+import type { OverlaysSlice } from "./slices/overlays.ts";
+import type { PanelsSlice } from "./slices/panels.ts";
+import type { PresenterSlice } from "./slices/presenter.ts";
+import type { SceneSlice } from "./slices/scene.ts";
+import type { SelectionSlice } from "./slices/selection.ts";
+import type { SessionSlice } from "./slices/session.ts";
+import type { ToolsSlice } from "./slices/tools.ts";
+import type { TransportSlice } from "./slices/transport.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { Transport } from "./transport.ts";
 
@@ -47,9 +60,25 @@ export interface Opening {
   replaceAddress(hash: string): void;
 }
 
+/** The slices that opening a link or a script reads or updates. */
+type State = AppearanceSlice &
+  ComparisonSlice &
+  ExplanationsSlice &
+  InterventionsSlice &
+  NavigationSlice &
+  NotificationsSlice &
+  OverlaysSlice &
+  PanelsSlice &
+  PresenterSlice &
+  SceneSlice &
+  SelectionSlice &
+  SessionSlice &
+  ToolsSlice &
+  TransportSlice;
+
 interface Surroundings {
   readonly simulation: Simulation;
-  readonly page: StoreApi<Page>;
+  readonly page: StoreApi<State>;
   readonly transport: Pick<Transport, "play" | "pause" | "seek">;
   readonly showAddress: (hash: string, before?: string) => void;
   /** Judges the open run as an attempt to break a promise without this rule. */
@@ -315,7 +344,7 @@ export function createOpening({
 }
 
 /** The page in the laboratory of a lesson: that of the run, also where another lesson's scenes play it. */
-function laboratoryOf(lesson: string): Pick<Page, "place" | "lesson" | "card"> {
+function laboratoryOf(lesson: string): Pick<State, "place" | "lesson" | "card"> {
   return { place: { is: "lesson" }, lesson, card: lessonOf(lesson) };
 }
 

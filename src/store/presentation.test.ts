@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readAddress } from "./address.ts";
-import type { Beside } from "./comparison.ts";
+import type { Beside } from "./slices/comparison.ts";
 import { LONGEST_CAPTION, MOST_CAPTIONS } from "./presentation.ts";
 import { LEVELS } from "../wire/level.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";

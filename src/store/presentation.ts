@@ -3,10 +3,8 @@
  * Links come from strangers: what is not understood is left out, and all texts are bounded.
  */
 import { LEVELS, type Level } from "../wire/level.ts";
-import type { Beside, Compared } from "./comparison.ts";
-
-/** A lecturer's own captions, by where they stand: a beat such as `2.3`, or a simulated time in µs. */
-export type Captions = Readonly<Record<string, string>>;
+import type { Beside, Compared } from "./slices/comparison.ts";
+import type { Captions } from "./slices/presenter.ts";
 
 export interface Presentation {
   readonly present: boolean;

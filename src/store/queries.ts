@@ -4,17 +4,23 @@ import type { Plot } from "../wire/plots.ts";
 import type { ClientOperation, Reply, Request, TraceFormat } from "../wire/sentences.ts";
 import { linkTo } from "./address.ts";
 import { fitsLink, pack } from "./link.ts";
-import type { Page } from "./page.ts";
 import { withPresentation } from "./presentation.ts";
 import { asSentence, refusalIn } from "./refusal.ts";
 import type { Simulation } from "./simulation.ts";
+import type { AppearanceSlice } from "./slices/appearance.ts";
+import type { ComparisonSlice } from "./slices/comparison.ts";
+import type { PresenterSlice } from "./slices/presenter.ts";
+import type { SessionSlice } from "./slices/session.ts";
 
 export type Queries = ReturnType<typeof createQueries>;
+
+/** The slices that a link to the run includes. */
+type State = AppearanceSlice & ComparisonSlice & PresenterSlice & SessionSlice;
 
 type ReplyOf<K extends Reply["is"]> = Extract<Reply, { readonly is: K }>;
 
 /** Reads from the run what its frames do not carry: recordings, exports, histories. It changes nothing. */
-export function createQueries(simulation: Simulation, page: StoreApi<Page>) {
+export function createQueries(simulation: Simulation, page: StoreApi<State>) {
   /** @throws Error with a sentence */
   const read = async <K extends Reply["is"]>(request: Request, is: K): Promise<ReplyOf<K>> => {
     const reply = await simulation.request(request);

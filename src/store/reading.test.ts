@@ -105,7 +105,9 @@ class Bench implements WorkerLike {
 let bench: Bench;
 
 async function enter(at: string | null): Promise<void> {
-  await bench.lab.open({ address: at === null ? "#/split-brain" : `#/split-brain?scene=${at}` });
+  await bench.lab.opening.open({
+    address: at === null ? "#/split-brain" : `#/split-brain?scene=${at}`,
+  });
   await readingOf(bench.lab).enter("split-brain", at);
 }
 
@@ -144,10 +146,10 @@ test("the way back from another lesson's laboratory leads to the beat that was l
   const page = () => lab.page.getState();
   await enter("1.2");
   expect(page().lesson).toBe("split-brain");
-  await lab.open({ laboratory: true });
+  await lab.opening.open({ laboratory: true });
   expect(page().lesson).toBe("primary-backup");
-  expect(lab.address).toBe("#/primary-backup/lab");
-  await lab.seek(9 * S);
+  expect(lab.opening.address).toBe("#/primary-backup/lab");
+  await lab.transport.seek(9 * S);
   expect(wayToScenes(page().lesson, page().left)).toBe("#/split-brain?scene=1.2");
   await enter("1.2");
   expect(page().lesson).toBe("split-brain");
@@ -157,8 +159,8 @@ test("the way back from another lesson's laboratory leads to the beat that was l
 test("opening another lesson in the laboratory leaves the scenes", async () => {
   const { lab } = bench;
   await enter("1.2");
-  await lab.open({ laboratory: true });
-  await lab.open({ lesson: "gossip" });
+  await lab.opening.open({ laboratory: true });
+  await lab.opening.open({ lesson: "gossip" });
   const { lesson: open, left } = lab.page.getState();
   expect(wayToScenes(open, left)).toBeNull();
 });
@@ -169,7 +171,7 @@ test("in one’s own turn the run is slow while there is something to do, and do
   await readingOf(lab).takeTurn();
   const speeds: number[] = [];
   for (const at of [2, 3.5, 4.5]) {
-    await lab.seek(at * S);
+    await lab.transport.seek(at * S);
     speeds.push(lab.page.getState().speed);
   }
   expect(speeds).toEqual([0.25, 0.25, 1]);

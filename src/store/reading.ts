@@ -9,11 +9,23 @@ import {
 import type { Standing } from "../wire/frame.ts";
 import { stopsOf, stretchesOf, type Stretch } from "../wire/stops.ts";
 import { linkToScene } from "./address.ts";
-import type { Lab } from "./lab.ts";
-import { readPresentation, withPresentation, type Captions } from "./presentation.ts";
+import type { Attempts } from "./attempts.ts";
+import type { Interventions } from "./interventions.ts";
+import type { Opening } from "./opening.ts";
+import { readPresentation, withPresentation } from "./presentation.ts";
 import { progress } from "./progress.ts";
 import { asSentence } from "./refusal.ts";
+import type { Run } from "./run.ts";
 import { beatAt, placeText, positionOf, stepFrom, type Position } from "./scene-places.ts";
+import type { AppearanceSlice } from "./slices/appearance.ts";
+import type { NavigationSlice } from "./slices/navigation.ts";
+import type { NotificationsSlice } from "./slices/notifications.ts";
+import type { Captions, PresenterSlice } from "./slices/presenter.ts";
+import type { SceneSlice } from "./slices/scene.ts";
+import type { SelectionSlice } from "./slices/selection.ts";
+import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
+import type { TransportSlice } from "./slices/transport.ts";
+import type { Transport } from "./transport.ts";
 
 /** So long a beat halts where it says so, in wall ms. */
 const HALT = 900;
@@ -64,6 +76,27 @@ interface OpenRun {
   readonly ways: ReadonlySet<string>;
 }
 
+/** The slices that a lesson's scenes read or update. */
+type State = AppearanceSlice &
+  NavigationSlice &
+  NotificationsSlice &
+  PresenterSlice &
+  SceneSlice &
+  SelectionSlice &
+  ToolsSlice &
+  TransportSlice;
+
+/** The parts of the lab that a lesson's scenes use. */
+export interface ReadingDependencies {
+  readonly page: StoreApi<State>;
+  readonly live: StoreApi<Run>;
+  readonly attempts: Attempts;
+  readonly interventions: Pick<Interventions, "tryTo">;
+  readonly opening: Pick<Opening, "open" | "address">;
+  readonly tools: Pick<ToolActions, "setTool">;
+  readonly transport: Pick<Transport, "play" | "playTo" | "pause" | "seek" | "toggle">;
+}
+
 export class Reading {
   readonly state: StoreApi<ReadingState> = createStore<ReadingState>(() => ({
     id: null,
@@ -81,8 +114,8 @@ export class Reading {
   /** Counts what is played: what was begun before the latest one stops by itself. */
   #turn = 0;
 
-  constructor(private readonly lab: Lab) {
-    lab.onFollowed((standing) => {
+  constructor(private readonly lab: ReadingDependencies) {
+    lab.attempts.onFollowed((standing) => {
       const { turn: own } = this.state.getState();
       if (standing.is === "task" && own) this.state.setState({ turn: { ...own, standing } });
       const { id, scene, turn } = this.state.getState();
@@ -96,7 +129,7 @@ export class Reading {
   async enter(id: string, at: string | null): Promise<void> {
     const fetch = scenesOf(id);
     if (!fetch) return;
-    const { present, level, playList, captions } = readPresentation(this.lab.address);
+    const { present, level, playList, captions } = readPresentation(this.lab.opening.address);
     const lesson = await fetch();
     const known = this.state.getState().id === id;
     const { left } = this.lab.page.getState();
@@ -116,7 +149,7 @@ export class Reading {
   /** The hash of where the reader is. A lecturer's also says how it is presented. */
   link(audience: "lecturer" | "class"): string {
     const { id, lesson, scene, part, playList, captions } = this.state.getState();
-    if (id === null || !lesson) return this.lab.address;
+    if (id === null || !lesson) return this.lab.opening.address;
     const hash = linkToScene(id, scene + part === 0 ? null : placeText(lesson, { scene, part }));
     if (audience === "class") return hash;
     const { presenter: present, level } = this.lab.page.getState();
@@ -228,11 +261,11 @@ export class Reading {
     if (!task || !staged) return;
     this.#turn++;
     this.#open = null;
-    lab.pause();
+    lab.transport.pause();
     lab.page.setState({ selected: null });
-    const refusal = await lab.open({ script: task.script, quiet: true });
+    const refusal = await lab.opening.open({ script: task.script, quiet: true });
     if (refusal) return lab.page.setState({ notice: asSentence(refusal) });
-    await lab.follow({ is: "task", task });
+    await lab.attempts.follow({ is: "task", task });
     const { shows } = lesson!.scenes[scene]!;
     // Hands that press something need the stage: what the scene shows in its place stands beside it.
     const beside = task.tools.some((tool) => !BESIDE_STAGE.has(tool.split(" ")[0]!));
@@ -278,8 +311,8 @@ export class Reading {
     const { turn } = this.state.getState();
     const { lastAction } = this;
     if (!turn || lastAction === null) return this.takeTurn();
-    this.lab.pause();
-    await this.lab.seek(Math.max(turn.began, lastAction - EARLIER));
+    this.lab.transport.pause();
+    await this.lab.transport.seek(Math.max(turn.began, lastAction - EARLIER));
   }
 
   /** In one's own turn: plays or pauses, or goes back when the time is up. */
@@ -287,7 +320,7 @@ export class Reading {
     const { lesson, scene } = this.state.getState();
     const ends = lesson?.scenes[scene]?.turn?.ends ?? Infinity;
     if (this.lab.live.getState().time > ends) await this.goBack();
-    else this.lab.toggle();
+    else this.lab.transport.toggle();
   }
 
   /** Plays the turn with its solution. */
@@ -295,15 +328,15 @@ export class Reading {
     const { lesson, scene } = this.state.getState();
     const { solution = [] } = lesson?.scenes[scene]?.turn ?? {};
     await this.takeTurn();
-    if (await this.lab.tryTo(solution.join("; "))) this.lab.play();
+    if (await this.lab.interventions.tryTo(solution.join("; "))) this.lab.transport.play();
   }
 
   /** Nothing that was begun goes on. */
   leave(): void {
     this.#turn++;
     this.#open = null;
-    this.lab.pause();
-    if (this.state.getState().turn) void this.lab.follow(null);
+    this.lab.transport.pause();
+    if (this.state.getState().turn) void this.lab.attempts.follow(null);
     this.state.setState({ moving: false, turn: null });
   }
 
@@ -311,8 +344,8 @@ export class Reading {
     const turn = ++this.#turn;
     const { lesson } = this.state.getState();
     const scene = lesson?.scenes[position.scene];
-    if (this.state.getState().turn) await this.lab.follow(null);
-    this.lab.setTool("point");
+    if (this.state.getState().turn) await this.lab.attempts.follow(null);
+    this.lab.tools.setTool("point");
     this.state.setState({ ...position, answer: null, turn: null, moving: false, settled: false });
     if (turn !== this.#turn) return;
     const last = lesson?.scenes.at(-1);
@@ -335,7 +368,7 @@ export class Reading {
     const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? stretch.opens;
     this.#show(scene, index, run, since);
     const plays = how !== "end" && own.length > 0 && !this.lab.page.getState().reducedMotion;
-    await this.lab.seek(plays ? before : (own.at(-1) ?? before));
+    await this.lab.transport.seek(plays ? before : (own.at(-1) ?? before));
     if (!plays || part.is !== "beat" || turn !== this.#turn) return;
     this.state.setState({ moving: true });
     let at = 0;
@@ -343,7 +376,7 @@ export class Reading {
       if ("halt" in move) await new Promise((resolve) => setTimeout(resolve, HALT));
       else {
         const pace = (move.pace ?? scene.pace) * (how === "slower" ? SLOWER : 1);
-        const arrived = await this.lab.playTo(own[at++]!, pace);
+        const arrived = await this.lab.transport.playTo(own[at++]!, pace);
         // A hand has stopped it: the caption is true only where the beat ends.
         if (!arrived && turn === this.#turn) return this.#play(scene, index, "end");
       }
@@ -384,7 +417,7 @@ export class Reading {
     lab.page.setState({ staged: null });
     const turn = this.#turn;
     this.#open = null;
-    const refusal = await lab.open({ script: stretch.script, quiet: true });
+    const refusal = await lab.opening.open({ script: stretch.script, quiet: true });
     // A run that another one has followed may have been cut short.
     if (turn !== this.#turn) return null;
     if (refusal) {
@@ -402,10 +435,10 @@ export class Reading {
   }
 }
 
-const readings = new WeakMap<Lab, Reading>();
+const readings = new WeakMap<ReadingDependencies, Reading>();
 
 /** The laboratory's one. */
-export function readingOf(lab: Lab): Reading {
+export function readingOf(lab: ReadingDependencies): Reading {
   const known = readings.get(lab) ?? new Reading(lab);
   readings.set(lab, known);
   return known;

@@ -80,9 +80,6 @@ function laboratory(cores: number) {
   const lab: Searched = {
     page,
     live,
-    get playing() {
-      return playing;
-    },
     searchers: {
       cores,
       make: () => {
@@ -90,26 +87,35 @@ function laboratory(cores: number) {
         return benches.at(-1)!;
       },
     },
-    record: () => Promise.resolve({ text: "scenario cap\nseed 4\nuntil 5s\n" }),
-    laneScript: () => Promise.resolve("scenario cap\nseed 4\nat 1s heal\n"),
-    open: (what) => {
-      if (!("script" in what)) throw new Error(JSON.stringify(what));
-      const from = what.from ? ` from ${what.from}` : "";
-      did.push(`open${from} ${what.script.replaceAll("\n", "; ")}`);
-      page.setState({ opened: page.getState().opened + 1 });
-      return Promise.resolve(null);
+    queries: {
+      record: () => Promise.resolve({ text: "scenario cap\nseed 4\nuntil 5s\n", packed: "" }),
+      laneScript: () => Promise.resolve("scenario cap\nseed 4\nat 1s heal\n"),
     },
-    seek: (to) => Promise.resolve(void did.push(`seek ${to}`)),
-    visit: (event) => Promise.resolve(void did.push(`visit ${event}`)),
-    play: () => {
-      playing = true;
-      did.push("play");
+    opening: {
+      open: (what) => {
+        if (!("script" in what)) throw new Error(JSON.stringify(what));
+        const from = what.from ? ` from ${what.from}` : "";
+        did.push(`open${from} ${what.script.replaceAll("\n", "; ")}`);
+        page.setState({ opened: page.getState().opened + 1 });
+        return Promise.resolve(null);
+      },
     },
-    pause: () => {
-      playing = false;
-      did.push("pause");
+    transport: {
+      get playing() {
+        return playing;
+      },
+      seek: (to) => Promise.resolve(void did.push(`seek ${to}`)),
+      visit: (event) => Promise.resolve(void did.push(`visit ${event}`)),
+      play: () => {
+        playing = true;
+        did.push("play");
+      },
+      pause: () => {
+        playing = false;
+        did.push("pause");
+      },
     },
-    toast: (text) => did.push(`toast ${text}`),
+    notifications: { toast: (text) => did.push(`toast ${text}`) },
   };
   let now = 0;
   const search = new BadRunSearch(lab, () => now);

@@ -9,13 +9,17 @@ import type {
   Told,
 } from "../wire/searching.ts";
 import type { Opening } from "./opening.ts";
-import type { Page } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import { asSentence, capitalized, errorText } from "./refusal.ts";
 import type { Run } from "./run.ts";
-import { SearchPool } from "./search-pool.ts";
 import { freshScript } from "./scripts.ts";
+import { SearchPool } from "./search-pool.ts";
 import { wordingFor } from "../wire/level.ts";
+import type { Queries } from "./queries.ts";
+import type { AppearanceSlice } from "./slices/appearance.ts";
+import type { NotificationActions } from "./slices/notifications.ts";
+import type { SessionSlice } from "./slices/session.ts";
+import type { Transport } from "./transport.ts";
 
 /** What is to be searched, as the learner has chosen it. Numbers are kept as they are written. */
 export interface SearchChoices {
@@ -75,18 +79,13 @@ const EMPTY: Searching = {
 
 /** What a search needs of the laboratory. */
 export interface Searched {
-  readonly page: StoreApi<Page>;
+  readonly page: StoreApi<AppearanceSlice & SessionSlice>;
   readonly live: StoreApi<Run>;
-  readonly playing: boolean;
   readonly searchers: { readonly cores: number; make(): WorkerLike };
-  record(): Promise<{ readonly text: string }>;
-  laneScript(id: number): Promise<string>;
-  open: Opening["open"];
-  seek(to: number): Promise<void>;
-  visit(event: number): Promise<void>;
-  play(): void;
-  pause(): void;
-  toast(text: string, tone?: "calm" | "wrong"): void;
+  readonly queries: Pick<Queries, "record" | "laneScript">;
+  readonly opening: Pick<Opening, "open">;
+  readonly transport: Pick<Transport, "playing" | "play" | "pause" | "seek" | "visit">;
+  readonly notifications: NotificationActions;
 }
 
 /** How many workers search on a machine that does so many things at once: one is left for the page. */
@@ -185,9 +184,9 @@ export class BadRunSearch {
     const { time } = this.lab.live.getState();
     try {
       const now = choices.from === "now";
-      if (now) this.lab.pause();
+      if (now) this.lab.transport.pause();
       const script = now
-        ? (await this.lab.record()).text
+        ? (await this.lab.queries.record()).text
         : freshScript(manifest.scenario, choices.seed, manifest, settings);
       this.#run(script, now ? time : 0, choices.seed);
     } catch (error) {
@@ -220,20 +219,20 @@ export class BadRunSearch {
     if (!this.showing) {
       // What stands there now is the learner's own, unless it was found by an earlier search.
       const kept = this.#occupied ? own : await this.#ownRun();
-      const refusal = await this.lab.open({ script: found.script, from: "start" });
-      if (refusal) return this.lab.toast(asSentence(refusal), "wrong");
+      const refusal = await this.lab.opening.open({ script: found.script, from: "start" });
+      if (refusal) return this.lab.notifications.toast(asSentence(refusal), "wrong");
       const { opened } = this.lab.page.getState();
       this.#shown = { opened, script: found.script, course: this.#course };
       this.state.setState({ own: kept });
     }
     if (to) {
-      this.lab.pause();
+      this.lab.transport.pause();
       // An event that has not been played yet cannot be visited.
-      if (this.lab.live.getState().end < to.at) await this.lab.seek(to.at);
-      return this.lab.visit(to.event);
+      if (this.lab.live.getState().end < to.at) await this.lab.transport.seek(to.at);
+      return this.lab.transport.visit(to.event);
     }
-    await this.lab.seek(0);
-    this.lab.play();
+    await this.lab.transport.seek(0);
+    this.lab.transport.play();
     this.#stopAt(found.at);
   }
 
@@ -262,10 +261,10 @@ export class BadRunSearch {
     const { own } = this.state.getState();
     if (!own) return;
     this.#shown = null;
-    const refusal = await this.lab.open({ script: own.script });
-    if (refusal) return this.lab.toast(asSentence(refusal), "wrong");
-    this.lab.pause();
-    await this.lab.seek(own.time);
+    const refusal = await this.lab.opening.open({ script: own.script });
+    if (refusal) return this.lab.notifications.toast(asSentence(refusal), "wrong");
+    this.lab.transport.pause();
+    await this.lab.transport.seek(own.time);
     this.state.setState({ own: null });
   }
 
@@ -281,20 +280,20 @@ export class BadRunSearch {
   async #ownRun(): Promise<Searching["own"]> {
     const { time, lanes } = this.lab.live.getState();
     const lane = lanes.find((each) => each.current)?.id;
-    return lane === undefined ? null : { script: await this.lab.laneScript(lane), time };
+    return lane === undefined ? null : { script: await this.lab.queries.laneScript(lane), time };
   }
 
   /** A run that breaks what nobody promised does not stop by itself: it is stopped where it breaks. */
   #stopAt(time: number): void {
     this.#quit?.();
     this.#quit = this.lab.live.subscribe((run) => {
-      if (this.showing && this.lab.playing && run.time < time) return;
+      if (this.showing && this.lab.transport.playing && run.time < time) return;
       this.#quit?.();
       this.#quit = null;
       // A broken promise has stopped it already.
-      if (run.alarm || !this.showing || run.time < time || !this.lab.playing) return;
-      this.lab.pause();
-      void this.lab.seek(time);
+      if (run.alarm || !this.showing || run.time < time || !this.lab.transport.playing) return;
+      this.lab.transport.pause();
+      void this.lab.transport.seek(time);
     });
   }
 
@@ -352,7 +351,7 @@ export class BadRunSearch {
     if (shortening && best && found.interventions >= best.interventions) return false;
     this.state.setState({ found });
     if (this.#watchers === 0)
-      this.lab.toast(
+      this.lab.notifications.toast(
         `Found a counterexample. ${found[wordingFor(this.lab.page.getState().level)]}`,
       );
     return true;

@@ -3,13 +3,36 @@ import { lessonOf } from "../catalog/lessons.ts";
 import type { Frame, Standing } from "../wire/frame.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import type { Reply, Request } from "../wire/sentences.ts";
-import type { Page } from "./page.ts";
 import { Playback } from "./playback.ts";
 import { openPort, type Port, type WorkerLike } from "./port.ts";
 import { refusalIn, type Refusal } from "./refusal.ts";
 import { emptyRun, fold, type Run } from "./run.ts";
+import type { ChallengeSlice } from "./slices/challenge.ts";
+import type { ExplanationsSlice } from "./slices/explanations.ts";
+import type { InterventionsSlice } from "./slices/interventions.ts";
+import type { NavigationSlice } from "./slices/navigation.ts";
+import type { NotificationsSlice } from "./slices/notifications.ts";
+import type { PanelsSlice } from "./slices/panels.ts";
+import type { PresenterSlice } from "./slices/presenter.ts";
+import type { SelectionSlice } from "./slices/selection.ts";
+import type { SessionSlice } from "./slices/session.ts";
+import type { ToolsSlice } from "./slices/tools.ts";
+import type { TransportSlice } from "./slices/transport.ts";
 import { nearestSpeed } from "./speed.ts";
 import type { Taps } from "./taps.ts";
+
+/** The slices that the simulation updates. Opening a run resets parts of most of them in one update. */
+type State = ChallengeSlice &
+  ExplanationsSlice &
+  InterventionsSlice &
+  NavigationSlice &
+  NotificationsSlice &
+  PanelsSlice &
+  PresenterSlice &
+  SelectionSlice &
+  SessionSlice &
+  ToolsSlice &
+  TransportSlice;
 
 /** Panels see the run this often while it plays, in wall ms. */
 const PANEL_INTERVAL = 200;
@@ -34,7 +57,7 @@ export class Simulation {
 
   /** @param now wall ms. */
   constructor(
-    private readonly page: StoreApi<Page>,
+    private readonly page: StoreApi<State>,
     private readonly makeWorker: () => WorkerLike,
     private readonly now: () => number,
     private readonly taps: Taps,
@@ -131,9 +154,9 @@ export class Simulation {
 }
 
 function afterOpening(
-  page: Page,
+  page: State,
   { manifest, seed, notice }: Extract<Reply, { readonly is: "opened" }>,
-): Partial<Page> {
+): Partial<State> {
   const otherLesson =
     page.manifest?.scenario !== manifest.scenario || page.manifest.recording !== manifest.recording;
   const nodes = (of: Manifest | null): string | undefined => of?.nodes.map(({ id }) => id).join();

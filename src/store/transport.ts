@@ -1,7 +1,8 @@
 import type { StoreApi } from "zustand/vanilla";
-import type { Controls } from "./controls.ts";
-import type { Page } from "./page.ts";
 import type { Simulation } from "./simulation.ts";
+import type { SelectionActions } from "./slices/selection.ts";
+import type { SessionSlice } from "./slices/session.ts";
+import type { TransportSlice } from "./slices/transport.ts";
 import { nearestSpeed, nextSpeed } from "./speed.ts";
 
 /** A part of the run that is played by itself. */
@@ -15,8 +16,8 @@ export type Transport = ReturnType<typeof createTransport>;
 /** Moves the playhead: plays, pauses, and goes to another moment. */
 export function createTransport(
   simulation: Simulation,
-  page: StoreApi<Page>,
-  { select }: Pick<Controls, "select">,
+  page: StoreApi<SessionSlice & TransportSlice>,
+  { select }: Pick<SelectionActions, "select">,
 ) {
   const { playback, live } = simulation;
   let seekTo: number | null = null;
@@ -66,6 +67,10 @@ export function createTransport(
     seek,
     /** Ends a long way through the run where it has got to. */
     stop: (): void => simulation.stop(),
+
+    get playing(): boolean {
+      return simulation.playing;
+    },
 
     /** Where the stretch that is being played ends; null while none is. */
     get end(): number | null {

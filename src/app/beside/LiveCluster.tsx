@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { LabContext, useLab, usePage } from "../../panels/lab-context.ts";
 import { Button } from "../../panels/parts/Button.tsx";
 import type { Lab } from "../../store/lab.ts";
-import type { Staged } from "../../store/page.ts";
+import type { Staged } from "../../store/slices/scene.ts";
 import { StageView } from "../StageView.tsx";
 import styles from "./LiveCluster.module.css";
 
@@ -44,12 +44,13 @@ export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
   }, [live, narrow, dark, reducedMotion]);
   useEffect(() => {
     const begin = async (): Promise<void> => {
-      if (live.page.getState().manifest === null) await live.open({ script: SCRIPT, quiet: true });
+      if (live.page.getState().manifest === null)
+        await live.opening.open({ script: SCRIPT, quiet: true });
       live.page.setState({ tool: "partition", speed: PACE });
-      live.play();
+      live.transport.play();
     };
     void begin();
-    return () => live.pause();
+    return () => live.transport.pause();
   }, [live]);
   return (
     <LabContext value={live}>
@@ -71,7 +72,7 @@ function Told({ live }: { readonly live: Lab }) {
     <p className={styles.told} role="status">
       {caption}{" "}
       {cut && (
-        <Button small onClick={() => void live.tryTo("heal")}>
+        <Button small onClick={() => void live.interventions.tryTo("heal")}>
           Heal the network
         </Button>
       )}

@@ -44,7 +44,7 @@ function OpenWhole() {
     if (!whole) return;
     event.preventDefault();
     whole.opener = null;
-    void lab
+    void lab.queries
       .link()
       .catch(() => linkTo(lesson, null))
       .then((hash) => whole.location.replace(location.href.replace(/#.*$/, "") + hash));

@@ -7,8 +7,8 @@ export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
   const lab = useLab();
   useEffect(() => {
     // A scene's beat that is interrupted goes to its end by itself, and must stay there.
-    const playing = lab.playing && lab.end === null;
-    lab.pause();
+    const playing = lab.transport.playing && lab.transport.end === null;
+    lab.transport.pause();
     const end = (event: Event): void => {
       event.preventDefault();
       event.stopPropagation();
@@ -20,7 +20,7 @@ export function Blackout({ onEnd }: { readonly onEnd: () => void }) {
     return () => {
       window.removeEventListener("keydown", end, true);
       window.removeEventListener("pointerdown", end, true);
-      if (playing) lab.play();
+      if (playing) lab.transport.play();
     };
   }, [lab, onEnd]);
   return (

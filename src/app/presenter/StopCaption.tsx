@@ -26,7 +26,10 @@ export function StopCaption() {
   const wording = useWording();
   const own = usePage((page) => page.captions[page.shown.time]);
   const left = usePage((page) => reasonToStop(page.shown, compared !== null));
-  const right = useStore((lab.companion ?? lab).live, (run) => compared && reasonToStop(run, true));
+  const right = useStore(
+    (lab.comparison.companion ?? lab).live,
+    (run) => compared && reasonToStop(run, true),
+  );
   const reasons = [
     ...(left ? [{ row: left, side: compared?.left }] : []),
     ...(right && right[wording] !== left?.[wording] ? [{ row: right, side: compared?.right }] : []),

@@ -43,9 +43,10 @@ export class Clicker {
   /** Plays to the next stop, or on if there is none. Pressed again on the way, it skips there. */
   next(): void {
     this.#press(async () => {
-      const skips = (this.#heading && this.lab.playing) || this.lab.page.getState().reducedMotion;
+      const skips =
+        (this.#heading && this.lab.transport.playing) || this.lab.page.getState().reducedMotion;
       if ((skips && (await this.#skip())) || !this.#watching) return;
-      this.lab.play();
+      this.lab.transport.play();
       this.#from = this.#time;
       this.#heading = true;
     });
@@ -60,7 +61,7 @@ export class Clicker {
   }
 
   get #runs(): readonly Run[] {
-    return [this.lab, this.lab.companion].flatMap((side) => side?.live.getState() ?? []);
+    return [this.lab, this.lab.comparison.companion].flatMap((side) => side?.live.getState() ?? []);
   }
 
   get #stops(): readonly number[] {
@@ -78,20 +79,20 @@ export class Clicker {
   async #goTo(time: number): Promise<void> {
     if (!this.#watching) return;
     this.#heading = false;
-    this.lab.pause();
-    await this.lab.seek(time);
-    await this.lab.companion?.follow(time);
+    this.lab.transport.pause();
+    await this.lab.transport.seek(time);
+    await this.lab.comparison.companion?.follow(time);
   }
 
   #holdAtStop(): void {
-    if (!this.lab.playing) return;
+    if (!this.lab.transport.playing) return;
     const from = (this.#from = Math.min(this.#from, this.#time));
     const stops = this.#heading
       ? this.#stops
       : this.#runs.flatMap(({ rows }) => rows.notable.filter(isViolation).map(({ time }) => time));
     const passed = stops.filter((stop) => stop > from && stop <= this.#time);
     if (passed.length === 0) return;
-    this.lab.pause();
+    this.lab.transport.pause();
     this.#press(() => this.#goTo(Math.min(...passed)));
   }
 

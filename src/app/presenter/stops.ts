@@ -1,4 +1,4 @@
-import type { Captions } from "../../store/presentation.ts";
+import type { Captions } from "../../store/slices/presenter.ts";
 import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../wire/frame.ts";
 

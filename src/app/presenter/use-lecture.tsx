@@ -11,7 +11,7 @@ import {
 import { useCallback, useEffect, useRef, useState } from "react";
 import { useLab, usePage } from "../../panels/lab-context.ts";
 import { Button } from "../../panels/parts/Button.tsx";
-import type { Overlay } from "../../store/page.ts";
+import type { Overlay } from "../../store/slices/overlays.ts";
 import { Blackout } from "./Blackout.tsx";
 import { usePresenterKeys, type KeyAct } from "./keys.ts";
 import { Spotlight } from "./Spotlight.tsx";
@@ -35,8 +35,8 @@ export function useLecture(keys: Readonly<Record<string, KeyAct | null>> = {}) {
   const litSince = useRef(0);
   const endBlack = useCallback(() => setBlack(false), []);
   const open = (overlay: Overlay | null) => (): void => {
-    lab.pause();
-    lab.setOverlay(overlay);
+    lab.transport.pause();
+    lab.overlays.setOverlay(overlay);
   };
   const controls: readonly (readonly [
     label: string,

@@ -35,7 +35,7 @@ export function SceneLayout({ place }: SceneLayoutProps) {
     const follow = (): void => {
       if (lab.page.getState().place !== place || reading.state.getState().id !== lesson) return;
       const hash = reading.link("lecturer");
-      if (hash !== lab.address) lab.replaceAddress(hash);
+      if (hash !== lab.opening.address) lab.opening.replaceAddress(hash);
     };
     const listening = [
       reading.state.subscribe(follow),

@@ -32,15 +32,15 @@ export function SceneStage() {
       lab,
       { live: lab.live, manifest: () => lab.page.getState().manifest },
       {
-        act: (text) => void lab.tryTo(text),
+        act: (text) => void lab.interventions.tryTo(text),
         select: (target) => press(lab, target, pressed),
-        point: (target) => lab.point(target),
+        point: (target) => lab.selection.point(target),
         // A paused beat or exercise continues only when the reader says so.
         hold() {
-          lab.pause();
+          lab.transport.pause();
           return () => undefined;
         },
-        menu: (target, at) => lab.openMenu(target, at),
+        menu: (target, at) => lab.selection.openMenu(target, at),
       },
     );
     const withdraw = lab.offerPicture(stage);
@@ -77,6 +77,6 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
   const [first, ...more] = acts;
   if (!first) lab.page.setState({ selected: target });
   // A link's first act concerns both directions.
-  else if (more.length === 0 || target.is === "link") void lab.tryTo(first.line);
-  else lab.openMenu(target, at);
+  else if (more.length === 0 || target.is === "link") void lab.interventions.tryTo(first.line);
+  else lab.selection.openMenu(target, at);
 }

@@ -25,7 +25,7 @@ export function Caption() {
             type="button"
             className={styles.time}
             title="Jump to event"
-            onClick={() => void lab.visit(caption.event)}
+            onClick={() => void lab.transport.visit(caption.event)}
           >
             {seconds(caption.time)}
           </button>
@@ -34,7 +34,11 @@ export function Caption() {
             <span className={styles.source}>{caption.source}</span>
           )}
           {!alone && (
-            <button type="button" className={styles.why} onClick={() => lab.askWhy(caption.event)}>
+            <button
+              type="button"
+              className={styles.why}
+              onClick={() => lab.explanations.askWhy(caption.event)}
+            >
               Why?
             </button>
           )}

@@ -51,7 +51,7 @@ export function AttemptCard() {
           aria-label="Exit challenge"
           onClick={() => {
             challenges.leave();
-            lab.setPanel("challenges");
+            lab.panels.setPanel("challenges");
           }}
         >
           <X aria-hidden="true" />
@@ -123,7 +123,7 @@ export function AttemptCard() {
           Show solution
         </Button>
         {!met && (
-          <Button look="plain" onClick={() => void lab.findOutWhy(rule)}>
+          <Button look="plain" onClick={() => void lab.interventions.findOutWhy(rule)}>
             <SearchCode aria-hidden="true" />
             Find a solution
           </Button>

@@ -19,7 +19,7 @@ export function Challenges() {
   const { rules, records, scenario } = manifest;
   const done = doneIn(list, scenario, "challenge");
   const begin = (rule: string, record: SearchRecord | undefined): void => {
-    if (!record) void lab.findOutWhy(rule);
+    if (!record) void lab.interventions.findOutWhy(rule);
     else void (record.actions.length > 0 ? challenges.begin(rule) : challenges.showRecord(rule));
   };
   return (

@@ -16,7 +16,7 @@ export function CompareButton() {
       aria-label={compared ? "Stop comparing" : "Compare two runs"}
       title={compared ? "Stop comparing" : "Compare this run with another one, side by side"}
       pressed={compared}
-      onClick={() => (compared ? lab.compare(null) : lab.setOverlay("compare"))}
+      onClick={() => (compared ? lab.comparison.compare(null) : lab.overlays.setOverlay("compare"))}
     >
       <Columns2 aria-hidden="true" />
       Compare

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { lessons } from "../../catalog/lessons.ts";
-import type { Compared } from "../../store/comparison.ts";
+import type { Compared } from "../../store/slices/comparison.ts";
 import { useLab, usePage, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Dialog } from "../parts/Dialog.tsx";
@@ -16,11 +16,11 @@ export function CompareDialog() {
   if (!manifest) return null;
   const choices = choicesOf(manifest, settings, lanes, lessons);
   const start = (compared: Compared): void => {
-    lab.compare(compared);
-    lab.setOverlay(null);
+    lab.comparison.compare(compared);
+    lab.overlays.setOverlay(null);
   };
   return (
-    <Dialog title="Compare two runs" onClose={() => lab.setOverlay(null)}>
+    <Dialog title="Compare two runs" onClose={() => lab.overlays.setOverlay(null)}>
       <div className={styles.form}>
         <p>
           A second run plays next to this one, with the same clock, seed, and script. Whatever you

@@ -1,7 +1,7 @@
 import { Check, X } from "lucide-react";
 import { useStore } from "zustand";
 import type { Companion } from "../../store/companion.ts";
-import type { Compared } from "../../store/comparison.ts";
+import type { Compared } from "../../store/slices/comparison.ts";
 import type { Run } from "../../store/run.ts";
 import { useRun } from "../lab-context.ts";
 import { MEASURES } from "../measures.ts";

@@ -1,4 +1,4 @@
-import type { Compared } from "../../store/comparison.ts";
+import type { Compared } from "../../store/slices/comparison.ts";
 import type { LessonCard } from "../../catalog/card.ts";
 import type { LaneFrame } from "../../wire/frame.ts";
 import type { Manifest } from "../../wire/manifest.ts";

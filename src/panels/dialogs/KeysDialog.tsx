@@ -75,7 +75,7 @@ export function KeysDialog() {
     key === undefined ? [] : [[key.toUpperCase(), label] as const],
   );
   return (
-    <Dialog title="Keyboard shortcuts" onClose={() => lab.setOverlay(null)}>
+    <Dialog title="Keyboard shortcuts" onClose={() => lab.overlays.setOverlay(null)}>
       {/* The list may be longer than the window: the arrows scroll it. */}
       <ScrollRegion label="All shortcuts" className={styles.scroll}>
         {!taught && <AnnouncementRate />}

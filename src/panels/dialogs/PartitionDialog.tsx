@@ -38,7 +38,7 @@ export function PartitionDialog() {
     ...letters.map((letter) => ({ value: letter, label: `Group ${letter}` })),
     { value: EVERY, label: "Connected to all" },
   ];
-  const close = (): void => lab.setOverlay(null);
+  const close = (): void => lab.overlays.setOverlay(null);
   return (
     <Dialog title="Partition the network" onClose={close}>
       <form
@@ -46,8 +46,8 @@ export function PartitionDialog() {
         onSubmit={(event) => {
           event.preventDefault();
           if (line === null) return;
-          void lab.tryTo(line);
-          lab.setTool("point");
+          void lab.interventions.tryTo(line);
+          lab.tools.setTool("point");
           close();
         }}
       >
@@ -136,8 +136,8 @@ function ReadyMade({ onDone }: { readonly onDone: () => void }) {
             small
             title={help}
             onClick={() => {
-              void lab.tryTo(overTcpIf(lab.page.getState().overTcp, script));
-              lab.setTool("point");
+              void lab.interventions.tryTo(overTcpIf(lab.page.getState().overTcp, script));
+              lab.tools.setTool("point");
               onDone();
             }}
           >

@@ -40,7 +40,7 @@ export function ShareDialog() {
   }, [lab]);
   useEffect(() => field.current?.select(), [share]);
   const address = share?.address ?? null;
-  const close = (): void => lab.setOverlay(null);
+  const close = (): void => lab.overlays.setOverlay(null);
   return (
     <Dialog title="Share this run" onClose={close}>
       <div className={styles.share}>
@@ -61,8 +61,8 @@ export function ShareDialog() {
               aria-label="Show as a QR code"
               title="Show as a QR code"
               onClick={() => {
-                lab.pause();
-                lab.setOverlay("join");
+                lab.transport.pause();
+                lab.overlays.setOverlay("join");
               }}
             >
               <QrCode aria-hidden="true" />

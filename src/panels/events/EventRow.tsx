@@ -30,14 +30,14 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
       data-future={props.future}
       data-selected={props.selected}
       data-pointed={props.pointed}
-      onPointerEnter={() => lab.point({ is: "event", id: row.id })}
-      onPointerLeave={() => lab.point(null)}
+      onPointerEnter={() => lab.selection.point({ is: "event", id: row.id })}
+      onPointerLeave={() => lab.selection.point(null)}
     >
       <button
         type="button"
         tabIndex={-1}
         className={styles.visit}
-        onClick={() => void lab.visit(row.id)}
+        onClick={() => void lab.transport.visit(row.id)}
       >
         <span className={styles.time}>{seconds(row.time)}</span>
         <span className={styles.node}>{row.node ?? "–"}</span>

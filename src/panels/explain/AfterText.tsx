@@ -17,7 +17,7 @@ export function AfterText({ lesson }: { readonly lesson: string }) {
     <nav aria-label="What’s next" className={styles.after}>
       <h2>What’s next?</h2>
       <div className={styles.acts}>
-        <Button onClick={() => lab.openPanel("challenges")}>Break it</Button>
+        <Button onClick={() => lab.panels.openPanel("challenges")}>Break it</Button>
       </div>
       {next && (
         <a href={linkTo(next.id, null)} className={styles.next}>

@@ -34,7 +34,7 @@ export function Guarantees() {
                   {verdict === "violated" && (
                     <>
                       {" · "}
-                      <button type="button" onClick={() => lab.explainPromise(id)}>
+                      <button type="button" onClick={() => lab.explanations.explainPromise(id)}>
                         Why?
                       </button>
                     </>

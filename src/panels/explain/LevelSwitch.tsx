@@ -26,7 +26,7 @@ export function LevelSwitch({ wide = false, onChange }: LevelSwitchProps) {
       choices={LEVELS.map((value) => ({ value, label: LEVEL_LABELS[value] }))}
       value={level}
       onChange={(next) => {
-        lab.setLevel(next);
+        lab.appearance.setLevel(next);
         onChange?.();
       }}
     />

@@ -25,7 +25,7 @@ export function MomentLink({ moment, plays = false, children }: MomentLinkProps)
     linkToMoment(lesson, moment, presets).then(
       (link) => !gone && setHref(link),
       (error: unknown) =>
-        lab.toast(error instanceof Error ? error.message : String(error), "wrong"),
+        lab.notifications.toast(error instanceof Error ? error.message : String(error), "wrong"),
     );
     return () => {
       gone = true;

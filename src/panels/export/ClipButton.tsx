@@ -19,13 +19,13 @@ export function ClipButton() {
   const formats = clipFormats();
   if (formats.length === 0) return null;
   const start = (format: ClipFormat): void => {
-    if (!lab.picture) return lab.toast("There’s no canvas to record.", "wrong");
+    if (!lab.picture) return lab.notifications.toast("There’s no canvas to record.", "wrong");
     const onEnd = (result: Blob | string): void => {
       setRecording(null);
-      if (typeof result === "string") return lab.toast(result, "wrong");
+      if (typeof result === "string") return lab.notifications.toast(result, "wrong");
       const name = nameOf(lab, format.toLowerCase());
       save(name, result);
-      lab.toast(`Saved as ${name}.`);
+      lab.notifications.toast(`Saved as ${name}.`);
     };
     setRecording(record(lab.picture, format, onEnd));
   };

@@ -43,8 +43,9 @@ export const EXPORTS: readonly Export[] = [
 /** Does it, and says how it went. */
 export function exportNow(lab: Lab, what: Export): void {
   what.run(lab).then(
-    () => lab.toast(`${what.label} saved.`),
-    (error: unknown) => lab.toast(error instanceof Error ? error.message : String(error), "wrong"),
+    () => lab.notifications.toast(`${what.label} saved.`),
+    (error: unknown) =>
+      lab.notifications.toast(error instanceof Error ? error.message : String(error), "wrong"),
   );
 }
 
@@ -56,7 +57,7 @@ export function nameOf(lab: Lab, extension: string): string {
 }
 
 async function saveTrace(lab: Lab, as: TraceFormat, extension: string): Promise<void> {
-  save(nameOf(lab, extension), await lab.exportRun(as));
+  save(nameOf(lab, extension), await lab.queries.exportRun(as));
 }
 
 async function saveSlide(lab: Lab, format: "png" | "svg"): Promise<void> {

@@ -9,14 +9,14 @@ const KINDS = ".netsplit,.txt,.jsonl,.json,.log,.md,.html,.eml,text/plain";
 export async function openFile(lab: Lab, file: File): Promise<void> {
   try {
     const { script, note } = await scriptIn(file);
-    const refusal = await lab.open({ script });
+    const refusal = await lab.opening.open({ script });
     if (refusal === null) {
-      lab.toast(`Opened ${file.name}.`);
+      lab.notifications.toast(`Opened ${file.name}.`);
       if (note !== null) lab.page.setState({ notice: note });
-    } else lab.toast(`Couldn’t open ${file.name}. ${asSentence(refusal)}`, "wrong");
+    } else lab.notifications.toast(`Couldn’t open ${file.name}. ${asSentence(refusal)}`, "wrong");
   } catch (error) {
     const why = error instanceof FileError ? error.message : "Couldn’t read this file.";
-    lab.toast(why, "wrong");
+    lab.notifications.toast(why, "wrong");
   }
 }
 

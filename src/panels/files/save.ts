@@ -4,10 +4,10 @@ import type { Lab } from "../../store/lab.ts";
 /** Saves the script of the run up to the playhead, and says under which name. */
 export async function saveScript(lab: Lab): Promise<void> {
   const { manifest, seed } = lab.page.getState();
-  if (!manifest) return lab.toast("No lesson is open.", "wrong");
+  if (!manifest) return lab.notifications.toast("No lesson is open.", "wrong");
   const name = scriptName(manifest.scenario, seed);
-  save(name, (await lab.record()).text);
-  lab.toast(`Saved as ${name}.`);
+  save(name, (await lab.queries.record()).text);
+  lab.notifications.toast(`Saved as ${name}.`);
 }
 
 /** Hands a text or a picture to the browser's own downloads. */

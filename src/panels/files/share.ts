@@ -11,10 +11,14 @@ export const shares = new WeakMap<Lab, Promise<Share>>();
 
 /** Copies a link to the run and opens the share dialog. Call it directly from a click or key handler, or Safari won't copy. */
 export function shareRun(lab: Lab): void {
-  const url = lab.link().then(urlOf);
-  const share = Promise.all([lab.record(), url.catch(() => null), copied(url, LINK_COPIED)]);
+  const url = lab.queries.link().then(urlOf);
+  const share = Promise.all([
+    lab.queries.record(),
+    url.catch(() => null),
+    copied(url, LINK_COPIED),
+  ]);
   // The dialog reports a failure once its code has loaded.
   share.catch(() => undefined);
   shares.set(lab, share);
-  lab.setOverlay("share");
+  lab.overlays.setOverlay("share");
 }

@@ -43,7 +43,7 @@ export function BesideHeader() {
           look="plain"
           aria-label={`Theme: ${themeName(theme)}`}
           title={`Theme: ${themeName(theme)}`}
-          onClick={() => lab.setTheme(nextTheme(theme))}
+          onClick={() => lab.appearance.setTheme(nextTheme(theme))}
         >
           <Theme aria-hidden="true" />
         </Button>

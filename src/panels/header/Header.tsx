@@ -74,9 +74,9 @@ function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void 
   if (opensElsewhere || lab.live.getState().undo.undo === null) return;
   event.preventDefault();
   const { hash } = event.currentTarget;
-  void lab
+  void lab.queries
     .link()
-    .then((run) => lab.replaceAddress(run))
+    .then((run) => lab.opening.replaceAddress(run))
     // A run that is too long for a link can't be kept.
     .catch(() => undefined)
     .then(() => location.assign(hash));
@@ -88,14 +88,18 @@ export function SiteButtons() {
   const installable = usePage((page) => page.installable);
   return (
     <>
-      <Button look="plain" aria-haspopup="dialog" onClick={() => lab.setOverlay("lessons")}>
+      <Button
+        look="plain"
+        aria-haspopup="dialog"
+        onClick={() => lab.overlays.setOverlay("lessons")}
+      >
         Lessons
       </Button>
       <Button
         look="plain"
         aria-haspopup="dialog"
         aria-label="Search or run a command…"
-        onClick={() => lab.setOverlay("palette")}
+        onClick={() => lab.overlays.setOverlay("palette")}
       >
         <Search aria-hidden="true" />
         <span className={styles.wide}>Search or run a command…</span>
@@ -126,7 +130,7 @@ export function ThemeButton() {
       look="plain"
       aria-label={label}
       title={label}
-      onClick={() => lab.setTheme(nextTheme(theme))}
+      onClick={() => lab.appearance.setTheme(nextTheme(theme))}
     >
       <Icon aria-hidden="true" />
     </Button>

@@ -9,8 +9,8 @@ import styles from "./LessonsDrawer.module.css";
 export function LessonsDrawer() {
   const lab = useLab();
   return (
-    <Dialog title="Lessons" from="side" onClose={() => lab.setOverlay(null)}>
-      <LessonsList onChoose={() => lab.setOverlay(null)} />
+    <Dialog title="Lessons" from="side" onClose={() => lab.overlays.setOverlay(null)}>
+      <LessonsList onChoose={() => lab.overlays.setOverlay(null)} />
     </Dialog>
   );
 }

@@ -1,4 +1,4 @@
-import type { Theme } from "../../store/page.ts";
+import type { Theme } from "../../store/slices/appearance.ts";
 
 export function nextTheme(theme: Theme): Theme {
   return theme === "auto" ? "light" : theme === "light" ? "dark" : "auto";

@@ -66,8 +66,9 @@ export function HoldList() {
   }, []);
 
   const act = (row: Deliverable, does: "deliver" | "drop" | "duplicate"): void => {
-    if (row.is === "message") void lab.tryTo(`${does} m${row.flight.id}`);
-    else if (does === "deliver") void lab.tryTo(`fire ${row.node} ${row.timer.label}`);
+    if (row.is === "message") void lab.interventions.tryTo(`${does} m${row.flight.id}`);
+    else if (does === "deliver")
+      void lab.interventions.tryTo(`fire ${row.node} ${row.timer.label}`);
   };
   const key = (event: KeyboardEvent, row: Deliverable, at: number): void => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key];
@@ -97,7 +98,7 @@ export function HoldList() {
         <Button
           small
           title={isHolding(run) ? "Resume automatic delivery (G)" : "Resume automatic delivery"}
-          onClick={() => void lab.tryTo("release all; release timers")}
+          onClick={() => void lab.interventions.tryTo("release all; release timers")}
         >
           Resume automatic delivery
         </Button>
@@ -135,7 +136,7 @@ interface RowProps {
 function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
   const lab = useLab();
   const point = (): void =>
-    lab.point(
+    lab.selection.point(
       row.is === "message" ? { is: "message", id: row.flight.id } : { is: "node", id: row.node },
     );
   const tabIndex = stop ? 0 : -1;
@@ -145,7 +146,11 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
     const label = timerName(row.timer.label);
     const when = waits ? `overdue ${brief(-due)}` : `due in ${brief(Math.max(0, due))}`;
     return (
-      <li data-waits={waits} onPointerEnter={point} onPointerLeave={() => lab.point(null)}>
+      <li
+        data-waits={waits}
+        onPointerEnter={point}
+        onPointerLeave={() => lab.selection.point(null)}
+      >
         <span className={styles.clock} aria-hidden="true" />
         <span className={styles.what}>
           {label}
@@ -162,7 +167,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
             onFocus();
             point();
           }}
-          onBlur={() => lab.point(null)}
+          onBlur={() => lab.selection.point(null)}
           onKeyDown={onKey}
           onClick={() => onAct("deliver")}
         >
@@ -175,7 +180,11 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
   const when = waits === "hand" ? `${brief(time - sent)} old` : `in ${brief(Math.max(0, due))}`;
   const name = `${view.label} from ${from} to ${to}, m${id}`;
   return (
-    <li data-waits={waits === "hand"} onPointerEnter={point} onPointerLeave={() => lab.point(null)}>
+    <li
+      data-waits={waits === "hand"}
+      onPointerEnter={point}
+      onPointerLeave={() => lab.selection.point(null)}
+    >
       <Mark tone={view.tone} glyph={view.glyph} />
       <span className={styles.what}>
         {view.label}
@@ -194,7 +203,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
           onFocus();
           point();
         }}
-        onBlur={() => lab.point(null)}
+        onBlur={() => lab.selection.point(null)}
         onKeyDown={onKey}
         onClick={() => onAct("deliver")}
       >

@@ -13,7 +13,7 @@ export function Acts({ name, acts }: { readonly name: string; readonly acts: rea
       {acts.map(({ kind, label, line, help }) => {
         const Icon = ACT_ICONS[kind];
         return (
-          <Button key={line} small title={help} onClick={() => void lab.tryTo(line)}>
+          <Button key={line} small title={help} onClick={() => void lab.interventions.tryTo(line)}>
             <Icon aria-hidden="true" />
             {label}
           </Button>

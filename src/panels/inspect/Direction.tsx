@@ -38,7 +38,7 @@ export function Latency({ from, to, label }: LatencyProps) {
       label={label}
       text={is.latency}
       hint="40ms..60ms"
-      onText={(text) => void lab.tryTo(`latency ${from}>${to} ${text}`)}
+      onText={(text) => void lab.interventions.tryTo(`latency ${from}>${to} ${text}`)}
       {...TIMES}
       value={toPower(delay.middle)}
       write={(power) => writeLatency({ ...delay, ...scaled(delay, fromPower(power)) })}
@@ -57,7 +57,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
   const is = run.network.conditions.find((each) => each.from === from && each.to === to);
   const latency = is?.delay ?? { middle: 0, jitter: 0, tail: false };
   const reset = is ? resetLines(is) : null;
-  const act = (line: string): void => void lab.tryTo(line);
+  const act = (line: string): void => void lab.interventions.tryTo(line);
   return (
     <section className={styles.direction} data-changed={reset !== null}>
       <h3>
@@ -77,7 +77,8 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
             hint="20ms"
             onText={(text) => {
               const jitter = readMoment(text.replace(/^[±+]/, ""));
-              if (jitter === null) lab.toast("Enter a duration, such as 20ms.", "wrong");
+              if (jitter === null)
+                lab.notifications.toast("Enter a duration, such as 20ms.", "wrong");
               else act(`latency ${link} ${writeLatency({ ...latency, jitter })}`);
             }}
             min={0}

@@ -20,11 +20,11 @@ export function EventInspector({ id }: { readonly id: number }) {
         {row[wording]} {row.source !== undefined && <small>{row.source}</small>}
       </p>
       <div className={styles.buttons}>
-        <Button small onClick={() => void lab.visit(id)}>
+        <Button small onClick={() => void lab.transport.visit(id)}>
           Jump to event
         </Button>
         {row.node !== null && (
-          <Button small onClick={() => lab.select({ is: "node", id: row.node ?? "" })}>
+          <Button small onClick={() => lab.selection.select({ is: "node", id: row.node ?? "" })}>
             {`Inspect ${row.node}`}
           </Button>
         )}

@@ -27,7 +27,7 @@ export function LieForm({ only }: LieFormProps) {
   if (!topic) return null;
   const lines = Object.entries(drafts).map((draft) => draft.join(" "));
   const send = async (): Promise<void> => {
-    if (lines.length > 0 && (await lab.tryTo(lines.join("; ")))) setDrafts({});
+    if (lines.length > 0 && (await lab.interventions.tryTo(lines.join("; ")))) setDrafts({});
   };
   return (
     <form

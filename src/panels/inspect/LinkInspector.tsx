@@ -41,17 +41,21 @@ export function LinkInspector({ from, to }: Ends) {
       ) : (
         <>
           <div className={styles.buttons}>
-            <Button small onClick={() => void lab.tryTo(`cut ${from}-${to}`)}>
+            <Button small onClick={() => void lab.interventions.tryTo(`cut ${from}-${to}`)}>
               <Scissors aria-hidden="true" />
               Cut link
             </Button>
             {stalls && (
-              <Button small title={STALL} onClick={() => void lab.tryTo(`stall ${from}-${to}`)}>
+              <Button
+                small
+                title={STALL}
+                onClick={() => void lab.interventions.tryTo(`stall ${from}-${to}`)}
+              >
                 <Timer aria-hidden="true" />
                 Stall link
               </Button>
             )}
-            <Button small onClick={() => void lab.tryTo(`heal ${from}-${to}`)}>
+            <Button small onClick={() => void lab.interventions.tryTo(`heal ${from}-${to}`)}>
               <Undo2 aria-hidden="true" />
               Heal link
             </Button>

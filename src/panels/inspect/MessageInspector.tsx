@@ -55,7 +55,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
             text={`${far}%`}
             hint="40%"
             onText={(text) =>
-              void lab.tryTo(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
+              void lab.interventions.tryTo(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
             }
             min={0}
             max={100}
@@ -71,7 +71,10 @@ export function MessageInspector({ id }: { readonly id: number }) {
       />
       {isInReach(flight) && (
         <div role="group" aria-label="Delay this message" className={styles.buttons}>
-          <Button small onClick={() => void lab.tryTo(`delay m${id} ${written(delay)}`)}>
+          <Button
+            small
+            onClick={() => void lab.interventions.tryTo(`delay m${id} ${written(delay)}`)}
+          >
             Delay by
           </Button>
           <select
@@ -99,7 +102,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </dl>
       </section>
       <div className={styles.buttons}>
-        <Button small onClick={() => lab.askWhy(flight.cause)}>
+        <Button small onClick={() => lab.explanations.askWhy(flight.cause)}>
           Show cause
         </Button>
       </div>
@@ -134,7 +137,7 @@ function Gone({ id }: { readonly id: number }) {
       <ol className={styles.story}>
         {about.map((row) => (
           <li key={row.id}>
-            <button type="button" onClick={() => void lab.visit(row.id)}>
+            <button type="button" onClick={() => void lab.transport.visit(row.id)}>
               <span className={styles.number}>{seconds(row.time)}</span>
               {row[wording] || row.label}
             </button>

@@ -27,7 +27,9 @@ export function ClockOffset({ node, label }: DialProps) {
       label={label}
       text={signed(off)}
       hint="+50ms"
-      onText={(text) => void lab.tryTo(`clock ${node.id} ${/^\d/.test(text) ? "+" : ""}${text}`)}
+      onText={(text) =>
+        void lab.interventions.tryTo(`clock ${node.id} ${/^\d/.test(text) ? "+" : ""}${text}`)
+      }
       {...OFFSET}
       value={Math.max(OFFSET.min, Math.min(OFFSET.max, off))}
       write={signed}
@@ -44,7 +46,7 @@ export function ClockSpeed({ node, label }: DialProps) {
       label={label}
       text={rated(rate)}
       hint="1.1"
-      onText={(text) => void lab.tryTo(`drift ${node.id} ${text}`)}
+      onText={(text) => void lab.interventions.tryTo(`drift ${node.id} ${text}`)}
       {...RATE}
       value={Math.max(RATE.min, Math.min(RATE.max, rate))}
       write={rated}

@@ -25,7 +25,10 @@ export function Overview() {
           const node = nodes.get(card.id);
           return (
             <li key={card.id}>
-              <button type="button" onClick={() => lab.select({ is: "node", id: card.id })}>
+              <button
+                type="button"
+                onClick={() => lab.selection.select({ is: "node", id: card.id })}
+              >
                 {node && (
                   <Mark
                     tone={node.status === "crashed" ? "crashed" : node.view.tone}

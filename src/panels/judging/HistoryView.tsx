@@ -43,7 +43,9 @@ export function HistoryView() {
               <span>Consistency model</span>
               <select
                 value={chosen.consistency}
-                onChange={(event) => lab.setQuestion(event.target.value as Consistency)}
+                onChange={(event) =>
+                  lab.explanations.setQuestion(event.target.value as Consistency)
+                }
               >
                 {lattice.map((each) => (
                   <option key={each.consistency} value={each.consistency}>
@@ -75,8 +77,8 @@ export function HistoryView() {
         onShow={(op) => {
           setShown(op.id);
           if (!op.time) return;
-          lab.pause();
-          void lab.seek(op.time.returned ?? op.time.called);
+          lab.transport.pause();
+          void lab.transport.seek(op.time.returned ?? op.time.called);
         }}
         cursor={({ from, to }) => <Cursor from={from} to={to} />}
       />

@@ -43,7 +43,7 @@ export function RunLattice() {
             lattice={lattice}
             chosen={chosen.consistency}
             running
-            onChoose={(next) => lab.setQuestion(next)}
+            onChoose={(next) => lab.explanations.setQuestion(next)}
           />
           <Answer
             of={chosen}
@@ -52,14 +52,14 @@ export function RunLattice() {
             running
             onShow={({ time }) => {
               if (!time) return;
-              lab.pause();
-              void lab.seek(time.returned ?? time.called);
+              lab.transport.pause();
+              void lab.transport.seek(time.returned ?? time.called);
             }}
           />
           <Button
             small
             className={styles.open ?? ""}
-            onClick={() => lab.showProof(chosen.consistency)}
+            onClick={() => lab.explanations.showProof(chosen.consistency)}
           >
             Show client history
           </Button>

@@ -17,7 +17,7 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
         className={styles.action ?? ""}
         aria-keyshortcuts="H"
         title="Heal every link and restart every crashed node (H)"
-        onClick={() => void lab.healAll()}
+        onClick={() => void lab.interventions.healAll()}
       >
         Heal all
       </Button>
@@ -41,7 +41,7 @@ export function UndoButton({ onlyWhenUseful = false }: { readonly onlyWhenUseful
       aria-label={undo === null ? "Undo" : `Undo ${undo}`}
       aria-keyshortcuts="Control+Z"
       title={undo === null ? "Undo (Ctrl Z)" : `Undo: ${undo} (Ctrl Z)`}
-      onClick={() => void lab.undo()}
+      onClick={() => void lab.interventions.undo()}
     >
       Undo
     </Button>
@@ -58,7 +58,7 @@ export function RedoButton() {
       aria-label={redo === null ? "Redo" : `Redo ${redo}`}
       aria-keyshortcuts="Control+Y"
       title={redo === null ? "Redo (Ctrl Y)" : `Redo: ${redo} (Ctrl Y)`}
-      onClick={() => void lab.redo()}
+      onClick={() => void lab.interventions.redo()}
     >
       <Redo2 aria-hidden="true" />
     </Button>
@@ -74,7 +74,7 @@ export function MoreToolsButton() {
     <Button
       className={styles.action ?? ""}
       aria-expanded={open}
-      onClick={() => lab.setMoreTools(!open)}
+      onClick={() => lab.panels.setMoreTools(!open)}
     >
       More tools
       <Chevron aria-hidden="true" />

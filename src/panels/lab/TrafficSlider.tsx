@@ -37,7 +37,7 @@ export function TrafficSlider() {
         aria-valuetext={label}
         onChange={({ target }) => {
           choose(target.valueAsNumber);
-          void lab.tryTo(stops[target.valueAsNumber]!.lines.join("; "));
+          void lab.interventions.tryTo(stops[target.valueAsNumber]!.lines.join("; "));
         }}
       />
     </label>

@@ -14,7 +14,7 @@ export function LanesButton() {
       aria-haspopup="dialog"
       aria-label={`Branches (${count})`}
       title="Switch, rename, compare, or delete branches"
-      onClick={() => lab.setOverlay("lanes")}
+      onClick={() => lab.overlays.setOverlay("lanes")}
     >
       <GitFork aria-hidden="true" />
       {count}

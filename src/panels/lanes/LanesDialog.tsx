@@ -17,7 +17,7 @@ export function LanesDialog() {
   const lanes = told.map((lane) => (lane.current ? { ...lane, end: played } : lane));
   const end = Math.max(1, ...lanes.map((lane) => lane.end));
   return (
-    <Dialog title="Branches" onClose={() => lab.setOverlay(null)}>
+    <Dialog title="Branches" onClose={() => lab.overlays.setOverlay(null)}>
       <div className={styles.lanes}>
         <p>
           When you rewind and do something different, you create a new branch. You can switch back
@@ -62,8 +62,8 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
             <Button
               small
               onClick={() => {
-                void lab.switchLane(lane.id);
-                lab.setOverlay(null);
+                void lab.lanes.switchLane(lane.id);
+                lab.overlays.setOverlay(null);
               }}
             >
               Switch to branch
@@ -71,12 +71,12 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
             <Button
               small
               onClick={() => {
-                lab.compare({
+                lab.comparison.compare({
                   beside: { lane: lane.id },
                   left: "this branch",
                   right: lane.label,
                 });
-                lab.setOverlay(null);
+                lab.overlays.setOverlay(null);
               }}
             >
               <Columns2 aria-hidden="true" />
@@ -87,7 +87,7 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
               look="plain"
               aria-label={`Delete branch: ${lane.label}`}
               title="Delete branch"
-              onClick={() => void lab.dropLane(lane.id)}
+              onClick={() => void lab.lanes.dropLane(lane.id)}
             >
               <Trash2 aria-hidden="true" />
             </Button>
@@ -103,7 +103,7 @@ function Name({ lane }: { readonly lane: LaneFrame }) {
   const lab = useLab();
   const [name, setName] = useState(lane.label);
   const save = (): void => {
-    if (name !== lane.label) void lab.nameLane(lane.id, name);
+    if (name !== lane.label) void lab.lanes.nameLane(lane.id, name);
   };
   return (
     <form

@@ -13,7 +13,7 @@ export function JoinDialog() {
   const { hash, error } = useLink("class");
   const address = addressOf(hash ?? "").replace(/^https?:\/\//, "");
   return (
-    <Dialog title="Open this on your phone" onClose={() => lab.setOverlay(null)}>
+    <Dialog title="Open this on your phone" onClose={() => lab.overlays.setOverlay(null)}>
       <div className={styles.join}>
         {error !== null && <p role="alert">{error}</p>}
         {hash !== null && <QrCode hash={hash} label="QR code for the current view" />}

@@ -25,7 +25,7 @@ export function PrepareDialog() {
   const { hash, error } = useLink("lecturer");
   const address = hash === null ? "" : addressOf(hash);
   const caption = ownCaption(lab);
-  const close = (): void => lab.setOverlay(null);
+  const close = (): void => lab.overlays.setOverlay(null);
   return (
     <Dialog title="Presentation settings" onClose={close}>
       <form

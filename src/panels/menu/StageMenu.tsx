@@ -1,7 +1,7 @@
 import { ScanSearch } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { actsOn } from "../../store/acts.ts";
-import type { Menu } from "../../store/page.ts";
+import type { Menu } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
 import { useLab, usePage } from "../lab-context.ts";
 import { ACT_ICONS } from "../parts/act-icons.ts";
@@ -40,7 +40,7 @@ function Open({ target, at }: Menu) {
   }, [at]);
   useEffect(() => {
     const away = (event: PointerEvent): void => {
-      if (!list.current?.contains(event.target as Node)) lab.closeMenu();
+      if (!list.current?.contains(event.target as Node)) lab.selection.closeMenu();
     };
     window.addEventListener("pointerdown", away, true);
     return () => window.removeEventListener("pointerdown", away, true);
@@ -56,7 +56,7 @@ function Open({ target, at }: Menu) {
       End: items.length - 1,
     }[event.key];
     if (next !== undefined) items[next % items.length]?.focus();
-    else if (event.key === "Escape" || event.key === "Tab") lab.closeMenu();
+    else if (event.key === "Escape" || event.key === "Tab") lab.selection.closeMenu();
     else if (event.key !== "Enter" && event.key !== " ") return;
     // Nothing of this is for the page's own keys.
     event.stopPropagation();
@@ -87,8 +87,8 @@ function Open({ target, at }: Menu) {
             tabIndex={-1}
             title={help}
             onClick={() => {
-              lab.closeMenu();
-              void lab.tryTo(line);
+              lab.selection.closeMenu();
+              void lab.interventions.tryTo(line);
             }}
           >
             <Icon aria-hidden="true" />
@@ -102,9 +102,9 @@ function Open({ target, at }: Menu) {
           role="menuitem"
           tabIndex={-1}
           onClick={() => {
-            lab.closeMenu();
-            if (inLesson) lab.select(target);
-            else lab.inspect(target);
+            lab.selection.closeMenu();
+            if (inLesson) lab.selection.select(target);
+            else lab.selection.inspect(target);
           }}
         >
           <ScanSearch aria-hidden="true" />

@@ -7,7 +7,7 @@ const PATIENCE = 5_000;
 /** Loads the page anew, a waiting version if there is one, and opens the present run again at the present moment. */
 export async function reloadIntoRun(lab: Lab): Promise<void> {
   // A simulation that answers no more must not keep the page from being loaded again.
-  const link = await lab.link("lecturer").catch(() => null);
+  const link = await lab.queries.link("lecturer").catch(() => null);
   const { place, embed, moreTools, panel, drawer, sheet } = lab.page.getState();
   const framed = embed ? `&embed=1&theme=${embed.theme}` : "";
   const hash = link !== null && place.is === "lesson" ? link + framed : location.hash;

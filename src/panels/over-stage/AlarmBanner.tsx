@@ -41,20 +41,24 @@ export function AlarmBanner() {
           <Button
             look="act"
             small
-            onClick={() => (broken ? lab.explainPromise(broken.id) : lab.askWhy(alarm.event))}
+            onClick={() =>
+              broken
+                ? lab.explanations.explainPromise(broken.id)
+                : lab.explanations.askWhy(alarm.event)
+            }
           >
             Why?
           </Button>
         )}
         {!alone && broken?.id === "linearizable" && (
-          <Button small onClick={() => lab.showProof("linearizable")}>
+          <Button small onClick={() => lab.explanations.showProof("linearizable")}>
             Show evidence
           </Button>
         )}
-        <Button small onClick={() => void lab.step(-1)}>
+        <Button small onClick={() => void lab.transport.step(-1)}>
           Rewind
         </Button>
-        <Button small onClick={() => lab.play()}>
+        <Button small onClick={() => lab.transport.play()}>
           Continue
         </Button>
       </div>

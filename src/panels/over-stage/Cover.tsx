@@ -47,7 +47,7 @@ export function Cover() {
       <div data-solid="true" className={styles.cover}>
         <p role="status">Playing the run up to {seconds(progress.to)}…</p>
         <progress aria-label="Played so far" value={progress.at} max={progress.to} />
-        <Button onClick={() => lab.stop()}>Stop</Button>
+        <Button onClick={() => lab.transport.stop()}>Stop</Button>
       </div>
     );
   }

@@ -12,7 +12,7 @@ export function Palette() {
   const run = usePage((page) => page.shown);
   const selected = usePage((page) => page.selected);
   const settings = useRun((now) => now.settings);
-  const close = (): void => lab.setOverlay(null);
+  const close = (): void => lab.overlays.setOverlay(null);
   const commands = found(
     [...commandsOf(lab, manifest, run, settings, selected), ...panelCommands(lab)],
     words,
@@ -30,7 +30,7 @@ export function Palette() {
         value={`run ${line}`}
         onSelect={() => {
           close();
-          void lab.tryTo(line);
+          void lab.interventions.tryTo(line);
         }}
       >
         <code>{line}</code>

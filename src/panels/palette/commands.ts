@@ -70,7 +70,7 @@ function runCommands(
       label: preset.label,
       ...(preset.key === undefined ? {} : { aside: preset.key.toUpperCase() }),
       keywords: [preset.help],
-      run: () => void lab.preset(preset.id),
+      run: () => void lab.interventions.preset(preset.id),
     })),
     ...chosenCommands(lab, manifest, run, selected),
     ...nodeCommands(lab, manifest, run),
@@ -80,7 +80,7 @@ function runCommands(
       label: "Heal all",
       aside: "H",
       keywords: ["restart"],
-      run: () => void lab.healAll(),
+      run: () => void lab.interventions.healAll(),
     },
     {
       ...act(
@@ -100,7 +100,7 @@ function runCommands(
       group: "Faults",
       label: "Partition the network…",
       keywords: ["split"],
-      run: () => lab.setOverlay("partition"),
+      run: () => lab.overlays.setOverlay("partition"),
     },
     ...settingCommands(lab, manifest, settings),
     ...learnCommands(lab, manifest),
@@ -121,7 +121,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
         group: "Learn",
         label: "Open this run in the lab",
         keywords: ["tools experiment"],
-        run: () => void lab.open({ laboratory: true }),
+        run: () => void lab.opening.open({ laboratory: true }),
       },
     ];
   return [
@@ -139,7 +139,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
       group: "Learn",
       label: "Challenges: break it yourself…",
       keywords: ["learn challenge exercise rule"],
-      run: () => lab.openPanel("challenges"),
+      run: () => lab.panels.openPanel("challenges"),
     },
   ];
 }
@@ -154,7 +154,7 @@ function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCo
       label: "Find a counterexample…",
       aside: "B",
       keywords: ["search violation why break guarantee failing run"],
-      run: () => lab.findBadRun(),
+      run: () => lab.explanations.findBadRun(),
     },
     ...manifest.rules.map((rule) => ({
       id: `why ${rule.id}`,
@@ -162,7 +162,7 @@ function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCo
       label: `See what breaks: ${rule.label}`,
       aside: `rule ${rule.id} off`,
       keywords: ["search violation rule", rule.id],
-      run: () => void lab.findOutWhy(rule.id),
+      run: () => void lab.interventions.findOutWhy(rule.id),
     })),
   ];
 }
@@ -176,7 +176,7 @@ function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
       group: "Runs",
       label: compared ? "Stop comparing" : "Compare two runs, side by side…",
       keywords: ["beside setting rule seed lesson future"],
-      run: () => (compared ? lab.compare(null) : lab.setOverlay("compare")),
+      run: () => (compared ? lab.comparison.compare(null) : lab.overlays.setOverlay("compare")),
     },
     ...(run.lanes.length < 2
       ? []
@@ -186,7 +186,7 @@ function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
             group: "Runs",
             label: `Branches (${run.lanes.length})…`,
             keywords: ["lanes branches fork name delete return"],
-            run: () => lab.setOverlay("lanes"),
+            run: () => lab.overlays.setOverlay("lanes"),
           },
         ]),
   ];
@@ -209,7 +209,7 @@ function act(lab: Lab, group: string, line: string, label = line): PaletteComman
     label,
     ...(label === line ? {} : { aside: line }),
     keywords: [],
-    run: () => void lab.tryTo(line),
+    run: () => void lab.interventions.tryTo(line),
   };
 }
 
@@ -258,7 +258,7 @@ function splitCommands(
     group: "Partition presets",
     label,
     keywords: [help, "partition split"],
-    run: () => void lab.tryTo(script),
+    run: () => void lab.interventions.tryTo(script),
   }));
 }
 
@@ -271,7 +271,7 @@ function troubleCommands(lab: Lab): readonly PaletteCommand[] {
       group: "Chaos mode",
       label: `Chaos mode: ${label}`,
       keywords: ["random faults"],
-      run: () => void lab.setTrouble(level),
+      run: () => void lab.interventions.setTrouble(level),
     }));
 }
 
@@ -287,10 +287,10 @@ function undoCommands(lab: Lab, { undo }: Run): readonly PaletteCommand[] {
   return [
     ...(undo.undo === null
       ? []
-      : [command("undo", `Undo: ${undo.undo}`, "Ctrl Z", () => void lab.undo())]),
+      : [command("undo", `Undo: ${undo.undo}`, "Ctrl Z", () => void lab.interventions.undo())]),
     ...(undo.redo === null
       ? []
-      : [command("redo", `Redo: ${undo.redo}`, "Ctrl Y", () => void lab.redo())]),
+      : [command("redo", `Redo: ${undo.redo}`, "Ctrl Y", () => void lab.interventions.redo())]),
   ];
 }
 
@@ -356,9 +356,9 @@ export function panelCommands(lab: Lab): readonly PaletteCommand[] {
   });
   return [
     ...panelsFor(manifest.recording !== undefined).map(({ id, label }) =>
-      command(id, label, () => lab.openPanel(id)),
+      command(id, label, () => lab.panels.openPanel(id)),
     ),
-    ...viewsFor(manifest).map(({ id, label }) => command(id, label, () => lab.openView(id))),
+    ...viewsFor(manifest).map(({ id, label }) => command(id, label, () => lab.panels.openView(id))),
   ];
 }
 
@@ -381,12 +381,12 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
     run,
   });
   return [
-    page("play", "Play or pause", "Space", () => lab.toggle()),
-    page("start", "Restart", "", () => void lab.seek(0)),
-    page("step back", "Step back", ",", () => void lab.step(-1)),
-    page("step forward", "Step forward", ".", () => void lab.step(1)),
-    page("slower", "Slower", "[", () => lab.changeSpeed(-1)),
-    page("faster", "Faster", "]", () => lab.changeSpeed(1)),
+    page("play", "Play or pause", "Space", () => lab.transport.toggle()),
+    page("start", "Restart", "", () => void lab.transport.seek(0)),
+    page("step back", "Step back", ",", () => void lab.transport.step(-1)),
+    page("step forward", "Step forward", ".", () => void lab.transport.step(1)),
+    page("slower", "Slower", "[", () => lab.transport.changeSpeed(-1)),
+    page("faster", "Faster", "]", () => lab.transport.changeSpeed(1)),
     page("share", "Share this run", "", () => shareRun(lab)),
     page("save", "Save the script of this run", "", () => void saveScript(lab)),
     page("open", "Open a script, recording, or trace…", "", () => chooseFile(lab)),
@@ -402,9 +402,9 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
     }),
     ...sheetCommand(lab, page),
     page("keys", "Keyboard shortcuts and screen reader settings", "?", () =>
-      lab.setOverlay("keys"),
+      lab.overlays.setOverlay("keys"),
     ),
-    page("lessons", "All lessons", "", () => lab.setOverlay("lessons")),
+    page("lessons", "All lessons", "", () => lab.overlays.setOverlay("lessons")),
     ...(lab.page.getState().installable
       ? [page("install", "Install app", "", () => void install(lab))]
       : []),

@@ -25,7 +25,7 @@ export function usePlots(): readonly Plot[] | null {
   const number = useRun((run) => run.number);
   const [plots, setPlots] = useState<readonly Plot[] | null>(null);
   useEffect(() => {
-    void lab.plots().then((answer) => {
+    void lab.queries.plots().then((answer) => {
       setPlots(answer);
     });
   }, [lab, number]);

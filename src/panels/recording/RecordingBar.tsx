@@ -22,12 +22,12 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
           <Button
             small
             pressed={compared}
-            onClick={() => lab.compare(compared ? null : BESIDE_TWIN)}
+            onClick={() => lab.comparison.compare(compared ? null : BESIDE_TWIN)}
           >
             <Columns2 aria-hidden="true" />
             Compare with simulation
           </Button>
-          <Button small onClick={() => void lab.openTwin()}>
+          <Button small onClick={() => void lab.interventions.openTwin()}>
             Open in the lab
           </Button>
         </>

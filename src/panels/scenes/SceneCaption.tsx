@@ -90,7 +90,7 @@ function TurnSteps() {
   const met = standing?.met != null;
   const failed = late && !met;
   useEffect(() => {
-    if (failed) lab.pause();
+    if (failed) lab.transport.pause();
   }, [failed, lab]);
   const acted = failed && reading.lastAction !== null;
   const told = met
@@ -140,7 +140,7 @@ function TurnSteps() {
             {acted ? "Rewind" : "Try again"}
           </button>
         ) : (
-          <button type="button" className={styles.next} onClick={() => lab.toggle()}>
+          <button type="button" className={styles.next} onClick={() => lab.transport.toggle()}>
             {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
             {playing ? "Pause" : "Play"}
           </button>

@@ -36,7 +36,7 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
         <button type="button" aria-keyshortcuts="F" className={styles.desk} onClick={onPresent}>
           Present
         </button>
-        <button type="button" onClick={() => void lab.open({ laboratory: true })}>
+        <button type="button" onClick={() => void lab.opening.open({ laboratory: true })}>
           Lab
         </button>
       </div>

@@ -129,7 +129,7 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Turn }) {
             key={id}
             guards
             on={rules[id] !== false}
-            onChange={(on) => void lab.tryTo(`rule ${id} ${on ? "on" : "off"}`)}
+            onChange={(on) => void lab.interventions.tryTo(`rule ${id} ${on ? "on" : "off"}`)}
           >
             {label}
           </Switch>
@@ -147,10 +147,10 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Turn }) {
         </Part>
       )}
       {tools.includes("heal") && (
-        <Button onClick={() => void lab.tryTo("heal")}>Heal all links</Button>
+        <Button onClick={() => void lab.interventions.tryTo("heal")}>Heal all links</Button>
       )}
       {(tools.includes("partition") || tools.includes("stall |")) && (
-        <Button onClick={() => lab.setOverlay("partition")}>Pick nodes…</Button>
+        <Button onClick={() => lab.overlays.setOverlay("partition")}>Pick nodes…</Button>
       )}
       {hints.length > 0 && <p>{hints.join(" ").replaceAll("Click", clickWord())}</p>}
       <Part>

@@ -60,7 +60,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
       <Why
         explanation={found.why}
         onShow={(fact) => {
-          lab.showStage();
+          lab.panels.showStage();
           void search.show(fact);
         }}
       />
@@ -68,7 +68,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
         <Button
           look="act"
           onClick={() => {
-            lab.showStage();
+            lab.panels.showStage();
             void search.show();
           }}
         >
@@ -117,7 +117,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
             sentence={step[wording]}
             current={i === now}
             onShow={() => {
-              lab.showStage();
+              lab.panels.showStage();
               void search.show(step);
             }}
           />

@@ -50,7 +50,7 @@ export function Settings() {
               small
               pressed={!kept}
               title={kept ? "Turn off" : "Turn on"}
-              onClick={() => void lab.tryTo(`rule ${rule.id} ${kept ? "off" : "on"}`)}
+              onClick={() => void lab.interventions.tryTo(`rule ${rule.id} ${kept ? "off" : "on"}`)}
             >
               {rule.label}
             </Button>

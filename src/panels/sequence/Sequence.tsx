@@ -32,9 +32,12 @@ export function Sequence() {
   };
   const copy = (): void => {
     navigator.clipboard.writeText(text).then(
-      () => lab.toast("Mermaid text copied."),
+      () => lab.notifications.toast("Mermaid text copied."),
       () =>
-        lab.toast("Your browser blocked copying. Select the text and copy it yourself.", "wrong"),
+        lab.notifications.toast(
+          "Your browser blocked copying. Select the text and copy it yourself.",
+          "wrong",
+        ),
     );
   };
   return (

@@ -28,10 +28,10 @@ export function ConeSentence({ counts }: { readonly counts: ConeCounts | null })
       </p>
       {counts && row && (
         <>
-          <Button small look="chip" onClick={() => lab.askWhy(row.id)}>
+          <Button small look="chip" onClick={() => lab.explanations.askWhy(row.id)}>
             Why?
           </Button>
-          <Button small look="chip" onClick={() => void lab.visit(row.id)}>
+          <Button small look="chip" onClick={() => void lab.transport.visit(row.id)}>
             Jump to event
           </Button>
         </>

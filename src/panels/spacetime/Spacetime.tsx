@@ -57,7 +57,7 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
     const svg = await diagram.current.svg();
     const { svgFile } = await import("../export/svg-file.ts");
     save(nameOf(lab, "space-time.svg"), svgFile(svg));
-    lab.toast("Space-time diagram saved.");
+    lab.notifications.toast("Space-time diagram saved.");
   };
   return (
     <div className={styles.spacetime}>

@@ -106,16 +106,16 @@ function NodeRow({ row, table }: { readonly row: Row; readonly table: Table }) {
       data-pointed={pointed}
       data-selected={selected}
       data-status={node.status}
-      onPointerEnter={() => lab.point(target)}
-      onPointerLeave={() => lab.point(null)}
+      onPointerEnter={() => lab.selection.point(target)}
+      onPointerLeave={() => lab.selection.point(null)}
     >
       <th scope="row">
         <button
           type="button"
           aria-pressed={selected}
-          onClick={() => lab.select(target)}
-          onFocus={() => lab.point(target)}
-          onBlur={() => lab.point(null)}
+          onClick={() => lab.selection.select(target)}
+          onFocus={() => lab.selection.point(target)}
+          onBlur={() => lab.selection.point(null)}
         >
           {node.id}
         </button>

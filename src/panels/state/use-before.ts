@@ -17,7 +17,7 @@ export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
   useEffect(() => {
     if (!still) return;
     let wanted = true;
-    void lab.before().then((nodes) => {
+    void lab.queries.before().then((nodes) => {
       if (wanted) setFound({ hash, nodes: new Map(nodes.map((node) => [node.id, node])) });
     });
     return () => {

@@ -36,7 +36,7 @@ export function Statechart() {
           <span>State machine for</span>
           <select
             value={card.id}
-            onChange={(event) => lab.select({ is: "node", id: event.target.value })}
+            onChange={(event) => lab.selection.select({ is: "node", id: event.target.value })}
           >
             {drawn.map((each) => (
               <option key={each.id}>{each.id}</option>
@@ -50,7 +50,7 @@ export function Statechart() {
         <Button
           small
           onClick={() => {
-            lab.pause();
+            lab.transport.pause();
             setTrying(true);
           }}
         >
@@ -115,7 +115,7 @@ function LastTransition({ node }: { readonly node: string }) {
   );
   if (!last) return null;
   return (
-    <button type="button" className={styles.last} onClick={() => void lab.visit(last.id)}>
+    <button type="button" className={styles.last} onClick={() => void lab.transport.visit(last.id)}>
       {`last change at ${seconds(last.time)}: ${last[wording] || last.label}`}
     </button>
   );

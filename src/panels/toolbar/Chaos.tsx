@@ -13,9 +13,9 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
   const ill = useRun((run) => makeWell(run) !== null);
   const mend = (): void => {
     const lines = makeWell(lab.live.getState());
-    if (trouble > 0) void lab.setTrouble(0);
-    if (lines === null) lab.toast("No active faults");
-    else void lab.tryTo(lines);
+    if (trouble > 0) void lab.interventions.setTrouble(0);
+    if (lines === null) lab.notifications.toast("No active faults");
+    else void lab.interventions.tryTo(lines);
     onDone();
   };
   return (
@@ -28,7 +28,7 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
         value={String(trouble)}
         onChange={(value) => {
           const found = levels().find(({ level }) => String(level) === value);
-          if (found) void lab.setTrouble(found.level);
+          if (found) void lab.interventions.setTrouble(found.level);
         }}
       />
       <p className={styles.help}>

@@ -28,7 +28,7 @@ function CanvasOptions({ onDone }: { readonly onDone: () => void }) {
   const divide = usePage((page) => page.divide);
   const isCutting = usePage((page) => page.tool === "cut");
   const showCanvas = (): void => {
-    lab.showStage();
+    lab.panels.showStage();
     onDone();
   };
   return (
@@ -38,13 +38,13 @@ function CanvasOptions({ onDone }: { readonly onDone: () => void }) {
         on={holding}
         onChange={() => {
           showCanvas();
-          void lab.tryTo(holdOrRelease(lab.live.getState()));
+          void lab.interventions.tryTo(holdOrRelease(lab.live.getState()));
         }}
       >
         Manual delivery
       </Switch>
       <OverTcp />
-      <Switch on={divide} onChange={(on) => lab.setDivide(on)}>
+      <Switch on={divide} onChange={(on) => lab.tools.setDivide(on)}>
         Each line adds another partition
       </Switch>
       <Button
@@ -52,7 +52,7 @@ function CanvasOptions({ onDone }: { readonly onDone: () => void }) {
         pressed={isCutting}
         onClick={() => {
           showCanvas();
-          lab.setTool(isCutting ? "point" : "cut");
+          lab.tools.setTool(isCutting ? "point" : "cut");
         }}
       >
         <Scissors aria-hidden="true" />

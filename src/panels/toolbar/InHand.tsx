@@ -12,7 +12,7 @@ export function InHand() {
     <div role="group" aria-label="Cut links" className={styles.bar}>
       <p>Click a link to cut it, or near one end to cut one direction. Drag to cut several.</p>
       <OverTcp />
-      <Button small onClick={() => lab.setTool("point")}>
+      <Button small onClick={() => lab.tools.setTool("point")}>
         Done
       </Button>
     </div>

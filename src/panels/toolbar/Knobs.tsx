@@ -27,7 +27,7 @@ export function Knobs({ knobs, roomy }: KnobsProps) {
 function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boolean }) {
   const lab = useLab();
   const now = useRun((run) => run.settings.knobs[knob.id]) ?? knob.values[0]?.value ?? "";
-  const set = (value: string): void => void lab.tryTo(`set ${knob.id} ${value}`);
+  const set = (value: string): void => void lab.interventions.tryTo(`set ${knob.id} ${value}`);
   const choice = knob.values.find((each) => each.value === now);
   const help = choice?.help ?? knob.help;
   const isSwitch = knob.values.length === 2 && knob.values.every((v) => /^(on|off)$/.test(v.value));

@@ -8,7 +8,7 @@ export function OverTcp() {
   const overTcp = usePage((page) => page.overTcp);
   if (!offered) return null;
   return (
-    <Switch on={overTcp} onChange={(on) => lab.setOverTcp(on)}>
+    <Switch on={overTcp} onChange={(on) => lab.tools.setOverTcp(on)}>
       TCP mode (delay instead of drop)
     </Switch>
   );

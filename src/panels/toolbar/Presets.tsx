@@ -45,8 +45,8 @@ function List({
             small
             shortcut={preset.key?.toUpperCase()}
             onClick={() => {
-              lab.showStage();
-              void lab.preset(preset.id);
+              lab.panels.showStage();
+              void lab.interventions.preset(preset.id);
               onDone();
             }}
           >

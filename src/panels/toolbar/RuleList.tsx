@@ -16,7 +16,7 @@ export function RuleList() {
           <Switch
             guards
             on={settings[rule.id] !== false}
-            onChange={(on) => void lab.tryTo(`rule ${rule.id} ${on ? "on" : "off"}`)}
+            onChange={(on) => void lab.interventions.tryTo(`rule ${rule.id} ${on ? "on" : "off"}`)}
           >
             {rule.label}
           </Switch>
@@ -25,7 +25,7 @@ export function RuleList() {
             small
             aria-label={`See what breaks: ${rule.label}`}
             title="Turns off only this rule and searches for a counterexample"
-            onClick={() => void lab.findOutWhy(rule.id)}
+            onClick={() => void lab.interventions.findOutWhy(rule.id)}
           >
             See what breaks
           </Button>

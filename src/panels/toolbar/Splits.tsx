@@ -21,8 +21,8 @@ export function Splits({ onDone }: { readonly onDone: () => void }) {
             small
             title={help}
             onClick={() => {
-              lab.showStage();
-              void lab.tryTo(script);
+              lab.panels.showStage();
+              void lab.interventions.tryTo(script);
               onDone();
             }}
           >
@@ -33,8 +33,8 @@ export function Splits({ onDone }: { readonly onDone: () => void }) {
           small
           onClick={() => {
             onDone();
-            lab.showStage();
-            lab.setOverlay("partition");
+            lab.panels.showStage();
+            lab.overlays.setOverlay("partition");
           }}
         >
           Pick nodes…

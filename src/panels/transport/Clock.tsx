@@ -14,7 +14,7 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     let written = 0;
     const follow = ({ time }: { readonly time: number }): void => {
       const now = performance.now();
-      if (lab.playing && now - written < PACE) return;
+      if (lab.transport.playing && now - written < PACE) return;
       written = now;
       write(time);
     };
@@ -28,7 +28,7 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     const frames = lab.live.subscribe(follow);
     // A reader who stops the run wants to know exactly where.
     const stops = lab.playback.store.subscribe(() => {
-      if (!lab.playing) write(lab.live.getState().time);
+      if (!lab.transport.playing) write(lab.live.getState().time);
     });
     return () => {
       frames();

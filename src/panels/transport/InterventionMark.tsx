@@ -83,7 +83,9 @@ export function InterventionMark({ group, left, isButton }: Props) {
       style={{ left }}
       aria-label={`${texts.join("; ")}, at ${seconds(group.at)}`}
       title={`${seconds(group.at)}\n${texts.join("\n")}`}
-      onClick={() => void (last.event === null ? lab.seek(last.at) : lab.visit(last.event))}
+      onClick={() =>
+        void (last.event === null ? lab.transport.seek(last.at) : lab.transport.visit(last.event))
+      }
     >
       {face}
     </button>

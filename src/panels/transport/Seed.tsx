@@ -13,8 +13,8 @@ export function Seed() {
     const next = Number(draft);
     setDraft(null);
     if (draft === null || draft === "" || next === seed) return;
-    if (Number.isSafeInteger(next) && next >= 0) void lab.open({ seed: next });
-    else lab.toast("A seed must be a whole number, 0 or greater.", "wrong");
+    if (Number.isSafeInteger(next) && next >= 0) void lab.opening.open({ seed: next });
+    else lab.notifications.toast("A seed must be a whole number, 0 or greater.", "wrong");
   };
   return (
     <form
@@ -40,7 +40,7 @@ export function Seed() {
         small
         aria-label="New seed"
         title="New seed (restarts the simulation)"
-        onClick={() => void lab.open({ seed: randomSeed(seed) })}
+        onClick={() => void lab.opening.open({ seed: randomSeed(seed) })}
       >
         <Dices aria-hidden="true" />
       </Button>

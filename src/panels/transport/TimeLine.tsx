@@ -39,7 +39,7 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
     const place = (run: { readonly time: number }): void => {
       const now = Math.min(1, run.time / span);
       // Every change costs a paint, also one that is too small to be seen.
-      if (lab.playing && Math.abs(now - placed) < least) return;
+      if (lab.transport.playing && Math.abs(now - placed) < least) return;
       placed = now;
       if (head.current) head.current.style.transform = `translateX(${now * 100}%)`;
       if (played.current) played.current.style.transform = `scaleX(${now})`;
@@ -98,10 +98,10 @@ function Lane({ lane, span }: { readonly lane: LeftBehind; readonly span: number
         data-words={words}
         style={words === "before" ? { right: `${100 - end}%` } : { left: `${from}%` }}
         title={`Switch to branch (${seconds(lane.from)} to ${seconds(lane.end)})`}
-        onClick={() => void lab.switchLane(lane.id)}
+        onClick={() => void lab.lanes.switchLane(lane.id)}
         onContextMenu={(event) => {
           event.preventDefault();
-          lab.setOverlay("lanes");
+          lab.overlays.setOverlay("lanes");
         }}
       >
         <span className={styles.dashes} style={{ width: `max(24px, ${end - from}cqw)` }} />
@@ -130,15 +130,16 @@ function useSlider(span: number) {
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
-      wasPlaying.current = lab.playing;
-      lab.pause();
-      void lab.seek(moment(event));
+      wasPlaying.current = lab.transport.playing;
+      lab.transport.pause();
+      void lab.transport.seek(moment(event));
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
-      if (event.currentTarget.hasPointerCapture(event.pointerId)) void lab.seek(moment(event));
+      if (event.currentTarget.hasPointerCapture(event.pointerId))
+        void lab.transport.seek(moment(event));
     },
     onPointerUp() {
-      if (wasPlaying.current) lab.play();
+      if (wasPlaying.current) lab.transport.play();
       wasPlaying.current = false;
     },
     onKeyDown(event: KeyboardEvent) {
@@ -147,7 +148,7 @@ function useSlider(span: number) {
       const to = event.key === "Home" ? 0 : event.key === "End" ? end : by && time + by;
       if (to === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       event.preventDefault();
-      void lab.seek(to);
+      void lab.transport.seek(to);
     },
   };
 }

@@ -46,7 +46,7 @@ function PlayButton() {
       aria-label={playing ? "Pause" : "Play"}
       aria-keyshortcuts="Space"
       title={playing ? "Pause (Space)" : "Play (Space)"}
-      onClick={() => lab.toggle()}
+      onClick={() => lab.transport.toggle()}
     >
       {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
     </button>
@@ -57,9 +57,9 @@ export function StepButtons() {
   const lab = useLab();
   const ready = useIsReady();
   const buttons = [
-    { label: "Restart", icon: RotateCcw, key: undefined, run: () => lab.seek(0) },
-    { label: "Step back", icon: StepBack, key: ",", run: () => lab.step(-1) },
-    { label: "Step forward", icon: StepForward, key: ".", run: () => lab.step(1) },
+    { label: "Restart", icon: RotateCcw, key: undefined, run: () => lab.transport.seek(0) },
+    { label: "Step back", icon: StepBack, key: ",", run: () => lab.transport.step(-1) },
+    { label: "Step forward", icon: StepForward, key: ".", run: () => lab.transport.step(1) },
   ];
   return (
     <div className={styles.steps}>
@@ -89,7 +89,7 @@ function Speed() {
       className={styles.speed}
       choices={SPEEDS.map((choice) => ({ value: String(choice), label: speedText(choice) }))}
       value={String(nearestSpeed(speed))}
-      onChange={(next) => lab.setSpeed(Number(next))}
+      onChange={(next) => lab.transport.setSpeed(Number(next))}
     />
   );
 }

@@ -85,14 +85,14 @@ function Verdict({ promise, verdict }: VerdictProps) {
                 key={event}
                 small
                 title={row?.[wording] ?? "Show this event"}
-                onClick={() => void lab.visit(event)}
+                onClick={() => void lab.transport.visit(event)}
               >
                 {row ? `Show ${row.label} · ${seconds(row.time)}` : `Show event ${event}`}
               </Button>
             );
           })}
           {finding.verdict === "violated" && (
-            <Button small look="plain" onClick={() => lab.explainPromise(promise.id)}>
+            <Button small look="plain" onClick={() => lab.explanations.explainPromise(promise.id)}>
               Why?
             </Button>
           )}

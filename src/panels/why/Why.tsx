@@ -20,10 +20,10 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
   const [main, ...others] = causes;
   const watch = async ({ script }: TellableCause): Promise<void> => {
     const from = Math.max(0, (facts[0]?.at ?? 0) - BEFORE);
-    if (await lab.open({ script, from: "start" })) return;
+    if (await lab.opening.open({ script, from: "start" })) return;
     onDone?.();
-    await lab.seek(from);
-    lab.play();
+    await lab.transport.seek(from);
+    lab.transport.play();
   };
   return (
     <div className={styles.why}>

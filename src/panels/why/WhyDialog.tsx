@@ -16,7 +16,7 @@ export function WhyDialog() {
   const explained = usePage((page) => page.explained);
   const [broken] = useState(() => run.verdicts.find(({ id }) => id === explained));
   const [asked] = useState(() => (broken ? explainBreak(lab, broken.id) : null));
-  const close = (): void => lab.setOverlay(null);
+  const close = (): void => lab.overlays.setOverlay(null);
   const last =
     brokenPromise(run)?.id === explained ? run.alarm?.event : broken?.finding.events?.at(-1);
   const title = promises.find(({ id }) => id === broken?.id)?.title ?? "the guarantee";
@@ -28,7 +28,7 @@ export function WhyDialog() {
           asked={asked}
           onShow={(fact) => {
             close();
-            void lab.visit(fact.event);
+            void lab.transport.visit(fact.event);
           }}
           onDone={close}
         />
@@ -39,7 +39,7 @@ export function WhyDialog() {
             look="plain"
             onClick={() => {
               close();
-              lab.askWhy(last);
+              lab.explanations.askWhy(last);
             }}
           >
             Show causal chain

@@ -1,5 +1,5 @@
 /** Figures that every lesson has, made of what the page knows of any run: no protocol has to say anything for them. */
-import type { Staged } from "../../../store/page.ts";
+import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { Figure, Table, TimeLines } from "../../../wire/frame.ts";
 import type { Manifest } from "../../../wire/manifest.ts";

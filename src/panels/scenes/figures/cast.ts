@@ -1,5 +1,5 @@
 /** What figures of any run are made of. */
-import type { Staged } from "../../../store/page.ts";
+import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { TraceRow } from "../../../wire/frame.ts";
 

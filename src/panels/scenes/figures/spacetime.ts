@@ -1,6 +1,6 @@
 /** Any run as a space–time diagram, made of its trace: who sent what to whom, and what stands at each event. */
 import type { Light } from "../../../catalog/lesson-scenes.ts";
-import type { Staged } from "../../../store/page.ts";
+import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { Spacetime, TraceRow } from "../../../wire/frame.ts";
 import type { Manifest } from "../../../wire/manifest.ts";

@@ -1,0 +1,34 @@
+import type { StoreApi } from "zustand/vanilla";
+
+/** A message that disappears by itself. */
+export interface Toast {
+  readonly id: number;
+  readonly text: string;
+  readonly tone: "calm" | "wrong";
+}
+
+/** Messages to the user. */
+export interface NotificationsSlice {
+  readonly toast: Toast | null;
+  /** A warning that stays until the user closes it, such as for a damaged link or a replay that differs. */
+  readonly notice: string | null;
+  /** The error message for something that failed to load and has no place of its own to report it. */
+  readonly missing: string | null;
+}
+
+export function initialNotifications(): NotificationsSlice {
+  return { toast: null, notice: null, missing: null };
+}
+
+export type NotificationActions = ReturnType<typeof createNotificationActions>;
+
+export function createNotificationActions(page: StoreApi<NotificationsSlice>) {
+  let lastId = 0;
+  return {
+    /** Shows a message that disappears by itself. */
+    toast(text: string, tone: Toast["tone"] = "calm"): void {
+      lastId += 1;
+      page.setState({ toast: { id: lastId, text, tone } });
+    },
+  };
+}

@@ -1,0 +1,78 @@
+import type { StoreApi } from "zustand/vanilla";
+import { remember, remembered } from "../preferences.ts";
+
+/** The panels under “More tools”. */
+export type Panel = "faults" | "settings" | "inspect" | "verdicts" | "challenges" | "search";
+export type DrawerTab =
+  | "dashboard"
+  | "spacetime"
+  | "events"
+  | "state"
+  | "chart"
+  | "sequence"
+  | "history"
+  | "plots";
+/** What a phone shows in a sheet: a panel, the drawer's views, or the pending messages. */
+export type Sheet = Panel | "views" | "hold";
+
+/** Which of the panels around the canvas are open. */
+export interface PanelsSlice {
+  /** Whether the lab shows all of its tools, or only its first screen. */
+  readonly moreTools: boolean;
+  /** The panel beside the canvas. If this is null, the first panel shows while “More tools” is open, and none otherwise. */
+  readonly panel: Panel | null;
+  readonly drawer: DrawerTab;
+  readonly drawerOpen: boolean;
+  readonly sheet: Sheet | null;
+}
+
+export function initialPanels(): PanelsSlice {
+  return {
+    moreTools: remembered("tools", ["open", "closed"], "closed") === "open",
+    panel: null,
+    drawer: "dashboard",
+    drawerOpen: remembered("drawer", ["open", "closed"], "closed") === "open",
+    sheet: null,
+  };
+}
+
+/** Returns whether a wide screen shows the column of panels beside the canvas. */
+export function showsToolColumn({ moreTools, panel }: PanelsSlice): boolean {
+  return moreTools || panel !== null;
+}
+
+export type PanelActions = ReturnType<typeof createPanelActions>;
+
+export function createPanelActions(page: StoreApi<PanelsSlice>) {
+  return {
+    /** Opens a panel beside the canvas or, on a phone, in a sheet. */
+    openPanel(panel: Panel): void {
+      page.setState({ panel, sheet: panel });
+    },
+
+    /** Chooses the panel beside the canvas without opening a sheet on a phone. */
+    setPanel(panel: Panel | null): void {
+      page.setState({ panel });
+    },
+
+    /** Opens one of the drawer's views, and “More tools” around it. */
+    openView(drawer: DrawerTab): void {
+      page.setState({ drawer, drawerOpen: true, moreTools: true, sheet: "views" });
+    },
+
+    setMoreTools(open: boolean): void {
+      remember("tools", open ? "open" : "closed");
+      page.setState({ moreTools: open, ...(!open && { panel: null }) });
+    },
+
+    setDrawerOpen(open: boolean): void {
+      remember("drawer", open ? "open" : "closed");
+      page.setState({ drawerOpen: open });
+    },
+
+    /** Closes the sheet on a phone, so that the user can see the effect of an action on the canvas. */
+    showStage(): void {
+      page.setState({ sheet: null });
+    },
+  };
+}
