@@ -2,6 +2,7 @@ import { useEffect, useId, useLayoutEffect, useRef, useState, type ReactNode } f
 import { glossary, type Term } from "../../catalog/glossary/glossary.ts";
 import { linkToTerm } from "../../store/address.ts";
 import { useWording } from "../lab-context.ts";
+import { positionPopover } from "../parts/position-popover.ts";
 import styles from "./TermLink.module.css";
 
 /** How long the mouse must hover before the popover opens, and be away before it closes, in ms. */
@@ -54,8 +55,9 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
 
   useLayoutEffect(() => {
     const element = bubble.current;
-    if (!open || !element) return;
+    if (!open || !element || !anchor.current) return;
     element.showPopover();
+    const stopPositioning = positionPopover(element, anchor.current);
     const close = (): void => now(false);
     const onKey = (event: KeyboardEvent): void => {
       if (event.key !== "Escape") return;
@@ -69,25 +71,15 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       if (target instanceof Node && !element.contains(target) && !anchor.current?.contains(target))
         close();
     };
-    // The popover follows the term when the text scrolls, which focusing the term can cause.
-    const onScroll = (): void => {
-      if (anchor.current) place(element, anchor.current);
-    };
     window.addEventListener("keydown", onKey, true);
     window.addEventListener("pointerdown", onPress, true);
-    window.addEventListener("scroll", onScroll, true);
     return () => {
+      stopPositioning();
       window.removeEventListener("keydown", onKey, true);
       window.removeEventListener("pointerdown", onPress, true);
-      window.removeEventListener("scroll", onScroll, true);
       if (element.matches(":popover-open")) element.hidePopover();
     };
   }, [open]);
-
-  // The popover's size depends on its text, so every render positions it again.
-  useLayoutEffect(() => {
-    if (open && bubble.current && anchor.current) place(bubble.current, anchor.current);
-  });
 
   const leaves = (to: EventTarget | null): boolean =>
     !(to instanceof Node && (bubble.current?.contains(to) || anchor.current?.contains(to)));
@@ -144,14 +136,4 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
       </span>
     </span>
   );
-}
-
-/** Positions the popover below the term, or above it if there's no room, and always inside the window. */
-function place(bubble: HTMLElement, word: HTMLElement): void {
-  const around = word.getClientRects()[0] ?? word.getBoundingClientRect();
-  const last = [...word.getClientRects()].at(-1) ?? around;
-  const left = Math.min(around.left, window.innerWidth - bubble.offsetWidth - 12);
-  const below = last.bottom + 6 + bubble.offsetHeight < window.innerHeight;
-  bubble.style.left = `${Math.max(12, left)}px`;
-  bubble.style.top = `${below ? last.bottom + 6 : Math.max(8, around.top - 6 - bubble.offsetHeight)}px`;
 }

@@ -5,6 +5,7 @@ import type { Menu } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
 import { useLab, usePage } from "../lab-context.ts";
 import { ACT_ICONS } from "../parts/act-icons.ts";
+import { positionPopover } from "../parts/position-popover.ts";
 import styles from "./StageMenu.module.css";
 
 /** The menu of what hands can do to one thing, beside it on the stage. */
@@ -30,11 +31,10 @@ function Open({ target, at }: Menu) {
     if (!element) return;
     const before = document.activeElement;
     element.showPopover();
-    const { offsetWidth, offsetHeight } = element;
-    element.style.left = `${Math.max(8, Math.min(at.x + 4, innerWidth - offsetWidth - 8))}px`;
-    element.style.top = `${Math.max(8, Math.min(at.y + 4, innerHeight - offsetHeight - 8))}px`;
+    const stopPositioning = positionPopover(element, at);
     element.querySelector<HTMLElement>("[role=menuitem]")?.focus();
     return () => {
+      stopPositioning();
       if (before instanceof HTMLElement) before.focus({ preventScroll: true });
     };
   }, [at]);

@@ -1,5 +1,6 @@
-import { useEffect, useId, useRef, useState, type ReactNode } from "react";
+import { useId, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import styles from "./Hint.module.css";
+import { positionPopover } from "./position-popover.ts";
 
 interface HintProps {
   readonly text: ReactNode;
@@ -14,21 +15,17 @@ export function Hint({ text, children }: HintProps) {
   const bubble = useRef<HTMLDivElement>(null);
   const [shown, setShown] = useState(false);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = bubble.current;
     if (!shown || !element || !anchor.current) return;
     element.showPopover?.();
-    const around = anchor.current.getBoundingClientRect();
-    const width = element.offsetWidth;
-    const left = Math.min(around.left, window.innerWidth - width - 12);
-    const below = around.bottom + 8 + element.offsetHeight < window.innerHeight;
-    element.style.left = `${Math.max(12, left)}px`;
-    element.style.top = `${below ? around.bottom + 8 : around.top - 8 - element.offsetHeight}px`;
+    const stopPositioning = positionPopover(element, anchor.current);
     const onKey = (event: KeyboardEvent): void => {
       if (event.key === "Escape") setShown(false);
     };
     window.addEventListener("keydown", onKey);
     return () => {
+      stopPositioning();
       window.removeEventListener("keydown", onKey);
       if (element.matches(":popover-open")) element.hidePopover();
     };

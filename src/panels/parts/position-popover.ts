@@ -1,0 +1,70 @@
+import {
+  autoUpdate,
+  computePosition,
+  flip,
+  inline,
+  offset,
+  shift,
+  size,
+  type Middleware,
+  type ReferenceElement,
+} from "@floating-ui/dom";
+
+/** The space between a popover and its anchor, in CSS pixels. */
+const GAP = 6;
+/** The minimum space between a popover and the edge of the window, in CSS pixels. */
+const MARGIN = 12;
+
+/** A point in client coordinates. */
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/**
+ * Keeps an open popover next to its anchor and inside the window, also when the page scrolls or either of them resizes.
+ *
+ * A popover on an element opens below it, or above it if there is more room there. It scrolls instead of covering the
+ * element. A popover on a point opens to the lower right, and slides over the point if it needs the room.
+ *
+ * The first position is set in a microtask, so call this from a layout effect to have it ready before the next paint.
+ * The popover needs `position: fixed` and `inset: auto`. Import this file only from code that loads lazily, because
+ * Floating UI doesn't fit in the budget for the first load.
+ *
+ * @returns a function that stops the updates.
+ */
+export function positionPopover(popover: HTMLElement, anchor: Element | Point): () => void {
+  const { style } = popover;
+  const reference: ReferenceElement =
+    anchor instanceof Element
+      ? anchor
+      : { getBoundingClientRect: () => new DOMRect(anchor.x, anchor.y) };
+  const middleware: Middleware[] =
+    anchor instanceof Element
+      ? [
+          inline(),
+          offset(GAP),
+          flip({ padding: MARGIN, crossAxis: false, flipAlignment: false }),
+          shift({ padding: MARGIN }),
+          size({
+            padding: MARGIN,
+            apply({ availableHeight }) {
+              style.maxHeight = `${Math.max(0, availableHeight)}px`;
+            },
+          }),
+        ]
+      : [offset({ mainAxis: GAP, crossAxis: GAP }), shift({ padding: MARGIN, crossAxis: true })];
+
+  const update = async (): Promise<void> => {
+    const { x, y } = await computePosition(reference, popover, {
+      strategy: "fixed",
+      placement: "bottom-start",
+      middleware,
+    });
+    Object.assign(style, { left: `${x}px`, top: `${y}px` });
+  };
+
+  // A position or a height left over from the last opening would distort the popover's measured size.
+  Object.assign(style, { left: "0", top: "0", maxHeight: "" });
+  return autoUpdate(reference, popover, () => void update());
+}
