@@ -1,7 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Plot, Series } from "../../wire/plots.ts";
-import { AREA, chartOf, formatNumber, valueAt } from "./chart.ts";
+import { chartOf, formatNumber, FRAMES, valueAt } from "./chart.ts";
+
+const AREA = FRAMES.panel.area;
 
 const series = (shape: Series["shape"], ...points: [number, number][]): Series => ({
   id: shape,
@@ -29,6 +31,7 @@ test("whatever is measured stands between the axes", () => {
     fc.property(any, (all) => {
       const chart = chartOf(
         plot(...all.map(([of, points]) => series(of, ...points.sort((a, b) => a[0] - b[0])))),
+        AREA,
       );
       for (const drawn of chart.series) {
         for (const { x, y } of [...drawn.points, ...drawn.bars]) {
@@ -46,7 +49,7 @@ test("whatever is measured stands between the axes", () => {
 test("an axis of names says each of them at its place", () => {
   const names = ["n1", "n2", "n3"];
   const bars = series("bars", [0, 3], [1, 5], [2, 1]);
-  const chart = chartOf({ ...plot(bars), x: { label: "server", unit: "", names } });
+  const chart = chartOf({ ...plot(bars), x: { label: "server", unit: "", names } }, AREA);
   expect(chart.xTicks.map(({ text }) => text)).toEqual(names);
   expect(chart.xTicks.map(({ at }) => at)).toEqual([chart.x(0), chart.x(1), chart.x(2)]);
   const [first] = chart.series[0]!.bars;
@@ -55,10 +58,13 @@ test("an axis of names says each of them at its place", () => {
 });
 
 test("what lies beyond an axis that ends is drawn at its end", () => {
-  const chart = chartOf({
-    ...plot(series("points", [0, 120])),
-    y: { label: "share", unit: "%", from: 0, to: 100 },
-  });
+  const chart = chartOf(
+    {
+      ...plot(series("points", [0, 120])),
+      y: { label: "share", unit: "%", from: 0, to: 100 },
+    },
+    AREA,
+  );
   expect(chart.series[0]!.points[0]!.y).toBe(AREA.top);
 });
 

@@ -2,37 +2,58 @@
 import { curveLinear, curveStepAfter, line, scaleLinear } from "d3";
 import type { Axis, Plot, Series } from "../../wire/plots.ts";
 
-export const WIDTH = 480;
-export const HEIGHT = 184;
-/** The area between the axes. */
-export const AREA: Area = { left: 46, right: WIDTH - 14, top: 10, bottom: HEIGHT - 38 };
+/** A `panel` chart is wide and has a separate legend. A `figure` chart is part of a lesson, and labels each series at its end. */
+export type Variant = "panel" | "figure";
 
-export interface Area {
+/** A chart's view box. */
+interface Frame {
+  readonly width: number;
+  readonly height: number;
+  /** The area between the axes. */
+  readonly area: Area;
+  /** The maximum number of labels that fit below the x-axis. */
+  readonly maxTicks: number;
+}
+
+export const FRAMES: Record<Variant, Frame> = {
+  panel: {
+    width: 480,
+    height: 184,
+    area: { left: 46, right: 466, top: 10, bottom: 146 },
+    maxTicks: 14,
+  },
+  figure: {
+    width: 370,
+    height: 224,
+    area: { left: 36, right: 278, top: 42, bottom: 191 },
+    maxTicks: 7,
+  },
+};
+
+interface Area {
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
 }
 
-export interface Tick {
+interface Tick {
   readonly at: number;
   readonly text: string;
 }
 
-export interface Mark {
+interface Mark {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Bar extends Mark {
+interface Bar extends Mark {
   readonly width: number;
   readonly height: number;
 }
 
-export interface Drawn {
+interface Drawn {
   readonly series: Series;
-  /** Which colour of the cycle, from 1. */
-  readonly colour: number;
   /** The line as SVG has it; null for points and bars. */
   readonly path: string | null;
   readonly points: readonly Mark[];
@@ -41,7 +62,7 @@ export interface Drawn {
   readonly end: Mark | null;
 }
 
-export interface Chart {
+interface ChartLayout {
   readonly xTicks: readonly Tick[];
   readonly yTicks: readonly Tick[];
   readonly series: readonly Drawn[];
@@ -54,7 +75,7 @@ export interface Chart {
 const MOST_NAMES = 14;
 
 /** @param area the place between the axes. */
-export function chartOf(plot: Plot, area: Area = AREA): Chart {
+export function chartOf(plot: Plot, area: Area): ChartLayout {
   const xs = plot.series.flatMap(({ points }) => points.map(([x]) => x));
   const ys = plot.series.flatMap(({ points }) => points.map(([, y]) => y));
   const barred = plot.series.filter(({ shape }) => shape === "bars");
@@ -63,7 +84,7 @@ export function chartOf(plot: Plot, area: Area = AREA): Chart {
   if (plot.y.to === undefined) y.nice(4);
   const step = barred.length > 0 ? Math.abs(x(1) - x(0)) : 0;
   const width = Math.max(2, (step * 0.72) / Math.max(1, barred.length));
-  const series = plot.series.map((each, i): Drawn => {
+  const series = plot.series.map((each): Drawn => {
     const drawn = each.points.map(([a, b]) => ({ x: x(a), y: y(clamped(b, y.domain())) }));
     const nth = barred.indexOf(each);
     const curve = each.shape === "steps" ? curveStepAfter : curveLinear;
@@ -74,7 +95,6 @@ export function chartOf(plot: Plot, area: Area = AREA): Chart {
     ).curve(curve)(drawn);
     return {
       series: each,
-      colour: (i % 8) + 1,
       path: lined && drawn.length > 1 ? path : null,
       // A line of one point would not be seen.
       end: drawn.at(-1) ?? null,
@@ -110,6 +130,41 @@ export function chartOf(plot: Plot, area: Area = AREA): Chart {
       );
     },
   };
+}
+
+/** The label at the end of a series. */
+interface EndLabel extends Mark {
+  readonly series: Series;
+  /** The index of the series in its plot. */
+  readonly index: number;
+  /** The last value of the series, formatted. */
+  readonly value: string;
+}
+
+/** The minimum vertical distance between two end labels. */
+const LINE_HEIGHT = 14;
+
+/** Returns a label for the end of each series, from top to bottom. Labels that would overlap are moved up. */
+export function endLabels(drawn: readonly Drawn[], area: Area): readonly EndLabel[] {
+  const labels = drawn
+    .flatMap(({ series, end, bars }, index): EndLabel[] => {
+      if (end === null) return [];
+      const value = formatNumber(series.points.at(-1)![1]);
+      return [{ series, index, value, x: end.x + (bars.at(-1)?.width ?? 0) / 2 + 7, y: end.y + 4 }];
+    })
+    .toSorted((a, b) => a.y - b.y);
+  let lowest = area.bottom + 4;
+  const bottomUp = labels.toReversed().map((label) => {
+    const y = Math.min(label.y, lowest);
+    lowest = y - LINE_HEIGHT;
+    return { ...label, y };
+  });
+  return bottomUp.toReversed();
+}
+
+/** Returns an axis's label and unit, such as `latency, ms`. */
+export function axisTitle({ label, unit }: Axis): string {
+  return unit === "" ? label : `${label}, ${unit}`;
 }
 
 /** What a series says at a value of x: at that very place, or for lines the last one before it. */
