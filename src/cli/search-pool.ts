@@ -1,120 +1,105 @@
+/** Adapts Node's worker threads to the shared search pool. */
 import { Worker } from "node:worker_threads";
 import type { Explored, Found, Outcome, Report, SearchRequest } from "../search/request.ts";
+import { SearchPool, type SpawnWorker, type WorkerEvent } from "../wire/search-pool.ts";
 import { UsageError } from "./usage.ts";
 
-/** What a worker is told. */
-export interface WorkerOrder {
-  readonly lesson: string;
-  readonly request: SearchRequest;
-}
-
-/** What a worker says. */
+/** A message from a worker thread. */
 export type WorkerReply =
-  | { readonly is: "report"; readonly report: Report }
-  | { readonly is: "outcome"; readonly outcome: Outcome }
-  | { readonly is: "refused"; readonly why: string };
+  | { readonly type: "report"; readonly report: Report }
+  | { readonly type: "outcome"; readonly outcome: Outcome }
+  | { readonly type: "rejected"; readonly message: string };
 
-/** What a search by several workers came to. */
-export interface Pooled {
+/** The combined result of all workers. */
+export interface PoolResult {
   readonly found: Found | null;
   readonly explored: Explored;
-  /** Wall seconds. */
+  /** The elapsed wall time. */
   readonly seconds: number;
-  /** A hand ended it before the budget was spent. */
+  /** Whether the abort signal ended the search. */
   readonly interrupted: boolean;
 }
 
-interface Seat {
-  readonly worker: Worker;
-  explored: Explored | null;
-  best: Found | null;
-  over: boolean;
-}
-
 /**
- * Searches with several workers until one has found a bad run and made it short, all are done, the budget is spent or somebody
- * interrupts. A worker that dies costs a sentence to `complain`; what it had explored counts.
- * @param budget in wall ms. @throws UsageError when the request makes no sense.
+ * Searches with one thread per request until a thread has found and shrunk a counterexample, all threads are done, time
+ * runs out, or `signal` aborts. A counterexample that is only partly shrunk by then is still returned.
+ * @param file The worker's module.
+ * @param timeLimit In wall ms.
+ * @param warn Receives a message when a thread crashes.
+ * @throws UsageError if the request is invalid.
  */
 export async function searchInPool(
   file: URL,
-  orders: readonly WorkerOrder[],
-  budget: number,
-  interrupt: AbortSignal,
-  complain: (sentence: string) => void,
-): Promise<Pooled> {
-  const began = performance.now();
-  const seats: Seat[] = [];
-  const refusal = await new Promise<string | null>((resolve) => {
-    const end = (): void => {
-      clearTimeout(timer);
-      interrupt.removeEventListener("abort", end);
-      resolve(null);
+  requests: readonly SearchRequest[],
+  timeLimit: number,
+  signal: AbortSignal,
+  warn: (message: string) => void,
+): Promise<PoolResult> {
+  const start = performance.now();
+  const bestByWorker = new Map<number, Found>();
+  const exits: Promise<unknown>[] = [];
+  const spawn: SpawnWorker<SearchRequest, Found> = (emit, index) => {
+    const worker = new Worker(file);
+    worker.on("message", (reply: WorkerReply) => {
+      if (reply.type !== "rejected") {
+        const best = reply.type === "report" ? reply.report.best : reply.outcome.found;
+        if (best) bestByWorker.set(index, best);
+        else bestByWorker.delete(index);
+      }
+      emit(toEvent(reply));
+    });
+    worker.on("error", (error) =>
+      emit({ type: "crashed", message: error instanceof Error ? error.message : String(error) }),
+    );
+    worker.on("exit", (code) => emit({ type: "crashed", message: `exit code ${code}` }));
+    return {
+      search: (request) => worker.postMessage(request),
+      terminate: () => void exits.push(worker.terminate()),
     };
-    const timer = setTimeout(end, budget);
-    if (interrupt.aborted) end();
-    interrupt.addEventListener("abort", end);
-    const leave = (seat: Seat): void => {
-      seat.over = true;
-      if (seats.every(({ over }) => over)) end();
-    };
-    for (const [i, order] of orders.entries()) {
-      const worker = new Worker(file, { workerData: order });
-      const seat: Seat = { worker, explored: null, best: null, over: false };
-      seats.push(seat);
-      worker.on("message", (reply: WorkerReply) => {
-        if (reply.is === "refused") {
-          resolve(reply.why);
-          return;
-        }
-        const { explored } = reply.is === "report" ? reply.report : reply.outcome;
-        seat.explored = explored;
-        seat.best = reply.is === "report" ? reply.report.best : reply.outcome.found;
-        if (reply.is === "report") return;
-        if (reply.outcome.found) end();
-        else leave(seat);
-      });
-      worker.on("error", (error) => {
-        const why = error instanceof Error ? error.message : String(error);
-        complain(`search worker ${i + 1} of ${orders.length} died (${why}); the others go on`);
-        leave(seat);
-      });
-      worker.on("exit", (code) => {
-        if (!seat.over && code !== 0) {
-          complain(`search worker ${i + 1} of ${orders.length} ended early; the others go on`);
-          leave(seat);
-        }
-      });
-    }
+  };
+
+  let settle!: (rejection: string | null) => void;
+  const settled = new Promise<string | null>((resolve) => {
+    settle = resolve;
   });
-  const seconds = (performance.now() - began) / 1000;
-  for (const seat of seats) seat.over = true;
-  await Promise.all(seats.map(({ worker }) => worker.terminate()));
-  if (refusal !== null) throw new UsageError(refusal);
+  const pool = new SearchPool(spawn, {
+    onFound: () => true,
+    onCrashed: (message, index) =>
+      warn(`search worker ${index + 1} of ${requests.length} crashed (${message})`),
+    onFinished: () => settle(null),
+    onRejected: settle,
+  });
+  const stop = (): void => pool.stop();
+  pool.start(requests);
+  const timer = setTimeout(stop, signal.aborted ? 0 : timeLimit);
+  signal.addEventListener("abort", stop);
+  const rejection = await settled;
+  clearTimeout(timer);
+  signal.removeEventListener("abort", stop);
+
+  const seconds = (performance.now() - start) / 1000;
+  await Promise.all(exits);
+  if (rejection !== null) throw new UsageError(rejection);
+  const [shortest = null] = [...bestByWorker.values()].toSorted(
+    (a, b) => a.interventions - b.interventions || a.events - b.events,
+  );
   return {
-    found: shortest(seats.flatMap(({ best }) => best ?? [])),
-    explored: together(seats.flatMap(({ explored }) => explored ?? [])),
+    found: shortest,
+    explored: { ...pool.progress.explored, complete: pool.allComplete },
     seconds,
-    interrupted: interrupt.aborted,
+    interrupted: signal.aborted,
   };
 }
 
-function shortest(found: readonly Found[]): Found | null {
-  const order = (a: Found, b: Found): number =>
-    a.interventions - b.interventions || a.events - b.events;
-  return found.toSorted(order)[0] ?? null;
-}
-
-/** What several workers have explored. Distinct states of different workers may be the same. */
-function together(all: readonly Explored[]): Explored {
-  const sum = (of: (each: Explored) => number): number =>
-    all.reduce((total, each) => total + of(each), 0);
-  return {
-    runs: sum((each) => each.runs),
-    states: sum((each) => each.states),
-    depth: Math.max(0, ...all.map((each) => each.depth)),
-    frontier: sum((each) => each.frontier),
-    steps: sum((each) => each.steps),
-    complete: all.length > 0 && all.every((each) => each.complete),
-  };
+function toEvent(reply: WorkerReply): WorkerEvent<Found> {
+  switch (reply.type) {
+    case "report": {
+      const { phase, explored, best } = reply.report;
+      return { type: "progress", progress: { phase, explored, best: best?.interventions ?? null } };
+    }
+    case "outcome":
+      return { type: "done", result: reply.outcome.found, explored: reply.outcome.explored };
+    case "rejected":
+      return reply;
+  }
 }

@@ -1,30 +1,32 @@
-/** One worker of `netsplit search`: carries its share of a search out and says how it stands. */
-import { parentPort, workerData } from "node:worker_threads";
+/** The worker thread of `netsplit search` and `netsplit fuzz`. It runs each request it receives and reports its progress. */
+import { parentPort } from "node:worker_threads";
 import { SearchError } from "../search/allowance.ts";
+import type { SearchRequest } from "../search/request.ts";
 import { search } from "../search/search.ts";
 import { scenarioNamed } from "./lessons.ts";
-import type { WorkerOrder, WorkerReply } from "./search-pool.ts";
+import type { WorkerReply } from "./search-pool.ts";
 
-/** How often it tells where it is, in wall ms. */
-const OFTEN = 100;
+/** The time between progress reports, in wall ms. */
+const REPORT_INTERVAL = 100;
 
-const { lesson, request } = workerData as WorkerOrder;
-const tell = (reply: WorkerReply): void => parentPort?.postMessage(reply);
+const send = (reply: WorkerReply): void => parentPort?.postMessage(reply);
 
-try {
-  const steps = search(await scenarioNamed(lesson), request);
-  let told = performance.now();
-  for (;;) {
-    const step = steps.next();
-    if (step.done) {
-      tell({ is: "outcome", outcome: step.value });
-      break;
+async function handle(request: SearchRequest): Promise<void> {
+  try {
+    const steps = search(await scenarioNamed(request.script.scenario), request);
+    let lastReport = performance.now();
+    for (;;) {
+      const step = steps.next();
+      if (step.done) return send({ type: "outcome", outcome: step.value });
+      if (performance.now() - lastReport < REPORT_INTERVAL) continue;
+      lastReport = performance.now();
+      send({ type: "report", report: step.value });
     }
-    if (performance.now() - told < OFTEN) continue;
-    told = performance.now();
-    tell({ is: "report", report: step.value });
+  } catch (error) {
+    if (!(error instanceof SearchError)) throw error;
+    send({ type: "rejected", message: error.message });
   }
-} catch (error) {
-  if (!(error instanceof SearchError)) throw error;
-  tell({ is: "refused", why: error.message });
 }
+
+// An unhandled rejection ends the thread, which the pool reports as a crash.
+parentPort?.on("message", (request: SearchRequest) => void handle(request));

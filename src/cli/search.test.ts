@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
 import type { Explored, Found, SearchRequest } from "../search/request.ts";
 import { readFlags } from "./flags.ts";
-import { searchInPool, type WorkerOrder } from "./search-pool.ts";
+import { searchInPool } from "./search-pool.ts";
 import { printSearch, SEARCH_FLAGS, searchCommand } from "./search.ts";
 
 let folder = "";
@@ -72,14 +72,11 @@ function worker(replies: readonly unknown[], then: string): URL {
 }
 
 const report = (best: Found | null) => ({
-  is: "report",
+  type: "report",
   report: { phase: "walks", explored, best },
 });
 
-const order: WorkerOrder = {
-  lesson: "cap",
-  request: { script: emptyScript("cap", 1), from: 0 } as SearchRequest,
-};
+const order = { script: emptyScript("cap", 1), from: 0 } as SearchRequest;
 
 const never = new AbortController().signal;
 
@@ -91,7 +88,7 @@ describe("the pool", () => {
     expect(pooled.found).toBe(null);
     expect(pooled.explored).toMatchObject({ runs: 6, states: 40 });
     expect(said).toHaveLength(2);
-    expect(said.toSorted()[0]).toMatch(/search worker 1 of 2 died \(out of luck\)/);
+    expect(said.toSorted()[0]).toMatch(/search worker 1 of 2 crashed \(out of luck\)/);
   });
 
   test("ended by hand it keeps what was explored, and a run that was being shrunk", async () => {
@@ -103,12 +100,12 @@ describe("the pool", () => {
   });
 
   test("the first bad run ends it; what makes no sense is refused", async () => {
-    const outcome = { is: "outcome", outcome: { found, explored } };
+    const outcome = { type: "outcome", outcome: { found, explored } };
     const finds = worker([outcome], "setInterval(() => {}, 1000); ");
     expect(await searchInPool(finds, [order, order], 60_000, never, () => {})).toMatchObject({
       found,
     });
-    const refuses = worker([{ is: "refused", why: "no such promise" }], "");
+    const refuses = worker([{ type: "rejected", message: "no such promise" }], "");
     await expect(searchInPool(refuses, [order], 60_000, never, () => {})).rejects.toThrow(
       "no such promise",
     );

@@ -11,7 +11,7 @@ import type { FlagKinds, Flags } from "./flags.ts";
 import { scenarioNamed } from "./lessons.ts";
 import { readScriptFile } from "./script-source.ts";
 import { withFlags } from "./run.ts";
-import { searchInPool, type Pooled } from "./search-pool.ts";
+import { searchInPool, type PoolResult } from "./search-pool.ts";
 import { UsageError } from "./usage.ts";
 
 export const SEARCH_FLAGS: FlagKinds = {
@@ -59,13 +59,10 @@ export async function searchCommand(
   const request = requestOf(flags, scenario);
   const { runs } = request;
   const workers = Math.min(workersOf(flags), Math.max(1, runs ?? Infinity));
-  const orders = Array.from({ length: workers }, (_, index) => ({
-    lesson,
-    request: {
-      ...request,
-      runs: runs === null ? null : Math.ceil((runs - index) / workers),
-      worker: { index, of: workers },
-    },
+  const requests = Array.from({ length: workers }, (_, index) => ({
+    ...request,
+    runs: runs === null ? null : Math.ceil((runs - index) / workers),
+    worker: { index, of: workers },
   }));
   const interrupt = new AbortController();
   const stop = (): void => interrupt.abort();
@@ -73,7 +70,7 @@ export async function searchCommand(
   try {
     const file = new URL("./search-worker.js", import.meta.url);
     const budget = durationOf(flags, "budget", DEFAULT_BUDGET) / 1000;
-    return outcomeOf(await searchInPool(file, orders, budget, interrupt.signal, complain));
+    return outcomeOf(await searchInPool(file, requests, budget, interrupt.signal, complain));
   } finally {
     process.off("SIGINT", stop);
   }
@@ -132,7 +129,7 @@ function allowanceOf(flags: Flags, scenario: LessonScenario): Allowance {
   return allowance;
 }
 
-function outcomeOf({ found, explored, seconds, interrupted }: Pooled): SearchOutcome {
+function outcomeOf({ found, explored, seconds, interrupted }: PoolResult): SearchOutcome {
   return {
     found: found !== null,
     ...(found && {

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import type { PoolListener } from "../wire/search-pool.ts";
 import type { Explored, SearchCall, SearchReply, Told } from "../wire/searching.ts";
 import type { WorkerLike } from "./port.ts";
-import { SearchPool, type PoolEvents } from "./search-pool.ts";
+import { createSearchPool } from "./search-pool.ts";
 
 /** A worker that answers when it is told to. */
 class Bench implements WorkerLike {
@@ -46,12 +47,12 @@ const told = (interventions: number) => ({ interventions }) as Told;
 function pool(workers: number, enough: (found: Told) => boolean = () => true) {
   const benches: Bench[] = [];
   const events = {
-    found: vi.fn<PoolEvents["found"]>(enough),
-    lost: vi.fn<PoolEvents["lost"]>(),
-    over: vi.fn<PoolEvents["over"]>(),
-    refused: vi.fn<PoolEvents["refused"]>(),
+    onFound: vi.fn<PoolListener<Told>["onFound"]>(enough),
+    onCrashed: vi.fn<PoolListener<Told>["onCrashed"]>(),
+    onFinished: vi.fn<PoolListener<Told>["onFinished"]>(),
+    onRejected: vi.fn<PoolListener<Told>["onRejected"]>(),
   };
-  const made = new SearchPool(() => {
+  const made = createSearchPool(() => {
     benches.push(new Bench());
     return benches.at(-1)!;
   }, events);
@@ -89,12 +90,12 @@ describe("several searches at once", () => {
     const { pool: all, benches, events } = pool(3);
     benches.forEach((bench) => bench.emit(progress(4)));
     benches[1]!.die("out of memory");
-    expect(events.lost.mock.calls).toEqual([["out of memory"]]);
+    expect(events.onCrashed.mock.calls).toEqual([["out of memory", 1]]);
     expect(all.searching).toBe(2);
     expect(all.progress.explored.runs).toBe(12);
     benches[0]!.emit({ is: "found", found: told(3), explored: explored(5) });
     benches[2]!.emit({ is: "nothing", explored: explored(6) });
-    expect(events.over).toHaveBeenCalledTimes(1);
+    expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(all.progress.explored.runs).toBe(15);
   });
 
@@ -102,8 +103,8 @@ describe("several searches at once", () => {
     const { pool: all, benches, events } = pool(2);
     benches[0]!.emit(progress(7));
     benches.forEach((bench) => bench.die("gone"));
-    expect(events.lost).toHaveBeenCalledTimes(2);
-    expect(events.over).toHaveBeenCalledTimes(1);
+    expect(events.onCrashed).toHaveBeenCalledTimes(2);
+    expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(all.progress.explored.runs).toBe(7);
   });
 
@@ -111,9 +112,9 @@ describe("several searches at once", () => {
     const { benches, events } = pool(2);
     benches[1]!.emit({ is: "found", found: told(3), explored: explored(1) });
     expect(benches[0]!.stopped).toBe(true);
-    expect(events.over).not.toHaveBeenCalled();
+    expect(events.onFinished).not.toHaveBeenCalled();
     benches[0]!.emit({ is: "nothing", explored: explored(2) });
-    expect(events.over).toHaveBeenCalledTimes(1);
+    expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(benches.every((bench) => bench.over)).toBe(true);
   });
 
@@ -126,7 +127,7 @@ describe("several searches at once", () => {
     benches[0]!.emit(progress(2));
     expect(all.progress.explored.runs).toBe(5);
     benches[0]!.emit({ is: "found", found: told(2), explored: explored(4) });
-    expect(events.found).toHaveBeenCalledTimes(2);
+    expect(events.onFound).toHaveBeenCalledTimes(2);
     expect(benches[1]!.stopped).toBe(true);
     expect(all.progress.explored.runs).toBe(7);
   });
@@ -137,7 +138,7 @@ describe("several searches at once", () => {
     expect(benches[0]!.stopped).toBe(false);
     expect(all.progress.explored.complete).toBe(true);
     benches[0]!.emit({ is: "nothing", explored: explored(1) });
-    expect(events.over).toHaveBeenCalledTimes(1);
+    expect(events.onFinished).toHaveBeenCalledTimes(1);
   });
 
   test("who does not heed a stop is ended after a while, and what it told before counts", () => {
@@ -145,9 +146,9 @@ describe("several searches at once", () => {
     benches.forEach((bench) => bench.emit(progress(5)));
     all.stop();
     benches[0]!.emit({ is: "nothing", explored: explored(6) });
-    expect(events.over).not.toHaveBeenCalled();
+    expect(events.onFinished).not.toHaveBeenCalled();
     vi.advanceTimersByTime(10_000);
-    expect(events.over).toHaveBeenCalledTimes(1);
+    expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(benches[1]!.over).toBe(true);
     expect(all.progress.explored.runs).toBe(11);
   });
@@ -157,9 +158,9 @@ describe("several searches at once", () => {
     benches[0]!.emit({ is: "refused", why: "no" });
     benches[1]!.emit({ is: "refused", why: "no" });
     benches[2]!.die("late");
-    expect(events.refused.mock.calls).toEqual([["no"]]);
-    expect(events.lost).not.toHaveBeenCalled();
-    expect(events.over).not.toHaveBeenCalled();
+    expect(events.onRejected.mock.calls).toEqual([["no"]]);
+    expect(events.onCrashed).not.toHaveBeenCalled();
+    expect(events.onFinished).not.toHaveBeenCalled();
     expect(benches.every((bench) => bench.over)).toBe(true);
   });
 });

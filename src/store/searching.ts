@@ -12,8 +12,8 @@ import type { Opening } from "./opening.ts";
 import type { WorkerLike } from "./port.ts";
 import { asSentence, capitalized, errorText } from "./refusal.ts";
 import type { Run } from "./run.ts";
+import { createSearchPool, type WebSearchPool } from "./search-pool.ts";
 import { freshScript } from "./scripts.ts";
-import { SearchPool } from "./search-pool.ts";
 import { wordingFor } from "../wire/level.ts";
 import type { Queries } from "./queries.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
@@ -96,7 +96,7 @@ export function poolSize(cores: number): number {
 /** Looks for a run that breaks a promise, in workers of its own, and brings what was found onto the stage. */
 export class BadRunSearch {
   readonly state: StoreApi<Searching> = createStore<Searching>(() => EMPTY);
-  #pool: SearchPool | null = null;
+  #pool: WebSearchPool | null = null;
   #clock: ReturnType<typeof setInterval> | undefined;
   #began = 0;
   #watchers = 0;
@@ -313,11 +313,11 @@ export class BadRunSearch {
     this.#order = { script, from, seed };
     this.#pool?.close();
     const { searchers } = this.lab;
-    const pool = new SearchPool(() => searchers.make(), {
-      found: (found) => this.#found(found),
-      lost: (why) => this.#lost(why),
-      over: () => this.#over(),
-      refused: (why) => {
+    const pool = createSearchPool(() => searchers.make(), {
+      onFound: (found) => this.#found(found),
+      onCrashed: (why) => this.#lost(why),
+      onFinished: () => this.#over(),
+      onRejected: (why) => {
         clearInterval(this.#clock);
         this.state.setState({ phase: "ready", refusal: capitalized(why), progress: null });
       },

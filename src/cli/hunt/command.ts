@@ -46,7 +46,7 @@ export async function huntCommand(
     return await hunt(
       { ...order, end: end.signal },
       (lesson, request) =>
-        searchInPool(file, [{ lesson, request }], LONGEST_SEARCH, end.signal, (sentence) =>
+        searchInPool(file, [request], LONGEST_SEARCH, end.signal, (sentence) =>
           tell(`${lesson}: ${sentence}`),
         ),
       (find) => tell(`${find.file}: ${find.sentence}`),

@@ -1,6 +1,6 @@
 import { emptyScript } from "../../kernel/intervention.ts";
 import type { SearchRequest } from "../../search/request.ts";
-import type { Pooled } from "../search-pool.ts";
+import type { PoolResult } from "../search-pool.ts";
 import { Finds, type Find } from "./finds.ts";
 import { triesOf, type Try } from "./tries.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
@@ -42,12 +42,12 @@ const WALKS = 60;
  */
 export async function hunt(
   { scenarios, seed, workers, folder, end }: HuntOrder,
-  search: (lesson: string, request: SearchRequest) => Promise<Pooled>,
+  search: (lesson: string, request: SearchRequest) => Promise<PoolResult>,
   tell: (find: Find) => void,
 ): Promise<HuntOutcome> {
   const tries = triesOf(scenarios, seed);
   const finds = new Finds(folder);
-  const tried: { readonly attempt: Try; readonly pooled: Pooled }[] = [];
+  const tried: { readonly attempt: Try; readonly pooled: PoolResult }[] = [];
   const work = async (): Promise<void> => {
     while (!end.aborted) {
       const attempt = tries.next().value;
@@ -61,7 +61,7 @@ export async function hunt(
   await Promise.all(Array.from({ length: workers }, work));
   const lessons = scenarios.map(({ id }): HuntRow => {
     const here = tried.filter(({ attempt }) => attempt.scenario.id === id);
-    const sum = (of: (pooled: Pooled) => number) =>
+    const sum = (of: (pooled: PoolResult) => number) =>
       here.reduce((total, { pooled }) => total + of(pooled), 0);
     return {
       lesson: id,
