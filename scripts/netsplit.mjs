@@ -1,8 +1,6 @@
 /**
- * `npm run -s netsplit -- <command>`: the simulation from a terminal. Installs and builds first when
- * that is needed, and says so on standard error alone: standard output carries the command's output
- * and nothing else. The exit code is the command's: 0 fine, 1 a violation found, 2 bad usage or input;
- * 3 when the command itself cannot be built.
+ * Launches the CLI: `npm run -s netsplit -- <command>`. Installs dependencies and builds first if needed, logging only to
+ * standard error so that standard output belongs to the command. Exits with the command's code, or 3 if the build fails.
  */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,11 +9,11 @@ import { ensureInstalled, ROOT } from "./install.mjs";
 
 ensureInstalled({ quiet: true });
 if (ensureBuilt("cli", { quiet: true }) !== 0) {
-  console.error("The terminal command does not build; the reason is above.");
+  console.error("The CLI failed to build. See the error above.");
   process.exit(3);
 }
 
-// npm runs scripts in the repository's folder; the user's file names are relative to their own.
+// npm runs scripts from the repository root, but the user's paths are relative to where they ran npm.
 if (process.env["npm_lifecycle_event"] === "netsplit" && process.env["INIT_CWD"]) {
   process.chdir(process.env["INIT_CWD"]);
 }

@@ -9,66 +9,59 @@ import type { Reading } from "../judge/reading.ts";
 import { reportOf } from "../judge/report/page.ts";
 import { suggestionFor } from "../judge/suggestion.ts";
 import { tellWithOutcome } from "../judge/telling.ts";
-import { MEMORY, type Answer, type Arrow, type Consistency } from "../judge/verdict.ts";
-import { parseDuration, SECOND } from "../kernel/time.ts";
+import { MEMORY, type Answer, type Consistency } from "../judge/verdict.ts";
+import { SECOND } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { readHistoryOrRecording } from "../recording/history.ts";
 import { plural } from "../text/plural.ts";
-import { wholeNumber } from "./flag-values.ts";
-import type { FlagKinds, Flags } from "./flags.ts";
-import { UsageError } from "./usage.ts";
+import { EXIT, type CommandResult } from "./command.ts";
+import type { CheckOptions } from "./commands/check.ts";
+import { tryTo, UsageError } from "./usage.ts";
 
-export const CHECK_FLAGS: FlagKinds = {
-  json: "switch",
-  model: "one",
-  consistency: "one",
-  initial: "one",
-  "failed-cas": "one",
-  "without-calls": "switch",
-  budget: "one",
-  memory: "one",
-  html: "one",
-};
-
-/** A build must not be green when nothing was decided. 2 is bad input, and 3 a command that does not build. */
-export const EXIT_CODES = { yes: 0, no: 1, unknown: 4 } as const;
+/** An inconclusive check has its own exit code, so that it can't pass a build. */
+const EXIT_CODES = { yes: EXIT.ok, no: EXIT.violation, unknown: EXIT.inconclusive } as const;
 
 const MEGABYTE = 1_000_000;
-/** In MB. Beyond it Node's own limits come first. */
-const MOST_MEMORY = 2_000;
 const DEFAULT_BUDGET = 60 * SECOND;
-const MILLISECONDS = 1_000;
 
-/** A verdict on somebody's history: the JSON document of `check`. */
-export interface CheckOutcome {
+/** The JSON output of `check`. */
+export interface CheckJson {
   readonly model: string;
   readonly consistency: Consistency;
   readonly verdict: Answer;
-  /** How many operations the history has. */
+  /** The number of operations in the history. */
   readonly operations: number;
-  /** Operations that together prove a no. */
-  readonly culprits?: readonly Told[];
-  /** The id of the culprit whose answer completes the proof. */
-  readonly accused?: number;
-  readonly cycle?: readonly Arrow[];
-  /** Yes: the operations that took effect, in an order that explains every answer, where one order does. */
-  readonly witness?: readonly Pick<Told, "id" | "line">[];
-  /** No: another way to read the file that takes this complaint away. */
-  readonly suggestion?: { readonly sentence: string; readonly flags: string };
+  /** The operations that together prove a violation. */
+  readonly evidence?: readonly OperationJson[];
+  /** The ID of the operation whose result completes the proof. */
+  readonly highlighted?: number;
+  /** A dependency cycle between transactions. `from` and `to` are operation IDs. */
+  readonly cycle?: readonly {
+    readonly from: number;
+    readonly to: number;
+    readonly type: string;
+    readonly reason: string;
+  }[];
+  /** An order of the operations that explains every result, if there is a single one. */
+  readonly witness?: readonly Pick<OperationJson, "id" | "line">[];
+  /** Options under which this violation would disappear. */
+  readonly suggestion?: { readonly message: string; readonly flags: string };
   /** The anomaly's name in the literature. */
   readonly anomaly?: string;
-  /** Why, in one sentence each; empty for yes. */
-  readonly simple: string;
-  readonly expert: string;
-  /** What the file was taken for, and how the model was guessed. */
+  /** The reason for the verdict, in everyday and in technical language. Both are empty for "yes". */
+  readonly eli5: string;
+  readonly message: string;
+  /** The detected file format. */
   readonly format: string;
-  readonly note: string;
-  readonly remark: string;
+  /** Why this model was inferred. Empty if it was specified. */
+  readonly modelReason: string;
+  /** Anything else worth knowing about how the file was read. */
+  readonly annotation: string;
   readonly seconds: number;
 }
 
-interface Told {
-  /** Its place in the order of calls, from 0. */
+interface OperationJson {
+  /** The operation's index in invocation order, from 0. */
   readonly id: number;
   readonly process: string;
   readonly f: string;
@@ -76,171 +69,150 @@ interface Told {
   readonly input: unknown;
   readonly output: unknown;
   readonly outcome: string;
-  /** The line of its call, where the file has one for it. */
+  /** The line of the invocation, if the file has one. */
   readonly line: number | null;
-  /** The line of its end, which has the answer, where that is another line. */
+  /** The line of the response, if it is a different line. */
   readonly endLine: number | null;
-  /** As people say it: `process 3 wrote 1`. */
-  readonly told: string;
+  /** For example, "process 3 wrote 1". */
+  readonly description: string;
 }
 
-/** `check FILE`: judges a history from elsewhere. @throws UsageError, HistoryError */
-export function checkCommand(flags: Flags): CheckOutcome {
-  const [file, ...more] = flags.words;
-  if (file === undefined || more.length > 0)
-    throw new UsageError("check takes one file with a history, or - for standard input");
-  const time = budgetOf(flags.one("budget"));
-  const memory = memoryOf(flags);
-  const asked = consistencyOf(flags.one("consistency"));
-  const reading = readingOf(flags);
-  const text = textOf(file);
-  const read = readOrAsk(text, reading);
-  const { history, model, format, note, remark } = read;
+/** Implements `netsplit check`. `file` is `-` for standard input. @throws UsageError, HistoryError */
+export function checkCommand(file: string, options: CheckOptions): CommandResult<CheckJson> {
+  const requested = findConsistency(options.consistency);
+  const parseOptions: Reading = {
+    ...(options.model !== undefined && { model: options.model }),
+    initial: options.initial ?? "",
+    failedCas: options.failedCas ?? "no-effect",
+    withoutCalls: options.withoutCalls ?? false,
+  };
+  const text = readText(file);
+  const parsed = parseHistory(text, parseOptions);
+  const { history, model } = parsed;
   fitModel(history, model);
-  const began = performance.now();
+  const start = performance.now();
+  const deadline = start + (options.budget ?? DEFAULT_BUDGET) / 1000;
   const budget = {
     states: Infinity,
-    memory,
-    stop: () => performance.now() > began + time / MILLISECONDS,
+    memory: options.memory === undefined ? MEMORY : options.memory * MEGABYTE,
+    stop: () => performance.now() > deadline,
   };
-  const verdict = judge(history, { model, consistency: asked ?? usualQuestion(model), budget });
-  const { consistency, answer, culprits, last, cycle, witness, anomaly, simple, expert } = verdict;
+  const verdict = judge(history, { model, consistency: requested ?? usualQuestion(model), budget });
+  const { culprits, last, cycle, witness, anomaly } = verdict;
   const suggestion = suggestionFor(history, model, verdict, budget);
-  const page = flags.one("html");
-  if (page !== null)
-    attempt(`write ${page}`, () => writeFileSync(page, reportOf(read, reading, verdict, text)));
-  return {
+  const { html } = options;
+  if (html !== undefined)
+    tryTo(`write ${html}`, () =>
+      writeFileSync(html, reportOf(parsed, parseOptions, verdict, text)),
+    );
+  const json: CheckJson = {
     model: model.id,
-    consistency,
-    verdict: answer,
+    consistency: verdict.consistency,
+    verdict: verdict.answer,
     operations: history.operations.length,
-    ...(culprits && { culprits: culprits.map((id) => toldOf(history.operations[id]!)) }),
-    ...(last !== undefined && { accused: last }),
-    ...(cycle && { cycle }),
+    ...(culprits && { evidence: culprits.map((id) => operationToJson(history.operations[id]!)) }),
+    ...(last !== undefined && { highlighted: last }),
+    ...(cycle && {
+      cycle: cycle.map((edge) => ({
+        from: edge.from,
+        to: edge.to,
+        type: edge.kind,
+        reason: edge.reason,
+      })),
+    }),
     ...(witness && {
       witness: witness.map((id) => ({ id, line: history.operations[id]!.line ?? null })),
     }),
     ...(suggestion && {
-      suggestion: { sentence: suggestion.sentence, flags: flagsFor(suggestion.reading) },
+      suggestion: { message: suggestion.sentence, flags: formatFlags(suggestion.reading) },
     }),
     ...(anomaly !== undefined && { anomaly }),
-    simple,
-    expert,
-    format,
-    note,
-    remark,
-    seconds: Math.round(performance.now() - began) / MILLISECONDS,
+    eli5: verdict.simple,
+    message: verdict.expert,
+    format: parsed.format,
+    modelReason: parsed.note,
+    annotation: parsed.remark,
+    seconds: Math.round(performance.now() - start) / 1000,
   };
+  return { json, text: formatCheck(json), code: EXIT_CODES[json.verdict] };
 }
 
-/** The outcome for people. */
-export function printCheck(outcome: CheckOutcome): string {
-  const { consistency, verdict, culprits = [], cycle, anomaly, suggestion, note } = outcome;
-  const why = cycle ? outcome.simple : outcome.expert;
+function formatCheck(json: CheckJson): string {
+  const { consistency, verdict, evidence = [], cycle, anomaly, suggestion, modelReason } = json;
+  // The technical message would repeat the cycle, which is printed below.
+  const reason = cycle ? json.eli5 : json.message;
   const lines = [
-    `${outcome.format}, ${plural(outcome.operations, "{n} operation", "{n} operations")}${note === "" ? `, as “${outcome.model}”` : ""}`,
-    note && `${note} Say --model to choose another.`,
-    outcome.remark,
-    `  ${verdict.padEnd(8)} ${consistency}${anomaly === undefined ? "" : ` (${anomaly})`}${why && `: ${why}`}`,
-    ...culprits.map(
-      ({ id, f, line, endLine, told }) =>
-        `${id === outcome.accused ? ">" : " "} ${(line === null ? "" : endLine === null ? `line ${line}` : `lines ${line}${endLine < line ? ", " : "–"}${endLine}`).padEnd(15)} ${f === "txn" ? `T${id}: ` : ""}${told}`,
-    ),
+    `${json.format}, ${plural(json.operations, "{n} operation", "{n} operations")}${modelReason === "" ? `, as “${json.model}”` : ""}`,
+    modelReason && `${modelReason} Use --model to choose another.`,
+    json.annotation,
+    `  ${verdict.padEnd(8)} ${consistency}${anomaly === undefined ? "" : ` (${anomaly})`}${reason && `: ${reason}`}`,
+    ...evidence.map((operation) => formatOperation(operation, operation.id === json.highlighted)),
     ...(cycle ?? []).map(
-      ({ from, to, kind, reason }) => `  ${`T${from} ─${kind}→ T${to}`.padEnd(15)} ${reason}`,
+      (edge) => `  ${`T${edge.from} ─${edge.type}→ T${edge.to}`.padEnd(15)} ${edge.reason}`,
     ),
-    suggestion && `${suggestion.sentence} Say ${suggestion.flags} to check it that way.`,
+    suggestion && `${suggestion.message} Use ${suggestion.flags} to check it that way.`,
   ];
   return `${lines.filter(Boolean).join("\n")}\n`;
 }
 
-function toldOf(op: Operation): Told {
-  const { id, process, f, key, input, output = null, outcome, line = 0, endLine = null } = op;
+function formatOperation(operation: OperationJson, highlighted: boolean): string {
+  const { id, f, line, endLine, description } = operation;
+  let location = "";
+  if (line !== null)
+    location =
+      endLine === null ? `line ${line}` : `lines ${line}${endLine < line ? ", " : "–"}${endLine}`;
+  return `${highlighted ? ">" : " "} ${location.padEnd(15)} ${f === "txn" ? `T${id}: ` : ""}${description}`;
+}
+
+function operationToJson(operation: Operation): OperationJson {
+  const { line = 0 } = operation;
   return {
-    id,
-    process,
-    f,
-    key,
-    input,
-    output,
-    outcome,
+    id: operation.id,
+    process: operation.process,
+    f: operation.f,
+    key: operation.key,
+    input: operation.input,
+    output: operation.output ?? null,
+    outcome: operation.outcome,
     line: line > 0 ? line : null,
-    endLine,
-    told: tellWithOutcome(op),
+    endLine: operation.endLine ?? null,
+    description: tellWithOutcome(operation),
   };
 }
 
-function readingOf(flags: Flags): Reading {
-  const model = flags.one("model");
-  const failedCas = flags.one("failed-cas") ?? "no-effect";
-  if (failedCas !== "no-effect" && failedCas !== "mismatch")
-    throw new UsageError(`--failed-cas is no-effect or mismatch, not “${failedCas}”`);
-  return {
-    ...(model !== null && { model }),
-    initial: flags.one("initial") ?? "",
-    failedCas,
-    withoutCalls: flags.has("without-calls"),
-  };
-}
-
-/** A suggested choice as one types it in a shell. */
-function flagsFor({ model, initial }: Reading): string {
+/** Formats a suggested parse option as a flag, quoted for the shell. */
+function formatFlags({ model, initial }: Reading): string {
   if (initial === undefined) return model === undefined ? "--without-calls" : `--model ${model}`;
   return `--initial ${/^[\w.-]+$/.test(initial) ? initial : `'${initial.replaceAll("'", String.raw`'\''`)}'`}`;
 }
 
-function readOrAsk(text: string, reading: Reading): ReadHistory {
+/** Parses a history. If a flag would fix a parse error, the error names that flag. */
+function parseHistory(text: string, parseOptions: Reading): ReadHistory {
   try {
-    return readHistoryOrRecording(text, reading);
+    return readHistoryOrRecording(text, parseOptions);
   } catch (error) {
     if (!(error instanceof HistoryError) || !error.remedy) throw error;
-    throw new UsageError(`${error.message}: say ${flagsFor(error.remedy)}`);
+    throw new UsageError(`${error.message}: use ${formatFlags(error.remedy)}`);
   }
 }
 
-function textOf(file: string): string {
-  const size = file === "-" ? 0 : attempt(`read ${file}`, () => statSync(file).size);
-  if (size > LARGEST)
-    throw new UsageError(`${file} has ${size} bytes; a history has at most ${LARGEST}`);
-  const bytes = attempt(`read ${file}`, () => readFileSync(file === "-" ? 0 : file));
+/** Reads a file or standard input, and decompresses it if it is gzipped. */
+function readText(file: string): string {
+  const size = file === "-" ? 0 : tryTo(`read ${file}`, () => statSync(file).size);
+  if (size > LARGEST) throw new UsageError(`${file} is ${size} bytes; the limit is ${LARGEST}`);
+  const bytes = tryTo(`read ${file}`, () => readFileSync(file === "-" ? 0 : file));
   const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
   return String(
     isGzip
-      ? attempt(`unpack ${file}`, () => gunzipSync(bytes, { maxOutputLength: LARGEST }))
+      ? tryTo(`decompress ${file}`, () => gunzipSync(bytes, { maxOutputLength: LARGEST }))
       : bytes,
   );
 }
 
-function attempt<T>(what: string, work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    throw new UsageError(
-      `cannot ${what}: ${error instanceof Error ? error.message : String(error)}`,
-    );
-  }
-}
-
-/** In bytes. */
-function memoryOf(flags: Flags): number {
-  const megabytes = wholeNumber(flags, "memory") ?? MEMORY / MEGABYTE;
-  if (megabytes < 1 || megabytes > MOST_MEMORY)
-    throw new UsageError(`--memory ${megabytes}: a search has 1 to ${MOST_MEMORY} MB`);
-  return megabytes * MEGABYTE;
-}
-
-function consistencyOf(name: string | null): Consistency | null {
-  if (name === null) return null;
+function findConsistency(name: string | undefined): Consistency | null {
+  if (name === undefined) return null;
   const known = CHECKERS.map((checker) => checker.consistency);
-  const consistency = known.find((each) => each === name);
-  if (!consistency) throw new UsageError(unknownWord("consistency", name, known));
+  const consistency = known.find((candidate) => candidate === name);
+  if (!consistency) throw new UsageError(unknownWord("consistency model", name, known));
   return consistency;
-}
-
-/** In µs of this machine. */
-function budgetOf(text: string | null): number {
-  const budget = text === null ? DEFAULT_BUDGET : parseDuration(text);
-  if (budget === null || budget === 0)
-    throw new UsageError(`--budget “${text}” is no time; write 60s or 500ms`);
-  return budget;
 }

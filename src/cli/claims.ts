@@ -5,53 +5,69 @@ import { scenarioOf, ScriptError } from "../kernel/script.ts";
 import { checkTwin } from "../recording/measure.ts";
 import { LARGEST, readRecording } from "../recording/read.ts";
 import { playable } from "../recording/scenario.ts";
-import type { Flags } from "./flags.ts";
+import { EXIT, type CommandResult } from "./command.ts";
 import { scenarioNamed } from "./lessons.ts";
 import { readScriptFile } from "./script-source.ts";
 import { UsageError } from "./usage.ts";
 
-/** What a file's claims came to: a row of the JSON document of `claims`. */
-export interface FileClaims {
+/** One element of the JSON output of `claims`. */
+interface FileJson {
   readonly file: string;
-  readonly claims: readonly CheckedClaim[];
+  readonly claims: readonly ClaimJson[];
 }
 
-/** `claims FILE…`: whether what scripts say in their comments is true. @throws UsageError naming file and line */
-export async function claimsCommand(flags: Flags): Promise<FileClaims[]> {
-  if (flags.words.length === 0)
-    throw new UsageError("claims takes script files, like “claims runs/*.txt”");
-  const rows: FileClaims[] = [];
-  for (const file of flags.words) {
+interface ClaimJson {
+  readonly line: number;
+  readonly claim: string;
+  readonly holds: boolean;
+  /** What happened instead, if the claim is false. */
+  readonly actual: string;
+}
+
+/** Implements `netsplit claims`. @throws UsageError with the file and line of a malformed claim. */
+export async function claimsCommand(paths: readonly string[]): Promise<CommandResult<FileJson[]>> {
+  const files: FileJson[] = [];
+  for (const file of paths) {
     const text = readScriptFile(file);
     const id = scenarioOf(text);
-    if (id === null) throw new UsageError(`${file} names no scenario`);
+    if (id === null) throw new UsageError(`${file} has no “scenario” line`);
     const scenario = await scenarioNamed(id);
     try {
-      rows.push({ file, claims: checkFile(file, text, scenario) });
+      files.push({ file, claims: checkFile(file, text, scenario).map(claimToJson) });
     } catch (error) {
       if (error instanceof ScriptError) throw new UsageError(`${file}, ${error.message}`);
       throw error;
     }
   }
-  return rows;
+  const allHold = files.every(({ claims }) => claims.every(({ holds }) => holds));
+  return { json: files, text: formatClaims(files), code: allHold ? EXIT.ok : EXIT.violation };
 }
 
-/** A script that has a recording of its own name beside it is that recording's twin. */
-function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
+/** Checks one script. If a recording with the same name is next to it, the claims can compare the two. */
+function checkFile(file: string, text: string, scenario: Scenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");
   if (recording === file || !existsSync(recording)) return checkClaims(scenario, text);
   return checkTwin(text, scenario, playable(readRecording(readScriptFile(recording, LARGEST))));
 }
 
-/** The claims for people: those that are false, and how many each file has. */
-export function printClaims(rows: readonly FileClaims[]): string {
-  return rows
+function claimToJson(checked: CheckedClaim): ClaimJson {
+  return {
+    line: checked.line,
+    claim: checked.claim,
+    holds: checked.holds,
+    actual: checked.instead,
+  };
+}
+
+/** Formats each file's totals and its false claims. */
+function formatClaims(files: readonly FileJson[]): string {
+  return files
     .map(({ file, claims }) => {
-      const wrong = claims.filter(({ holds }) => !holds);
-      const told = wrong.map(
-        ({ line, claim, instead }) => `  line ${line}: ${claim}\n    instead: ${instead}\n`,
+      const failed = claims.filter(({ holds }) => !holds);
+      const details = failed.map(
+        ({ line, claim, actual }) => `  line ${line}: ${claim}\n    actual: ${actual}\n`,
       );
-      return `${file}: ${claims.length - wrong.length} of ${claims.length} claims hold\n${told.join("")}`;
+      return `${file}: ${claims.length - failed.length} of ${claims.length} claims hold\n${details.join("")}`;
     })
     .join("");
 }

@@ -1,15 +1,34 @@
-import type { FlagKinds, Flags } from "./flags.ts";
+import type { Command } from "commander";
 
-/** What a command came to, for programs and for people, and its exit code. */
-interface Answer {
-  readonly json: unknown;
+/** The exit codes. Code 3 (the build failed) comes from the launcher script. */
+export const EXIT = { ok: 0, violation: 1, badInput: 2, inconclusive: 4 } as const;
+
+/** What a command produces. */
+export interface CommandResult<Json> {
+  /** The output with `--json`. Its field names are public, so build it field by field, never by spreading. */
+  readonly json: Json;
+  /** The output without `--json`. */
   readonly text: string;
-  readonly code: 0 | 1 | 4;
+  readonly code: (typeof EXIT)[keyof typeof EXIT];
+  /** Data that takes over standard output (`--history -`). The normal output then goes to standard error. */
+  readonly piped?: string | undefined;
 }
 
-/** A command of the terminal. */
-export interface Command {
-  readonly flags: FlagKinds;
-  /** @param complain tells of trouble that does not end the command, in one sentence. */
-  answer(flags: Flags, complain: (sentence: string) => void): Promise<Answer>;
+/** How a command's action reaches the terminal. */
+export interface Output {
+  /** Prints the result and sets the exit code. */
+  print(this: void, result: CommandResult<unknown>, options: { readonly json?: boolean }): void;
+  /** Prints one line to standard error while the command continues. */
+  warn(this: void, message: string): void;
+}
+
+/**
+ * Adds a command's arguments, options, help, and action to an empty command. The action imports the implementation
+ * lazily, because checking a short history takes less time than loading the simulator.
+ */
+export type DefineCommand = (command: Command, output: Output) => Command;
+
+/** Formats examples for the end of a command's help. Each one is what follows `netsplit`. */
+export function examples(...lines: readonly string[]): string {
+  return `\nExamples:\n${lines.map((line) => `  netsplit ${line}`).join("\n")}`;
 }

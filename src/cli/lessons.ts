@@ -7,14 +7,14 @@ const found = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
   import: "scenario",
 });
 
-/** The lessons' recordings and their twins. */
+/** Loaders for the lessons' recordings and the scripts that simulate them, by path. */
 export const shelf = import.meta.glob<string>("/src/scenarios/*/recordings/*.{jsonl,txt}", {
   query: "?raw",
   import: "default",
 });
 
-/** Fetches a lesson's scenario. @throws UsageError naming the nearest one. */
-export async function scenarioNamed(id: string): Promise<LessonScenario> {
+/** Loads a lesson's scenario. @throws UsageError that suggests the nearest lesson ID. */
+export async function scenarioNamed(id: string): Promise<Scenario> {
   const load = found[`/src/scenarios/${id}/scenario.ts`];
   if (!load)
     throw new UsageError(
@@ -27,19 +27,19 @@ export async function scenarioNamed(id: string): Promise<LessonScenario> {
   return await load();
 }
 
-/** One lesson as `list` tells it. */
-export interface LessonRow {
+/** One element of the JSON output of `list`. */
+export interface LessonJson {
   readonly id: string;
   readonly title: string;
   readonly chapter: string;
   readonly rules: readonly string[];
-  readonly knobs: readonly string[];
-  /** Those of them that are turned before the start only. */
-  readonly atStart: readonly string[];
+  readonly parameters: readonly string[];
+  /** The parameters that can't change once the run has started. */
+  readonly startOnly: readonly string[];
 }
 
-export async function listLessons(): Promise<LessonRow[]> {
-  const rows = lessons.map(async ({ id }): Promise<LessonRow> => {
+export async function listLessons(): Promise<LessonJson[]> {
+  const rows = lessons.map(async ({ id }): Promise<LessonJson> => {
     const scenario = await scenarioNamed(id);
     const { title = id, chapter = "" } = lessonOf(id) ?? {};
     return {
@@ -47,8 +47,8 @@ export async function listLessons(): Promise<LessonRow[]> {
       title,
       chapter,
       rules: scenario.rules.map((rule) => rule.id),
-      knobs: scenario.knobs.map((knob) => knob.id),
-      atStart: scenario.knobs.filter((knob) => knob.atStart).map((knob) => knob.id),
+      parameters: scenario.knobs.map((knob) => knob.id),
+      startOnly: scenario.knobs.filter((knob) => knob.atStart).map((knob) => knob.id),
     };
   });
   return await Promise.all(rows);

@@ -3,12 +3,12 @@ import type { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { printDuration } from "../kernel/time.ts";
 
-/** What a run came to: the JSON document of `run` and `replay`. Times in simulated µs. */
-export interface RunOutcome {
+/** The JSON output of `run` and `replay`. Times are in simulated µs. */
+export interface OutcomeJson {
   readonly scenario: string;
   readonly seed: number;
   readonly until: number;
-  /** The same for the same script, here and in the page. */
+  /** The run hash. A script has the same hash in the CLI and in the browser. */
   readonly hash: string;
   readonly events: number;
   readonly delivered: number;
@@ -17,44 +17,45 @@ export interface RunOutcome {
     readonly role: string;
     readonly status: string;
   }[];
-  readonly verdicts: readonly VerdictOutcome[];
-  /** What the lesson's meters show at the end. */
-  readonly readings: readonly ReadingOutcome[];
+  readonly verdicts: readonly VerdictJson[];
+  /** The lesson's metrics at the end of the run. */
+  readonly metrics: readonly MetricJson[];
   readonly counters: Readonly<Record<string, number>>;
-  /** A protocol machine threw; the run went on without its node. */
-  readonly faults: readonly {
+  /** Exceptions thrown by protocol code. The run continues without the node that threw. */
+  readonly errors: readonly {
     readonly node: string | null;
     readonly time: number;
-    readonly error: string;
+    readonly message: string;
   }[];
 }
 
-export interface VerdictOutcome {
+export interface VerdictJson {
   readonly name: string;
   readonly verdict: "holds" | "violated" | "unknown";
-  /** Whether the system promises it under the settings at the end. */
-  readonly promised: boolean;
+  /** Whether the system guarantees this property under the final settings. */
+  readonly guaranteed: boolean;
   readonly evidence?: {
-    readonly sentence: string;
+    readonly message: string;
     readonly nodes: readonly string[];
     readonly events: readonly number[];
   };
 }
 
-export interface ReadingOutcome {
+export interface MetricJson {
   readonly id: string;
   readonly label: string;
-  /** Null: nothing has been measured. */
+  /** Null if nothing was measured. */
   readonly value: number | null;
   readonly unit: "%" | "ms" | "";
 }
 
-export function outcomeOf(run: Run<LessonScenario>): RunOutcome {
+/** Summarizes a run at its current time. */
+export function outcomeToJson(run: Run): OutcomeJson {
   const { world, scenario } = run;
-  const faults: { node: string | null; time: number; error: string }[] = [];
+  const errors: { node: string | null; time: number; message: string }[] = [];
   for (const event of run.events(1, world.lastEvent)) {
     if (event.kind === "fault")
-      faults.push({ node: event.node, time: event.time, error: event.data.error });
+      errors.push({ node: event.node, time: event.time, message: event.data.error });
   }
   return {
     scenario: scenario.id,
@@ -72,36 +73,50 @@ export function outcomeOf(run: Run<LessonScenario>): RunOutcome {
             node.mode),
       status: node.status,
     })),
-    verdicts: scenario.monitors.map((monitor, i): VerdictOutcome => {
+    verdicts: scenario.monitors.map((monitor, i): VerdictJson => {
       const { verdict, expert, nodes = [], events = [] } = world.findings[i]!;
-      const promised = isPromised(monitor, world.findings[i]!, world.settings);
+      const guaranteed = isPromised(monitor, world.findings[i]!, world.settings);
       return {
         name: monitor.id,
         verdict,
-        promised,
-        ...(expert === undefined ? {} : { evidence: { sentence: expert, nodes, events } }),
+        guaranteed,
+        ...(expert === undefined ? {} : { evidence: { message: expert, nodes, events } }),
       };
     }),
-    readings: scenario.meters.flatMap((meter, i) =>
+    metrics: scenario.meters.flatMap((meter, i) =>
       meter
         .read(world.meters[i], world)
-        .map(({ id, label, value, unit }): ReadingOutcome => ({ id, label, value, unit })),
+        .map(({ id, label, value, unit }): MetricJson => ({ id, label, value, unit })),
     ),
-    counters: { ...world.counters },
-    faults,
+    counters: {
+      sent: world.counters.sent,
+      delivered: world.counters.delivered,
+      lost: world.counters.lost,
+      cut: world.counters.cut,
+      refused: world.counters.refused,
+      timers: world.counters.timers,
+      calls: world.counters.calls,
+      returns: world.counters.returns,
+      ok: world.counters.ok,
+      failed: world.counters.failed,
+      unknown: world.counters.unknown,
+      latency: world.counters.latency,
+      bytes: world.counters.bytes,
+    },
+    errors,
   };
 }
 
-/** Whether anything in it deserves exit code 1. */
-export function isBad(outcome: RunOutcome): boolean {
+/** Whether the run violated a property or its protocol code threw. */
+export function hasFailed(outcome: OutcomeJson): boolean {
   return (
-    outcome.faults.length > 0 || outcome.verdicts.some((verdict) => verdict.verdict === "violated")
+    outcome.errors.length > 0 || outcome.verdicts.some((verdict) => verdict.verdict === "violated")
   );
 }
 
-/** The outcome for people. */
-export function printOutcome(
-  outcome: RunOutcome,
+/** Formats the outcome as text, with `name` as its heading. */
+export function formatOutcome(
+  outcome: OutcomeJson,
   name = `${outcome.scenario}, seed ${outcome.seed}`,
 ): string {
   const lines = [
@@ -111,15 +126,16 @@ export function printOutcome(
         `  ${id.padEnd(4)} ${role}${status === "paused" ? " (paused)" : ""}`,
     ),
     ...outcome.verdicts.map(
-      ({ name, verdict, promised, evidence }) =>
-        `  ${verdict.padEnd(9)} ${name}${promised ? "" : " (not promised here)"}${evidence ? `: ${evidence.sentence}` : ""}`,
+      ({ name, verdict, guaranteed, evidence }) =>
+        `  ${verdict.padEnd(9)} ${name}${guaranteed ? "" : " (not guaranteed)"}${evidence ? `: ${evidence.message}` : ""}`,
     ),
-    ...outcome.readings.map(
+    ...outcome.metrics.map(
       ({ label, value, unit }) =>
-        `  reading   ${label}: ${value === null ? "nothing measured" : `${Number(value.toFixed(2))} ${unit}`.trim()}`,
+        `  metric    ${label}: ${value === null ? "no data" : `${Number(value.toFixed(2))} ${unit}`.trim()}`,
     ),
-    ...outcome.faults.map(
-      ({ node, time, error }) => `  fault     ${node ?? ""} at ${printDuration(time)}: ${error}`,
+    ...outcome.errors.map(
+      ({ node, time, message }) =>
+        `  error     ${node ?? ""} at ${printDuration(time)}: ${message}`,
     ),
     `  hash      ${outcome.hash}`,
   ];

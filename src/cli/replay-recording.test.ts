@@ -1,25 +1,21 @@
 import { expect, test } from "vitest";
-import { CHECK_FLAGS, checkCommand } from "./check.ts";
-import { readFlags } from "./flags.ts";
-import { replayCommand } from "./run.ts";
+import type { ReplayJson } from "./run.ts";
+import { netsplitJson } from "./testing/netsplit.ts";
 
 const ZOOKEEPER = "src/scenarios/lock-lease/recordings/zookeeper-two-holders.jsonl";
 
-test("replay plays a recording, and says what stood on the stage", async () => {
-  const outcome = await replayCommand(readFlags([ZOOKEEPER, "--at", "9s"], { at: "many" }));
-  expect(outcome.recorded).toMatch(/^ZooKeeper /);
-  const holders = outcome.moments?.[0]?.nodes.filter(({ role }) => role === "holds the lock");
+test("replay plays a recording and reports the state at a given time", async () => {
+  const json = await netsplitJson<ReplayJson>("replay", ZOOKEEPER, "--at", "9s");
+  expect(json.recorded).toMatch(/^ZooKeeper /);
+  const holders = json.snapshots?.[0]?.nodes.filter(({ role }) => role === "holds the lock");
   expect(holders?.map(({ id }) => id)).toEqual(["alice", "bob"]);
 });
 
-test("replay takes another program's trace", async () => {
-  const outcome = await replayCommand(readFlags(["src/recording/testing/otlp-spans.jsonl"], {}));
-  expect(outcome).toMatchObject({ recorded: "OpenTelemetry spans", delivered: 4 });
+test("replay accepts another program's trace", async () => {
+  const json = await netsplitJson("replay", "src/recording/testing/otlp-spans.jsonl");
+  expect(json).toMatchObject({ recorded: "OpenTelemetry spans", delivered: 4 });
 });
 
-test("check judges a recording by the model that it names", () => {
-  expect(checkCommand(readFlags([ZOOKEEPER], CHECK_FLAGS))).toMatchObject({
-    model: "lock",
-    verdict: "no",
-  });
+test("check uses the model that a recording names", async () => {
+  expect(await netsplitJson("check", ZOOKEEPER)).toMatchObject({ model: "lock", verdict: "no" });
 });

@@ -3,33 +3,47 @@ import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { Run } from "../kernel/run.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { printStep } from "../kernel/script-text.ts";
-import { parseDuration, SECOND, type Micros } from "../kernel/time.ts";
+import { SECOND } from "../kernel/time.ts";
 import { vocabularyOf, type Vocabulary } from "../kernel/vocabulary.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { playsRecording } from "../recording/kinds.ts";
 import { openRecording } from "../recording/open.ts";
 import { LARGEST } from "../recording/read.ts";
 import { recordingOfTrace } from "../recording/traces.ts";
-import type { Flags } from "./flags.ts";
-import { happenedIn, type Happened } from "./happened.ts";
+import { EXIT, type CommandResult } from "./command.ts";
+import type { RunOptions } from "./commands/run.ts";
 import { scenarioNamed, shelf } from "./lessons.ts";
-import { outcomeOf, type RunOutcome } from "./outcome.ts";
+import type { DetailOptions, SetupOptions } from "./options.ts";
+import { formatOutcome, hasFailed, outcomeToJson, type OutcomeJson } from "./outcome.ts";
+import { detailsToJson, formatDetails, type DetailsJson } from "./run-details.ts";
 import { readScript, readScriptFile } from "./script-source.ts";
 import { UsageError } from "./usage.ts";
 import { writeHistory } from "./write-history.ts";
 
-const DEFAULT_SPAN = 30 * SECOND;
+const DEFAULT_DURATION = 30 * SECOND;
 
-/** `run <lesson> …`: plays the script that the flags describe. @throws UsageError, ScriptError */
-export async function runCommand(flags: Flags): Promise<RunOutcome & Happened> {
-  const file = flags.one("script");
+/** The JSON output of `run`. */
+export type RunJson = OutcomeJson & DetailsJson;
+
+/** The JSON output of `replay`. */
+export interface ReplayJson extends RunJson {
+  /** Null if there is no hash to compare. */
+  readonly hashMatches: boolean | null;
+  /** The product and release, for a recording of a real system. */
+  readonly recorded?: string;
+}
+
+/** Implements `netsplit run`. @throws UsageError, ScriptError */
+export async function runCommand(
+  lesson: string | undefined,
+  options: RunOptions,
+): Promise<CommandResult<RunJson>> {
+  const file = options.script ?? null;
   const text = file === null ? null : readScriptFile(file);
   if (text !== null && playsRecording(text))
-    throw new UsageError(`${UNCHANGEABLE}; “replay” plays it`);
-  const [named, ...more] = flags.words;
-  if (more.length > 0) throw new UsageError(`run takes one lesson, not also “${more[0]}”`);
-  const id = named ?? (text === null ? null : scenarioOf(text));
-  if (id === null) throw new UsageError("run needs a lesson, like “run cap”");
+    throw new UsageError(`${UNCHANGEABLE}; use “replay” to play it`);
+  const id = lesson ?? (text === null ? null : scenarioOf(text));
+  if (id === null) throw new UsageError("run needs a lesson or --script, as in “run cap”");
   const scenario = await scenarioNamed(id);
   const vocabulary = vocabularyOf(scenario);
   const base: Script =
@@ -37,94 +51,105 @@ export async function runCommand(flags: Flags): Promise<RunOutcome & Happened> {
       ? { scenario: id, seed: 1, knobs: {}, rules: {}, steps: [] }
       : parseScript(text, vocabulary);
   if (base.scenario !== id)
-    throw new UsageError(`${file} is a script of ${base.scenario}, not of ${id}`);
-  const script = withFlags(base, flags, vocabulary);
-  const span = flags.one("for");
-  const until = span === null ? (script.until ?? DEFAULT_SPAN) : duration(span);
+    throw new UsageError(`${file} is a script for ${base.scenario}, not ${id}`);
+  const script = applyOptions(base, options, vocabulary);
   const run = new Run(scenario, script);
-  run.seek(until);
-  writeHistory(flags, run);
-  return { ...outcomeOf(run), ...happenedIn(flags, run) };
+  run.seek(options.for ?? script.until ?? DEFAULT_DURATION);
+  return report(run, options);
 }
 
-/** What a replay came to. */
-export interface Replayed extends RunOutcome, Happened {
-  /** Null where the script has no hash. */
-  readonly hashMatches: boolean | null;
-  /** Where a real system's recording was played: its product and release. */
-  readonly recorded?: string;
-}
-
-/** `replay <file or link>`: plays a recording to its end and compares. @throws UsageError, ScriptError */
-export async function replayCommand(flags: Flags): Promise<Replayed> {
-  const [source, ...more] = flags.words;
-  if (source === undefined || more.length > 0)
-    throw new UsageError("replay takes one script file or one link");
+/** Implements `netsplit replay`. @throws UsageError, ScriptError */
+export async function replayCommand(
+  source: string,
+  options: DetailOptions,
+): Promise<CommandResult<ReplayJson>> {
   const text = readScript(source, LARGEST);
   const recording = playsRecording(text)
     ? text
     : scenarioOf(text) === null && recordingOfTrace(text);
-  if (recording) return replayRecording(recording, flags);
+  if (recording) return replayRecording(recording, options);
   const id = scenarioOf(text);
   if (id === null)
     throw new ScriptError(
       0,
-      "the recording names no scenario; its first line should be like “scenario cap”",
+      "the script has no “scenario” line; start it with one, such as “scenario cap”",
     );
   const scenario = await scenarioNamed(id);
   const script = parseScript(text, vocabularyOf(scenario));
   const run = new Run(scenario, script);
-  run.seek(script.until ?? DEFAULT_SPAN);
-  writeHistory(flags, run);
+  run.seek(script.until ?? DEFAULT_DURATION);
+  const hashMatches = script.hash === undefined ? null : script.hash === run.hash();
+  const result = report(run, options);
   return {
-    ...outcomeOf(run),
-    ...happenedIn(flags, run),
-    hashMatches: script.hash === undefined ? null : script.hash === run.hash(),
+    ...result,
+    json: { ...result.json, hashMatches },
+    text: `${result.text}  ${describeHashMatch(hashMatches)}\n`,
   };
 }
 
-async function replayRecording(text: string, flags: Flags): Promise<Replayed> {
+function describeHashMatch(matches: boolean | null): string {
+  if (matches === null) return "the script has no hash to compare";
+  return matches ? "the hash matches the script's" : "the hash does NOT match the script's";
+}
+
+async function replayRecording(
+  text: string,
+  options: DetailOptions,
+): Promise<CommandResult<ReplayJson>> {
   const { scenario, script } = await openRecording(text, shelf);
   const { product, release, duration } = scenario.recorded.facts;
   const run = new Run(scenario, script);
   run.seek(script.until ?? duration);
-  writeHistory(flags, run);
   const recorded = `${product} ${release}`.trim();
-  return { ...outcomeOf(run), ...happenedIn(flags, run), hashMatches: null, recorded };
+  const result = report(run, options, `A recording of ${recorded}, not a simulation`);
+  return { ...result, json: { ...result.json, hashMatches: null, recorded } };
 }
 
-/** A script with the settings, actions and seed that flags give. @throws UsageError, ScriptError */
-export function withFlags(base: Script, flags: Flags, vocabulary: Vocabulary): Script {
+/** Builds the output for a finished run, and writes its history if requested. */
+function report(run: Run, options: DetailOptions, heading?: string): CommandResult<RunJson> {
+  const piped = writeHistory(options.history, run);
+  const json = { ...outcomeToJson(run), ...detailsToJson(run, options) };
+  return {
+    json,
+    text: formatDetails(json) + formatOutcome(json, heading),
+    code: hasFailed(json) ? EXIT.violation : EXIT.ok,
+    piped,
+  };
+}
+
+/** Returns `base` with `--set`, `--rule-off`, `--seed`, and `--do` applied. @throws UsageError, ScriptError */
+export function applyOptions(
+  base: Script,
+  options: SetupOptions & Pick<RunOptions, "seed" | "do">,
+  vocabulary: Vocabulary,
+): Script {
   const knobs = { ...base.knobs };
-  for (const setting of flags.many("set")) {
-    const [knob, value] = setting.split("=", 2) as [string, string | undefined];
-    if (value === undefined)
-      throw new UsageError(`--set is written --set mode=AP, not “${setting}”`);
+  for (const [knob, value] of options.set ?? []) {
     const values = Object.hasOwn(vocabulary.knobs, knob) ? vocabulary.knobs[knob]! : null;
-    if (!values) throw new UsageError(unknownWord("knob", knob, Object.keys(vocabulary.knobs)));
+    if (!values)
+      throw new UsageError(unknownWord("parameter", knob, Object.keys(vocabulary.knobs)));
     if (!values.includes(value))
       throw new UsageError(unknownWord(`value of ${knob}`, value, values));
     knobs[knob] = value;
   }
   const rules = { ...base.rules };
-  for (const rule of flags.many("rule-off")) {
+  for (const rule of options.ruleOff ?? []) {
     if (!vocabulary.rules.includes(rule))
       throw new UsageError(unknownWord("rule", rule, vocabulary.rules));
     rules[rule] = false;
   }
-  const why = vocabulary.validateSettings(vocabulary.start({ knobs, rules }));
-  if (why !== null) throw new UsageError(why);
-  const given = flags.one("seed");
-  const seed = given === null ? base.seed : seedOf(given);
-  const there = vocabulary.under(knobs, seed);
-  checkSteps(base, knobs, there);
-  const lines = flags.many("do");
-  const actions = lines.length === 0 ? [] : parseActions(lines.join("\n"), there, 0);
+  const problem = vocabulary.validateSettings(vocabulary.start({ knobs, rules }));
+  if (problem !== null) throw new UsageError(problem);
+  const seed = options.seed ?? base.seed;
+  const variant = vocabulary.under(knobs, seed);
+  checkSteps(base, knobs, variant);
+  const lines = options.do ?? [];
+  const actions = lines.length === 0 ? [] : parseActions(lines.join("\n"), variant, 0);
   const steps = [...base.steps, ...actions].sort((a, b) => a.at - b.at);
   return { ...base, knobs, rules, steps, seed };
 }
 
-/** The file's steps must make sense under what the flags choose before the start. */
+/** Checks that the script's steps are still valid after `--set` has changed start-only parameters. */
 function checkSteps(base: Script, knobs: Script["knobs"], vocabulary: Vocabulary): void {
   const changed = vocabulary.atStart.filter((knob) => knobs[knob] !== base.knobs[knob]);
   if (changed.length === 0) return;
@@ -135,23 +160,7 @@ function checkSteps(base: Script, knobs: Script["knobs"], vocabulary: Vocabulary
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
       const given = changed.map((knob) => `--set ${knob}=${knobs[knob]}`).join(" ");
-      throw new UsageError(`with ${given}, “${printStep(step)}” is not possible: ${error.what}`);
+      throw new UsageError(`with ${given}, “${printStep(step)}” is invalid: ${error.what}`);
     }
   }
-}
-
-function seedOf(text: string): number {
-  const seed = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (!Number.isSafeInteger(seed))
-    throw new UsageError(
-      `“${text}” is no seed: a whole number from 0 to ${Number.MAX_SAFE_INTEGER}`,
-    );
-  return seed;
-}
-
-function duration(text: string): Micros {
-  const time = parseDuration(text);
-  if (time === null)
-    throw new UsageError(`--for “${text}” is no time; write 30s, 2.5s or 200ms, at most a day`);
-  return time;
 }

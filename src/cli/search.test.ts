@@ -5,9 +5,10 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
 import type { Explored, Found, SearchRequest } from "../search/request.ts";
-import { readFlags } from "./flags.ts";
 import { searchInPool } from "./search-pool.ts";
-import { printSearch, SEARCH_FLAGS, searchCommand } from "./search.ts";
+import { formatSearch, searchToJson } from "./search.ts";
+import { fieldNames } from "./testing/field-names.ts";
+import { netsplitError } from "./testing/netsplit.ts";
 
 let folder = "";
 beforeAll(() => {
@@ -17,24 +18,22 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-describe("bad usage is one sentence", () => {
+describe("bad usage gives one error", () => {
   test.each([
-    [[], /search takes one lesson/],
+    [[], /missing required argument 'lesson'/],
     [["raft-electoin"], /no lesson “raft-electoin”; did you mean “raft-election”/],
     [["cap", "--rule-off", "write-bak"], /no rule “write-bak”; did you mean “write-back”/],
     [["cap", "--set", "mode=XP"], /no value of mode “XP”/],
-    [["cap", "--budget", "soon"], /--budget “soon” is no time/],
-    [["cap", "--runs", "-1"], /--runs “-1” is no whole number/],
-    [["cap", "--method", "walk"], /no method “walk”; did you mean “walks”/],
-    [["cap", "--promise", "linear"], /no promise “linear”/],
-    [["cap", "--allow", "crashs=2"], /no kind of fault “crashs”; did you mean “crashes”/],
-    [["cap", "--allow", "crashes"], /--allow is written --allow crashes=2/],
-    [["cap", "--workers", "0"], /1 to 64 workers/],
-    [["cap", "--sed", "1"], /no flag --sed; did you mean --seed/],
-  ])("%j", async (argv, sentence) => {
-    await expect(async () =>
-      searchCommand(readFlags(argv, SEARCH_FLAGS), () => {}),
-    ).rejects.toThrow(sentence);
+    [["cap", "--budget", "soon"], /--budget must be a duration .* not “soon”/],
+    [["cap", "--runs", "-1"], /--runs must be an integer .* not “-1”/],
+    [["cap", "--method", "walk"], /no --method value “walk”; did you mean “walks”/],
+    [["cap", "--invariant", "linear"], /no invariant “linear”/],
+    [["cap", "--allow", "crashs=2"], /no fault type “crashs”; did you mean “crashes”/],
+    [["cap", "--allow", "crashes"], /--allow must be written like crashes=2/],
+    [["cap", "--workers", "0"], /--workers must be an integer from 1 to 64/],
+    [["cap", "--sed", "1"], /unknown option '--sed' \(Did you mean one of --seed, --set\?\)/],
+  ])("%j", async (argv, message) => {
+    expect(await netsplitError("search", ...argv)).toMatch(message);
   });
 });
 
@@ -59,7 +58,7 @@ const found: Found = {
   events: 40,
 };
 
-/** A worker that says these things and then does this. */
+/** Creates a worker module that sends `replies` and then runs the code in `then`. */
 function worker(replies: readonly unknown[], then: string): URL {
   const file = join(folder, `${Math.abs(replies.length * 31 + then.length)}.mjs`);
   writeFileSync(
@@ -81,17 +80,17 @@ const order = { script: emptyScript("cap", 1), from: 0 } as SearchRequest;
 const never = new AbortController().signal;
 
 describe("the pool", () => {
-  test("a worker that dies costs a sentence; what it had explored counts", async () => {
+  test("reports a crashed worker and keeps its statistics", async () => {
     const said: string[] = [];
-    const file = worker([report(null)], `throw new Error("out of luck")`);
+    const file = worker([report(null)], `throw new Error("out of memory")`);
     const pooled = await searchInPool(file, [order, order], 60_000, never, (s) => said.push(s));
     expect(pooled.found).toBe(null);
     expect(pooled.explored).toMatchObject({ runs: 6, states: 40 });
     expect(said).toHaveLength(2);
-    expect(said.toSorted()[0]).toMatch(/search worker 1 of 2 crashed \(out of luck\)/);
+    expect(said.toSorted()[0]).toMatch(/search worker 1 of 2 crashed \(out of memory\)/);
   });
 
-  test("ended by hand it keeps what was explored, and a run that was being shrunk", async () => {
+  test("keeps the statistics and a partly shrunk run when interrupted", async () => {
     const interrupt = new AbortController();
     setTimeout(() => interrupt.abort(), 1_000);
     const file = worker([report(found)], "setInterval(() => {}, 1000)");
@@ -99,38 +98,42 @@ describe("the pool", () => {
     expect(pooled).toMatchObject({ found, explored, interrupted: true });
   });
 
-  test("the first bad run ends it; what makes no sense is refused", async () => {
+  test("stops at the first counterexample, and rejects an invalid request", async () => {
     const outcome = { type: "outcome", outcome: { found, explored } };
     const finds = worker([outcome], "setInterval(() => {}, 1000); ");
     expect(await searchInPool(finds, [order, order], 60_000, never, () => {})).toMatchObject({
       found,
     });
-    const refuses = worker([{ type: "rejected", message: "no such promise" }], "");
+    const refuses = worker([{ type: "rejected", message: "no such invariant" }], "");
     await expect(searchInPool(refuses, [order], 60_000, never, () => {})).rejects.toThrow(
-      "no such promise",
+      "no such invariant",
     );
   });
 });
 
-describe("what is printed", () => {
-  test("a find is a script with comments; nothing found is no proof", () => {
-    const seen = { ...explored, seconds: 1.5 };
-    const told = printSearch({
-      found: true,
-      violated: "linearizable",
-      promised: false,
-      sentence: "A stale read.",
-      interventions: 2,
-      events: 40,
-      script: found.script,
-      explored: seen,
-      interrupted: false,
-    });
-    expect(told).toBe(
-      "# linearizable (not promised here): A stale read.\n# 2 interventions, 40 events; found in 3 walks, 20 states, 1.5 s\nscenario cap\nseed 1\n",
+describe("the output", () => {
+  const result = {
+    found: { ...found, promised: false },
+    explored,
+    seconds: 1.5,
+    interrupted: false,
+  };
+
+  test("prints a counterexample as a script with comments", () => {
+    expect(formatSearch(searchToJson(result))).toBe(
+      "# linearizable (not guaranteed): A stale read.\n# 2 interventions, 40 events; found in 3 walks, 20 states, 1.5 s\nscenario cap\nseed 1\n",
     );
-    expect(printSearch({ found: false, explored: seen, interrupted: true })).toBe(
-      "# nothing found in 3 walks, 20 states, 1.5 s; ended by hand. That is no proof that nothing is there.\n",
+  });
+
+  test("says that finding nothing is not a proof", () => {
+    expect(formatSearch(searchToJson({ ...result, found: null, interrupted: true }))).toBe(
+      "# No counterexample found in 3 walks, 20 states, 1.5 s; interrupted. This doesn't prove that none exists.\n",
+    );
+  });
+
+  test("has stable JSON field names", () => {
+    expect(fieldNames(searchToJson(result))).toBe(
+      "found violated guaranteed message interventions events script explored{runs states depth frontier steps complete seconds} interrupted",
     );
   });
 });

@@ -1,10 +1,81 @@
-import { CHECK_FLAGS, checkCommand, EXIT_CODES, printCheck } from "../check.ts";
-import type { Command } from "../command.ts";
+import type { Micros } from "../../kernel/time.ts";
+import { examples, type DefineCommand } from "../command.ts";
+import { duration, integer, invalidValue, oneOf, single, type Parser } from "../options.ts";
 
-export const command: Command = {
-  flags: CHECK_FLAGS,
-  async answer(flags) {
-    const outcome = checkCommand(flags);
-    return { json: outcome, text: printCheck(outcome), code: EXIT_CODES[outcome.verdict] };
-  },
+export interface CheckOptions {
+  readonly model?: string;
+  readonly consistency?: string;
+  readonly initial?: string;
+  readonly failedCas?: "no-effect" | "mismatch";
+  readonly withoutCalls?: boolean;
+  readonly html?: string;
+  /** In wall µs. */
+  readonly budget?: Micros;
+  /** In MB. */
+  readonly memory?: number;
+  readonly json?: boolean;
+}
+
+/** Above this many MB, Node runs into its own limits first. */
+const MAX_MEMORY = 2_000;
+
+const timeLimit: Parser<Micros> = (text, flag) => {
+  const time = duration(text, flag);
+  if (time === 0) throw invalidValue(flag, text, "longer than 0s");
+  return time;
 };
+
+export const defineCheck: DefineCommand = (command, { print }) =>
+  command
+    .summary("check a history against a consistency model")
+    .description(
+      "Check a history against a consistency model. Reads Jepsen and Maelstrom logs, EDN, JSON, CSV, Elle transactions, Porcupine histories, etcd robustness reports, and Netsplit's histories and recordings, gzipped or not.",
+    )
+    .argument("<file>", "the history, or - for standard input")
+    .addOption(
+      single(
+        "--model <type>",
+        "data type (default: inferred): register, cas-register, key-value, queue, unordered-queue, lock, counter, set, bank, overdraft-bank, transactions, or etcd",
+      ),
+    )
+    .addOption(
+      single(
+        "--consistency <model>",
+        "linearizable (default), sequential, causal, eventual, and others; for transactions: strict-serializable, serializable (default), repeatable-read, snapshot-isolation, strong-session-snapshot-isolation, read-committed, or read-uncommitted",
+      ),
+    )
+    .addOption(
+      single(
+        "--initial <value>",
+        "initial value of every key or account, or a map such as '{x 1, y 2}'",
+      ),
+    )
+    .addOption(
+      single(
+        "--failed-cas <meaning>",
+        "what a failed cas means: no-effect (default), or mismatch if it saw a different value",
+        oneOf(["no-effect", "mismatch"]),
+      ),
+    )
+    .option("--without-calls", "accept a history that has no :invoke lines")
+    .addOption(single("--html <file>", "save the result and its evidence as a web page"))
+    .addOption(single("--budget <time>", "wall-clock time limit (default: 60s)", timeLimit))
+    .addOption(
+      single(
+        "--memory <MB>",
+        "memory limit for visited states (default: 256)",
+        integer(1, MAX_MEMORY),
+      ),
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "check history.edn",
+        "check bank.edn.gz --consistency snapshot-isolation --html report.html",
+        "check - --json < history.json",
+      ),
+    )
+    .action(async (file: string, options: CheckOptions) => {
+      const { checkCommand } = await import("../check.ts");
+      print(checkCommand(file, options), options);
+    });

@@ -1,25 +1,25 @@
-import type { Command } from "../command.ts";
-import { printHappened } from "../happened.ts";
-import { isBad, printOutcome } from "../outcome.ts";
-import { replayCommand } from "../run.ts";
+import { examples, type DefineCommand } from "../command.ts";
+import { atOption, eventsOption, historyOption, type DetailOptions } from "../options.ts";
 
-export const command: Command = {
-  flags: { json: "switch", history: "one", events: "switch", at: "many" },
-  async answer(flags) {
-    const outcome = await replayCommand(flags);
-    const met = {
-      true: "the recorded hash is met",
-      false: "the recorded hash is NOT met",
-      null: "the recording has no hash to compare",
-    }[String(outcome.hashMatches) as "true" | "false" | "null"];
-    return {
-      json: outcome,
-      text:
-        printHappened(outcome) +
-        (outcome.recorded === undefined
-          ? `${printOutcome(outcome)}  ${met}\n`
-          : printOutcome(outcome, `A recording of ${outcome.recorded}, not a simulation`)),
-      code: isBad(outcome) ? 1 : 0,
-    };
-  },
-};
+export const defineReplay: DefineCommand = (command, { print }) =>
+  command
+    .summary("replay a script, a shared link, or a recording")
+    .description(
+      "Replay a script or a shared link, and report whether the run still has the same hash. Also plays a recording of a real system, a ShiViz log, or OpenTelemetry spans in JSON.",
+    )
+    .argument("<source>", "a file or a link")
+    .addOption(eventsOption())
+    .addOption(atOption())
+    .addOption(historyOption())
+    .addHelpText(
+      "after",
+      examples(
+        "replay failing.txt",
+        'replay "http://localhost:4173/#/cap?run=…"',
+        "replay spans.json --events",
+      ),
+    )
+    .action(async (source: string, options: DetailOptions & { readonly json?: boolean }) => {
+      const { replayCommand } = await import("../run.ts");
+      print(await replayCommand(source, options), options);
+    });

@@ -9,9 +9,10 @@ import { convictAgain } from "../../search/found.ts";
 import type { Outcome, SearchRequest } from "../../search/request.ts";
 import { search } from "../../search/search.ts";
 import { planted } from "../../search/testing/planted.ts";
-import { printHunt } from "./command.ts";
-import { hunt, type HuntOutcome } from "./hunt.ts";
-import { triesOf } from "./tries.ts";
+import { fieldNames } from "../testing/field-names.ts";
+import { generateAttempts } from "./attempts.ts";
+import { formatFuzz } from "./command.ts";
+import { fuzz, type FuzzJson } from "./fuzz.ts";
 
 const knobs = [bareKnob("mood", "good", "bad"), bareKnob("pace", "1", "2", "3")];
 const sound: LessonScenario = {
@@ -20,12 +21,12 @@ const sound: LessonScenario = {
   knobs,
   monitors: planted.monitors.map((monitor) => assuming(monitor, disksSurvive)),
 };
-/** Without its rules the protocol is wrong, however its knobs are turned. */
-const faulty: LessonScenario = { ...sound, id: "faulty", rules: [] };
+/** Without its rules, the protocol is wrong for any parameters. */
+const faulty: Scenario = { ...sound, id: "faulty", rules: [] };
 
 let folder = "";
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "netsplit-hunt-"));
+  folder = mkdtempSync(join(tmpdir(), "netsplit-fuzz-"));
 });
 afterEach(() => {
   rmSync(folder, { recursive: true });
@@ -39,15 +40,15 @@ function outcomeOf(scenario: LessonScenario, request: SearchRequest): Outcome {
   }
 }
 
-/** A hunt with one worker that ends after so many searches. */
-async function hunted(
-  scenarios: readonly LessonScenario[],
+/** Fuzzes with one worker for the given number of searches. */
+async function runFuzz(
+  scenarios: readonly Scenario[],
   searches: number,
-): Promise<{ readonly outcome: HuntOutcome; readonly requests: readonly SearchRequest[] }> {
+): Promise<{ readonly outcome: FuzzJson; readonly requests: readonly SearchRequest[] }> {
   const end = new AbortController();
   const requests: SearchRequest[] = [];
-  const outcome = await hunt(
-    { scenarios, seed: 5, workers: 1, folder, end: end.signal },
+  const outcome = await fuzz(
+    { scenarios, seed: 5, workers: 1, folder, signal: end.signal },
     (lesson, request) => {
       requests.push(request);
       if (requests.length === searches) end.abort();
@@ -61,16 +62,16 @@ async function hunted(
 
 describe("settings", () => {
   const first = (seed: number) => {
-    const tries = triesOf([sound, faulty], seed);
+    const tries = generateAttempts([sound, faulty], seed);
     return Array.from({ length: 12 }, () => tries.next().value);
   };
 
-  test("the same seed tries the same, another seed others", () => {
+  test("the seed determines the attempts", () => {
     expect(first(1)).toEqual(first(1));
     expect(first(2)).not.toEqual(first(1));
   });
 
-  test("lessons take turns, each time with a knob off its default", () => {
+  test("lessons take turns, each time with a non-default parameter", () => {
     const tries = first(1);
     expect(tries.map(({ scenario }) => scenario.id).slice(0, 4)).toEqual([
       "sound",
@@ -82,44 +83,47 @@ describe("settings", () => {
     expect(new Set(tries.map((each) => JSON.stringify(each.knobs))).size).toBeGreaterThan(3);
   });
 
-  test("those that cannot work are not tried", () => {
-    const choosy: LessonScenario = {
+  test("invalid settings are skipped", () => {
+    const choosy: Scenario = {
       ...sound,
       validateSettings: (settings) =>
         settings.knobs["mood"] === "bad" ? "not in this mood" : null,
     };
-    const tries = triesOf([choosy], 1);
+    const tries = generateAttempts([choosy], 1);
     for (let i = 0; i < 20; i++) expect(tries.next().value.knobs).not.toHaveProperty("mood");
   });
 });
 
-describe("finds", () => {
-  test("a planted fault is filed as a script that convicts, each promise once", async () => {
-    const { outcome, requests } = await hunted([faulty, sound], 10);
-    const promises = outcome.finds.map(({ promise }) => promise);
-    expect(promises.toSorted()).toEqual(["in-order", "nothing-forgotten", "nothing-twice"]);
-    for (const { file, promise } of outcome.finds)
-      expect(convictAgain(faulty, readFileSync(file, "utf8"), promise)).not.toBe(null);
-    // No knob matters to them, so all stand at their defaults again.
+describe("counterexamples", () => {
+  test("a planted bug is saved as a script that reproduces it, once per invariant", async () => {
+    const { outcome, requests } = await runFuzz([faulty, sound], 10);
+    const invariants = outcome.counterexamples.map(({ invariant }) => invariant);
+    expect(invariants.toSorted()).toEqual(["in-order", "nothing-forgotten", "nothing-twice"]);
+    for (const { file, invariant } of outcome.counterexamples)
+      expect(convictAgain(faulty, readFileSync(file, "utf8"), invariant)).not.toBe(null);
+    // The parameters are irrelevant to these bugs, so shrinking resets them.
     expect(readdirSync(folder).toSorted()).toEqual(
-      promises.toSorted().map((promise) => `faulty-${promise}-defaults.txt`),
+      invariants.toSorted().map((id) => `faulty-${id}-defaults.txt`),
     );
     expect(requests.at(-2)!.except).toHaveLength(3);
     expect(outcome.lessons).toMatchObject([
-      { lesson: "faulty", finds: 3 },
-      { lesson: "sound", finds: 0, walks: 300, seconds: 5 },
+      { lesson: "faulty", counterexamples: 3 },
+      { lesson: "sound", counterexamples: 0, walks: 300, seconds: 5 },
     ]);
-    expect(printHunt(outcome)).toContain("faulty-in-order-defaults.txt breaks in-order\n");
+    expect(formatFuzz(outcome)).toContain("faulty-in-order-defaults.txt violates in-order\n");
+    expect(fieldNames(outcome)).toBe(
+      "seed lessons{lesson configurations walks seconds counterexamples} counterexamples{lesson invariant message interventions file}",
+    );
   });
 
-  test("a promise that does not say that it needs the disks is found out", async () => {
-    const trusting: LessonScenario = { ...sound, monitors: planted.monitors };
-    const { finds } = (await hunted([trusting], 4)).outcome;
-    expect(finds.map(({ promise }) => promise)).toEqual(["nothing-forgotten"]);
-    expect(readFileSync(finds[0]!.file, "utf8")).toMatch(/restart r\d wiped/);
+  test("an invariant that omits its assumption about disks is violated", async () => {
+    const trusting: Scenario = { ...sound, monitors: planted.monitors };
+    const { counterexamples } = (await runFuzz([trusting], 4)).outcome;
+    expect(counterexamples.map(({ invariant }) => invariant)).toEqual(["nothing-forgotten"]);
+    expect(readFileSync(counterexamples[0]!.file, "utf8")).toMatch(/restart r\d wiped/);
   });
 
-  test("what a knob takes out of the promise is none", async () => {
+  test("a violation doesn't count if the parameters waive the guarantee", async () => {
     const monitors = planted.monitors.map((monitor) => ({
       ...monitor,
       promised: ({ knobs: now }: { knobs: Readonly<Record<string, string>> }) =>
@@ -134,10 +138,10 @@ describe("finds", () => {
       ...moody,
       monitors: monitors.map((monitor) => ({ ...monitor, promised: () => false })),
     };
-    expect((await hunted([calm], 2)).outcome.finds).toEqual([]);
-    const { finds } = (await hunted([moody], 4)).outcome;
-    expect(finds.length).toBeGreaterThan(0);
-    for (const { file } of finds)
+    expect((await runFuzz([calm], 2)).outcome.counterexamples).toEqual([]);
+    const { counterexamples } = (await runFuzz([moody], 4)).outcome;
+    expect(counterexamples.length).toBeGreaterThan(0);
+    for (const { file } of counterexamples)
       expect(readFileSync(file, "utf8")).toMatch(/^(at .* )?set mood worse$/m);
   });
 });

@@ -19,15 +19,16 @@ const MODES = [
 ];
 
 const options = readOptions(
-  ["only", "budget", "seed", "set", "promise"],
-  "Usage: npm run convictions -- [--only [LESSON/]RULE,…] [--budget 60s] [--seed N] [--set K=V] [--promise P]",
+  ["only", "budget", "seed", "set", "invariant", "promise"],
+  "Usage: npm run counterexamples -- [--only [LESSON/]RULE,…] [--budget 60s] [--seed N] [--set K=V] [--invariant ID]",
 );
 const budget = options.budget ?? "60s";
 const seed = options.seed ?? "1";
 /** A knob that is turned from the start, to look in one corner. */
 const setOptions = options.set === undefined ? [] : ["--set", options.set];
-/** The promise that is to be broken, where a rule keeps several. */
-const wanted = options.promise === undefined ? [] : ["--promise", options.promise];
+/** The invariant to violate, for a rule that protects several. `--promise` is the option's former name. */
+const invariant = options["invariant"] ?? options["promise"];
+const wanted = invariant === undefined ? [] : ["--invariant", invariant];
 
 /** @param {readonly string[]} args */
 function netsplit(args) {
@@ -86,7 +87,7 @@ for (const { lesson, what, flags } of cases) {
     ...flags,
     ...setOptions,
     ...wanted,
-    "--unaided",
+    "--no-hints",
     "--budget",
     budget,
     "--seed",
@@ -106,13 +107,13 @@ for (const { lesson, what, flags } of cases) {
   const found = {
     off: what,
     breaks: outcome.violated,
-    promised: outcome.promised,
+    promised: outcome.guaranteed,
     seed: Number(/^seed (\d+)$/m.exec(outcome.script)?.[1]),
     interventions: outcome.interventions,
     events: outcome.events,
     walks: explored.runs,
     seconds: Number(explored.seconds.toFixed(1)),
-    sentence: outcome.sentence,
+    sentence: outcome.message,
     script,
   };
   // People try to do with fewer: of two runs the shorter one stays, as long as it breaks what it broke.
@@ -144,13 +145,13 @@ function playAgain(conviction) {
   const file = join(mkdtempSync(join(tmpdir(), "netsplit-")), "run.netsplit");
   writeFileSync(file, `${script.join("\n")}\n`);
   const { hash, verdicts } = netsplit(["replay", file]);
-  /** @type {{ name: string, verdict: string, evidence?: { sentence: string } } | undefined} */
+  /** @type {{ name: string, verdict: string, evidence?: { message: string } } | undefined} */
   const broken = verdicts.find(
     (/** @type {{ name: string, verdict: string }} */ { name, verdict }) =>
       name === conviction.breaks && verdict === "violated",
   );
   if (!broken) return null;
-  const sentence = broken.evidence?.sentence ?? conviction.sentence;
+  const sentence = broken.evidence?.message ?? conviction.sentence;
   return { ...conviction, sentence, script: [...script, `hash ${hash}`] };
 }
 

@@ -1,0 +1,38 @@
+import { streamOf } from "../../kernel/chance.ts";
+import type { Script } from "../../kernel/intervention.ts";
+import type { Scenario } from "../../kernel/scenario.ts";
+import { Dice } from "../../search/dice.ts";
+import { drawKnobs } from "../../search/draw-knobs.ts";
+
+/** One of the searches that the fuzzer runs. */
+export interface Attempt {
+  readonly scenario: Scenario;
+  /** The initial parameters. At least one differs from its default, if the lesson has any. */
+  readonly knobs: Script["knobs"];
+  /** The search's random seed. */
+  readonly seed: number;
+}
+
+/** How many times to draw parameters before accepting the defaults. */
+const MAX_DRAWS = 20;
+
+/** Cycles through the lessons forever, with new parameters each time. The same seed gives the same sequence. */
+export function* generateAttempts(
+  scenarios: readonly Scenario[],
+  seed: number,
+): Generator<Attempt, never> {
+  for (let round = 1; ; round++) {
+    for (const scenario of scenarios) {
+      const dice = new Dice(streamOf(seed, `${scenario.id} ${round}`) >>> 0);
+      yield { scenario, knobs: drawNonDefaults(scenario, dice), seed: dice.draw() };
+    }
+  }
+}
+
+function drawNonDefaults(scenario: Scenario, dice: Dice): Script["knobs"] {
+  for (let i = 0; i < MAX_DRAWS; i++) {
+    const knobs = drawKnobs(scenario, { knobs: {}, rules: {} }, dice);
+    if (Object.keys(knobs).length > 0) return knobs;
+  }
+  return {};
+}

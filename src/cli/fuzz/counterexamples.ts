@@ -1,0 +1,68 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Script } from "../../kernel/intervention.ts";
+import type { Scenario } from "../../kernel/scenario.ts";
+import { parseScript } from "../../kernel/script.ts";
+import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import type { Found } from "../../search/request.ts";
+import type { Attempt } from "./attempts.ts";
+
+/** A saved counterexample, as it appears in the JSON output of `fuzz`. */
+export interface CounterexampleJson {
+  readonly lesson: string;
+  /** The ID of the violated invariant. */
+  readonly invariant: string;
+  readonly message: string;
+  readonly interventions: number;
+  readonly file: string;
+}
+
+interface Saved {
+  readonly json: CounterexampleJson;
+  /** The parameters that start with a non-default value. */
+  readonly parameters: Script["knobs"];
+  /** Whether the script also changes a parameter during the run. */
+  readonly changesParameters: boolean;
+}
+
+/** Saves scripts in a folder, keeping the shortest one for each lesson, invariant, and set of parameter names. */
+export class CounterexampleFolder {
+  private readonly saved = new Map<string, Saved>();
+
+  constructor(private readonly folder: string) {}
+
+  all(): readonly CounterexampleJson[] {
+    return [...this.saved.values()].map(({ json }) => json);
+  }
+
+  /** Returns the invariants that already have a counterexample under this attempt's parameters. */
+  knownViolations({ scenario, knobs }: Attempt): readonly string[] {
+    return [...this.saved.values()]
+      .filter(({ json, changesParameters }) => json.lesson === scenario.id && !changesParameters)
+      .filter(({ parameters }) =>
+        Object.entries(parameters).every(([id, value]) => knobs[id] === value),
+      )
+      .map(({ json }) => json.invariant);
+  }
+
+  /** Saves a counterexample. Returns null if the folder has an equivalent one that is at least as short. */
+  save(scenario: Scenario, found: Found): CounterexampleJson | null {
+    const { knobs, steps } = parseScript(found.script, vocabularyOf(scenario));
+    const changed = steps.flatMap(({ what }) => (what.do === "set" ? [what.knob] : []));
+    const suffix = [...new Set([...Object.keys(knobs), ...changed])].toSorted().join("+");
+    const name = `${scenario.id}-${found.monitor}-${suffix || "defaults"}.txt`;
+    const previous = this.saved.get(name);
+    if (previous && previous.json.interventions <= found.interventions) return null;
+    const json: CounterexampleJson = {
+      lesson: scenario.id,
+      invariant: found.monitor,
+      message: found.expert,
+      interventions: found.interventions,
+      file: join(this.folder, name),
+    };
+    mkdirSync(this.folder, { recursive: true });
+    writeFileSync(json.file, `# ${found.monitor}: ${found.expert}\n${found.script}`);
+    this.saved.set(name, { json, parameters: knobs, changesParameters: changed.length > 0 });
+    return json;
+  }
+}

@@ -1,0 +1,22 @@
+import { EXIT, type CommandResult } from "./command.ts";
+import { listLessons, type LessonJson } from "./lessons.ts";
+
+const ID_WIDTH = 25;
+
+/** Implements `netsplit list`. */
+export async function listCommand(): Promise<CommandResult<LessonJson[]>> {
+  const json = await listLessons();
+  return { json, text: json.map(formatLesson).join(""), code: EXIT.ok };
+}
+
+function formatLesson(lesson: LessonJson): string {
+  const indent = " ".repeat(ID_WIDTH);
+  const parameters = lesson.parameters.map((id) =>
+    lesson.startOnly.includes(id) ? `${id} (start only)` : id,
+  );
+  return [
+    `${lesson.id.padEnd(ID_WIDTH - 1)} ${lesson.title}\n`,
+    `${indent}rules: ${lesson.rules.join(", ") || "none"}\n`,
+    `${indent}parameters: ${parameters.join(", ") || "none"}\n`,
+  ].join("");
+}

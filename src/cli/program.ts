@@ -1,0 +1,93 @@
+import { Command, CommanderError } from "commander";
+import { unknownWord } from "../kernel/words.ts";
+import { EXIT, examples, type DefineCommand, type Output } from "./command.ts";
+import { defineCheck } from "./commands/check.ts";
+import { defineClaims } from "./commands/claims.ts";
+import { defineFuzz } from "./commands/fuzz.ts";
+import { defineList } from "./commands/list.ts";
+import { defineReplay } from "./commands/replay.ts";
+import { defineRun } from "./commands/run.ts";
+import { defineSearch } from "./commands/search.ts";
+import { UsageError } from "./usage.ts";
+
+/** Where the CLI writes. */
+export interface Streams {
+  stdout(this: void, text: string): void;
+  stderr(this: void, text: string): void;
+}
+
+const COMMANDS = new Map<string, DefineCommand>([
+  ["list", defineList],
+  ["run", defineRun],
+  ["replay", defineReplay],
+  ["search", defineSearch],
+  ["fuzz", defineFuzz],
+  ["check", defineCheck],
+  ["claims", defineClaims],
+]);
+
+/** Former command names, which still work but don't appear in the help. */
+const HIDDEN_ALIASES = new Map<string, DefineCommand>([["hunt", defineFuzz]]);
+
+/** The errors that mean bad input. They are matched by name, because importing their classes would slow down startup. */
+const BAD_INPUT = ["UsageError", "ScriptError", "ActionError", "RecordingError", "HistoryError"];
+
+const EXIT_CODE_HELP = `
+Exit codes:
+  0  no violation found
+  1  a violation was found (guaranteed or not), or a claim is false
+  2  bad usage or input
+  3  the CLI failed to build
+  4  check was inconclusive`;
+
+/** Runs the CLI with the arguments that follow `netsplit`, and returns the exit code. */
+export async function runProgram(argv: readonly string[], streams: Streams): Promise<number> {
+  let exitCode: number = EXIT.ok;
+  const output: Output = {
+    print({ json, text, code, piped }, options) {
+      if (piped !== undefined) streams.stdout(piped);
+      const write = piped === undefined ? streams.stdout : streams.stderr;
+      write(options.json ? `${JSON.stringify(json)}\n` : text);
+      exitCode = code;
+    },
+    warn: (message) => streams.stderr(`netsplit: ${message}\n`),
+  };
+  try {
+    await createProgram(streams, output).parseAsync(argv, { from: "user" });
+    return exitCode;
+  } catch (error) {
+    // Commander has already printed its error or the help.
+    if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.badInput;
+    if (!(error instanceof Error && BAD_INPUT.includes(error.name))) throw error;
+    output.warn(error.message);
+    return EXIT.badInput;
+  }
+}
+
+function createProgram(streams: Streams, output: Output): Command {
+  const program = new Command("netsplit")
+    .description("Simulate distributed systems, search for counterexamples, and check histories.")
+    .exitOverride()
+    .configureOutput({
+      writeOut: streams.stdout,
+      writeErr: streams.stderr,
+      // Commander puts its suggestion on a second line.
+      outputError: (text) =>
+        output.warn(
+          text
+            .replace(/^error: /, "")
+            .trim()
+            .replaceAll("\n", " "),
+        ),
+    })
+    .addHelpText("after", examples("run cap --for 10s", "help search"))
+    .addHelpText("afterAll", EXIT_CODE_HELP)
+    .on("command:*", ([name = ""]: string[]) => {
+      throw new UsageError(unknownWord("command", name, [...COMMANDS.keys()]));
+    });
+  for (const [name, define] of [...COMMANDS, ...HIDDEN_ALIASES]) {
+    const command = program.command(name, { hidden: HIDDEN_ALIASES.has(name) });
+    define(command, output).option("--json", "print one JSON document instead of text");
+  }
+  return program;
+}
