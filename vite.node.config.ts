@@ -22,6 +22,8 @@ export default defineConfig(({ mode }) => ({
   plugins: [texts()],
   publicDir: false,
   logLevel: "warn",
+  // Bundling keeps only the few validators in use, which makes `netsplit check` start faster.
+  ssr: { noExternal: ["valibot"] },
   build: {
     ssr: true,
     target: "node20",

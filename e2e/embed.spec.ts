@@ -82,7 +82,7 @@ test.describe("a page with the laboratory in a frame", () => {
     expect(await refused({ call: "do", args: ["crash n9"] })).toMatch(/no node “n9”/);
     expect(await refused({ call: "open", args: ["scenario nowhere"] })).toMatch(/no scenario/);
     expect(await refused({ call: "open", args: ["hello"] })).toMatch(/scenario/);
-    expect(await refused({ call: "seek", args: ["soon"] })).toMatch(/“seek” is written/);
+    expect(await refused({ call: "seek", args: ["soon"] })).toMatch(/“seek” must be/);
     expect(await refused({ call: "eval", args: ["1"] })).toMatch(/no call “eval”; known: do/);
     expect(await refused({ netsplit: 3, call: "state" })).toMatch(/version 1/);
     expect((await state()).hash).toBe(hash);

@@ -8,7 +8,7 @@ test("my own recording plays, cannot be changed, and comes back by its link", as
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("mine.jsonl", recordingText(SMALL).slice(0, -9));
-  await expect(lab.toast).toContainText("Couldn’t open mine.jsonl. Line 12: this is no JSON");
+  await expect(lab.toast).toContainText("Couldn’t open mine.jsonl. Line 12: invalid JSON");
   await lab.drop("mine.jsonl", recordingText(SMALL));
   await expect(page.getByRole("note")).toContainText("A recording, not a simulation: etcd.");
   await lab.pause();

@@ -1,91 +1,92 @@
-/** The fields of one line of a stranger's file, each checked as it is taken. */
-import { LONGEST, type Micros } from "../kernel/time.ts";
+/** Valibot schemas for the fields of untrusted recordings and traces. A `null` field is the same as a missing one. */
+import * as v from "valibot";
+import { LONGEST } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { RecordingError } from "./recording.ts";
 
 /** In characters. */
 export const LONGEST_TEXT = 2_000;
 export const LONGEST_WORD = 80;
-const DEEPEST = 8;
+const MAX_DEPTH = 8;
+
+export const INVALID_JSON = "invalid JSON; the file may be damaged or truncated";
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Every method throws a `RecordingError` with the line. `null` in a file means the same as a field left out. */
-export class Fields {
-  constructor(
-    private readonly fields: Readonly<Record<string, unknown>>,
-    readonly line: number,
-  ) {}
-
-  wrong(sentence: string): RecordingError {
-    return new RecordingError(this.line, sentence);
-  }
-
-  has(name: string): boolean {
-    return (this.fields[name] ?? null) !== null;
-  }
-
-  /** Any JSON that is not nested too deep; undefined where it is left out. */
-  value(name: string): unknown {
-    const value = this.fields[name];
-    if (isDeeper(value, DEEPEST)) throw this.wrong(`“${name}” is nested more than ${DEEPEST} deep`);
-    return value;
-  }
-
-  /** Empty where it is left out. */
-  text(name: string, longest = LONGEST_TEXT): string {
-    const text = this.fields[name] ?? "";
-    if (typeof text !== "string" || text.length > longest)
-      throw this.wrong(`“${name}” must be a text of at most ${longest} characters`);
-    return text;
-  }
-
-  /** A short text that must be there. */
-  word(name: string): string {
-    const word = this.text(name, LONGEST_WORD);
-    if (word === "") throw this.wrong(`“${name}” is missing`);
-    return word;
-  }
-
-  /** @param what how the error calls it. */
-  oneOf<T extends string>(name: string, known: readonly T[], what = name): T {
-    const word = this.word(name);
-    const found = known.find((each) => each === word);
-    if (found === undefined) throw this.wrong(unknownWord(what, word, known));
-    return found;
-  }
-
-  time(name: string): Micros {
-    const time = this.fields[name];
-    if (!isWhole(time) || time > LONGEST)
-      throw this.wrong(`“${name}” must be a whole number of µs, from 0 to a day`);
-    return time;
-  }
-
-  /** Null where it is left out. */
-  whole(name: string): number | null {
-    const number = this.fields[name] ?? null;
-    if (number === null || isWhole(number)) return number;
-    throw this.wrong(`“${name}” must be a whole number, 0 or more`);
-  }
-
-  /** An object's names with their values; none where it is left out. */
-  pairs(name: string, most: number): (readonly [string, unknown])[] {
-    const object = this.value(name) ?? {};
-    const pairs = isObject(object) ? Object.entries(object) : null;
-    if (pairs === null || pairs.length > most)
-      throw this.wrong(`“${name}” must be an object with at most ${most} fields`);
-    return pairs;
-  }
+/**
+ * Validates one line's JSON. A schema's message follows the name of its field, so it reads like "must be a string".
+ * @param line Counted from 1.
+ * @throws RecordingError for the first problem.
+ */
+export function parseLine<Output>(
+  schema: v.GenericSchema<unknown, Output>,
+  json: unknown,
+  line: number,
+): Output {
+  const result = v.safeParse(schema, json, { abortEarly: true });
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  // These messages quote the wrong value and suggest a valid one, so they stand alone.
+  if (issue.type === "picklist") throw new RecordingError(line, issue.message);
+  const field = issue.path?.map(({ key }) => key).findLast((key) => typeof key === "string");
+  const isMissing = issue.input === undefined || issue.input === null;
+  throw new RecordingError(line, `“${field}” ${isMissing ? "is missing" : issue.message}`);
 }
 
-function isWhole(value: unknown): value is number {
-  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+function boundedString(maxLength: number) {
+  const message = `must be a string of at most ${maxLength} characters`;
+  return v.pipe(v.string(message), v.maxLength(maxLength, message));
+}
+
+/** A string that defaults to "". */
+export const optionalText = (maxLength = LONGEST_TEXT) => v.nullish(boundedString(maxLength), "");
+
+/** A string that can't be empty. */
+export const requiredText = (maxLength = LONGEST_WORD) =>
+  v.pipe(boundedString(maxLength), v.nonEmpty("is missing"));
+
+/** One of `choices`. The error calls the value `noun`. */
+export const oneOf = <const T extends string>(choices: readonly T[], noun: string) =>
+  v.pipe(
+    requiredText(),
+    v.picklist(choices, ({ input }) => unknownWord(noun, String(input), choices)),
+  );
+
+function integerUpTo(max: number, message: string) {
+  return v.pipe(
+    v.number(message),
+    v.integer(message),
+    v.minValue(0, message),
+    v.maxValue(max, message),
+  );
+}
+
+export const count = integerUpTo(Number.MAX_SAFE_INTEGER, "must be a non-negative integer");
+
+/** A time or duration in µs. */
+export const micros = integerUpTo(LONGEST, "must be an integer number of µs, from 0 to one day");
+
+/** Any JSON value that isn't nested too deeply. */
+export const anyValue = v.pipe(
+  v.unknown(),
+  v.check((value) => !isDeeper(value, MAX_DEPTH), `is nested more than ${MAX_DEPTH} levels deep`),
+);
+
+/** An optional object, as a list of `[key, value]` pairs. Unlike `v.record`, this keeps keys such as `constructor`. */
+export function pairs<Value>(value: v.GenericSchema<unknown, Value>, maxSize: number) {
+  const message = `must be an object with at most ${maxSize} fields`;
+  const object = v.pipe(
+    anyValue,
+    v.check((input) => isObject(input) && Object.keys(input).length <= maxSize, message),
+    v.transform((input): unknown => Object.entries(input as object)),
+    v.array(v.tuple([v.string(), value])),
+  );
+  return v.nullish(object, {});
 }
 
 function isDeeper(value: unknown, depth: number): boolean {
   if (typeof value !== "object" || value === null) return false;
-  return depth === 0 || Object.values(value).some((each) => isDeeper(each, depth - 1));
+  return depth === 0 || Object.values(value).some((child) => isDeeper(child, depth - 1));
 }

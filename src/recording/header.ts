@@ -1,73 +1,104 @@
+import * as v from "valibot";
 import { printValue } from "../kernel/operation.ts";
-import { Fields, LONGEST_TEXT, LONGEST_WORD } from "./fields.ts";
-import { ROLES, type Header } from "./recording.ts";
+import {
+  anyValue,
+  LONGEST_TEXT,
+  LONGEST_WORD,
+  micros,
+  oneOf,
+  optionalText,
+  pairs,
+  parseLine,
+  requiredText,
+} from "./fields.ts";
+import { RecordingError, ROLES, type Header } from "./recording.ts";
 
-/** Nodes and clients together. */
+/** The limit for nodes and clients combined. */
 export const MOST_NODES = 40;
-const MOST_PAIRS = 60;
+const MAX_PAIRS = 60;
 const NAME = /^[\w.:@-]{1,40}$/;
+const NODES_MESSAGE = 'must be a list of names, such as ["n1", "n2"]';
 
-/** Reads a recording's first line. @throws RecordingError */
-export function readHeader(fields: Fields): Header {
-  if (fields.value("netsplit") !== "recording")
-    throw fields.wrong('this is no recording; one begins with {"netsplit": "recording", …}');
-  if (fields.value("version") !== 1)
-    throw fields.wrong("this recording is not of version 1, the only one that is read");
-  const nodes = fields.value("nodes");
-  if (!Array.isArray(nodes) || nodes.length === 0)
-    throw fields.wrong('“nodes” must be a list of names, like ["n1", "n2"]');
-  const clients = fields.pairs("clients", MOST_NODES);
-  checkNames(fields, [...(nodes as unknown[]), ...clients.map(([name]) => name)]);
-  const servers = nodes as readonly string[];
-  const inner = (name: string, value: unknown) => new Fields({ [name]: value }, fields.line);
-  const asked = (whom: unknown) =>
-    [...new Set([whom ?? servers].flat())].map((one) =>
-      inner("clients", one).oneOf("clients", servers, "node"),
+const HEADER = v.object({
+  version: v.literal(1, "must be 1, the only supported version"),
+  nodes: v.pipe(v.array(anyValue, NODES_MESSAGE), v.nonEmpty(NODES_MESSAGE)),
+  clients: pairs(v.unknown(), MOST_NODES),
+  title: optionalText(2 * LONGEST_WORD),
+  product: requiredText(),
+  release: optionalText(2 * LONGEST_WORD),
+  date: optionalText(LONGEST_WORD),
+  settings: pairs(v.unknown(), MAX_PAIRS),
+  what: optionalText(),
+  guess: optionalText(),
+  seen: optionalText(),
+  capture: optionalText(),
+  thinned: optionalText(),
+  roles: pairs(oneOf(ROLES, "role"), MAX_PAIRS),
+  model: optionalText(LONGEST_WORD),
+  initial: v.optional(anyValue),
+  time: v.nullish(oneOf(["µs", "order"], "time unit"), "µs"),
+  duration: v.nullish(micros, 0),
+});
+
+/** Reads a recording's first line. `minDuration` is the duration that it states in µs, or 0. @throws RecordingError */
+export function readHeader(
+  json: Readonly<Record<string, unknown>>,
+  line: number,
+): { header: Header; minDuration: number } {
+  if (json["netsplit"] !== "recording")
+    throw new RecordingError(
+      line,
+      'not a recording; it must start with {"netsplit": "recording", …}',
     );
-  return {
-    title: fields.text("title", 2 * LONGEST_WORD),
-    product: fields.word(fields.has("system") && !fields.has("product") ? "system" : "product"),
-    release: fields.text("release", 2 * LONGEST_WORD),
-    date: fields.text("date", LONGEST_WORD),
-    settings: fields
-      .pairs("settings", MOST_PAIRS)
-      .map(([name, value]) => [
-        name.slice(0, LONGEST_WORD),
-        printValue(value).slice(0, LONGEST_TEXT),
-      ]),
-    what: fields.text("what"),
-    guess: fields.text("guess"),
-    seen: fields.text("seen"),
-    capture: fields.text("capture"),
-    thinned: fields.text("thinned"),
-    nodes: servers,
-    clients: new Map(clients.map(([name, whom]) => [name, asked(whom)])),
-    roles: new Map(
-      fields
-        .pairs("roles", MOST_PAIRS)
-        .map(([mode, role]) => [mode, inner("roles", role).oneOf("roles", ROLES, "role")]),
-    ),
-    model: fields.text("model", LONGEST_WORD),
-    initial: fields.value("initial") ?? undefined,
-    timed: !fields.has("time") || fields.oneOf("time", ["µs", "order"], "unit of time") === "µs",
+  const fields = parseLine(HEADER, { ...json, product: json["product"] ?? json["system"] }, line);
+  const names = checkNames([...fields.nodes, ...fields.clients.map(([name]) => name)], line);
+  const nodes = names.slice(0, fields.nodes.length);
+  // A client talks to one node, a list of nodes, or (if null) all of them.
+  const targets = v.object({ clients: v.array(oneOf(nodes, "node")) });
+  const readTargets = (value: unknown) =>
+    parseLine(targets, { clients: [...new Set([value ?? nodes].flat())] }, line).clients;
+  const header: Header = {
+    title: fields.title,
+    product: fields.product,
+    release: fields.release,
+    date: fields.date,
+    settings: fields.settings.map(([name, value]) => [
+      name.slice(0, LONGEST_WORD),
+      printValue(value).slice(0, LONGEST_TEXT),
+    ]),
+    what: fields.what,
+    guess: fields.guess,
+    seen: fields.seen,
+    capture: fields.capture,
+    thinned: fields.thinned,
+    nodes,
+    clients: new Map(fields.clients.map(([name, value]) => [name, readTargets(value)])),
+    roles: new Map(fields.roles),
+    model: fields.model,
+    initial: fields.initial ?? undefined,
+    timed: fields.time === "µs",
   };
+  return { header, minDuration: fields.duration };
 }
 
-/** Whether a node may be called so. Names are keys of objects, so those that every object has are taken. */
+/** Whether a value is a valid node name. Names are used as object keys, so those on `Object.prototype` are reserved. */
 export function isName(name: unknown): name is string {
   return typeof name === "string" && NAME.test(name) && !(name in {});
 }
 
-function checkNames(fields: Fields, names: readonly unknown[]): void {
+function checkNames(names: readonly unknown[], line: number): string[] {
   if (names.length > MOST_NODES)
-    throw fields.wrong(
-      `there are ${names.length} nodes and clients; at most ${MOST_NODES} are read`,
+    throw new RecordingError(
+      line,
+      `there are ${names.length} nodes and clients; the limit is ${MOST_NODES}`,
     );
-  names.forEach((name, i) => {
+  return names.map((name, i) => {
     if (!isName(name))
-      throw fields.wrong(
-        `${JSON.stringify(name).slice(0, 40)} cannot be a name; use up to 40 letters, digits and _ . : @ -`,
+      throw new RecordingError(
+        line,
+        `${JSON.stringify(name).slice(0, 40)} is not a valid name; use up to 40 letters, digits, and _ . : @ -`,
       );
-    if (names.indexOf(name) !== i) throw fields.wrong(`two nodes are called ${name}`);
+    if (names.indexOf(name) !== i) throw new RecordingError(line, `two nodes are named ${name}`);
+    return name;
   });
 }

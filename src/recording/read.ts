@@ -1,139 +1,195 @@
-/** Reads a recording's text. It comes from strangers: every size is bounded, and nothing in it is more than data. */
+/** Parses a recording. The text is untrusted, so every size is limited and nothing in it is executed. */
+import * as v from "valibot";
 import { QUERIES } from "../judge/operation.ts";
 import type { Intervention } from "../kernel/intervention.ts";
 import { parseActions, ScriptError } from "../kernel/script.ts";
 import { LONGEST, type Micros } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
-import { Fields, isObject, LONGEST_WORD } from "./fields.ts";
+import {
+  anyValue,
+  count,
+  INVALID_JSON,
+  isObject,
+  LONGEST_TEXT,
+  LONGEST_WORD,
+  micros,
+  oneOf,
+  optionalText,
+  parseLine,
+  requiredText,
+} from "./fields.ts";
 import { readHeader } from "./header.ts";
 import { RecordingError, type Entry, type Header, type Recording } from "./recording.ts";
 
 /** In characters. */
 export const LARGEST = 5_000_000;
 export const MOST_LINES = 20_000;
-const MOST_INTERVENTIONS = 1_000;
+const MAX_INTERVENTIONS = 1_000;
 
-const MESSAGE = ["time", "from", "to", "took", "type", "term", "id", "cause"];
-const KINDS = ["mode", "note", "operation", "intervention"] as const;
+/** The names of a message's elements, which are written as an array. */
+const MESSAGE_FIELDS = ["time", "from", "to", "took", "type", "term", "id", "cause"];
 
-/** @throws RecordingError in one sentence, with the line where it is about one. */
+const COMMON = v.object({
+  time: micros,
+  id: v.nullish(anyValue, null),
+  cause: v.nullish(anyValue, null),
+});
+const KIND = v.object({ kind: oneOf(["mode", "note", "operation", "intervention"], "kind") });
+
+/** Creates a schema for each kind of line. `names` lists the recording's nodes and clients. */
+function createSchemas(names: readonly string[]) {
+  const node = oneOf(names, "node");
+  const took = v.nullish(micros, null);
+  const term = v.nullish(count, null);
+  const typeName = requiredText();
+  const type = v.lazy((input) => (typeof input === "number" ? count : typeName));
+  return {
+    names,
+    message: v.object({ from: node, to: node, type, took, term }),
+    stateChange: v.object({ mode: requiredText(), term, detail: optionalText(), node }),
+    log: v.object({ text: requiredText(LONGEST_TEXT), node }),
+    operation: v.object({
+      outcome: oneOf(["ok", "fail", "unknown"], "outcome"),
+      took,
+      f: requiredText(),
+      key: optionalText(LONGEST_WORD),
+      value: v.optional(anyValue),
+      client: node,
+      result: v.optional(anyValue),
+      error: optionalText(),
+    }),
+    intervention: v.object({ what: requiredText(LONGEST_TEXT) }),
+  };
+}
+
+/** A line's JSON, with a message's elements converted to named fields. */
+interface RawLine {
+  readonly json: Readonly<Record<string, unknown>>;
+  readonly line: number;
+  readonly isMessage: boolean;
+}
+
+/** An entry whose cause is still an ID from the file. `id` and `cause` are null if absent. */
+interface UnlinkedEntry {
+  readonly entry: Entry;
+  readonly id: unknown;
+  readonly cause: unknown;
+}
+
+/** Parses a recording's text. @throws RecordingError for the first problem, with its line number if it has one. */
 export function readRecording(text: string): Recording {
-  const lines = linesOf(text);
+  const lines = splitLines(text);
   const first = lines.findIndex((line) => line.trim() !== "");
-  if (first < 0) throw new RecordingError(0, "there is nothing in this recording");
-  const head = fieldsOf(lines[first]!, first + 1).fields;
-  const header = readHeader(head);
-  const names = [...header.nodes, ...header.clients.keys()];
-  const read = lines.flatMap((line, i) => {
+  if (first < 0) throw new RecordingError(0, "the recording is empty");
+  const { header, minDuration } = readHeader(parseJson(lines[first]!, first + 1).json, first + 1);
+  const schemas = createSchemas([...header.nodes, ...header.clients.keys()]);
+  const unlinked = lines.flatMap((line, i): UnlinkedEntry[] => {
     if (i <= first || line.trim() === "") return [];
-    const { fields, isMessage } = fieldsOf(line, i + 1);
-    const entry = readEntry(
-      isMessage ? "message" : fields.oneOf("kind", KINDS),
-      fields,
-      header,
-      names,
-    );
-    if (endOf(entry) > LONGEST) throw fields.wrong("this ends more than a day after the beginning");
-    return [{ fields, entry }];
+    const raw = parseJson(line, i + 1);
+    const common = parseLine(COMMON, raw.json, raw.line);
+    const entry = readEntry(raw, common.time, header, schemas);
+    if (endOf(entry) > LONGEST)
+      throw new RecordingError(raw.line, "this ends more than one day after the recording starts");
+    return [{ entry, id: common.id, cause: common.cause }];
   });
-  const surplus = read.filter(({ entry }) => entry.kind === "intervention")[MOST_INTERVENTIONS];
-  if (surplus) throw surplus.fields.wrong(`more than ${MOST_INTERVENTIONS} interventions`);
-  const entries = withCauses(read).sort((a, b) => a.time - b.time || a.line - b.line);
-  const stated = head.has("duration") ? head.time("duration") : 0;
-  const duration = entries.reduce((end, entry) => Math.max(end, endOf(entry)), stated);
+  const excess = unlinked.filter(({ entry }) => entry.kind === "intervention")[MAX_INTERVENTIONS];
+  if (excess)
+    throw new RecordingError(excess.entry.line, `more than ${MAX_INTERVENTIONS} interventions`);
+  const entries = linkCauses(unlinked).sort((a, b) => a.time - b.time || a.line - b.line);
+  const duration = entries.reduce((end, entry) => Math.max(end, endOf(entry)), minDuration);
   return { header, entries, duration };
 }
 
-/** @throws RecordingError */
+/** @throws RecordingError if the text is too long to parse. */
 export function checkSize(text: string): void {
   if (text.length > LARGEST)
-    throw new RecordingError(0, `it has ${text.length} characters; at most ${LARGEST} are read`);
+    throw new RecordingError(0, `the file has ${text.length} characters; the limit is ${LARGEST}`);
 }
 
-function linesOf(text: string): string[] {
+function splitLines(text: string): string[] {
   checkSize(text);
   const lines = text
     .replace(/^\uFEFF/, "")
     .trimEnd()
     .split(/\r?\n/, MOST_LINES + 1);
   if (lines.length > MOST_LINES)
-    throw new RecordingError(lines.length, `at most ${MOST_LINES} lines are read`);
+    throw new RecordingError(lines.length, `too many lines; the limit is ${MOST_LINES}`);
   return lines;
 }
 
-function fieldsOf(text: string, line: number): { fields: Fields; isMessage: boolean } {
+function parseJson(text: string, line: number): RawLine {
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch {
-    throw new RecordingError(line, "this is no JSON; the file may be damaged or cut short");
+    throw new RecordingError(line, INVALID_JSON);
   }
-  if (isObject(json)) return { fields: new Fields(json, line), isMessage: false };
+  if (isObject(json)) return { json, line, isMessage: false };
   if (!Array.isArray(json) || json.length < 5)
     throw new RecordingError(
       line,
-      "a line is an object, or a message like [time, from, to, took, type]",
+      "expected an object, or a message like [time, from, to, took, type]",
     );
   const elements: readonly unknown[] = json;
-  const named = Object.fromEntries(MESSAGE.map((name, i) => [name, elements[i]]));
-  return { fields: new Fields(named, line), isMessage: true };
+  const named = Object.fromEntries(MESSAGE_FIELDS.map((name, i) => [name, elements[i]]));
+  return { json: named, line, isMessage: true };
 }
 
 function readEntry(
-  kind: Entry["kind"],
-  fields: Fields,
+  { json, line, isMessage }: RawLine,
+  time: Micros,
   header: Header,
-  names: readonly string[],
+  schemas: ReturnType<typeof createSchemas>,
 ): Entry {
-  const common = { time: fields.time("time"), line: fields.line, cause: 0 };
-  const node = (name: string) => fields.oneOf(name, names, "node");
-  const took = () => (fields.has("took") ? fields.time("took") : null);
-  switch (kind) {
-    case "message": {
-      const [from, to] = [node("from"), node("to")];
-      if (from === to) throw fields.wrong(`${from} cannot send a message to itself`);
-      const type =
-        typeof fields.value("type") === "number" ? fields.whole("type")! : fields.word("type");
-      return { kind, ...common, from, to, took: took(), type, term: fields.whole("term") };
-    }
+  const common = { time, line, cause: 0 };
+  if (isMessage) {
+    const { from, to, took, type, term } = parseLine(schemas.message, json, line);
+    if (from === to) throw new RecordingError(line, `${from} cannot send a message to itself`);
+    return { kind: "message", ...common, from, to, took, type, term };
+  }
+  switch (parseLine(KIND, json, line).kind) {
     case "mode": {
-      const [mode, term, detail] = [
-        fields.word("mode"),
-        fields.whole("term"),
-        fields.text("detail"),
-      ];
-      return { kind, ...common, node: node("node"), mode, term, detail };
+      const fields = parseLine(schemas.stateChange, json, line);
+      const { node, term, detail } = fields;
+      return { kind: "mode", ...common, node, mode: fields.mode, term, detail };
     }
-    case "note":
-      if (fields.text("text") === "") throw fields.wrong("“text” is missing");
-      return { kind, ...common, node: node("node"), text: fields.text("text") };
+    case "note": {
+      const { node, text } = parseLine(schemas.log, json, line);
+      return { kind: "note", ...common, node, text };
+    }
     case "operation": {
-      const outcome = fields.oneOf("outcome", ["ok", "fail", "unknown"]);
-      if (outcome !== "unknown" && took() === null)
-        throw fields.wrong(`an operation that is “${outcome}” needs “took”`);
-      const [f, key, value] = [
-        fields.word("f"),
-        fields.text("key", LONGEST_WORD),
-        fields.value("value"),
-      ];
-      const asks = QUERIES.has(f) || value === undefined;
+      const { client, f, key, value, result, took, outcome, error } = parseLine(
+        schemas.operation,
+        json,
+        line,
+      );
+      if (outcome !== "unknown" && took === null)
+        throw new RecordingError(line, `an operation with outcome “${outcome}” needs “took”`);
+      // For a function without an argument, `value` holds the result.
+      const isQuery = QUERIES.has(f) || value === undefined;
       return {
-        kind,
+        kind: "operation",
         ...common,
-        client: node("client"),
-        operation: { f, ...(key !== "" && { key }), ...(!asks && { value }) },
-        took: took(),
+        client,
+        operation: { f, ...(key !== "" && { key }), ...(!isQuery && { value }) },
+        took,
         outcome,
-        answer: fields.value("result") ?? (asks ? value : undefined),
-        error: fields.text("error"),
+        answer: result ?? (isQuery ? value : undefined),
+        error,
       };
     }
-    case "intervention":
-      return { kind, ...common, what: readFault(fields, header, names) };
+    case "intervention": {
+      const text = parseLine(schemas.intervention, json, line).what.trim();
+      return {
+        kind: "intervention",
+        ...common,
+        what: readFault(text, line, header, schemas.names),
+      };
+    }
   }
 }
 
-/** What can be done to a real system's processes and network. */
+/** The script commands that can be applied to a real system's processes and network. */
 const FAULTS: readonly string[] = [
   "crash",
   "restart",
@@ -148,21 +204,26 @@ const FAULTS: readonly string[] = [
   "isolate",
 ];
 
-function readFault(fields: Fields, { nodes }: Header, names: readonly string[]): Intervention {
-  const text = fields.text("what").trim();
+function readFault(
+  text: string,
+  line: number,
+  { nodes }: Header,
+  names: readonly string[],
+): Intervention {
   const [verb = "", who = "", ...rest] = text.split(/\s+/);
-  if (!FAULTS.includes(verb)) throw fields.wrong(unknownWord("fault", verb, FAULTS));
-  if (/[;\n]/.test(text)) throw fields.wrong("an intervention is one line of script");
+  if (!FAULTS.includes(verb)) throw new RecordingError(line, unknownWord("fault", verb, FAULTS));
+  if (/[;\n]/.test(text))
+    throw new RecordingError(line, "an intervention must be a single script command");
   if (verb === "heal" && names.includes(who)) return { do: "heal", link: null };
   const others = nodes.filter((node) => node !== who).join(" ");
-  const line = verb === "isolate" ? `partition ${who} ${rest.join(" ")} | ${others}` : text;
+  const action = verb === "isolate" ? `partition ${who} ${rest.join(" ")} | ${others}` : text;
   try {
-    const { what } = parseActions(line, undefined, 0)[0]!;
-    const stranger = namedIn(what).find((name) => !names.includes(name));
-    if (stranger !== undefined) throw fields.wrong(unknownWord("node", stranger, names));
+    const { what } = parseActions(action, undefined, 0)[0]!;
+    const unknown = namedIn(what).find((name) => !names.includes(name));
+    if (unknown !== undefined) throw new RecordingError(line, unknownWord("node", unknown, names));
     return what;
   } catch (error) {
-    throw error instanceof ScriptError ? fields.wrong(error.what) : error;
+    throw error instanceof ScriptError ? new RecordingError(line, error.what) : error;
   }
 }
 
@@ -173,27 +234,27 @@ function namedIn(what: Intervention): readonly string[] {
   return link === null || link === "timers" ? [] : [link.from, link.to];
 }
 
-/** When the last of it happens. */
+/** Returns the time at which an entry ends. */
 function endOf(entry: Entry): Micros {
   return entry.time + ("took" in entry ? (entry.took ?? 0) : 0);
 }
 
-/** The entries, each with the line of its cause. */
-function withCauses(read: readonly { fields: Fields; entry: Entry }[]): Entry[] {
-  const named = new Map<unknown, Entry>();
-  for (const { fields, entry } of read) {
-    if (!fields.has("id") || entry.kind === "intervention") continue;
-    const other = named.get(fields.value("id"));
-    if (other) throw fields.wrong(`line ${other.line} has the same “id”`);
-    named.set(fields.value("id"), entry);
+/** Replaces each cause's ID with its line number, and checks that causes precede their effects. */
+function linkCauses(unlinked: readonly UnlinkedEntry[]): Entry[] {
+  const byId = new Map<unknown, Entry>();
+  for (const { entry, id } of unlinked) {
+    if (id === null || entry.kind === "intervention") continue;
+    const other = byId.get(id);
+    if (other) throw new RecordingError(entry.line, `line ${other.line} has the same “id”`);
+    byId.set(id, entry);
   }
-  return read.map(({ fields, entry }) => {
-    if (!fields.has("cause")) return entry;
-    const cause = named.get(fields.value("cause"));
-    if (!cause) throw fields.wrong("no line has the “id” that “cause” names");
+  return unlinked.map(({ entry, cause: causeId }) => {
+    if (causeId === null) return entry;
+    const cause = byId.get(causeId);
+    if (!cause) throw new RecordingError(entry.line, "“cause” doesn't match any line's “id”");
     const since = cause.kind === "message" ? cause.time + (cause.took ?? Infinity) : cause.time;
     if (since > entry.time || (since === entry.time && cause.line >= entry.line))
-      throw fields.wrong(`its cause, line ${cause.line}, has not happened by then`);
+      throw new RecordingError(entry.line, `its cause, line ${cause.line}, hasn't happened yet`);
     return { ...entry, cause: cause.line };
   });
 }

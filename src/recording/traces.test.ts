@@ -64,7 +64,7 @@ describe("a ShiViz log", () => {
     ['a {"a":2}\na {"a":2}', "line 2: line 1 has the same host and count"],
     [
       Array.from({ length: 41 }, (_, i) => `h${i} {"h${i}":1}`).join("\n"),
-      "it has 41 hosts; at most 40 are read",
+      "the file has 41 hosts; the limit is 40",
     ],
   ])("is refused %#", (text, sentence) => {
     expect(() => recordingOfTrace(text)).toThrow(sentence);
@@ -117,16 +117,32 @@ describe("OpenTelemetry's spans", () => {
     expect(header.capture).toContain("One span began before its parent");
   });
 
+  it("may omit every optional field", () => {
+    const minimal =
+      '{"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"t","spanId":"a","startTimeUnixNano":"1000","endTimeUnixNano":3000}]}]}]}';
+    expect(read(minimal).entries).toMatchObject([
+      { client: "unknown", operation: { f: "unnamed" }, took: 2, outcome: "ok" },
+    ]);
+  });
+
   it("a producer gets no response", () => {
     expect(story(otlp([span("a", "", 1, 2, 4)], [span("b", "a", 50, 60, 5)]))).toEqual(["s0>s1 b"]);
   });
 
   it.each([
-    [SDK.slice(0, -20), "line 3: this is no JSON; the file may be damaged or cut short"],
-    [otlp([]), "there is no span in it"],
+    [SDK.slice(0, -20), "line 3: invalid JSON; the file may be damaged or truncated"],
+    [otlp([]), "the file has no spans"],
+    [
+      '{"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"t"}]}]}]}',
+      "line 1: “spanId” is missing",
+    ],
+    [
+      SDK.replace('"1798224111484000000"', '"soon"'),
+      "line 1: “startTimeUnixNano” must be a timestamp in nanoseconds",
+    ],
     [otlp([span("a", "b", 1, 2), span("b", "a", 1, 2)]), "line 1: the parents of “a” form a cycle"],
     [otlp([span("a", "", 2, 1)]), "line 1: the span “a” ends before it starts"],
-    [otlp([span("a", "", 1, 1e12)]), "“took” must be a whole number of µs, from 0 to a day"],
+    [otlp([span("a", "", 1, 1e12)]), "“took” must be an integer number of µs, from 0 to one day"],
   ])("are refused %#", (text, sentence) => {
     expect(() => recordingOfTrace(text)).toThrow(sentence);
   });

@@ -19,7 +19,7 @@ export function recordingOfTrace(text: string): string | null {
   if (lines.length > MOST_LINES)
     throw new RecordingError(
       0,
-      `it has ${lines.length} events and messages; at most ${MOST_LINES} are read`,
+      `the file has ${lines.length} events and messages; the limit is ${MOST_LINES}`,
     );
   const recording = lines.map((line) => JSON.stringify(line)).join("\n");
   try {

@@ -1,58 +1,113 @@
-/** Progress as a file: for another browser, another device, or a teacher. */
-import { MOST_DONE, PROGRESS_VERSION, whyInvalid, type Done } from "./progress.ts";
+/** Exports and imports progress, to move it to another browser or send it to a teacher. */
+import * as v from "valibot";
+import {
+  ACHIEVEMENTS,
+  MOST_DONE,
+  PROGRESS_ID,
+  PROGRESS_VERSION,
+  STARS,
+  type Done,
+} from "./progress.ts";
 
-/** A file that is no progress, in one sentence. */
+/** Explains why a file can't be imported, in a sentence for the learner. */
 export class ProgressFileError extends Error {}
 
-/** Characters; the fullest progress takes less. */
-const LONGEST = 1_000_000;
+/** In characters. The largest possible progress file is smaller. */
+const MAX_FILE_LENGTH = 1_000_000;
 
+/** Reads a missing field as null, so that the error is the field's own message instead of valibot's. */
+const field = <Schema extends v.GenericSchema>(schema: Schema) =>
+  v.optional(v.pipe(v.unknown(), schema), null);
+
+const identifier = (message: string) =>
+  field(v.pipe(v.string(message), v.regex(PROGRESS_ID, message)));
+
+const STARS_MESSAGE = `must have 0 to ${STARS} stars.`;
+
+/** Each message here completes a sentence that starts with "Entry 3". */
+const ENTRY = v.object(
+  {
+    lesson: identifier("has no valid lesson ID in “lesson”."),
+    what: field(v.picklist(ACHIEVEMENTS, `needs one of ${ACHIEVEMENTS.join(", ")} in “what”.`)),
+    id: identifier("has no valid ID."),
+    stars: v.exactOptional(
+      v.pipe(
+        v.number(STARS_MESSAGE),
+        v.integer(STARS_MESSAGE),
+        v.minValue(0, STARS_MESSAGE),
+        v.maxValue(STARS, STARS_MESSAGE),
+      ),
+    ),
+  },
+  "isn’t a valid entry.",
+);
+
+const FILE = v.pipe(
+  v.unknown(),
+  v.check(
+    (json) => typeof json === "object" && json !== null && !Array.isArray(json),
+    "This progress file doesn’t contain a JSON object.",
+  ),
+  v.object({
+    netsplit: field(
+      v.literal(
+        "progress",
+        "This isn’t a Netsplit progress file. It’s missing “netsplit”: “progress”.",
+      ),
+    ),
+    version: field(
+      v.literal(
+        PROGRESS_VERSION,
+        ({ input }) =>
+          `This progress file is version ${abbreviate(input ?? undefined)}, but Netsplit reads version ${PROGRESS_VERSION}.`,
+      ),
+    ),
+    done: field(
+      v.pipe(
+        v.array(v.unknown(), "This progress file has no “done” list."),
+        v.maxLength(
+          MOST_DONE,
+          ({ received }) =>
+            `This progress file has ${received} entries, but the limit is ${MOST_DONE}.`,
+        ),
+      ),
+    ),
+  }),
+);
+
+/** Formats progress as a JSON file with one entry per line. */
 export function printProgress(done: readonly Done[]): string {
   const head = { netsplit: "progress", version: PROGRESS_VERSION };
   const lines = done.map((entry) => `    ${JSON.stringify(entry)}`);
   return `${JSON.stringify(head).slice(0, -1)},"done":[${lines.length > 0 ? `\n${lines.join(",\n")}\n` : ""}]}\n`;
 }
 
-/** @throws ProgressFileError naming what is wrong and where */
+/** Parses a progress file. @throws ProgressFileError that says what is wrong and where. */
 export function readProgress(text: string): readonly Done[] {
-  if (text.length > LONGEST)
+  if (text.length > MAX_FILE_LENGTH)
     throw new ProgressFileError("This file is too large to be a progress file.");
-  const { netsplit, version, done } = asObject(text);
-  if (netsplit !== "progress")
+  const file = v.safeParse(FILE, parseJson(text), { abortEarly: true });
+  if (!file.success) throw new ProgressFileError(file.issues[0].message);
+  return file.output.done.map((json, index) => {
+    const entry = v.safeParse(ENTRY, json, { abortEarly: true });
+    if (entry.success) return entry.output;
     throw new ProgressFileError(
-      "This isn’t a Netsplit progress file. It’s missing “netsplit”: “progress”.",
+      `Entry ${index + 1} in this progress file (${abbreviate(json)}) ${entry.issues[0].message}`,
     );
-  if (version !== PROGRESS_VERSION)
-    throw new ProgressFileError(
-      `This progress file is version ${short(version)}, but Netsplit reads version ${PROGRESS_VERSION}.`,
-    );
-  if (!Array.isArray(done)) throw new ProgressFileError("This progress file has no “done” list.");
-  if (done.length > MOST_DONE)
-    throw new ProgressFileError(
-      `This progress file has ${done.length} entries, but the limit is ${MOST_DONE}.`,
-    );
-  for (const [at, entry] of done.entries()) {
-    const why = whyInvalid(entry, () => `Entry ${at + 1} in this progress file (${short(entry)})`);
-    if (why !== null) throw new ProgressFileError(why);
-  }
-  return done as readonly Done[];
+  });
 }
 
-function asObject(text: string): Record<string, unknown> {
-  let value: unknown;
+function parseJson(text: string): unknown {
   try {
-    value = JSON.parse(text);
+    return JSON.parse(text);
   } catch (error) {
-    const where = error instanceof Error ? error.message.replace(/\.$/, "") : "";
-    throw new ProgressFileError(`This progress file isn’t valid JSON (${where}).`);
+    const reason = error instanceof Error ? error.message.replace(/\.$/, "") : "";
+    throw new ProgressFileError(`This progress file isn’t valid JSON (${reason}).`);
   }
-  if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw new ProgressFileError("This progress file doesn’t contain a JSON object.");
-  return value as Record<string, unknown>;
 }
 
-/** A value in a few characters. */
-function short(value: unknown): string {
+/** Formats a value in at most 60 characters. */
+function abbreviate(value: unknown): string {
   const text = JSON.stringify(value) ?? "none";
   return text.length > 60 ? `${text.slice(0, 59)}…` : text;
 }

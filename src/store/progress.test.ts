@@ -130,12 +130,29 @@ describe("progress", () => {
 });
 
 describe("a progress file from elsewhere", () => {
+  it("keeps its format when it is imported and exported again", () => {
+    const text = `{"netsplit":"progress","version":1,"done":[
+    {"lesson":"cap","what":"opened","id":"cap"},
+    {"lesson":"cap","what":"tour","id":"a"},
+    {"lesson":"cap","what":"prediction","id":"a"},
+    {"lesson":"cap","what":"challenge","id":"stale-read","stars":2},
+    {"lesson":"cap","what":"scene","id":"1"},
+    {"lesson":"cap","what":"turn","id":"1"},
+    {"lesson":"cap","what":"lesson","id":"cap"}
+]}
+`;
+    const progress = new Progress(shelf());
+    progress.add(readProgress(text));
+    expect(printProgress(progress.list.getState())).toBe(text);
+  });
+
   it.each([
     ["", /isn’t valid JSON/],
     ["[1]", /doesn’t contain a JSON object/],
     ['{"a":1}', /missing “netsplit”/],
     ['{"netsplit":"progress","version":9,"done":[]}', /version 9, but Netsplit reads version 1/],
     ['{"netsplit":"progress","version":1}', /no “done” list/],
+    ['{"netsplit":"progress","version":1,"done":[{"lesson":"cap"}]}', /^Entry 1 .*“what”\.$/],
     [
       '{"netsplit":"progress","version":1,"done":[{"lesson":"cap","what":"opened","id":"cap"},{"lesson":"cap","what":"won","id":"x"}]}',
       /^Entry 2 .*“what”\.$/,

@@ -41,20 +41,18 @@ export const STARS = 3;
 const KEY = "netsplit.progress";
 /** Where this version keeps its own while a newer one has taken the usual place. */
 const OWN_KEY = `${KEY}.${PROGRESS_VERSION}`;
-const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
+export const PROGRESS_ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 
-/** Why something is no entry, in a sentence about its place; null when it is one. */
-export function whyInvalid(value: unknown, place: () => string = () => ""): string | null {
-  if (typeof value !== "object" || value === null) return `${place()} isn’t a valid entry.`;
-  const { lesson, what, id, stars } = value as Record<string, unknown>;
-  if (typeof lesson !== "string" || !ID.test(lesson))
-    return `${place()} has no valid lesson ID in “lesson”.`;
-  if (!ACHIEVEMENTS.some((entry) => entry === what))
-    return `${place()} needs one of ${ACHIEVEMENTS.join(", ")} in “what”.`;
-  if (typeof id !== "string" || !ID.test(id)) return `${place()} has no valid ID.`;
-  if (stars === undefined) return null;
-  const fits = typeof stars === "number" && Number.isInteger(stars) && stars >= 0;
-  return fits && stars <= STARS ? null : `${place()} must have 0 to ${STARS} stars.`;
+/** Whether a stored value is a valid entry. This runs in the first load, so it can't use the schema in `progress-file.ts`. */
+function isValidEntry(value: unknown): value is Done {
+  const { lesson, what, id, stars = 0 } = (value ?? {}) as Partial<Done>;
+  return (
+    [lesson, id].every((text) => typeof text === "string" && PROGRESS_ID.test(text)) &&
+    ACHIEVEMENTS.some((achievement) => achievement === what) &&
+    Number.isInteger(stars) &&
+    stars >= 0 &&
+    stars <= STARS
+  );
 }
 
 /** The same entries, each once and with its best stars, in the order in which they were first done. */
@@ -83,7 +81,7 @@ export class Progress {
 
   /** Notes that something was done. Doing it again changes nothing, unless it was done better. */
   done(entry: Done): void {
-    if (whyInvalid(entry) === null) this.add([entry]);
+    if (isValidEntry(entry)) this.add([entry]);
   }
 
   /** Merges entries into what there is. */
@@ -142,10 +140,7 @@ export class Progress {
 
   #kept(): readonly Done[] {
     const done = [KEY, OWN_KEY].flatMap((key) => this.#stored(key)?.done ?? []);
-    return merged(
-      done.filter((entry): entry is Done => whyInvalid(entry) === null),
-      this.#unsaved,
-    );
+    return merged(done.filter(isValidEntry), this.#unsaved);
   }
 
   /** Null when it is a newer version's. */

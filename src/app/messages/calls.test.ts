@@ -45,6 +45,17 @@ describe("messages of an embedding page", () => {
     ]);
   });
 
+  test("keep their wire format", () => {
+    const { page, asked } = recorder();
+    const call = readMessage(JSON.parse('{"netsplit":1,"id":"a","call":"seek","args":[5]}'));
+    if (call?.is === "call") call.run(page);
+    expect([call?.id, asked]).toEqual(["a", [["seek", 5]]]);
+    const on = readMessage(
+      JSON.parse('{"netsplit":1,"call":"on","args":["frame","alarm","open"]}'),
+    );
+    expect(on?.is === "on" && on.events).toHaveLength(3);
+  });
+
   test("subscribe to events by name", () => {
     expect(readMessage({ netsplit: 1, call: "on", args: ["open", "frame"] })).toEqual({
       is: "on",
@@ -69,17 +80,17 @@ describe("messages of an embedding page", () => {
   });
 
   test.each([
-    [{ netsplit: 2, call: "state" }, /speaks version 1/],
-    [{ netsplit: 1, id: {}, call: "state" }, /“id” is/],
+    [{ netsplit: 2, call: "state" }, /supports only version 1/],
+    [{ netsplit: 1, id: {}, call: "state" }, /“id” must be/],
     [{ netsplit: 1, id: 1, call: "constructor" }, /no call “constructor”; known: do, state/],
     [{ netsplit: 1, id: 1 }, /no call of type undefined/],
-    [{ netsplit: 1, id: 1, call: "seek", args: { 0: 1 } }, /“args” is a list/],
-    [{ netsplit: 1, id: 1, call: "seek", args: ["3s"] }, /“seek” is written \[3000000\]/],
-    [{ netsplit: 1, id: 1, call: "seek", args: [Number.NaN] }, /“seek” is written/],
-    [{ netsplit: 1, id: 1, call: "step", args: [2] }, /“step” is written \[1\] or \[-1\]/],
-    [{ netsplit: 1, id: 1, call: "do", args: [] }, /“do” is written/],
+    [{ netsplit: 1, id: 1, call: "seek", args: { 0: 1 } }, /“args” must be an array/],
+    [{ netsplit: 1, id: 1, call: "seek", args: ["3s"] }, /“seek” must be .* \[3000000\]/],
+    [{ netsplit: 1, id: 1, call: "seek", args: [Number.NaN] }, /“seek” must be/],
+    [{ netsplit: 1, id: 1, call: "step", args: [2] }, /“step” must be \[1\] or \[-1\]/],
+    [{ netsplit: 1, id: 1, call: "do", args: [] }, /“do” must be/],
     [{ netsplit: 1, id: 1, call: "do", args: ["x".repeat(300_000)] }, /at most 262144/],
-    [{ netsplit: 1, call: "on", args: [] }, /names the events wanted; known: frame/],
+    [{ netsplit: 1, call: "on", args: [] }, /must list at least one event; known: frame/],
     [{ netsplit: 1, call: "on", args: ["frame", "framed"] }, /no event “framed”/],
   ])("malformed ones are answered with a sentence: %j", (data, why) => {
     const heard = readMessage(data);

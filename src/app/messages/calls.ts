@@ -1,104 +1,119 @@
-/** What an embedding page may ask for by message, and how what it sends is checked. */
+/** Validates the `postMessage` calls that an embedding page can make. */
+import * as v from "valibot";
 import type { PageEvents, PageObject } from "../page-object.ts";
 
-/** Longest script taken, in characters. */
-const MAX_SCRIPT = 256 * 1024;
+/** In characters. */
+const MAX_SCRIPT_LENGTH = 256 * 1024;
+const MAX_ID_LENGTH = 200;
 
-/** The asker's own name for what it asks; it comes back with the answer. */
+/** An ID chosen by the caller, which is echoed in the response. */
 type Id = string | number | null;
 
-/** A message that is meant for us. */
+/** A message addressed to Netsplit. */
 export type Incoming =
   | { readonly is: "call"; readonly id: Id; readonly run: (page: PageObject) => unknown }
   | { readonly is: "on"; readonly id: Id; readonly events: readonly (keyof PageEvents)[] }
-  /** It cannot be answered otherwise than by saying what is wrong with it. */
+  /** A malformed message, which gets an error response. */
   | { readonly is: "wrong"; readonly id: Id; readonly why: string };
 
 interface Call {
-  /** How the arguments are written. */
-  readonly usage: () => string;
-  readonly takes: (given: readonly unknown[]) => boolean;
-  readonly run: (page: PageObject, given: readonly unknown[]) => unknown;
+  /** Describes valid arguments, for error messages. */
+  readonly usage: string;
+  /** Returns a function that makes the call, or null if the arguments are invalid. */
+  readonly bind: (args: unknown) => ((page: PageObject) => unknown) | null;
 }
 
-const none = (): string => "[]";
-const nothing = (given: readonly unknown[]): boolean => given.length === 0;
-const script = (given: readonly unknown[]): boolean =>
-  given.length === 1 && typeof given[0] === "string" && given[0].length <= MAX_SCRIPT;
+function defineCall<Args>(
+  usage: string,
+  schema: v.GenericSchema<unknown, Args>,
+  run: (page: PageObject, args: Args) => unknown,
+): Call {
+  return {
+    usage,
+    bind(args) {
+      const result = v.safeParse(schema, args);
+      return result.success ? (page) => run(page, result.output) : null;
+    },
+  };
+}
 
-const CALLS: Readonly<Record<string, Call>> = {
-  do: {
-    usage: () => `["crash n1; at 5s heal"], a script of at most ${MAX_SCRIPT} characters`,
-    takes: script,
-    run: (page, [text]) => page.do(text as string),
-  },
-  state: { usage: none, takes: nothing, run: (page) => page.state() },
-  history: { usage: none, takes: nothing, run: (page) => page.history() },
-  seek: {
-    usage: () => "[3000000], a time in simulated µs",
-    takes: (given) => given.length === 1 && Number.isFinite(given[0]) && Number(given[0]) >= 0,
-    run: (page, [micros]) => page.seek(micros as number),
-  },
-  step: {
-    usage: () => "[1] or [-1]",
-    takes: (given) => given.length === 1 && (given[0] === 1 || given[0] === -1),
-    run: (page, [by]) => page.step(by as 1 | -1),
-  },
-  play: { usage: none, takes: nothing, run: (page) => page.play() },
-  pause: { usage: none, takes: nothing, run: (page) => page.pause() },
-  open: {
-    usage: () =>
-      `${'["scenario cap\\nseed 7"]'}, a whole script of at most ${MAX_SCRIPT} characters`,
-    takes: script,
-    run: (page, [text]) => page.open(text as string),
-  },
-};
+const NO_ARGS = v.strictTuple([]);
+const SCRIPT_ARG = v.strictTuple([v.pipe(v.string(), v.maxLength(MAX_SCRIPT_LENGTH))]);
+const TIME_ARG = v.strictTuple([v.pipe(v.number(), v.finite(), v.minValue(0))]);
+const DIRECTION_ARG = v.strictTuple([v.picklist([1, -1])]);
+const SCRIPT_USAGE = `a script of at most ${MAX_SCRIPT_LENGTH} characters`;
+
+const CALLS = new Map<unknown, Call>([
+  [
+    "do",
+    defineCall(`${SCRIPT_USAGE}, such as ["crash n1; at 5s heal"]`, SCRIPT_ARG, (page, [text]) =>
+      page.do(text),
+    ),
+  ],
+  ["state", defineCall("[]", NO_ARGS, (page) => page.state())],
+  ["history", defineCall("[]", NO_ARGS, (page) => page.history())],
+  [
+    "seek",
+    defineCall("a time in simulated µs, such as [3000000]", TIME_ARG, (page, [time]) =>
+      page.seek(time),
+    ),
+  ],
+  ["step", defineCall("[1] or [-1]", DIRECTION_ARG, (page, [direction]) => page.step(direction))],
+  ["play", defineCall("[]", NO_ARGS, (page) => page.play())],
+  ["pause", defineCall("[]", NO_ARGS, (page) => page.pause())],
+  [
+    "open",
+    defineCall(`${SCRIPT_USAGE}, such as ["scenario cap\\nseed 7"]`, SCRIPT_ARG, (page, [text]) =>
+      page.open(text),
+    ),
+  ],
+]);
 
 const EVENTS = ["frame", "alarm", "open"] as const satisfies readonly (keyof PageEvents)[];
+const KNOWN_EVENTS = `known: ${EVENTS.join(", ")}.`;
 
-/** Reads a message of whatever kind; null when it is none of ours. Never throws. */
+const EVENT_NAMES = v.pipe(
+  v.array(v.picklist(EVENTS, ({ input }) => `There is no event ${quote(input)}; ${KNOWN_EVENTS}`)),
+  v.nonEmpty(`“args” for “on” must list at least one event; ${KNOWN_EVENTS}`),
+);
+
+const ID_MESSAGE = `“id” must be a number, or a string of at most ${MAX_ID_LENGTH} characters.`;
+const ID = v.nullish(
+  v.union([v.number(), v.pipe(v.string(), v.maxLength(MAX_ID_LENGTH, ID_MESSAGE))], ID_MESSAGE),
+  null,
+);
+
+const REQUEST = v.object({
+  netsplit: v.literal(1, "This page supports only version 1. Send { netsplit: 1, … }."),
+  id: ID,
+  call: v.optional(v.unknown()),
+  // `v.array` would copy the list, and a sparse one can have billions of elements.
+  args: v.optional(v.custom<unknown[]>(Array.isArray, "“args” must be an array."), []),
+});
+
+/** Parses any value that arrives by `postMessage`. Returns null if it isn't a request to Netsplit. Never throws. */
 export function readMessage(data: unknown): Incoming | null {
   if (typeof data !== "object" || data === null || Array.isArray(data)) return null;
-  const message = data as Record<string, unknown>;
-  // Answers and events are what we send: two laboratories that face each other must not start a quarrel.
-  if (!("netsplit" in message) || "ok" in message || "event" in message) return null;
-  const id = readId(message["id"]);
-  const wrong = (why: string): Incoming => ({ is: "wrong", id: id ?? null, why });
-  if (message["netsplit"] !== 1)
-    return wrong(`This page speaks version 1: send { netsplit: 1, … }.`);
-  if (id === undefined) return wrong("“id” is a number, or a text of at most 200 characters.");
-  const { call, args = [] } = message;
-  if (!Array.isArray(args)) return wrong("“args” is a list.");
-  if (call === "on") return readEvents(id, args);
-  const known = typeof call === "string" && Object.hasOwn(CALLS, call) ? CALLS[call] : undefined;
-  if (!known) {
-    const all = [...Object.keys(CALLS), "on"].join(", ");
-    return wrong(`There is no call ${quoted(call)}; known: ${all}.`);
+  // Ignore responses and events, so that two Netsplit pages can't exchange errors forever.
+  if (!("netsplit" in data) || "ok" in data || "event" in data) return null;
+  const id = v.parse(v.fallback(ID, null), "id" in data ? data.id : null);
+  const reject = (why: string): Incoming => ({ is: "wrong", id, why });
+  const request = v.safeParse(REQUEST, data, { abortEarly: true });
+  if (!request.success) return reject(request.issues[0].message);
+  const { call: name, args } = request.output;
+  if (name === "on") {
+    const names = v.safeParse(EVENT_NAMES, args, { abortEarly: true });
+    if (!names.success) return reject(names.issues[0].message);
+    return { is: "on", id, events: EVENTS.filter((event) => names.output.includes(event)) };
   }
-  if (!known.takes(args)) return wrong(`“args” of ${quoted(call)} is written ${known.usage()}.`);
-  return { is: "call", id, run: (page) => known.run(page, args) };
+  const call = CALLS.get(name);
+  if (!call)
+    return reject(`There is no call ${quote(name)}; known: ${[...CALLS.keys(), "on"].join(", ")}.`);
+  const run = call.bind(args);
+  return run ? { is: "call", id, run } : reject(`“args” for ${quote(name)} must be ${call.usage}.`);
 }
 
-function readEvents(id: Id, args: readonly unknown[]): Incoming {
-  const events = EVENTS.filter((event) => args.includes(event));
-  const unknown = args.find((each) => !EVENTS.some((event) => event === each));
-  if (unknown === undefined && events.length > 0) return { is: "on", id, events };
-  const all = EVENTS.join(", ");
-  const why =
-    args.length === 0
-      ? `“args” of “on” names the events wanted; known: ${all}.`
-      : `There is no event ${quoted(unknown)}; known: ${all}.`;
-  return { is: "wrong", id, why };
-}
-
-/** What was sent as a name, to be quoted to its sender. It may be anything. */
-function quoted(name: unknown): string {
+/** Formats an untrusted value that should have been a name. */
+function quote(name: unknown): string {
   return typeof name === "string" ? `“${name.slice(0, 40)}”` : `of type ${typeof name}`;
-}
-
-/** Undefined when it is none. */
-function readId(id: unknown): Id | undefined {
-  if (id === undefined || id === null) return null;
-  if (typeof id === "number") return id;
-  return typeof id === "string" && id.length <= 200 ? id : undefined;
 }

@@ -9,7 +9,7 @@ export function namesFor(originals: readonly string[], what: string): ReadonlyMa
   if (originals.length > MOST_NODES)
     throw new RecordingError(
       0,
-      `it has ${originals.length} ${what}; at most ${MOST_NODES} are read`,
+      `the file has ${originals.length} ${what}; the limit is ${MOST_NODES}`,
     );
   const names = new Map<string, string>();
   const words = originals.map((name) =>

@@ -2,8 +2,18 @@
  * OpenTelemetry's spans in the JSON of its protocol (OTLP): one document, or one a line as the Collector's file exporter writes
  * them. A service becomes a node, a span an operation, and a span whose parent is in another service a request and its response.
  */
+import * as v from "valibot";
 import { plural } from "../../text/plural.ts";
-import { Fields, isObject, LONGEST_TEXT, LONGEST_WORD } from "../fields.ts";
+import {
+  count,
+  INVALID_JSON,
+  isObject,
+  LONGEST_TEXT,
+  LONGEST_WORD,
+  optionalText,
+  parseLine,
+  requiredText,
+} from "../fields.ts";
 import { MOST_LINES } from "../read.ts";
 import { RecordingError } from "../recording.ts";
 import { namesFor } from "./names.ts";
@@ -30,9 +40,9 @@ const ERROR = 2;
 /** The lines of a recording. @throws RecordingError */
 export function fromOtlp(text: string): unknown[] {
   const spans = documentsIn(text).flatMap(spansIn);
-  if (spans.length === 0) throw new RecordingError(0, "there is no span in it");
+  if (spans.length === 0) throw new RecordingError(0, "the file has no spans");
   if (spans.length > MOST_LINES)
-    throw new RecordingError(0, `it has ${spans.length} spans; at most ${MOST_LINES} are read`);
+    throw new RecordingError(0, `the file has ${spans.length} spans; the limit is ${MOST_LINES}`);
   const names = namesFor(
     [...new Set(spans.toSorted((a, b) => a.start - b.start).map(({ service }) => service))],
     "services",
@@ -108,7 +118,8 @@ function linesOf(
 function parentsFirst(spans: readonly Span[]): Span[] {
   const children = new Map<string, Span[]>();
   for (const { id, line } of spans) {
-    if (children.has(id)) throw new RecordingError(line, "two spans have the same ids");
+    if (children.has(id))
+      throw new RecordingError(line, "two spans have the same trace ID and span ID");
     children.set(id, []);
   }
   const order: Span[] = [];
@@ -133,7 +144,7 @@ function documentsIn(text: string): Document[] {
     if (line.trim() === "") return [];
     const json = parsed(line);
     if (json !== undefined) return [{ json, line: i + 1 }];
-    throw new RecordingError(i + 1, "this is no JSON; the file may be damaged or cut short");
+    throw new RecordingError(i + 1, INVALID_JSON);
   });
 }
 
@@ -145,57 +156,78 @@ function parsed(text: string): unknown {
   }
 }
 
-type Json = Readonly<Record<string, unknown>>;
+/** An optional object. Exporters omit empty ones, so any other value is read as `{}`. */
+function lenientObject<const Entries extends v.ObjectEntries>(entries: Entries) {
+  const orEmpty = v.transform((input: unknown): unknown => (isObject(input) ? input : {}));
+  return v.optional(v.pipe(v.unknown(), orEmpty, v.object(entries)), {});
+}
 
-const objectOf = (json: unknown): Json => (isObject(json) ? json : {});
+/** An optional list of objects. Any other value is read as `[]`. */
+function lenientList<const Entries extends v.ObjectEntries>(entries: Entries) {
+  const orEmpty = v.transform((input: unknown): unknown => (Array.isArray(input) ? input : []));
+  return v.optional(v.pipe(v.unknown(), orEmpty, v.array(lenientObject(entries))), []);
+}
 
-/** The objects of a list; OTLP leaves an empty list out. */
-const listed = (json: unknown): readonly Json[] => (Array.isArray(json) ? json.map(objectOf) : []);
+/** A label that is truncated if it is too long, and replaced if it is missing or empty. */
+function label(maxLength: number, fallback = "unnamed") {
+  const truncate = v.transform((text: string) => text.slice(0, maxLength));
+  return v.fallback(v.pipe(v.string(), v.nonEmpty(), truncate), fallback);
+}
+
+const TIMESTAMP_MESSAGE = "must be a timestamp in nanoseconds";
+
+/** Converts nanoseconds since 1970, written as a string or a number, to µs. */
+const TIMESTAMP = v.pipe(
+  v.union([v.string(), v.number()], TIMESTAMP_MESSAGE),
+  v.transform(String),
+  v.regex(/^\d{1,19}$/, TIMESTAMP_MESSAGE),
+  v.transform((digits) => Number(digits.slice(0, -3))),
+);
+
+const SPANS = lenientList({
+  traceId: requiredText(),
+  spanId: requiredText(),
+  parentSpanId: optionalText(LONGEST_WORD),
+  name: label(LONGEST_WORD),
+  kind: v.nullish(count, 0),
+  startTimeUnixNano: TIMESTAMP,
+  endTimeUnixNano: TIMESTAMP,
+  status: lenientObject({ code: v.nullish(count), message: label(LONGEST_TEXT, "error") }),
+  events: lenientList({ timeUnixNano: TIMESTAMP, name: label(LONGEST_TEXT) }),
+});
+
+const DOCUMENT = lenientObject({
+  resourceSpans: lenientList({
+    resource: lenientObject({
+      attributes: lenientList({ key: v.optional(v.unknown()), value: v.optional(v.unknown()) }),
+    }),
+    scopeSpans: lenientList({ spans: SPANS }),
+  }),
+});
+
+const SERVICE_NAME = lenientObject({ stringValue: optionalText() });
 
 function spansIn({ json, line }: Document): Span[] {
-  return listed(objectOf(json)["resourceSpans"]).flatMap(({ resource, scopeSpans }) => {
-    const attribute = listed(objectOf(resource)["attributes"]).find(
-      ({ key }) => key === "service.name",
-    );
-    const service =
-      new Fields(objectOf(attribute?.["value"]), line).text("stringValue") || "unknown";
-    return listed(scopeSpans)
-      .flatMap(({ spans }) => listed(spans))
-      .map((span) => spanOf(span, service, line));
+  return parseLine(DOCUMENT, json, line).resourceSpans.flatMap(({ resource, scopeSpans }) => {
+    const attribute = resource.attributes.find(({ key }) => key === "service.name");
+    const service = parseLine(SERVICE_NAME, attribute?.value, line).stringValue || "unknown";
+    return scopeSpans.flatMap(({ spans }) => spans).map((span) => toSpan(span, service, line));
   });
 }
 
-function spanOf(json: Json, service: string, line: number): Span {
-  const fields = new Fields(json, line);
-  const status = new Fields(objectOf(json["status"]), line);
-  const trace = fields.word("traceId");
-  const name = textOf(json["name"], LONGEST_WORD);
-  const [start, end] = [microsOf(fields, "startTimeUnixNano"), microsOf(fields, "endTimeUnixNano")];
-  if (end < start) throw fields.wrong(`the span “${name}” ends before it starts`);
+function toSpan(span: v.InferOutput<typeof SPANS>[number], service: string, line: number): Span {
+  const { traceId, name, startTimeUnixNano: start, endTimeUnixNano: end } = span;
+  if (end < start) throw new RecordingError(line, `the span “${name}” ends before it starts`);
   return {
-    id: `${trace} ${fields.word("spanId")}`,
-    parent: `${trace} ${fields.text("parentSpanId", LONGEST_WORD)}`,
-    ...{ service, name, start, end, line },
-    kind: fields.whole("kind") ?? 0,
-    error:
-      status.whole("code") === ERROR
-        ? textOf(status.value("message"), LONGEST_TEXT, "error")
-        : null,
-    events: listed(json["events"]).map((event) => ({
-      time: microsOf(new Fields(event, line), "timeUnixNano"),
-      name: textOf(event["name"], LONGEST_TEXT),
-    })),
+    id: `${traceId} ${span.spanId}`,
+    parent: `${traceId} ${span.parentSpanId}`,
+    service,
+    name,
+    start,
+    end,
+    line,
+    kind: span.kind,
+    error: span.status.code === ERROR ? span.status.message : null,
+    events: span.events.map((event) => ({ time: event.timeUnixNano, name: event.name })),
   };
-}
-
-function textOf(json: unknown, longest: number, otherwise = "unnamed"): string {
-  return typeof json === "string" && json !== "" ? json.slice(0, longest) : otherwise;
-}
-
-/** OTLP writes ns since 1970 as a text of digits, or as a number. */
-function microsOf(fields: Fields, name: string): number {
-  const time = fields.value(name);
-  const digits = typeof time === "string" || typeof time === "number" ? String(time) : "";
-  if (!/^\d{1,19}$/.test(digits)) throw fields.wrong(`“${name}” must be a time in ns`);
-  return Number(digits.slice(0, -3));
 }

@@ -118,7 +118,7 @@ function firstExecution(all: readonly Event[]): { events: readonly Event[]; more
     if (same && own(event) === 1) return { events: [...seen.values()], more: true };
     if (same) throw new RecordingError(event.line, `line ${same.line} has the same host and count`);
     if (seen.size === MOST_LINES)
-      throw new RecordingError(event.line, `at most ${MOST_LINES} events are read`);
+      throw new RecordingError(event.line, `too many events; the limit is ${MOST_LINES}`);
     seen.set(id, event);
   }
   return { events: all, more: false };
