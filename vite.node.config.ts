@@ -22,8 +22,8 @@ export default defineConfig(({ mode }) => ({
   plugins: [texts()],
   publicDir: false,
   logLevel: "warn",
-  // Bundling keeps only the few validators in use, which makes `netsplit check` start faster.
-  ssr: { noExternal: ["valibot"] },
+  // Bundling these two makes `netsplit check` start faster.
+  ssr: { noExternal: ["commander", "valibot"] },
   build: {
     ssr: true,
     target: "node20",
