@@ -44,7 +44,7 @@ export async function claimsCommand(paths: readonly string[]): Promise<CommandRe
 }
 
 /** Checks one script. If a recording with the same name is next to it, the claims can compare the two. */
-function checkFile(file: string, text: string, scenario: Scenario): CheckedClaim[] {
+function checkFile(file: string, text: string, scenario: LessonScenario): CheckedClaim[] {
   const recording = file.replace(/\.txt$/, ".jsonl");
   if (recording === file || !existsSync(recording)) return checkClaims(scenario, text);
   return checkTwin(text, scenario, playable(readRecording(readScriptFile(recording, LARGEST))));

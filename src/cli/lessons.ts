@@ -14,7 +14,7 @@ export const shelf = import.meta.glob<string>("/src/scenarios/*/recordings/*.{js
 });
 
 /** Loads a lesson's scenario. @throws UsageError that suggests the nearest lesson ID. */
-export async function scenarioNamed(id: string): Promise<Scenario> {
+export async function scenarioNamed(id: string): Promise<LessonScenario> {
   const load = found[`/src/scenarios/${id}/scenario.ts`];
   if (!load)
     throw new UsageError(

@@ -50,7 +50,7 @@ export interface MetricJson {
 }
 
 /** Summarizes a run at its current time. */
-export function outcomeToJson(run: Run): OutcomeJson {
+export function outcomeToJson(run: Run<LessonScenario>): OutcomeJson {
   const { world, scenario } = run;
   const errors: { node: string | null; time: number; message: string }[] = [];
   for (const event of run.events(1, world.lastEvent)) {

@@ -1,7 +1,8 @@
 /** Implements `--events` and `--at` for `run` and `replay`. */
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Run } from "../kernel/run.ts";
-import { printEvent, printTime, standingIn, type Standing } from "../kernel/run-text.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import { printEvent, printTime, standingIn, type Standing } from "../sdk/view/run-text.ts";
 import { printDuration, type Micros } from "../kernel/time.ts";
 import type { EventId, TraceKind } from "../kernel/trace.ts";
 import type { DetailOptions } from "./options.ts";
@@ -68,7 +69,10 @@ const EVENT_TYPES: Readonly<Record<TraceKind, string>> = {
  * Collects the requested details of a finished run. This moves the run to the last `--at` time.
  * @throws UsageError if a time is after the end of the run.
  */
-export function detailsToJson(run: Run, { events, at = [] }: DetailOptions): DetailsJson {
+export function detailsToJson(
+  run: Run<LessonScenario>,
+  { events, at = [] }: DetailOptions,
+): DetailsJson {
   const { scenario } = run;
   const late = at.find((time) => time > run.time);
   if (late !== undefined)

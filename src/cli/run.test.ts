@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { chosenScenario } from "../kernel/testing/chatter.ts";
+import { chosenLesson } from "../sdk/testing/chatter-lesson.ts";
 import type { ReplayJson, RunJson } from "./run.ts";
 import { netsplit, netsplitError, netsplitJson } from "./testing/netsplit.ts";
 

@@ -1,6 +1,7 @@
 import type { Script } from "../kernel/intervention.ts";
 import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { Run } from "../kernel/run.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { printStep } from "../kernel/script-text.ts";
 import { SECOND } from "../kernel/time.ts";
@@ -106,7 +107,11 @@ async function replayRecording(
 }
 
 /** Builds the output for a finished run, and writes its history if requested. */
-function report(run: Run, options: DetailOptions, heading?: string): CommandResult<RunJson> {
+function report(
+  run: Run<LessonScenario>,
+  options: DetailOptions,
+  heading?: string,
+): CommandResult<RunJson> {
   const piped = writeHistory(options.history, run);
   const json = { ...outcomeToJson(run), ...detailsToJson(run, options) };
   return {

@@ -70,7 +70,7 @@ export async function searchCommand(
   }
 }
 
-function createRequest(options: SearchOptions, scenario: Scenario): SearchRequest {
+function createRequest(options: SearchOptions, scenario: LessonScenario): SearchRequest {
   const vocabulary = vocabularyOf(scenario);
   const file = options.script ?? null;
   const text = file === null ? `scenario ${scenario.id}` : readScriptFile(file);

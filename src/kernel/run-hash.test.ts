@@ -76,7 +76,7 @@ function play(variation: Variation, until = SECOND): Run {
     { id: "n2", kind: "server", behavior: server },
     { id: "c1", kind: "client", behavior: client },
   ];
-  const run = new Run(bareScenario({ id: "read", nodes, presenters: {} }), emptyScript("read", 1));
+  const run = new Run(bareScenario({ id: "read", nodes }), emptyScript("read", 1));
   run.seek(until);
   return run;
 }

@@ -1,12 +1,12 @@
 import { streamOf } from "../../kernel/chance.ts";
 import type { Script } from "../../kernel/intervention.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { Dice } from "../../search/dice.ts";
 import { drawKnobs } from "../../search/draw-knobs.ts";
 
 /** One of the searches that the fuzzer runs. */
 export interface Attempt {
-  readonly scenario: Scenario;
+  readonly scenario: LessonScenario;
   /** The initial parameters. At least one differs from its default, if the lesson has any. */
   readonly knobs: Script["knobs"];
   /** The search's random seed. */
@@ -18,7 +18,7 @@ const MAX_DRAWS = 20;
 
 /** Cycles through the lessons forever, with new parameters each time. The same seed gives the same sequence. */
 export function* generateAttempts(
-  scenarios: readonly Scenario[],
+  scenarios: readonly LessonScenario[],
   seed: number,
 ): Generator<Attempt, never> {
   for (let round = 1; ; round++) {
@@ -29,7 +29,7 @@ export function* generateAttempts(
   }
 }
 
-function drawNonDefaults(scenario: Scenario, dice: Dice): Script["knobs"] {
+function drawNonDefaults(scenario: LessonScenario, dice: Dice): Script["knobs"] {
   for (let i = 0; i < MAX_DRAWS; i++) {
     const knobs = drawKnobs(scenario, { knobs: {}, rules: {} }, dice);
     if (Object.keys(knobs).length > 0) return knobs;

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Script } from "../../kernel/intervention.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { vocabularyOf } from "../../kernel/vocabulary.ts";
 import type { Found } from "../../search/request.ts";
@@ -46,7 +46,7 @@ export class CounterexampleFolder {
   }
 
   /** Saves a counterexample. Returns null if the folder has an equivalent one that is at least as short. */
-  save(scenario: Scenario, found: Found): CounterexampleJson | null {
+  save(scenario: LessonScenario, found: Found): CounterexampleJson | null {
     const { knobs, steps } = parseScript(found.script, vocabularyOf(scenario));
     const changed = steps.flatMap(({ what }) => (what.do === "set" ? [what.knob] : []));
     const suffix = [...new Set([...Object.keys(knobs), ...changed])].toSorted().join("+");

@@ -22,7 +22,7 @@ const sound: LessonScenario = {
   monitors: planted.monitors.map((monitor) => assuming(monitor, disksSurvive)),
 };
 /** Without its rules, the protocol is wrong for any parameters. */
-const faulty: Scenario = { ...sound, id: "faulty", rules: [] };
+const faulty: LessonScenario = { ...sound, id: "faulty", rules: [] };
 
 let folder = "";
 beforeEach(() => {
@@ -42,7 +42,7 @@ function outcomeOf(scenario: LessonScenario, request: SearchRequest): Outcome {
 
 /** Fuzzes with one worker for the given number of searches. */
 async function runFuzz(
-  scenarios: readonly Scenario[],
+  scenarios: readonly LessonScenario[],
   searches: number,
 ): Promise<{ readonly outcome: FuzzJson; readonly requests: readonly SearchRequest[] }> {
   const end = new AbortController();
@@ -84,7 +84,7 @@ describe("settings", () => {
   });
 
   test("invalid settings are skipped", () => {
-    const choosy: Scenario = {
+    const choosy: LessonScenario = {
       ...sound,
       validateSettings: (settings) =>
         settings.knobs["mood"] === "bad" ? "not in this mood" : null,
@@ -117,7 +117,7 @@ describe("counterexamples", () => {
   });
 
   test("an invariant that omits its assumption about disks is violated", async () => {
-    const trusting: Scenario = { ...sound, monitors: planted.monitors };
+    const trusting: LessonScenario = { ...sound, monitors: planted.monitors };
     const { counterexamples } = (await runFuzz([trusting], 4)).outcome;
     expect(counterexamples.map(({ invariant }) => invariant)).toEqual(["nothing-forgotten"]);
     expect(readFileSync(counterexamples[0]!.file, "utf8")).toMatch(/restart r\d wiped/);

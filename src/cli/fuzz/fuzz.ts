@@ -3,7 +3,7 @@ import type { SearchRequest } from "../../search/request.ts";
 import type { PoolResult } from "../search-pool.ts";
 import { generateAttempts, type Attempt } from "./attempts.ts";
 import { CounterexampleFolder, type CounterexampleJson } from "./counterexamples.ts";
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 
 /** The JSON output of `fuzz`. */
 export interface FuzzJson {
@@ -23,7 +23,7 @@ interface LessonStatsJson {
 }
 
 interface FuzzConfig {
-  readonly scenarios: readonly Scenario[];
+  readonly scenarios: readonly LessonScenario[];
   readonly seed: number;
   /** The number of concurrent searches. */
   readonly workers: number;

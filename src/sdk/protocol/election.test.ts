@@ -73,7 +73,6 @@ function start(seed: number, { rules = {}, steps = [], behavior = server }: Opti
     nodes: IDS.map((id) => ({ id, kind: "server", behavior })),
     links: () => ({ latency: { kind: "uniform", low: 10 * MILLISECOND, high: 80 * MILLISECOND } }),
     rules: [bareRule("one-vote-per-term")],
-    presenters: {},
   });
   return new Run(scenario, { ...emptyScript("election", seed), rules, steps });
 }

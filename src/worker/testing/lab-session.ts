@@ -38,7 +38,7 @@ export class LabSession {
    * @param opens where the scene starts, in simulated µs
    * @param fraction how far the reader has played, from 0 (the scene's start) to 1 (the end of its script)
    */
-  static async enter(scenario: Scenario, script: string, opens: Micros, fraction: number) {
+  static async enter(scenario: LessonScenario, script: string, opens: Micros, fraction: number) {
     const scene = new LabSession(scenario);
     await scene.request({ do: "open", script });
     const to = Math.round(opens + fraction * (scene.run.time - opens));
