@@ -57,21 +57,19 @@ export function testSeeds(scenario: LessonScenario, trouble: Trouble = {}): void
     }
   });
 
-  if (scenario.faults.stall)
-    test(`nor do ${STALLED_SEEDS} seeds over TCP, where cuts are stalls`, () => {
-      for (let seed = 1; seed <= STALLED_SEEDS; seed++) {
-        const script = scriptOf(seed);
-        const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
-        expect(brokenPromise(run, lasts), `seed ${seed}`).toBe(null);
-        // The trouble ends with the last retransmission, not with the heal.
-        const ends = Math.max(
-          lasts,
-          ...[...run.world.connections.values()].map(({ time }) => time),
-        );
-        expect(brokenPromise(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
-        trouble.recovered?.(run, seed);
-      }
-    });
+  // The next test applies only to lessons whose links can stall.
+  if (!scenario.faults.stall) return;
+  test(`nor do ${STALLED_SEEDS} seeds over TCP, where cuts are stalls`, () => {
+    for (let seed = 1; seed <= STALLED_SEEDS; seed++) {
+      const script = scriptOf(seed);
+      const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
+      expect(brokenPromise(run, lasts), `seed ${seed}`).toBe(null);
+      // The trouble ends with the last retransmission, not with the heal.
+      const ends = Math.max(lasts, ...[...run.world.connections.values()].map(({ time }) => time));
+      expect(brokenPromise(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
+      trouble.recovered?.(run, seed);
+    }
+  });
 }
 
 /** Every rule matters: its recorded run breaks a promise without it, and none with it. */
