@@ -1,6 +1,6 @@
 /**
- * `npm run convictions`: asks the search for a bad run under each rule switched off, and writes what it found to
- * each lesson's `convictions.json`. `--only RULE,…` or `--only LESSON/RULE,…` asks for some anew and keeps the others; `--budget 60s`, `--seed N`, `--set K=V` and `--promise P` as for `netsplit search`.
+ * `npm run counterexamples`: asks the search for a bad run under each rule switched off, and writes what it found to
+ * each lesson's `convictions.json`. `--only RULE,…` or `--only LESSON/RULE,…` asks for some anew and keeps the others; `--budget 60s`, `--seed N`, `--set K=V` and `--invariant ID` as for `netsplit search`.
  *
  * After a change to a protocol's behavior, `--budget 0s` suffices: what stands is played again, and written with its new hash.
  */

@@ -69,6 +69,6 @@ test("check", async () => {
   );
   const skew = ["0 :ok :txn [[:w x 1] [:w y 1]]", "1 :ok :txn [[:r x 1] [:r y nil]]"];
   expect(await fields("check", file(...skew), "--without-calls")).toBe(
-    `${head} ${evidence} cycle{from to type reason} anomaly ${tail}`,
+    `${head} ${evidence} highlighted cycle{from to type reason} anomaly ${tail}`,
   );
 });

@@ -1,7 +1,6 @@
 import type { Script } from "../kernel/intervention.ts";
 import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { Run } from "../kernel/run.ts";
-import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { printStep } from "../kernel/script-text.ts";
 import { SECOND } from "../kernel/time.ts";
@@ -11,6 +10,7 @@ import { playsRecording } from "../recording/kinds.ts";
 import { openRecording } from "../recording/open.ts";
 import { LARGEST } from "../recording/read.ts";
 import { recordingOfTrace } from "../recording/traces.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { EXIT, type CommandResult } from "./command.ts";
 import type { RunOptions } from "./commands/run.ts";
 import { scenarioNamed, shelf } from "./lessons.ts";

@@ -1,7 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { historyIn } from "../judge/run-operations.ts";
 import type { Run } from "../kernel/run.ts";
-import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { tryTo } from "./usage.ts";
 
 /**
@@ -9,10 +8,7 @@ import { tryTo } from "./usage.ts";
  * @returns The text for standard output if `file` is `-`.
  * @throws UsageError if the file can't be written.
  */
-export function writeHistory(
-  file: string | undefined,
-  run: Run<LessonScenario>,
-): string | undefined {
+export function writeHistory(file: string | undefined, run: Run): string | undefined {
   if (file === undefined) return undefined;
   const operations = historyIn(run);
   const text = `[\n${operations.map((operation) => JSON.stringify(operation)).join(",\n")}\n]\n`;
