@@ -66,12 +66,15 @@ interface Options {
   readonly behavior?: Behavior;
 }
 
-/** Starts a cluster whose links are slow enough that candidates often compete. */
+/** Starts a cluster whose links are slow and lossy enough that candidates often compete. */
 function start(seed: number, { rules = {}, steps = [], behavior = server }: Options = {}): Run {
   const scenario = bareScenario({
     id: "election",
     nodes: IDS.map((id) => ({ id, kind: "server", behavior })),
-    links: () => ({ latency: { kind: "uniform", low: 10 * MILLISECOND, high: 80 * MILLISECOND } }),
+    links: () => ({
+      latency: { kind: "uniform", low: 10 * MILLISECOND, high: 80 * MILLISECOND },
+      loss: 0.3,
+    }),
     rules: [bareRule("one-vote-per-term")],
   });
   return new Run(scenario, { ...emptyScript("election", seed), rules, steps });
@@ -113,8 +116,9 @@ test("a term can have two leaders when nodes may vote twice", () => {
 
 test("a restart keeps durable fields and resets volatile ones, and a wiped disk resets both", () => {
   const run = start(1);
-  run.seek(SECOND);
-  const leader = run.world.nodes.find(({ mode }) => mode === "leader")!.spec.id;
+  const findLeader = () => run.world.nodes.find(({ mode }) => mode === "leader");
+  while (!findLeader() && run.time < 3 * SECOND) run.seek(run.time + 10 * MILLISECOND);
+  const leader = findLeader()!.spec.id;
   const context = () => contextOf<{ term: number; votes: NodeId[] }>(run.world.node(leader))!;
   const restart = (wiped: boolean) => {
     run.act({ at: run.time, what: { do: "crash", node: leader } });
