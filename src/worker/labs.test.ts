@@ -1,5 +1,6 @@
 /** What must be true of every lab: it opens alive, reacts to faults, and its guide matches its scenario. */
 import { describe, expect, test } from "vitest";
+import { testSize } from "../../build/test-tiers.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";
 import { stretchesOf } from "../sdk/teaching/stops.ts";
 import { parseActions } from "../kernel/script.ts";
@@ -21,7 +22,8 @@ const RESPONSE_TIME = 3 * SECOND;
 /** After these faults, no node has anything left to send, and the pane says that no messages are being exchanged. */
 const SILENCING_FAULTS: Readonly<Record<string, string>> = { "two-generals": "crash g1" };
 
-const scenarios = await Promise.all(scenarioIds.map(async (id) => (await loadScenario(id))!));
+const labIds = testSize(["cap", "raft-election", "caching"], scenarioIds);
+const scenarios = await Promise.all(labIds.map(async (id) => (await loadScenario(id))!));
 const labsWith = (feature: "requests" | "traffic") =>
   scenarios.filter(({ lab }) => lab?.[feature]).map((scenario) => [scenario.id, scenario] as const);
 
@@ -38,7 +40,7 @@ function activitySince(session: LabSession, from: number): number {
   return rows.filter(({ kind }) => kind === wanted).length;
 }
 
-describe.each(scenarioIds)("the %s lab", (id) => {
+describe.each(labIds)("the %s lab", (id) => {
   const open = async (script?: string): Promise<LabSession> =>
     LabSession.open((await loadScenario(id))!, script);
 
