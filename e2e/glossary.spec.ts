@@ -70,6 +70,18 @@ test("in a presentation, Escape closes the definition before the explanation", a
   await expect(term).toBeHidden();
 });
 
+test("a definition that outgrows the room below its term moves above it", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  const { term, popover } = await open(page);
+  // This leaves room below the term for “Loading…”, but not for the definition.
+  await term.evaluate((element) => {
+    Object.assign(element.style, { position: "fixed", left: "20px", bottom: "80px" });
+  });
+  await term.click();
+  await expect(popover.getByRole("link", { name: "In the glossary" })).toBeInViewport({ ratio: 1 });
+  expect((await popover.boundingBox())!.y).toBeLessThan((await term.boundingBox())!.y);
+});
+
 test.describe("on a phone", () => {
   test.use({ hasTouch: true, viewport: { width: 360, height: 740 } });
 

@@ -44,14 +44,16 @@ export function positionPopover(popover: HTMLElement, anchor: Element | Point): 
       ? [
           inline(),
           offset(GAP),
-          flip({ padding: MARGIN, crossAxis: false, flipAlignment: false }),
-          shift({ padding: MARGIN }),
+          // The limit is the room on the larger side. A limit that always fit the current side would prevent the flip.
           size({
             padding: MARGIN,
-            apply({ availableHeight }) {
-              style.maxHeight = `${Math.max(0, availableHeight)}px`;
+            apply({ availableHeight, rects }) {
+              const roomAbove = rects.reference.y - GAP - MARGIN;
+              style.maxHeight = `${Math.max(0, availableHeight, roomAbove)}px`;
             },
           }),
+          flip({ padding: MARGIN, crossAxis: false, flipAlignment: false }),
+          shift({ padding: MARGIN }),
         ]
       : [offset({ mainAxis: GAP, crossAxis: GAP }), shift({ padding: MARGIN, crossAxis: true })];
 
