@@ -11,7 +11,7 @@ import { report } from "./figures.ts";
 
 const WORKERS = 2;
 /** A search that has taken so many seconds counts as missed. */
-const MOST = 30;
+const MAX_SECONDS = 30;
 
 interface Order {
   readonly lesson: string;
@@ -52,13 +52,13 @@ async function secondsOf(order: Omit<Order, "index">): Promise<number> {
   );
   let watch: NodeJS.Timeout | undefined;
   const seconds = await new Promise<number>((resolve) => {
-    watch = setInterval(() => spent() >= MOST && resolve(MOST), 100);
+    watch = setInterval(() => spent() >= MAX_SECONDS && resolve(MAX_SECONDS), 100);
     for (const worker of workers) {
       worker.on("message", () => resolve(spent()));
       worker.on("error", ({ message }) => console.log(`  a worker died: ${message}`));
     }
     let alive = WORKERS;
-    for (const worker of workers) worker.on("exit", () => --alive === 0 && resolve(MOST));
+    for (const worker of workers) worker.on("exit", () => --alive === 0 && resolve(MAX_SECONDS));
   });
   clearInterval(watch);
   await Promise.all(workers.map((worker) => worker.terminate()));
@@ -80,9 +80,9 @@ async function measure(): Promise<void> {
     }
   }
   const total = times.reduce((sum, seconds) => sum + seconds, 0);
-  const over = (seconds: number): number => times.filter((each) => each >= seconds).length;
+  const over = (seconds: number): number => times.filter((time) => time >= seconds).length;
   console.log(
-    `  ${times.length} searches in ${total.toFixed(0)} s; ${over(10)} took 10 s or more, ${over(MOST)} found nothing in ${MOST} s`,
+    `  ${times.length} searches in ${total.toFixed(0)} s; ${over(10)} took 10 s or more, ${over(MAX_SECONDS)} found nothing in ${MAX_SECONDS} s`,
   );
   report("bad runs found and made short", (3_600 * times.length) / total, "an hour");
 }

@@ -1,13 +1,13 @@
 /** A hundred nodes with a thousand messages on their way: what the page's drawing is measured on. */
 import { between, drawAgain, pick } from "../src/kernel/chance.ts";
 import type { Behavior, Effect, NodeId } from "../src/kernel/behavior.ts";
-import type { Place } from "../src/sdk/view/scenario-view.ts";
+import type { Position } from "../src/sdk/view/scenario-view.ts";
 import type { LessonScenario } from "../src/sdk/lesson-scenario.ts";
-import type { Presenter } from "../src/sdk/view/view.ts";
+import type { NodeRenderer } from "../src/sdk/view/view.ts";
 
 const COUNT = 100;
 /** Each message travels about a second, each node sends ten a second: a thousand are on their way. */
-const LATENCY = { kind: "uniform", low: 900_000, high: 1_100_000 } as const;
+const LATENCY = { type: "uniform", low: 900_000, high: 1_100_000 } as const;
 const tick = (delay: number): Effect => ({
   type: "setTimer",
   params: { id: "tick", label: "tick", delay, event: { type: "tick" } },
@@ -19,27 +19,26 @@ interface Member {
 }
 
 const member: Behavior<Member> = {
-  boot: ({ peers, luck }) => ({
+  boot: ({ peers, random }) => ({
     state: { peers, heard: 0 },
-    effects: [tick(between(luck, 1, 100_000))],
+    effects: [tick(between(random, 1, 100_000))],
   }),
-  react(state, stimulus) {
-    if (stimulus.type !== "tick")
-      return { state: { ...state, heard: state.heard + 1 }, effects: [] };
-    const to = pick(drawAgain(stimulus.luck, 1), state.peers);
+  react(state, event) {
+    if (event.type !== "tick") return { state: { ...state, heard: state.heard + 1 }, effects: [] };
+    const to = pick(drawAgain(event.random, 1), state.peers);
     return {
       state,
       effects: [
         { type: "send", params: { to, message: { type: "Rumour" } } },
-        tick(between(stimulus.luck, 80_000, 120_000)),
+        tick(between(event.random, 80_000, 120_000)),
       ],
     };
   },
-  mode: () => "member",
+  stateName: () => "member",
   data: (state) => state,
 };
 
-const presenter: Presenter = {
+const renderer: NodeRenderer = {
   view: (state) => ({
     role: "member",
     tone: "follower",
@@ -55,7 +54,7 @@ const presenter: Presenter = {
 };
 
 const ids = Array.from({ length: COUNT }, (_, i) => `n${i + 1}`);
-const layout: Record<NodeId, Place> = Object.fromEntries(
+const layout: Record<NodeId, Position> = Object.fromEntries(
   ids.map((id, i) => [
     id,
     { x: 0.06 + (0.88 * (i % 10)) / 9, y: 0.08 + (0.84 * Math.floor(i / 10)) / 9 },
@@ -68,10 +67,10 @@ export const scenario: LessonScenario = {
   version: 1,
   nodes: ids.map((id) => ({ id, kind: "member", behavior: member })),
   links: () => ({ latency: LATENCY }),
-  knobs: [],
+  parameters: [],
   rules: [],
   monitors: [],
-  meters: [],
+  metrics: [],
   faults: {
     crash: true,
     cut: true,
@@ -85,7 +84,7 @@ export const scenario: LessonScenario = {
   operations: [],
   keys: [],
   timers: ["tick"],
-  presenters: { member: presenter },
+  renderers: { member: renderer },
   layout,
   legend: [],
   presets: [],

@@ -4,5 +4,5 @@ import { SECOND } from "../src/kernel/time.ts";
 import { scenario } from "../src/scenarios/gossip/scenario.ts";
 import { reportThroughput } from "./throughput.ts";
 
-const script = { ...emptyScript(scenario.id, 7), knobs: { members: "1000", k: "never" } };
+const script = { ...emptyScript(scenario.id, 7), parameters: { members: "1000", k: "never" } };
 reportThroughput("1,000 members", scenario, script, 20 * SECOND);

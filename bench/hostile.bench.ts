@@ -7,7 +7,7 @@ import { readMessage } from "../src/app/messages/calls.ts";
 import { readHistory } from "../src/judge/formats/read-history.ts";
 import { HistoryError } from "../src/judge/history-error.ts";
 import { between, drawAgain, pick } from "../src/kernel/chance.ts";
-import { LONGEST } from "../src/kernel/time.ts";
+import { MAX_TIME } from "../src/kernel/time.ts";
 import { EXAMPLES } from "../src/panels/judging/check/examples.ts";
 import { readHistoryOrRecording } from "../src/recording/history.ts";
 import { recordingText, SMALL } from "../src/recording/testing/small.ts";
@@ -15,7 +15,7 @@ import { placeOf, readAddress } from "../src/store/address.ts";
 import { FileError, scriptIn } from "../src/store/files.ts";
 import { LinkError, pack, unpack } from "../src/store/link.ts";
 import { readPresentation } from "../src/store/presentation.ts";
-import { printProgress, ProgressFileError, readProgress } from "../src/store/progress-file.ts";
+import { formatProgress, ProgressFileError, readProgress } from "../src/store/progress-file.ts";
 import type { Request } from "../src/wire/sentences.ts";
 import { Host } from "../src/worker/host.ts";
 import { loadScenario, scenarioIds } from "../src/worker/scenarios.ts";
@@ -53,18 +53,18 @@ const SCRIPTS = scenarioIds.flatMap((id) => {
 });
 
 let draws = 0;
-const luck = (): number => drawAgain(2026, draws++);
-const any = <T>(items: readonly T[]): T => pick(luck(), items);
+const random = (): number => drawAgain(2026, draws++);
+const any = <T>(items: readonly T[]): T => pick(random(), items);
 
 /** A text with a word or two replaced, and now and then cut short. */
 function damaged(text: string): string {
   const parts = text.split(/([\s&=?,:]+)/);
   const words = parts.filter((_, i) => i % 2 === 0);
   for (let left = any([1, 1, 2]); left > 0; left--)
-    parts[2 * between(luck(), 0, words.length - 1)] = any(any([WORDS, words]));
+    parts[2 * between(random(), 0, words.length - 1)] = any(any([WORDS, words]));
   return parts
     .join("")
-    .slice(0, any([Infinity, Infinity, Infinity, between(luck(), 0, text.length)]));
+    .slice(0, any([Infinity, Infinity, Infinity, between(random(), 0, text.length)]));
 }
 
 function slice(): () => boolean {
@@ -76,11 +76,11 @@ const host = new Host({ ids: scenarioIds, load: loadScenario }, slice, async () 
 /** Answers whether the worker took it. */
 async function ask(request: Request): Promise<boolean> {
   const reply = await host.answer(request);
-  if (reply.is === "refused" && reply.why.startsWith("the simulation failed"))
+  if (reply.type === "refused" && reply.why.startsWith("the simulation failed"))
     throw new Error(reply.why);
-  const thrown = "frame" in reply && reply.frame.rows?.added.find(({ kind }) => kind === "fault");
+  const thrown = "frame" in reply && reply.frame.rows?.added.find(({ type }) => type === "error");
   if (thrown) throw new Error(thrown.expert);
-  return reply.is !== "refused";
+  return reply.type !== "refused";
 }
 
 /** @param take answers whether the input was taken, or throws its refusal. */
@@ -119,13 +119,13 @@ await attack(
       /(?<= client \S+ \S+ )(?!via)\S+.*/g,
       damaged,
     ),
-  (script) => ask({ do: "open", script }),
+  (script) => ask({ type: "open", script }),
 );
 await attack(
   "scripts",
   2_500,
   () => damaged(any(SCRIPTS)),
-  (script) => ask({ do: "open", script }),
+  (script) => ask({ type: "open", script }),
 );
 await attack(
   "links",
@@ -137,9 +137,9 @@ await attack(
   async (hash) => {
     const address = readAddress(hash);
     const beside = readPresentation(hash).compared?.beside;
-    if (placeOf(address).is !== "lesson" || address.run === null) return false;
+    if (placeOf(address).type !== "lesson" || address.run === null) return false;
     return ask({
-      do: "open",
+      type: "open",
       script: await unpack(address.run),
       ...(beside && "changes" in beside && beside),
     });
@@ -149,12 +149,12 @@ await attack(
   "trace files",
   1_000,
   () => damaged(JSON.stringify({ netsplit: "trace", version: 1, script: any(SCRIPTS) })),
-  async (text) => ask({ do: "open", script: (await scriptIn(new Blob([text]))).script }),
+  async (text) => ask({ type: "open", script: (await scriptIn(new Blob([text]))).script }),
 );
 await attack(
   "progress files",
   500,
-  () => damaged(printProgress([{ lesson: "cap", what: "turn", id: "1", stars: 2 }])),
+  () => damaged(formatProgress([{ lesson: "cap", what: "turn", id: "1", stars: 2 }])),
   readProgress,
 );
 await attack(
@@ -172,13 +172,13 @@ await attack(
     call: any(["do", "seek", "open", "step", "on", any(VALUES)]),
     args: any([[any(VALUES)], any(VALUES)]),
   }),
-  (message) => readMessage(message)?.is === "call",
+  (message) => readMessage(message)?.type === "call",
 );
 
 /** A file is dropped on the page, and played to its end. */
 async function drop(text: string): Promise<boolean> {
   const { script } = await scriptIn(new Blob([text]));
-  return (await ask({ do: "open", script })) && ask({ do: "seek", to: LONGEST });
+  return (await ask({ type: "open", script })) && ask({ type: "seek", to: MAX_TIME });
 }
 
 const RECORDING = recordingText(SMALL, {
@@ -188,12 +188,12 @@ const RECORDING = recordingText(SMALL, {
 });
 await attack("recordings", 1_500, () => damaged(RECORDING), drop);
 await attack("recordings as histories", 500, () => damaged(RECORDING), readHistoryOrRecording);
-await ask({ do: "open", script: "scenario vector-clocks\nuntil 3s" });
-const exported = await host.answer({ do: "export", as: "shiviz" });
+await ask({ type: "open", script: "scenario vector-clocks\nuntil 3s" });
+const exported = await host.answer({ type: "export", as: "shiviz" });
 await attack(
   "ShiViz logs",
   500,
-  () => damaged(exported.is === "export" ? exported.text : ""),
+  () => damaged(exported.type === "export" ? exported.text : ""),
   drop,
 );
 const SPANS = readFileSync("src/recording/testing/otlp-spans.jsonl", "utf8");

@@ -6,14 +6,14 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { judge } from "../src/judge/check.ts";
+import { check } from "../src/judge/check.ts";
 import { readHistory } from "../src/judge/formats/read-history.ts";
-import type { Reading } from "../src/judge/reading.ts";
+import type { ParseOptions } from "../src/judge/reading.ts";
 import { report } from "./figures.ts";
 import { historyText, type Workload } from "./histories.ts";
 
 /** In seconds of processor time. */
-const PATIENCE = 5;
+const TIMEOUT = 5;
 /** The argument with which it starts itself. */
 const CHILD = "--judge-input";
 /** The absolute path of the external suites, as described in docs/testing.md. */
@@ -48,11 +48,11 @@ function now(): number {
   return (user + system) / 1e6;
 }
 
-function measure(text: string, reading: Reading = { failedCas: "mismatch" }) {
+function measure(text: string, reading: ParseOptions = { failedCas: "mismatch" }) {
   const start = now();
   const { history } = readHistory(text, reading);
-  const verdict = judge(history, {
-    budget: { states: Infinity, stop: () => now() > start + PATIENCE },
+  const verdict = check(history, {
+    budget: { states: Infinity, stop: () => now() > start + TIMEOUT },
   });
   return {
     verdict,
@@ -114,11 +114,11 @@ if (!process.send) {
     const sizes: number[] = [];
     for (let seed = 1; sizes.length < 21; seed++) {
       const falsify = (answer: unknown) => (Number(answer) + 1) % 5;
-      const { culprits } = measure(
+      const { evidence } = measure(
         historyText({ object: "register", operations, clients: 5, falsify, seed }),
         {},
       ).verdict;
-      if (culprits) sizes.push(culprits.length);
+      if (evidence) sizes.push(evidence.length);
     }
     sizes.sort((a, b) => a - b);
     console.log(

@@ -20,16 +20,16 @@ const unjudged: LessonScenario = {
 
 /** Wall ms until each further window of operations had completed. */
 function windows(
-  judged: LessonScenario,
+  checked: LessonScenario,
   mode: string,
 ): { readonly ms: number[]; readonly until: number } {
   const until = 4_000 * SECOND;
   const script = {
     ...emptyScript("cap", 11),
-    knobs: { mode },
-    steps: randomFaults(judged, 11, until),
+    parameters: { mode },
+    steps: randomFaults(checked, 11, until),
   };
-  const run = new Run(judged, script);
+  const run = new Run(checked, script);
   const ms: number[] = [];
   let start = performance.now();
   while (run.world.counters.returns < OPERATIONS) {

@@ -26,7 +26,7 @@ while (run.trace.last < EVENTS) {
 const end = run.time;
 const minutes = end / (60 * SECOND);
 console.log(
-  `${run.trace.last} trace events, ${run.world.steps} steps, ${minutes.toFixed(0)} simulated minutes, ${run.lane.checkpoints.count} checkpoints`,
+  `${run.trace.last} trace events, ${run.world.steps} steps, ${minutes.toFixed(0)} simulated minutes, ${run.branch.checkpoints.count} checkpoints`,
 );
 console.log(
   `  memory: ${((heap() - before) / minutes).toFixed(2)} MB a simulated minute (${((heap() - before) / (run.trace.last / 1000)).toFixed(2)} MB a thousand events), ${(heap() - before).toFixed(0)} MB in all`,
@@ -50,11 +50,11 @@ console.log(
 // Ten times as long: memory must level off.
 while (run.trace.last < 10 * EVENTS) run.advance(run.time + 600 * SECOND);
 console.log(
-  `  after ${run.trace.last} events: ${(heap() - before).toFixed(0)} MB, ${run.lane.checkpoints.count} checkpoints`,
+  `  after ${run.trace.last} events: ${(heap() - before).toFixed(0)} MB, ${run.branch.checkpoints.count} checkpoints`,
 );
 const far = Array.from({ length: 50 }, (_, i) => {
   const start = performance.now();
-  run.seek(Math.floor(((i * 0.618_033_988_75) % 1) * run.lane.end));
+  run.seek(Math.floor(((i * 0.618_033_988_75) % 1) * run.branch.end));
   return performance.now() - start;
 }).sort((a, b) => a - b);
 console.log(`  seek there: median ${far[25]!.toFixed(1)} ms, worst ${far.at(-1)!.toFixed(1)} ms`);

@@ -35,8 +35,8 @@ async function measure(
   await page.locator("canvas[data-spacetime]").waitFor();
   await page.getByRole("tab", { name: "Event log" }).click();
   const first = await page.evaluate(async () => {
-    const tab = [...document.querySelectorAll<HTMLElement>("[role=tab]")].find((each) =>
-      each.textContent?.startsWith("Space"),
+    const tab = [...document.querySelectorAll<HTMLElement>("[role=tab]")].find((item) =>
+      item.textContent?.startsWith("Space"),
     );
     const began = performance.now();
     tab?.click();

@@ -14,7 +14,7 @@ export function reportThroughput(
   script: Script,
   span: Micros,
 ): void {
-  const scenario = scenarioAt(lesson, script.knobs);
+  const scenario = scenarioAt(lesson, script.parameters);
   const settings = startingSettings(lesson, script);
   const alone = bestRate(() => {
     const engine = new Engine(scenario, script.seed, settings, { monitored: false });
@@ -23,10 +23,10 @@ export function reportThroughput(
     return engine.world.counters.delivered;
   });
   report(`${name}, engine alone`, alone, "messages/s");
-  const judged = bestRate(() => {
+  const checked = bestRate(() => {
     const run = new Run(lesson, script);
     run.advance(span);
     return run.world.counters.delivered;
   });
-  report(`${name}, with trace, checkpoints, judges`, judged, "messages/s");
+  report(`${name}, with trace, checkpoints, judges`, checked, "messages/s");
 }

@@ -49,12 +49,12 @@ for (const lesson of ["cap", "raft-election"]) {
   printRow("", "full speed", "first visit", "later visits", "");
   for (const [key, figure] of Object.entries(FIGURES)) {
     const of = (one: Visit): number => Math.round(one[key as keyof Visit]);
-    const judged = [of(first), median(later.map(of))];
+    const checked = [of(first), median(later.map(of))];
     const goal =
       "most" in figure
-        ? `goal ${figure.most}${Math.max(...judged) > figure.most ? "  MISSED" : ""}`
+        ? `goal ${figure.most}${Math.max(...checked) > figure.most ? "  MISSED" : ""}`
         : "least" in figure
-          ? `goal ${figure.least}${Math.min(...judged) < figure.least ? "  MISSED" : ""}`
+          ? `goal ${figure.least}${Math.min(...checked) < figure.least ? "  MISSED" : ""}`
           : "";
     printRow(figure.name, String(of(fast)), String(of(first)), spread(later.map(of)), goal);
   }

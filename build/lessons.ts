@@ -36,9 +36,9 @@ import type {
   SceneRun,
   Stop,
   TaskEvent,
-  Turn,
+  Exercise,
 } from "../src/sdk/teaching/scenes.ts";
-import { parseDuration, printDuration, type Micros } from "../src/kernel/time.ts";
+import { parseDuration, formatDuration, type Micros } from "../src/kernel/time.ts";
 import { rehypeMaths } from "./maths.ts";
 
 /** As much of a Markdown node as is looked at here. */
@@ -245,7 +245,7 @@ function stop(text: string, line: number): Stop {
   if (what === "returns" && rest.length === 0) return { returns: who };
   if (what === "becomes" && rest.length > 0) return { becomes: rest.join(" "), node: who };
   const [from = "", to = ""] = who.split(">");
-  const way = WAYS.find((each) => each === what);
+  const way = WAYS.find((candidate) => candidate === what);
   if (way && from !== "" && to !== "")
     return { from, to, way, label: rest.length === 0 ? null : rest.join(" ") };
   throw new LessonError(
@@ -322,7 +322,7 @@ function beatOf(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
     },
   });
   return {
-    is: "beat",
+    type: "beat",
     caption: section.title,
     run,
     moves,
@@ -343,7 +343,7 @@ function questionOf(section: Section): Question {
     throw new LessonError(line, "exactly one answer is right; mark it with [x]");
   const text = htmlOf(section.body.filter((node) => node !== list));
   const ask = section.title.replace(/^\?\s*/, "");
-  return { is: "question", ask, text, answers: mixed(answers, ask) };
+  return { type: "question", ask, text, answers: mixed(answers, ask) };
 }
 
 /** Authors write the right answer first; readers find it anywhere, and always in the same place. */
@@ -391,7 +391,7 @@ function taskEvent(text: string, line: number): TaskEvent {
   return { after: time === undefined ? 0 : duration(time, line), events };
 }
 
-function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Turn {
+function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
   const line = lineOf(section.heading);
   let { script, opens } = scene;
   let tools: readonly string[] = [];
@@ -401,7 +401,7 @@ function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Turn {
   const goals: TaskEvent[] = [];
   const never: TaskEvent[] = [];
   const where: string[] = [];
-  let figures: Pick<Turn, "figures"> = {};
+  let figures: Pick<Exercise, "figures"> = {};
   known(section, {
     figure: (rest) => void (figures = { figures: rest.split(" ") }),
     run: (name, at) => void (script = runNamed(name, at, runs)),
@@ -426,7 +426,7 @@ function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Turn {
     title,
     task: htmlOf([task]),
     done: htmlOf(done),
-    script: `${script.replace(/^until .*\n/m, "")}until ${printDuration(opens)}\n`,
+    script: `${script.replace(/^until .*\n/m, "")}until ${formatDuration(opens)}\n`,
     tools,
     goals,
     where,
@@ -434,7 +434,7 @@ function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Turn {
     until,
     ...figures,
     ends: until ?? endOf(script),
-    acts: Math.max(opens, ...solution.map((each) => duration(each.split(" ")[1] ?? "", line))),
+    acts: Math.max(opens, ...solution.map((item) => duration(item.split(" ")[1] ?? "", line))),
     pace,
     solution,
   };
@@ -473,7 +473,7 @@ function sceneOf(section: Section, readRun: ReadRun): LessonScene {
   if (section.body[0] && section.body[0].type !== "heading")
     throw new LessonError(lineOf(section.body[0]), "text belongs under a beat’s heading (###)");
   const parts: ScenePart[] = [];
-  let turn: Turn | null = null;
+  let turn: Exercise | null = null;
   const run = { script, opens: scene.opens };
   for (const part of sectionsOf(section.body, 3))
     if (part.title.startsWith(TURN)) turn = turnOf(part, run, readRun);
@@ -505,7 +505,7 @@ function playListOf(
   scenes: readonly LessonScene[],
 ): readonly string[] {
   const beats = scenes.flatMap(({ parts }, scene) =>
-    parts.filter(({ is }) => is === "beat").map((_, beat) => `${scene + 1}.${beat + 1}`),
+    parts.filter(({ type }) => type === "beat").map((_, beat) => `${scene + 1}.${beat + 1}`),
   );
   const rows = lecture?.body.find(({ type }) => type === "table")?.children;
   if (!rows) return beats;

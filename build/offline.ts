@@ -25,7 +25,7 @@ const DRAWN = /\/(stateDiagram-v2|sequenceDiagram|dagre)-/;
 /** The chunks that only the unused parts of Mermaid lead to. */
 export function neverFetched(bundle: readonly Emitted[]): ReadonlySet<string> {
   const chunks = new Map(
-    bundle.filter(({ type }) => type === "chunk").map((each) => [each.fileName, each]),
+    bundle.filter(({ type }) => type === "chunk").map((emitted) => [emitted.fileName, emitted]),
   );
   const reached = new Set<string>();
   const visit = (name: string): void => {

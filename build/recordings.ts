@@ -4,7 +4,7 @@ import type { Plugin } from "vite";
 
 const CARD = ".jsonl?card";
 
-export function recordingCards(): Plugin {
+export function recordingInfos(): Plugin {
   return {
     name: "netsplit:recording-cards",
     enforce: "pre",

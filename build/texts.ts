@@ -12,7 +12,7 @@ import type { Plugin } from "vite";
 import { lessons } from "./lessons.ts";
 import { momentLinks } from "./moment-links.ts";
 import { rehypeMaths } from "./maths.ts";
-import { recordingCards } from "./recordings.ts";
+import { recordingInfos } from "./recordings.ts";
 
 import { termUses } from "./terms.ts";
 
@@ -20,7 +20,7 @@ export function texts(): Plugin[] {
   return [
     termUses(),
     lessons(),
-    recordingCards(),
+    recordingInfos(),
     momentLinks(),
     {
       ...(mdx({

@@ -101,9 +101,9 @@ for (const hash of ["#/gossip/reference", "#/raft-reads?scene=7.3"])
     await page.goto(`./${hash}`);
     await expect(page.locator("math").first()).toBeVisible();
     const formulas = await page.locator("[data-formula]").evaluateAll((all) =>
-      all.map((each) => {
-        each.scrollLeft = 10_000;
-        return { scrolls: each.scrollLeft > 0, right: each.getBoundingClientRect().right };
+      all.map((item) => {
+        item.scrollLeft = 10_000;
+        return { scrolls: item.scrollLeft > 0, right: item.getBoundingClientRect().right };
       }),
     );
     expect(formulas.some(({ scrolls }) => scrolls)).toBe(true);

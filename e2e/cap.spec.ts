@@ -136,7 +136,7 @@ test.describe("the CAP lesson", () => {
     await lab.openPanel("Checks");
     const terms = page.getByRole("region", { name: "All metrics" }).locator("dt");
     await expect(terms.first()).toBeVisible();
-    const readings = await terms.evaluateAll((all) =>
+    const metricValues = await terms.evaluateAll((all) =>
       all.map(
         (term) =>
           [
@@ -146,7 +146,7 @@ test.describe("the CAP lesson", () => {
       ),
     );
     const value = (name: string) =>
-      Number.parseFloat(readings.find(([term]) => term === name)?.[1] ?? "NaN");
+      Number.parseFloat(metricValues.find(([term]) => term === name)?.[1] ?? "NaN");
     expect(value("CP")).toBeGreaterThan(4 * value("AP"));
   });
 

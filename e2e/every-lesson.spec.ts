@@ -17,7 +17,7 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
     let caption = "";
     let before = 0;
     for (const part of parts) {
-      if (part.is === "beat") {
+      if (part.type === "beat") {
         ({ caption } = part);
         if (part.run) before = 0;
         const { time } = await reader.rests(caption);
@@ -26,7 +26,7 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
         if (stage) expect(await reader.cast()).toEqual(stage.map(({ id }) => id).toSorted());
       } else {
         await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(part.ask);
-        const right = part.answers.findIndex((each) => each.right);
+        const right = part.answers.findIndex((answer) => answer.right);
         const reply = reader.text.getByRole("status");
         await keyboard.press(String(right === 0 ? 2 : 1));
         await expect(reply).not.toBeEmpty();
@@ -51,7 +51,7 @@ for (const lesson of LESSONS) {
     const [first] = scenes.scenes[0]!.parts;
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${lesson}`);
-    await reader.rests(first!.is === "beat" ? first!.caption : "");
+    await reader.rests(first!.type === "beat" ? first!.caption : "");
 
     await test.step("opens calm", async () => {
       await expect(page.getByRole("tab")).toHaveCount(0);

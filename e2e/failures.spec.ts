@@ -62,7 +62,7 @@ test("a worker that dies is replaced, and the run stands where it stood", async 
   await page.evaluate(() => window.netsplit.do("at 2s crash n1"));
   await lab.goTo(5);
   const { hash } = await lab.state();
-  const worker = page.workers().find((each) => each.url().includes("simulation"))!;
+  const worker = page.workers().find((candidate) => candidate.url().includes("simulation"))!;
   await worker.evaluate(() => setTimeout(() => reportError(new Error("out of order")), 100));
   await expect(page.getByText("It restarted")).toBeVisible();
   expect((await lab.state()).hash).toBe(hash);

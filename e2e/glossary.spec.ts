@@ -33,7 +33,7 @@ test("the definition follows the reader's level, also in the teaching notes", as
   // E cycles through the levels: Student, Expert, Like I'm five.
   await page.keyboard.press("e");
   await page.keyboard.press("e");
-  await expect(popover).toContainText(leader.simple);
+  await expect(popover).toContainText(leader.eli5);
 });
 
 test("Space and the arrow keys don't move the lesson while a definition is open", async ({

@@ -7,7 +7,7 @@ test("on a phone: a history of one's own, from an example to its proof @fast", a
   await check.open();
   await page.getByRole("button", { name: "A stale read" }).tap();
   await page.getByRole("button", { name: "Check", exact: true }).tap();
-  await expect(check.culprits).toBeVisible();
+  await expect(check.evidence).toBeVisible();
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(wide).toBeLessThanOrEqual(0);
   const bar = check.verdict.locator("button[data-culprit=true]").last();

@@ -96,9 +96,9 @@ test("an alarm leads to its proof: the very operations that it is about", async 
   await lab.open("cap");
   await page.evaluate((script) => window.netsplit.open(script), NEW_THEN_OLD);
   if (!(await lab.state()).playing) await lab.play();
-  const alarm = page.getByRole("alert").filter({ hasText: "Linearizab" });
-  await expect(alarm).toBeVisible({ timeout: 60_000 });
-  await alarm.getByRole("button", { name: "Show evidence" }).click();
+  const breakReason = page.getByRole("alert").filter({ hasText: "Linearizab" });
+  await expect(breakReason).toBeVisible({ timeout: 60_000 });
+  await breakReason.getByRole("button", { name: "Show evidence" }).click();
   const history = page.getByRole("region", { name: "Client history", exact: true });
   const accused = history.locator("button[data-culprit=true]");
   await expect(accused.filter({ hasText: "read x → a" })).toHaveCount(1);
@@ -130,11 +130,11 @@ test("an own history that is broken: no, with the operations and their lines @fa
   await expect(check.verdict.getByRole("heading", { level: 2 }).first()).toContainText(
     "not linearizable",
   );
-  await expect(check.culprits).toContainText("read → 1");
-  await expect(check.culprits).toContainText("line 6");
+  await expect(check.evidence).toContainText("read → 1");
+  await expect(check.evidence).toContainText("line 6");
   await expect(check.model("Sequential")).toHaveAccessibleName("Sequential: yes");
   // Pointing at it selects its line.
-  await check.culprits.getByRole("button", { name: /line 6/ }).click();
+  await check.evidence.getByRole("button", { name: /line 6/ }).click();
   expect(
     await check.field.evaluate((field: HTMLTextAreaElement) =>
       field.value.slice(field.selectionStart, field.selectionEnd),
@@ -150,7 +150,7 @@ test("a file that is dropped is read; one that is too large leaves what was ther
   await new Lab(page).drop("stale.edn", STALE);
   await expect(check.field).toHaveValue(STALE);
   await check.check();
-  await expect(check.culprits).toBeVisible();
+  await expect(check.evidence).toBeVisible();
   await new Lab(page).drop("huge.edn", " ".repeat(50_000_001));
   await expect(page.getByRole("alert")).toContainText("huge.edn is 51 MB");
   await expect(check.field).toHaveValue(STALE);
@@ -204,7 +204,7 @@ test("from a gzipped history with a partition to a proof in one file", async ({ 
   await page.getByRole("button", { name: "Open a file…" }).click();
   await (await chooser).setFiles({ name: "history.edn.gz", mimeType: "application/gzip", buffer });
   await check.check();
-  await expect(check.culprits.getByRole("button")).toHaveCount(3);
+  await expect(check.evidence.getByRole("button")).toHaveCount(3);
   const bars = page.getByRole("group", { name: "Operations as bars" });
   await expect(bars.getByRole("list", { name: "Faults" })).toHaveText("partition");
   const frame = (await bars.boundingBox())!;
@@ -245,7 +245,7 @@ test("a judging that takes long is stopped, and another one begins", async ({ pa
   await expect(page.getByText("Stopped.")).toBeVisible();
   await check.paste(STALE);
   await check.check();
-  await expect(check.culprits).toBeVisible();
+  await expect(check.evidence).toBeVisible();
 });
 
 test("the scan objects to nothing", async ({ page }) => {
@@ -281,8 +281,8 @@ test("by keyboard alone: from the palette to a verdict, along its bars", async (
   await expect(go).toBeEnabled();
   await go.focus();
   await page.keyboard.press("Enter");
-  await expect(check.culprits).toBeVisible();
-  await check.culprits.getByRole("button").last().focus();
+  await expect(check.evidence).toBeVisible();
+  await check.evidence.getByRole("button").last().focus();
   const bar = check.verdict.locator("button[data-operation][tabindex='0']");
   await bar.focus();
   await page.keyboard.press("Home");

@@ -81,8 +81,8 @@ test("a touched node is still lit when the finger lifts, and then it crashes", a
   await page.goto("./#/cap/lab");
   const node = page.locator('[data-node="n2"]');
   const first = await node.evaluateHandle((button) => {
-    const seen = { colour: "" };
-    const look = (): string => (seen.colour = getComputedStyle(button).backgroundColor);
+    const seen = { color: "" };
+    const look = (): string => (seen.color = getComputedStyle(button).backgroundColor);
     addEventListener("pointerup", look, { once: true });
     return seen;
   });
@@ -90,5 +90,5 @@ test("a touched node is still lit when the finger lifts, and then it crashes", a
   await expect(node).toHaveAccessibleName(/down/);
   const clear = "rgba(0, 0, 0, 0)";
   await expect(node).toHaveCSS("background-color", clear);
-  expect(["", clear]).not.toContain((await first.jsonValue()).colour);
+  expect(["", clear]).not.toContain((await first.jsonValue()).color);
 });

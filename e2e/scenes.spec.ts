@@ -6,7 +6,7 @@ import { Reader, scenesOf } from "./pages/reader.ts";
 for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
   const { scenes } = scenesOf(lesson);
   const beats = scenes.map(({ parts }) =>
-    parts.flatMap((part) => (part.is === "beat" ? [part.caption] : [])),
+    parts.flatMap((part) => (part.type === "beat" ? [part.caption] : [])),
   );
 
   test(`${lesson}: a beat is played at any pace to the same moment`, async ({ page }) => {
@@ -34,7 +34,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
 
     await test.step("it is done", async () => {
       await reader.rests(caption);
-      if (parts.at(-1)!.is === "question") await page.keyboard.press("Space");
+      if (parts.at(-1)!.type === "question") await page.keyboard.press("Space");
       await reader.button("Try it").click();
       await expect(reader.text).toContainText(turn!.title);
       await expect(reader.button("Play")).toBeVisible();

@@ -5,7 +5,7 @@ import { BadRuns } from "./pages/search.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
 /** A search runs on all cores but one; beside another test it takes its time. */
-const PATIENT = { timeout: 90_000 };
+const LONG_TIMEOUT = { timeout: 90_000 };
 
 async function opened(page: Page): Promise<{ lab: Lab; bad: BadRuns }> {
   const lab = new Lab(page);
@@ -27,7 +27,7 @@ test("a rule is taken away, and the page finds out why it was there @fast", asyn
   await expect(rules.getByRole("switch", { name: "one vote per term" })).not.toBeChecked();
   await bad.open();
   await bad.go.click();
-  await expect(bad.found).toBeVisible(PATIENT);
+  await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await expect(bad.found).toContainText("Guarantee violated: Election Safety");
   const verdict = (await bad.found.locator("p").first().textContent()) ?? "";
   expect(verdict).toMatch(/term \d+/);
@@ -37,8 +37,8 @@ test("a rule is taken away, and the page finds out why it was there @fast", asyn
   // It plays, and stops where it breaks; what is told is what happens.
   await bad.found.getByRole("button", { name: "Replay", exact: true }).click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("2");
-  const alarm = page.getByRole("alert").filter({ hasText: "Election Safety" });
-  await expect(alarm).toBeVisible(PATIENT);
+  const breakReason = page.getByRole("alert").filter({ hasText: "Election Safety" });
+  await expect(breakReason).toBeVisible(LONG_TIMEOUT);
   const state = await lab.state();
   expect(state.playing).toBe(false);
   expect(state.verdicts.find(({ name }) => name === "election-safety")?.verdict).toBe("violated");
@@ -73,7 +73,7 @@ test("taken away as a link or a script, what was found breaks the promise again"
   await lab.run("rule one-vote-per-term off");
   await page.keyboard.press("b");
   await bad.go.click();
-  await expect(bad.found).toBeVisible(PATIENT);
+  await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await bad.found.getByRole("button", { name: "Copy link" }).click();
   await expect(bad.found).toContainText("Copied. The link opens");
   const link = (await page.locator("html").getAttribute("data-copied"))!;
@@ -95,10 +95,10 @@ test("stopped half-way it keeps what was explored, and claims nothing", async ({
   const { bad } = await opened(page);
   await bad.open();
   await bad.go.click();
-  await expect.poll(async () => await bad.count("runs"), PATIENT).toBeGreaterThan(3);
+  await expect.poll(async () => await bad.count("runs"), LONG_TIMEOUT).toBeGreaterThan(3);
   const seen = await bad.count("runs");
   await bad.stop.click();
-  await expect(bad.explored).toBeVisible(PATIENT);
+  await expect(bad.explored).toBeVisible(LONG_TIMEOUT);
   expect(await bad.runsLookedAt()).toBeGreaterThanOrEqual(seen);
   await expect(bad.explored).toContainText("Stopped before finding a counterexample.");
   await expect(bad.panel).not.toContainText(/correct|safe\b|proved/i);
@@ -113,7 +113,7 @@ test("with all rules on a small search finds nothing, and says what it has looke
   await bad.set("Strategy", "Time limit", "2");
   await bad.set("Allowed faults", "Crashes", "1");
   await bad.go.click();
-  await expect(bad.explored).toBeVisible(PATIENT);
+  await expect(bad.explored).toBeVisible(LONG_TIMEOUT);
   await expect(bad.explored).toContainText("No counterexample was found in 2 s.");
   await expect(bad.explored).toContainText("at most 1 crash,");
   expect(await bad.runsLookedAt()).toBeGreaterThan(0);
@@ -135,7 +135,7 @@ test("impossible numbers are refused in a sentence, and nothing is lost", async 
   await expect(bad.panel.getByRole("alert")).toContainText("Time limit: “0” isn’t valid");
   await bad.set("Strategy", "Time limit", "1");
   await bad.go.click();
-  await expect(bad.explored).toContainText("at most 2 crashes", PATIENT);
+  await expect(bad.explored).toContainText("at most 2 crashes", LONG_TIMEOUT);
   await expect(bad.panel.getByRole("alert")).toHaveCount(0);
 });
 
@@ -147,7 +147,7 @@ test("from this moment on: what was done before stays in what is found", async (
   await bad.open();
   await bad.panel.getByRole("radio", { name: "From current time" }).check({ force: true });
   await bad.go.click();
-  await expect(bad.found).toBeVisible(PATIENT);
+  await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await expect(bad.found.getByRole("listitem").filter({ hasText: "crash n5" })).toHaveCount(1);
   const times = await bad.found.getByRole("listitem").locator("time").allTextContents();
   expect(Number.parseFloat(times.at(-1)!)).toBeGreaterThan(4);
@@ -163,7 +163,7 @@ test("several workers share the work; one that dies costs a sentence, and the ot
   await bad.open();
   await bad.go.click();
   await expect(bad.progress).toContainText("3 workers");
-  await expect.poll(async () => await bad.count("runs"), PATIENT).toBeGreaterThan(3);
+  await expect.poll(async () => await bad.count("runs"), LONG_TIMEOUT).toBeGreaterThan(3);
   const searchers = page.workers().filter((worker) => worker.url().includes("search.worker"));
   expect(searchers).toHaveLength(3);
   await searchers[0]!.evaluate(() => {
@@ -173,9 +173,9 @@ test("several workers share the work; one that dies costs a sentence, and the ot
   });
   await expect(bad.panel.getByRole("alert")).toContainText("The other 2 are still running.");
   const seen = await bad.count("runs");
-  await expect.poll(async () => await bad.count("runs"), PATIENT).toBeGreaterThan(seen);
+  await expect.poll(async () => await bad.count("runs"), LONG_TIMEOUT).toBeGreaterThan(seen);
   await bad.stop.click();
-  await expect(bad.explored).toBeVisible(PATIENT);
+  await expect(bad.explored).toBeVisible(LONG_TIMEOUT);
   expect(await bad.runsLookedAt()).toBeGreaterThan(seen);
 });
 
@@ -207,7 +207,7 @@ test("by keyboard alone: from the palette to the last step of the story", async 
   for (let i = 0; i < 20 && !(await bad.go.evaluate((e) => e === document.activeElement)); i++)
     await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await expect(bad.found).toBeVisible(PATIENT);
+  await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   const last = bad.found.getByRole("listitem").last().getByRole("button");
   for (let i = 0; i < 60 && !(await last.evaluate((e) => e === document.activeElement)); i++)
     await page.keyboard.press("Tab");
@@ -234,7 +234,7 @@ test("the scan objects to nothing", async ({ page }) => {
   await bad.go.click();
   await expect(bad.progress.or(bad.found)).toBeVisible();
   await scan(PANELS);
-  await expect(bad.found).toBeVisible(PATIENT);
+  await expect(bad.found).toBeVisible(LONG_TIMEOUT);
   await bad.found.getByRole("listitem").last().getByRole("button").click();
   await scan(PANELS);
 });

@@ -81,7 +81,7 @@ test("page and terminal agree on the hash of the same script", async ({ page }) 
     await lab.goTo(0);
     await page.evaluate((text) => window.netsplit.do(text), line);
     await lab.goTo(30);
-    const actions = line.split("; ").flatMap((each) => ["--do", each]);
+    const actions = line.split("; ").flatMap((item) => ["--do", item]);
     expect(netsplit("run", lesson, "--seed", "7", "--for", "30s", ...actions).hash).toBe(
       (await lab.state()).hash,
     );
@@ -155,7 +155,7 @@ test("the page object tells of frames, alarms and openings", async ({ page }) =>
     const frames: number[] = [];
     const quit = netsplit.on("frame", (state) => frames.push(state.time));
     await netsplit.do("rule one-vote-per-term off; rule pre-vote off");
-    const alarm = new Promise<string>((resolve) =>
+    const breakReason = new Promise<string>((resolve) =>
       netsplit.on("alarm", ({ sentence }) => resolve(sentence)),
     );
     const leader = netsplit.state().nodes.find((node) => node.role === "leader")!.id;
@@ -167,7 +167,7 @@ test("the page object tells of frames, alarms and openings", async ({ page }) =>
       [`crash ${leader}`, ...others.map((id) => `fire ${id} electionTimeout`)].join("; "),
     );
     netsplit.play();
-    const sentence = await alarm;
+    const sentence = await breakReason;
     quit();
     const unknown = (() => {
       try {

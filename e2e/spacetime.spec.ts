@@ -5,7 +5,7 @@ import { SpacetimeView } from "./pages/spacetime.ts";
 import { axeViolations } from "./pages/scan.ts";
 
 /** A crash, a partition and its end: the same for every test, since the seed is. */
-async function trouble(lab: Lab): Promise<void> {
+async function faults(lab: Lab): Promise<void> {
   await lab.goTo(4);
   await lab.page.evaluate(() => window.netsplit.do("crash n1"));
   await lab.goTo(5);
@@ -37,7 +37,7 @@ test.describe("the space–time diagram", () => {
     expect((await view.sight()).lost).toBe(0);
     const bands = (await view.sight()).bands;
     expect(bands).toBeGreaterThanOrEqual(6);
-    await trouble(lab);
+    await faults(lab);
     await expect.poll(async () => (await view.sight()).lost).toBeGreaterThan(3);
     const sight = await view.sight();
     expect(sight.messages).toBeGreaterThan(40);
@@ -127,7 +127,7 @@ test.describe("the space–time diagram", () => {
   test("an event's cone is lit and told: what led to it, what follows, what is concurrent", async ({
     page,
   }) => {
-    await trouble(lab);
+    await faults(lab);
     await view.open();
     await view.enter();
     for (let i = 0; i < 12; i++) await page.keyboard.press("ArrowLeft");
@@ -160,7 +160,7 @@ test.describe("the space–time diagram", () => {
   test("by keyboard: along a line, to the next line, to the cause, to its moment", async ({
     page,
   }) => {
-    await trouble(lab);
+    await faults(lab);
     await view.open();
     await view.enter();
     const name = async () => (await view.event.getAttribute("aria-label"))!;
@@ -190,7 +190,7 @@ test.describe("the space–time diagram", () => {
   });
 
   test("what is pointed at in one view is lit in the others", async ({ page }) => {
-    await trouble(lab);
+    await faults(lab);
     await view.open();
     const stage = lab.stage.locator("canvas");
     const drawn = async () => Number(await stage.getAttribute("data-draws"));
@@ -207,7 +207,7 @@ test.describe("the space–time diagram", () => {
   });
 
   test("is saved as a picture that stands alone", async ({ page }) => {
-    await trouble(lab);
+    await faults(lab);
     await view.open();
     const download = page.waitForEvent("download");
     await view.tool("Export SVG").click();
@@ -216,7 +216,7 @@ test.describe("the space–time diagram", () => {
     const text = await readFile(await file.path(), "utf8");
     const found = await page.evaluate((svg) => {
       const parsed = new DOMParser().parseFromString(svg, "image/svg+xml");
-      const words = [...parsed.querySelectorAll("text")].map((each) => each.textContent);
+      const words = [...parsed.querySelectorAll("text")].map((item) => item.textContent);
       return {
         error: parsed.querySelector("parsererror")?.textContent ?? null,
         paths: parsed.querySelectorAll("path").length,
@@ -237,7 +237,7 @@ for (const lesson of ["cap", "raft-election"]) {
     const lab = new Lab(page);
     const view = new SpacetimeView(lab);
     await lab.open(lesson);
-    await trouble(lab);
+    await faults(lab);
     await view.open();
     await page.evaluate(() => document.fonts.ready);
     await expect(view.diagram).toHaveScreenshot(`spacetime-${lesson}.png`);

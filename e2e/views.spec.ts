@@ -118,7 +118,7 @@ test.describe("taken elsewhere", () => {
       const parsed = new DOMParser().parseFromString(text, "image/svg+xml");
       return {
         broken: parsed.querySelector("parsererror") !== null,
-        words: [...parsed.querySelectorAll("text")].map((each) => each.textContent),
+        words: [...parsed.querySelectorAll("text")].map((item) => item.textContent),
       };
     }, svg);
     expect(svg).toContain("data:font/woff2");

@@ -90,7 +90,7 @@ const TABLE: Record<string, string[]> = {
   structures: [],
   "protocols/machine": ["kernel"],
   "protocols/x": ["kernel", "structures", "protocols/machine"],
-  judge: ["kernel", "structures"],
+  check: ["kernel", "structures"],
   search: ["kernel", "judge"],
   "scenarios/x": [
     "kernel",

@@ -55,11 +55,11 @@ const cases = [
 
 /**
  * What the search has found, as a lesson's `convictions.json` keeps it.
- * @typedef {{ off: string, breaks: string, promised: boolean, seed: number, interventions: number,
- *   events: number, walks: number, seconds: number, sentence: string, script: string[] }} Conviction
+ * @typedef {{ off: string, breaks: string, guaranteed: boolean, seed: number, interventions: number,
+ *   events: number, walks: number, seconds: number, sentence: string, script: string[] }} Counterexample
  */
 
-/** By lesson, what stands there already. @type {Map<string, Conviction[]>} */
+/** By lesson, what stands there already. @type {Map<string, Counterexample[]>} */
 const known = new Map(
   lessons.map(({ id }) => [
     id,
@@ -103,11 +103,11 @@ for (const { lesson, what, flags } of cases) {
     `${heading}: ${outcome.violated}, ${outcome.interventions} interventions, ${explored.runs} walks, ${explored.seconds} s`,
   );
   const script = outcome.script.trimEnd().split("\n");
-  /** @type {Conviction} */
+  /** @type {Counterexample} */
   const found = {
     off: what,
     breaks: outcome.violated,
-    promised: outcome.guaranteed,
+    guaranteed: outcome.guaranteed,
     seed: Number(/^seed (\d+)$/m.exec(outcome.script)?.[1]),
     interventions: outcome.interventions,
     events: outcome.events,
@@ -130,29 +130,29 @@ runTool(
 );
 if (missed > 0) process.exitCode = 1;
 
-/** @param {string} lesson @param {Conviction} conviction */
-function replace(lesson, conviction) {
-  const others = (known.get(lesson) ?? []).filter(({ off }) => off !== conviction.off);
-  known.set(lesson, [...others, conviction]);
+/** @param {string} lesson @param {Counterexample} counterexample */
+function replace(lesson, counterexample) {
+  const others = (known.get(lesson) ?? []).filter(({ off }) => off !== counterexample.off);
+  known.set(lesson, [...others, counterexample]);
 }
 
 /**
  * The same script with the hash and the sentence that it ends with now; null when it no longer breaks its promise.
- * @param {Conviction} conviction
+ * @param {Counterexample} counterexample
  */
-function playAgain(conviction) {
-  const script = conviction.script.filter((line) => !line.startsWith("hash "));
+function playAgain(counterexample) {
+  const script = counterexample.script.filter((line) => !line.startsWith("hash "));
   const file = join(mkdtempSync(join(tmpdir(), "netsplit-")), "run.netsplit");
   writeFileSync(file, `${script.join("\n")}\n`);
   const { hash, verdicts } = netsplit(["replay", file]);
   /** @type {{ name: string, verdict: string, evidence?: { message: string } } | undefined} */
   const broken = verdicts.find(
     (/** @type {{ name: string, verdict: string }} */ { name, verdict }) =>
-      name === conviction.breaks && verdict === "violated",
+      name === counterexample.breaks && verdict === "violated",
   );
   if (!broken) return null;
-  const sentence = broken.evidence?.message ?? conviction.sentence;
-  return { ...conviction, sentence, script: [...script, `hash ${hash}`] };
+  const sentence = broken.evidence?.message ?? counterexample.sentence;
+  return { ...counterexample, sentence, script: [...script, `hash ${hash}`] };
 }
 
 /** @param {string} lesson */

@@ -27,7 +27,7 @@ export class CheckPage {
   }
 
   /** The operations that prove a no, as they are listed. */
-  get culprits(): Locator {
+  get evidence(): Locator {
     return this.verdict.getByRole("list", { name: "Evidence" }).first();
   }
 

@@ -82,9 +82,13 @@ export class Timeline {
 
   /** The stretches of time that a node spent in a mode, whatever its terms and details. */
   spans(node: string, mode: string): Span[] {
-    const changes = this.modes(node).filter((each, i, all) => each.mode !== all[i - 1]?.mode);
-    return changes.flatMap((each, i) =>
-      each.mode === mode ? [{ from: each.time, to: changes[i + 1]?.time ?? this.duration }] : [],
+    const changes = this.modes(node).filter(
+      (candidate, i, all) => candidate.mode !== all[i - 1]?.mode,
+    );
+    return changes.flatMap((change, i) =>
+      change.mode === mode
+        ? [{ from: change.time, to: changes[i + 1]?.time ?? this.duration }]
+        : [],
     );
   }
 

@@ -104,7 +104,7 @@ export class Lab {
     client: string,
     request: Pick<Operation, "f" | "key" | "value">,
     act: () => Promise<unknown>,
-    { patience, refusal }: { patience?: number; refusal?: RegExp } = {},
+    { timeout, refusal }: { timeout?: number; refusal?: RegExp } = {},
   ): Promise<Operation> {
     const operation: Operation = {
       time: now(),
@@ -117,7 +117,7 @@ export class Lab {
     this.events.push(operation);
     const isQuery = QUERIES.has(request.f);
     try {
-      const answer = await (patience ? within(patience, act()) : act());
+      const answer = await (timeout ? within(timeout, act()) : act());
       operation.outcome = "ok";
       if (isQuery) operation.value = answer;
     } catch (error) {
@@ -139,7 +139,7 @@ export class Lab {
     const recorded = <T extends { time: number }>(list: T[]) =>
       list
         .filter(({ time }) => time >= began && time <= ended)
-        .map((each) => ({ ...each, time: each.time - began }))
+        .map((item) => ({ ...item, time: item.time - began }))
         .sort((a, b) => a.time - b.time);
     return new Timeline(recorded(events), recorded(messages), ended - began);
   }

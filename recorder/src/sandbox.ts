@@ -9,10 +9,10 @@ import { SCRIPTS } from "./scripts.ts";
 import { buildNetwork } from "./switch.ts";
 import { textOf } from "./write.ts";
 
-const LONGEST_MINUTES = 6;
+const MAX_MINUTES = 6;
 
 const [name, file] = process.argv.slice(2);
-const script = SCRIPTS.find((each) => each.name === name);
+const script = SCRIPTS.find((candidate) => candidate.name === name);
 if (process.pid !== 1 || !script || !file) {
   console.error("This is a part of “npm run record”, and does not run by itself.");
   process.exit(2);
@@ -27,8 +27,8 @@ function fail(error: Error): never {
 }
 process.on("uncaughtException", fail);
 setTimeout(
-  () => fail(new Error(`It took more than ${LONGEST_MINUTES} minutes.`)),
-  LONGEST_MINUTES * 60_000,
+  () => fail(new Error(`It took more than ${MAX_MINUTES} minutes.`)),
+  MAX_MINUTES * 60_000,
 );
 
 // The names of the hosts' namespaces and the servers' data stand here, unseen by the rest of the machine.

@@ -49,20 +49,20 @@ export function apply(what: Intervention, hosts: readonly Host[]): void {
     addresses(from).flatMap((a) => addresses(to).map((b) => `${a} . ${b}`));
   const cut = (pairs: string[]) => run("nft", `add element bridge switch cut { ${pairs.join()} }`);
 
-  if (what.do === "partition") {
+  if (what.type === "partition") {
     const { groups } = what;
     cut(groups.flatMap((a) => groups.flatMap((b) => (a === b ? [] : ways(a, b)))));
-  } else if (what.do === "cut") {
+  } else if (what.type === "cut") {
     const { from, to, both } = what.link;
     cut([...ways([from], [to]), ...(both ? ways([to], [from]) : [])]);
-  } else if (what.do === "heal" && !what.link) {
+  } else if (what.type === "heal" && !what.link) {
     run("nft", "flush set bridge switch cut");
-  } else if (what.do === "crash") {
+  } else if (what.type === "crash") {
     // Its cable first: the kernel would else say goodbye on each connection, and go on resending.
     run("ip", "link", "set", `to-${what.node}`, "nomaster");
     for (const pid of run("ip", "netns", "pids", what.node).match(/\d+/g) ?? [])
       process.kill(Number(pid), "SIGKILL");
   } else {
-    throw new Error(`The recorder cannot do this “${what.do}”.`);
+    throw new Error(`The recorder cannot do this “${what.type}”.`);
   }
 }

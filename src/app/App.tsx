@@ -47,7 +47,7 @@ export function App() {
   useAddress();
   const lab = useLab();
   const missing = usePage((page) => page.missing);
-  const place = usePage((page) => page.place.is);
+  const place = usePage((page) => page.place.type);
   return (
     <>
       <Part key={place}>
@@ -66,7 +66,7 @@ function Layout() {
   const phone = useMedia(PHONE);
   const embedded = usePage((page) => page.embed !== null);
   const place = usePage((page) => page.place);
-  if (place.is === "scenes") {
+  if (place.type === "scenes") {
     return (
       <>
         <Part>
@@ -76,15 +76,15 @@ function Layout() {
       </>
     );
   }
-  if (place.is !== "lesson") {
+  if (place.type !== "lesson") {
     return (
       <div className={styles.app}>
         <Part>
-          {place.is === "home" && <HomePage />}
-          {place.is === "check" && <CheckPage />}
-          {place.is === "glossary" && <GlossaryPage term={place.term} />}
-          {place.is === "reference" && <ReferencePage {...place} />}
-          {place.is === "sheet" && <SheetPage lesson={place.lesson} />}
+          {place.type === "home" && <HomePage />}
+          {place.type === "check" && <CheckPage />}
+          {place.type === "glossary" && <GlossaryPage term={place.term} />}
+          {place.type === "reference" && <ReferencePage {...place} />}
+          {place.type === "sheet" && <SheetPage lesson={place.lesson} />}
         </Part>
         <Overlays />
       </div>
@@ -136,7 +136,7 @@ function useAddress(): void {
     document.title = title === null ? "Netsplit" : `${title} – Netsplit`;
   }, [title]);
   const opened = usePage(({ place, embed, manifest, card }) =>
-    (place.is === "lesson" || place.is === "scenes") && embed === null && manifest
+    (place.type === "lesson" || place.type === "scenes") && embed === null && manifest
       ? (card?.id ?? null)
       : null,
   );
@@ -150,13 +150,13 @@ function useAddress(): void {
 }
 
 function titleOf({ place, card }: Page): string | null {
-  if (place.is === "check") return "Consistency checker";
-  if (place.is === "glossary") return "Glossary";
-  if (place.is === "sheet") {
+  if (place.type === "check") return "Consistency checker";
+  if (place.type === "glossary") return "Glossary";
+  if (place.type === "sheet") {
     return `Teaching notes: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
   }
-  if (place.is === "reference") {
+  if (place.type === "reference") {
     return `Deep dive: ${lessonOf(place.lesson)?.title ?? "unknown lesson"}`;
   }
-  return place.is === "lesson" || place.is === "scenes" ? (card?.title ?? null) : null;
+  return place.type === "lesson" || place.type === "scenes" ? (card?.title ?? null) : null;
 }

@@ -37,5 +37,5 @@ export function CompanionView({ companion }: { readonly companion: Companion }) 
 
 /** Messages and events have other numbers in another run; nodes and links are the same. */
 function inBoth(target: Target | null): Target | null {
-  return target?.is === "node" || target?.is === "link" ? target : null;
+  return target?.type === "node" || target?.type === "link" ? target : null;
 }

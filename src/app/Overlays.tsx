@@ -25,8 +25,8 @@ const ShareDialog = lazy(() =>
 const CompareDialog = lazy(() =>
   import("../panels/compare/CompareDialog.tsx").then((file) => ({ default: file.CompareDialog })),
 );
-const LanesDialog = lazy(() =>
-  import("../panels/lanes/LanesDialog.tsx").then((file) => ({ default: file.LanesDialog })),
+const BranchesDialog = lazy(() =>
+  import("../panels/lanes/LanesDialog.tsx").then((file) => ({ default: file.BranchesDialog })),
 );
 
 const WhyDialog = lazy(() =>
@@ -50,7 +50,7 @@ export function Overlays() {
       {overlay === "palette" && <Palette />}
       {overlay === "keys" && <KeysDialog />}
       {overlay === "partition" && <PartitionDialog />}
-      {overlay === "lanes" && <LanesDialog />}
+      {overlay === "branches" && <BranchesDialog />}
       {overlay === "compare" && <CompareDialog />}
       {overlay === "why" && <WhyDialog />}
       {overlay === "share" && <ShareDialog />}

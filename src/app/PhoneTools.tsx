@@ -1,7 +1,7 @@
 import { SiteButtons, ThemeButton } from "../panels/header/Header.tsx";
 import { RedoButton } from "../panels/lab/LabActions.tsx";
 import { useLab, useRecording } from "../panels/lab-context.ts";
-import { LanesButton } from "../panels/lanes/LanesButton.tsx";
+import { BranchesButton } from "../panels/lanes/LanesButton.tsx";
 import { panelsFor } from "../panels/panel-list.ts";
 import { Button } from "../panels/parts/Button.tsx";
 import { StepButtons } from "../panels/transport/Transport.tsx";
@@ -29,7 +29,7 @@ export function PhoneTools() {
       <div>
         <StepButtons />
         {!isRecording && <RedoButton />}
-        <LanesButton />
+        <BranchesButton />
         <RunButtons />
         <SiteButtons />
         <ThemeButton />

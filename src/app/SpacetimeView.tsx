@@ -8,7 +8,7 @@ import type { Manifest } from "../wire/manifest.ts";
 
 /** The space–time diagram with its tools. The store sends it every frame; React only made its place. */
 export function SpacetimeView() {
-  return <Spacetime mount={mount} most={MOST} />;
+  return <Spacetime mount={mount} most={MAX_NODES} />;
 }
 
 /** The parts of the page's state that the diagram shows. */
@@ -51,7 +51,7 @@ function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
     setFollow: (on) => diagram.setFollow(on),
     svg: () => diagram.svg(),
     destroy: () => {
-      for (const each of quit) each();
+      for (const item of quit) item();
       playing();
       diagram.destroy();
     },
@@ -59,14 +59,14 @@ function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
 }
 
 /** Of a crowd, so many nodes have a line each. */
-const MOST = 40;
+const MAX_NODES = 40;
 
 /** The manifest that the diagram shows: of a crowd a part of its nodes. The same object while the part is the same. */
 let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: Manifest } | null =
   null;
 
 function partOf(manifest: Manifest, selected: Target | null): Manifest {
-  const few = fewOf(manifest.nodes, MOST, selected?.is === "node" ? selected.id : null);
+  const few = fewOf(manifest.nodes, MAX_NODES, selected?.type === "node" ? selected.id : null);
   if (few === manifest.nodes) return manifest;
   const nodes = few.map(({ id }) => id).join(" ");
   if (shown?.of !== manifest || shown.nodes !== nodes)
@@ -77,10 +77,10 @@ function partOf(manifest: Manifest, selected: Target | null): Manifest {
 function sceneOf(lab: Lab): SpacetimeScene | null {
   const { manifest: whole, selected, pointed, dark } = lab.page.getState();
   const manifest = whole && partOf(whole, selected);
-  const { rows, revision, time, end, event, flights, number } = lab.live.getState();
+  const { rows, revision, time, end, event, packets, number } = lab.live.getState();
   if (!manifest || number === 0) return null;
   return {
-    ...{ manifest, selected, pointed, dark, revision, time, end, event, flights },
+    ...{ manifest, selected, pointed, dark, revision, time, end, event, packets },
     rows: rows.all,
     playing: lab.transport.playing,
   };

@@ -15,7 +15,7 @@ import { showStage } from "./show-stage.ts";
 export function StageView({ insets }: { readonly insets?: Insets | undefined }) {
   const lab = useLab();
   const hasInspector = usePage(
-    ({ place, presenter, embed }) => place.is === "lesson" && !presenter && embed === null,
+    ({ place, presenter, embed }) => place.type === "lesson" && !presenter && embed === null,
   );
   const place = useRef<HTMLDivElement>(null);
   const mounted = useRef({ insets, redraw: (): void => undefined });

@@ -34,7 +34,7 @@ export function TwoStages({
         <section aria-label={compared.right} className={styles.side}>
           <h2>{compared.right}</h2>
           <div className={styles.stageBox}>
-            {!presenter && <ReadingsOf readings={right.readings} />}
+            {!presenter && <ReadingsOf metricValues={right.metricValues} />}
             <CompanionView companion={companion} />
             {recording && <LegendOf legend={companion.manifest?.legend ?? []} />}
           </div>

@@ -17,7 +17,7 @@ export function keepAddress(lab: Lab): void {
     const hash = await lab.queries.link("lecturer").catch(() => shown);
     const { place, embed } = lab.page.getState();
     const stands = location.hash === shown && lab.playback.phase !== "loading";
-    if (stands && place.is === "lesson" && embed === null && hash !== shown)
+    if (stands && place.type === "lesson" && embed === null && hash !== shown)
       lab.opening.replaceAddress(hash);
   };
   const writeSoon = (): void => {
@@ -26,6 +26,6 @@ export function keepAddress(lab: Lab): void {
     timer = window.setTimeout(() => void write(), lab.transport.playing ? PLAYING : PAUSED);
   };
   lab.page.subscribe((page, before) => {
-    if (page.place.is === "lesson" && (isKept(page) || isKept(before))) writeSoon();
+    if (page.place.type === "lesson" && (isKept(page) || isKept(before))) writeSoon();
   });
 }

@@ -56,7 +56,7 @@ export function listenToKeys(lab: Lab): void {
     if (key === " " && isOperated(event.target)) return;
     // There is no run to act on beside the laboratory.
     const { place } = lab.page.getState();
-    if (place.is !== "lesson" && !EVERYWHERE.has(key)) return;
+    if (place.type !== "lesson" && !EVERYWHERE.has(key)) return;
     const act = KEYS[key] ?? presetOf(lab, key);
     if (!act) return;
     // Escape first closes what the browser itself has opened: a popover, full screen.
@@ -72,7 +72,7 @@ function undoes(lab: Lab, event: KeyboardEvent): boolean {
   if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== "z" && key !== "y"))
     return false;
   if (isTyping(event.target) || document.querySelector("dialog[open]")) return false;
-  if (lab.page.getState().place.is !== "lesson") return false;
+  if (lab.page.getState().place.type !== "lesson") return false;
   event.preventDefault();
   void (key === "y" || event.shiftKey ? lab.interventions.redo() : lab.interventions.undo());
   return true;
@@ -81,7 +81,7 @@ function undoes(lab: Lab, event: KeyboardEvent): boolean {
 function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
   const preset = lab.page
     .getState()
-    .manifest?.presets.find((each) => each.key?.toLowerCase() === key);
+    .manifest?.presets.find((candidate) => candidate.key?.toLowerCase() === key);
   return preset ? () => void lab.interventions.preset(preset.id) : null;
 }
 
@@ -90,12 +90,12 @@ function keyTarget(lab: Lab): Target | null {
   const { pointed, selected } = lab.page.getState();
   const focused =
     document.activeElement === clicked ? null : document.activeElement?.getAttribute("data-node");
-  return focused ? { is: "node", id: focused } : (pointed ?? selected);
+  return focused ? { type: "node", id: focused } : (pointed ?? selected);
 }
 
 function crash(lab: Lab): void {
   const target = keyTarget(lab);
-  if (target?.is === "node")
+  if (target?.type === "node")
     void lab.interventions.tryTo(crashOrRestart(lab.live.getState(), target.id));
   else lab.notifications.toast("Click a node to crash it, or point at one and press C.");
 }
@@ -103,7 +103,7 @@ function crash(lab: Lab): void {
 function cut(lab: Lab): void {
   const { tool, overTcp } = lab.page.getState();
   const target = keyTarget(lab);
-  if (target?.is !== "link") return lab.tools.setTool(tool === "cut" ? "point" : "cut");
+  if (target?.type !== "link") return lab.tools.setTool(tool === "cut" ? "point" : "cut");
   void lab.interventions.tryTo(
     overTcpIf(overTcp, cutOrHeal(lab.live.getState(), target.from, target.to)),
   );
@@ -118,7 +118,7 @@ function present(lab: Lab): void {
 /** Clickers send F5 to begin. A reload in the middle of a lecture helps nobody. */
 function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
   const { embed, place } = lab.page.getState();
-  if (embed !== null || (place.is !== "lesson" && place.is !== "scenes")) return;
+  if (embed !== null || (place.type !== "lesson" && place.type !== "scenes")) return;
   event.preventDefault();
   lab.page.setState({ presenter: true, selected: null });
   document.documentElement.requestFullscreen?.().catch(() => undefined);

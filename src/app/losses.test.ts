@@ -6,8 +6,8 @@ import { lostSince } from "./losses.ts";
 
 function row(id: number, more: Partial<TraceRow>): TraceRow {
   return {
-    ...{ id, time: 100 * id, kind: "drop", node: "a", peer: "b", message: id, cause: 0 },
-    ...{ label: "ask lost", simple: "", expert: "", weight: "detail" },
+    ...{ id, time: 100 * id, type: "drop", node: "a", peer: "b", message: id, cause: 0 },
+    ...{ label: "ask lost", eli5: "", expert: "", weight: "detail" },
     ...{ glyph: "circle", tone: "plain", at: 0.5 },
     ...more,
   };
@@ -20,10 +20,10 @@ function runOf(rows: readonly TraceRow[], event = rows.length): Run {
 }
 
 const messages = (run: Run, since: number) =>
-  lostSince(run, since).map(({ flight, at }) => [flight.id, at]);
+  lostSince(run, since).map(({ packet, at }) => [packet.id, at]);
 
 test("what was lost in a beat stays in sight: nothing from before it, nothing that is still to come", () => {
-  const rows = [row(1, {}), row(2, { at: 0.3 }), row(3, { kind: "deliver" }), row(4, {})];
+  const rows = [row(1, {}), row(2, { at: 0.3 }), row(3, { type: "deliver" }), row(4, {})];
   expect(messages(runOf(rows, 3), 100)).toEqual([[2, 0.3]]);
   expect(messages(runOf(rows), 100)).toEqual([
     [2, 0.3],

@@ -1,30 +1,33 @@
 /** Messages that were lost while a beat was played: where it rests they stay in sight. */
-import type { Fallen } from "../stage/scene.ts";
+import type { DroppedMessage } from "../stage/scene.ts";
 import type { Run } from "../store/run.ts";
 
 /** More than so many are noise, and no text speaks of them. */
-const MOST = 6;
+const MAX_LOSSES = 6;
 
-const NONE: readonly Fallen[] = [];
+const NONE: readonly DroppedMessage[] = [];
 const known = new WeakMap<
   Run["rows"],
-  { readonly key: string; readonly lost: readonly Fallen[] }
+  { readonly key: string; readonly lost: readonly DroppedMessage[] }
 >();
 
 /**
  * Those that were lost after `since`, in simulated µs, up to where the run stands. One that arrived at a node that is down is not among
  * them: that node is seen to be down.
  */
-export function lostSince({ rows, revision, event }: Run, since: number): readonly Fallen[] {
+export function lostSince(
+  { rows, revision, event }: Run,
+  since: number,
+): readonly DroppedMessage[] {
   const key = `${revision} ${since} ${event}`;
   const before = known.get(rows);
   if (before?.key === key) return before.lost;
   const lost = rows.all.flatMap(
-    ({ id, kind, time, message, node, peer, glyph, tone, label, at }): Fallen[] =>
-      kind === "drop" && id <= event && time > since && at! < 1
+    ({ id, type, time, message, node, peer, glyph, tone, label, at }): DroppedMessage[] =>
+      type === "drop" && id <= event && time > since && at! < 1
         ? [
             {
-              flight: {
+              packet: {
                 id: message,
                 from: node!,
                 to: peer!,
@@ -37,6 +40,6 @@ export function lostSince({ rows, revision, event }: Run, since: number): readon
           ]
         : [],
   );
-  known.set(rows, { key, lost: lost.length > MOST ? NONE : lost });
+  known.set(rows, { key, lost: lost.length > MAX_LOSSES ? NONE : lost });
   return known.get(rows)!.lost;
 }

@@ -23,7 +23,7 @@ const lab = createLab({
     new Worker(new URL("../worker/simulation.worker.ts", import.meta.url), {
       type: "module",
     }),
-  makeJudge: () =>
+  makeChecker: () =>
     new Worker(new URL("../worker/judge.worker.ts", import.meta.url), {
       type: "module",
     }),

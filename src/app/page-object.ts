@@ -113,9 +113,14 @@ export function putPageObject(lab: Lab, opened: Promise<unknown>): void {
       }
       return lab.live.subscribe((run) => {
         if (event === "frame") send(stateOf(lab));
-        else if (run.alarm) {
-          const { kind, event: at } = run.alarm;
-          send({ kind, event: at, sentence: run.alarm[wordingFor(lab.page.getState().level)] });
+        else if (run.breakReason) {
+          const { type, event: at } = run.breakReason;
+          // The public API calls an error "fault".
+          send({
+            kind: type === "error" ? "fault" : type,
+            event: at,
+            sentence: run.breakReason[wordingFor(lab.page.getState().level)],
+          });
         }
       });
     },
@@ -130,7 +135,7 @@ function stateOf(lab: Lab): PageState {
     seed: page.seed,
     time: run.time,
     nodes: [...run.nodes.values()].map(({ id, view, status }) => ({ id, role: view.role, status })),
-    verdicts: run.verdicts.map(({ id, finding }) => ({ name: id, verdict: finding.verdict })),
+    verdicts: run.verdicts.map(({ id, result }) => ({ name: id, verdict: result.verdict })),
     hash: run.hash,
     event: run.event,
     playing: lab.transport.playing,

@@ -14,7 +14,7 @@ export function returnFocus(): void {
   });
   new MutationObserver(() => {
     if (document.activeElement !== document.body || before.at(-1)?.isConnected !== false) return;
-    before = before.filter((each) => each.isConnected);
-    before.findLast((each) => each.offsetParent !== null)?.focus({ preventScroll: true });
+    before = before.filter((item) => item.isConnected);
+    before.findLast((item) => item.offsetParent !== null)?.focus({ preventScroll: true });
   }).observe(document.body, { childList: true, subtree: true });
 }

@@ -64,7 +64,7 @@ export function showStage(
     redraw: draw,
     quit() {
       mounted = false;
-      for (const each of listening) each();
+      for (const item of listening) item();
       playing();
       stage.destroy();
     },
@@ -76,13 +76,13 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
   const run = shown.live.getState();
   const manifest = shown.manifest();
   if (!manifest || run.number === 0) return null;
-  const taught = page.place.is === "scenes";
+  const taught = page.place.type === "scenes";
   // The scene's run is being opened.
   if (taught && page.staged === null) return null;
   const staged = taught ? page.staged : null;
   const since = staged?.since ?? null;
   // An event that is chosen elsewhere is lit here too, but what hands act on stays what they chose here.
-  const lit = page.pointed ?? (page.selected?.is === "event" ? page.selected : null);
+  const lit = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
   const insets = shown.insets?.();
   const actsDirectly = !taught && shown.live === lab.live && !manifest.recording;
   return {
@@ -94,12 +94,12 @@ function sceneOf(lab: Lab, shown: Shown, casting: Casting): Scene | null {
     rings: staged?.rings ?? "all",
     ...drawnOn(run, staged),
     time: run.time,
-    flights: run.flights,
-    fallen: since === null || lab.transport.playing ? run.fallen : lostSince(run, since),
+    packets: run.packets,
+    dropped: since === null || lab.transport.playing ? run.dropped : lostSince(run, since),
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? onStage(run, lit) : lit,
-    accused: staged ? NONE : accusedBy(run),
+    highlighted: staged ? NONE : accusedBy(run),
     tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
     embedded: page.embed !== null,
     divide: page.divide,
@@ -133,8 +133,8 @@ function drawnOn({ figures }: Run, staged: Staged | null): OnStage {
   drawn.set(figures, known);
   const named = staged.figures.map((name) => figures[name]);
   const made = known.get(staged.figures) ?? {
-    outlines: named.flatMap((figure) => (figure?.is === "outlines" ? figure.outlines : [])),
-    arrows: named.flatMap((figure) => (figure?.is === "arrows" ? figure.arrows : [])),
+    outlines: named.flatMap((figure) => (figure?.type === "outlines" ? figure.outlines : [])),
+    arrows: named.flatMap((figure) => (figure?.type === "arrows" ? figure.arrows : [])),
   };
   known.set(staged.figures, made);
   return made;

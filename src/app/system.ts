@@ -28,7 +28,7 @@ export function whenIdle(act: () => void): void {
 
 /** Keeps the page in the colours and the motion that its reader's system, or its reader, wants. */
 export function followSystem(lab: Lab): void {
-  const colour = (): void => {
+  const color = (): void => {
     // A frame is as its page wants it, whatever its reader has chosen elsewhere.
     const { theme: chosen, embed } = lab.page.getState();
     const theme = window.matchMedia(FORCED).matches ? "auto" : (embed?.theme ?? chosen);
@@ -36,11 +36,11 @@ export function followSystem(lab: Lab): void {
     if (theme === "auto") delete document.documentElement.dataset["theme"];
     else document.documentElement.dataset["theme"] = theme;
   };
-  colour();
+  color();
   lab.page.subscribe((page, before) => {
-    if (page.theme !== before.theme || page.embed !== before.embed) colour();
+    if (page.theme !== before.theme || page.embed !== before.embed) color();
   });
-  for (const query of [DARK, FORCED]) window.matchMedia(query).addEventListener("change", colour);
+  for (const query of [DARK, FORCED]) window.matchMedia(query).addEventListener("change", color);
   window.matchMedia(REDUCED).addEventListener("change", () => {
     lab.page.setState({ reducedMotion: isReduced() });
   });

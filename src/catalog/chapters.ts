@@ -2,7 +2,7 @@
  * In which order the chapters stand, what most people come for first, and how they are called. A chapter that is not named here comes after
  * them.
  */
-import type { LessonCard } from "./card.ts";
+import type { LessonMeta } from "./card.ts";
 
 const CHAPTERS: readonly string[] = [
   "Replication and consistency",
@@ -16,7 +16,7 @@ const CHAPTERS: readonly string[] = [
 ];
 
 /** The lessons chapter by chapter; within one they keep their order. */
-export function byChapter(cards: readonly LessonCard[]): readonly LessonCard[] {
+export function byChapter(cards: readonly LessonMeta[]): readonly LessonMeta[] {
   const titles = [...new Set(cards.map(({ chapter }) => chapter))];
   const place = (title: string): number => {
     const at = CHAPTERS.indexOf(title);

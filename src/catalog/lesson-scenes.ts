@@ -9,7 +9,7 @@ export type {
   Question,
   SceneLesson,
   ScenePart,
-  Turn,
+  Exercise,
 } from "../sdk/teaching/scenes.ts";
 
 const found = import.meta.glob<SceneLesson>("/src/scenarios/*/lesson.md", { import: "default" });

@@ -1,22 +1,22 @@
 /** Which lessons exist: one folder under `src/scenarios` each. The cards are tiny and come with the page. */
-import type { LessonCard } from "./card.ts";
+import type { LessonMeta } from "./card.ts";
 
-const found = import.meta.glob<LessonCard>("/src/scenarios/*/meta.ts", {
+const found = import.meta.glob<LessonMeta>("/src/scenarios/*/meta.ts", {
   eager: true,
   import: "default",
 });
 
 /** Every lesson in the order in which prerequisites allow them; first what most others build on. */
-export const lessons: readonly LessonCard[] = inOrder(Object.values(found));
+export const lessons: readonly LessonMeta[] = inOrder(Object.values(found));
 
-export function lessonOf(id: string): LessonCard | null {
+export function lessonOf(id: string): LessonMeta | null {
   return lessons.find((card) => card.id === id) ?? null;
 }
 
 /** Lessons grouped by chapter, both in order. */
 export function chapters(): readonly {
   readonly title: string;
-  readonly lessons: readonly LessonCard[];
+  readonly lessons: readonly LessonMeta[];
 }[] {
   const titles = [...new Set(lessons.map((card) => card.chapter))];
   return titles.map((title) => ({
@@ -25,18 +25,18 @@ export function chapters(): readonly {
   }));
 }
 
-function inOrder(cards: readonly LessonCard[]): readonly LessonCard[] {
-  const depth = (card: LessonCard, seen: readonly string[]): number =>
+function inOrder(cards: readonly LessonMeta[]): readonly LessonMeta[] {
+  const depth = (card: LessonMeta, seen: readonly string[]): number =>
     1 +
     Math.max(
       0,
       ...card.prerequisites
         .filter((id) => !seen.includes(id))
-        .map((id) => cards.find((each) => each.id === id))
-        .filter((each) => each !== undefined)
-        .map((each) => depth(each, [...seen, card.id])),
+        .map((id) => cards.find((candidate) => candidate.id === id))
+        .filter((meta) => meta !== undefined)
+        .map((meta) => depth(meta, [...seen, card.id])),
     );
-  const carries = ({ id }: LessonCard): number =>
+  const carries = ({ id }: LessonMeta): number =>
     cards.filter(({ prerequisites }) => prerequisites.includes(id)).length;
   return cards
     .map((card) => ({ card, deep: depth(card, []), carried: carries(card) }))

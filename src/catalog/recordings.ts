@@ -1,7 +1,7 @@
 /** Which recordings of real systems the lessons have: the files of their folders `recordings`. */
-import type { RecordingCard } from "../sdk/recorded.ts";
+import type { RecordingInfo } from "../sdk/recorded.ts";
 
-type Card = Pick<RecordingCard, "title" | "product" | "release">;
+type Card = Pick<RecordingInfo, "title" | "product" | "release">;
 
 const found = import.meta.glob<Card>("/src/scenarios/*/recordings/*.jsonl", {
   eager: true,

@@ -1,14 +1,14 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { CHECKERS, judge, usualQuestion } from "../judge/check.ts";
+import { CHECKERS, check, usualQuestion } from "../judge/check.ts";
 import { LARGEST, type ReadHistory } from "../judge/formats/read-history.ts";
 import { HistoryError } from "../judge/history-error.ts";
 import { fitModel } from "../judge/models/for-history.ts";
-import type { Operation } from "../judge/operation.ts";
-import type { Reading } from "../judge/reading.ts";
+import type { HistoryOperation } from "../judge/operation.ts";
+import type { ParseOptions } from "../judge/reading.ts";
 import { reportOf } from "../judge/report/page.ts";
 import { suggestionFor } from "../judge/suggestion.ts";
-import { tellWithOutcome } from "../judge/telling.ts";
+import { describeWithOutcome } from "../judge/telling.ts";
 import { MEMORY, type Answer, type Consistency } from "../judge/verdict.ts";
 import { SECOND } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
@@ -80,7 +80,7 @@ interface OperationJson {
 /** Implements `netsplit check`. `file` is `-` for standard input. @throws UsageError, HistoryError */
 export function checkCommand(file: string, options: CheckOptions): CommandResult<CheckJson> {
   const requested = findConsistency(options.consistency);
-  const parseOptions: Reading = {
+  const parseOptions: ParseOptions = {
     ...(options.model !== undefined && { model: options.model }),
     initial: options.initial ?? "",
     failedCas: options.failedCas ?? "no-effect",
@@ -97,8 +97,8 @@ export function checkCommand(file: string, options: CheckOptions): CommandResult
     memory: options.memory === undefined ? MEMORY : options.memory * MEGABYTE,
     stop: () => performance.now() > deadline,
   };
-  const verdict = judge(history, { model, consistency: requested ?? usualQuestion(model), budget });
-  const { culprits, last, cycle, witness, anomaly } = verdict;
+  const verdict = check(history, { model, consistency: requested ?? usualQuestion(model), budget });
+  const { evidence, last, cycle, witness, anomaly } = verdict;
   const suggestion = suggestionFor(history, model, verdict, budget);
   const { html } = options;
   if (html !== undefined)
@@ -110,7 +110,7 @@ export function checkCommand(file: string, options: CheckOptions): CommandResult
     consistency: verdict.consistency,
     verdict: verdict.answer,
     operations: history.operations.length,
-    ...(culprits && { evidence: culprits.map((id) => operationToJson(history.operations[id]!)) }),
+    ...(evidence && { evidence: evidence.map((id) => operationToJson(history.operations[id]!)) }),
     ...(last !== undefined && { highlighted: last }),
     ...(cycle && {
       cycle: cycle.map((edge) => ({
@@ -127,7 +127,7 @@ export function checkCommand(file: string, options: CheckOptions): CommandResult
       suggestion: { message: suggestion.sentence, flags: formatFlags(suggestion.reading) },
     }),
     ...(anomaly !== undefined && { anomaly }),
-    eli5: verdict.simple,
+    eli5: verdict.eli5,
     message: verdict.expert,
     format: parsed.format,
     modelReason: parsed.note,
@@ -164,7 +164,7 @@ function formatOperation(operation: OperationJson, highlighted: boolean): string
   return `${highlighted ? ">" : " "} ${location.padEnd(15)} ${f === "txn" ? `T${id}: ` : ""}${description}`;
 }
 
-function operationToJson(operation: Operation): OperationJson {
+function operationToJson(operation: HistoryOperation): OperationJson {
   const { line = 0 } = operation;
   return {
     id: operation.id,
@@ -176,18 +176,18 @@ function operationToJson(operation: Operation): OperationJson {
     outcome: operation.outcome,
     line: line > 0 ? line : null,
     endLine: operation.endLine ?? null,
-    description: tellWithOutcome(operation),
+    description: describeWithOutcome(operation),
   };
 }
 
 /** Formats a suggested parse option as a flag, quoted for the shell. */
-function formatFlags({ model, initial }: Reading): string {
+function formatFlags({ model, initial }: ParseOptions): string {
   if (initial === undefined) return model === undefined ? "--without-calls" : `--model ${model}`;
   return `--initial ${/^[\w.-]+$/.test(initial) ? initial : `'${initial.replaceAll("'", String.raw`'\''`)}'`}`;
 }
 
 /** Parses a history. If a flag would fix a parse error, the error names that flag. */
-function parseHistory(text: string, parseOptions: Reading): ReadHistory {
+function parseHistory(text: string, parseOptions: ParseOptions): ReadHistory {
   try {
     return readHistoryOrRecording(text, parseOptions);
   } catch (error) {

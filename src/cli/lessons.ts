@@ -47,8 +47,10 @@ export async function listLessons(): Promise<LessonJson[]> {
       title,
       chapter,
       rules: scenario.rules.map((rule) => rule.id),
-      parameters: scenario.knobs.map((knob) => knob.id),
-      startOnly: scenario.knobs.filter((knob) => knob.atStart).map((knob) => knob.id),
+      parameters: scenario.parameters.map((parameter) => parameter.id),
+      startOnly: scenario.parameters
+        .filter((parameter) => parameter.atStart)
+        .map((parameter) => parameter.id),
     };
   });
   return await Promise.all(rows);

@@ -1,7 +1,7 @@
-import { isPromised } from "../kernel/monitor.ts";
+import { isGuaranteed } from "../kernel/monitor.ts";
 import type { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printDuration } from "../kernel/time.ts";
+import { formatDuration } from "../kernel/time.ts";
 
 /** The JSON output of `run` and `replay`. Times are in simulated µs. */
 export interface OutcomeJson {
@@ -54,7 +54,7 @@ export function outcomeToJson(run: Run<LessonScenario>): OutcomeJson {
   const { world, scenario } = run;
   const errors: { node: string | null; time: number; message: string }[] = [];
   for (const event of run.events(1, world.lastEvent)) {
-    if (event.kind === "fault")
+    if (event.type === "error")
       errors.push({ node: event.node, time: event.time, message: event.data.error });
   }
   return {
@@ -69,13 +69,13 @@ export function outcomeToJson(run: Run<LessonScenario>): OutcomeJson {
       role:
         node.status === "crashed"
           ? "down"
-          : (scenario.presenters[node.spec.kind]?.view(node.state, { id: node.spec.id }).role ??
-            node.mode),
+          : (scenario.renderers[node.spec.kind]?.view(node.state, { id: node.spec.id }).role ??
+            node.stateName),
       status: node.status,
     })),
     verdicts: scenario.monitors.map((monitor, i): VerdictJson => {
-      const { verdict, expert, nodes = [], events = [] } = world.findings[i]!;
-      const guaranteed = isPromised(monitor, world.findings[i]!, world.settings);
+      const { verdict, expert, nodes = [], events = [] } = world.results[i]!;
+      const guaranteed = isGuaranteed(monitor, world.results[i]!, world.settings);
       return {
         name: monitor.id,
         verdict,
@@ -83,9 +83,9 @@ export function outcomeToJson(run: Run<LessonScenario>): OutcomeJson {
         ...(expert === undefined ? {} : { evidence: { message: expert, nodes, events } }),
       };
     }),
-    metrics: scenario.meters.flatMap((meter, i) =>
-      meter
-        .read(world.meters[i], world)
+    metrics: scenario.metrics.flatMap((metric, i) =>
+      metric
+        .read(world.metrics[i], world)
         .map(({ id, label, value, unit }): MetricJson => ({ id, label, value, unit })),
     ),
     counters: {
@@ -120,7 +120,7 @@ export function formatOutcome(
   name = `${outcome.scenario}, seed ${outcome.seed}`,
 ): string {
   const lines = [
-    `${name}, ${printDuration(outcome.until)}: ${outcome.events} events, ${outcome.delivered} messages delivered`,
+    `${name}, ${formatDuration(outcome.until)}: ${outcome.events} events, ${outcome.delivered} messages delivered`,
     ...outcome.nodes.map(
       ({ id, role, status }) =>
         `  ${id.padEnd(4)} ${role}${status === "paused" ? " (paused)" : ""}`,
@@ -135,7 +135,7 @@ export function formatOutcome(
     ),
     ...outcome.errors.map(
       ({ node, time, message }) =>
-        `  error     ${node ?? ""} at ${printDuration(time)}: ${message}`,
+        `  error     ${node ?? ""} at ${formatDuration(time)}: ${message}`,
     ),
     `  hash      ${outcome.hash}`,
   ];

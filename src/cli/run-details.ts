@@ -2,9 +2,9 @@
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printEvent, printTime, standingIn, type Standing } from "../sdk/view/run-text.ts";
-import { printDuration, type Micros } from "../kernel/time.ts";
-import type { EventId, TraceKind } from "../kernel/trace.ts";
+import { formatEvent, formatTime, standingIn, type WorldSummary } from "../sdk/view/run-text.ts";
+import { formatDuration, type Micros } from "../kernel/time.ts";
+import type { EventId, TraceEventType } from "../kernel/trace.ts";
 import type { DetailOptions } from "./options.ts";
 import { UsageError } from "./usage.ts";
 
@@ -39,7 +39,7 @@ interface SnapshotJson {
 }
 
 /** The public name of each event type. */
-const EVENT_TYPES: Readonly<Record<TraceKind, string>> = {
+const EVENT_TYPES: Readonly<Record<TraceEventType, string>> = {
   boot: "boot",
   send: "send",
   duplicate: "duplicate",
@@ -50,7 +50,7 @@ const EVENT_TYPES: Readonly<Record<TraceKind, string>> = {
   retransmit: "retransmit",
   resent: "resent",
   timer: "timer",
-  mode: "state",
+  stateName: "state",
   persist: "persist",
   crash: "crash",
   restart: "restart",
@@ -58,11 +58,11 @@ const EVENT_TYPES: Readonly<Record<TraceKind, string>> = {
   resume: "resume",
   call: "call",
   return: "return",
-  note: "log",
+  log: "log",
   intervention: "intervention",
   verdict: "verdict",
   remark: "annotation",
-  fault: "error",
+  error: "error",
 };
 
 /**
@@ -77,17 +77,17 @@ export function detailsToJson(
   const late = at.find((time) => time > run.time);
   if (late !== undefined)
     throw new UsageError(
-      `--at ${printDuration(late)} is after the end of the run (${printDuration(run.time)})`,
+      `--at ${formatDuration(late)} is after the end of the run (${formatDuration(run.time)})`,
     );
   return {
     ...(events && {
       trace: run.events(1, run.world.lastEvent).map((event): EventJson => ({
         id: event.id,
         time: event.time,
-        type: EVENT_TYPES[event.kind],
+        type: EVENT_TYPES[event.type],
         node: event.node,
         cause: event.cause,
-        text: printEvent(event, scenario),
+        text: formatEvent(event, scenario),
       })),
     }),
     ...(at.length > 0 && {
@@ -99,7 +99,7 @@ export function detailsToJson(
   };
 }
 
-function snapshotToJson(snapshot: Standing): SnapshotJson {
+function snapshotToJson(snapshot: WorldSummary): SnapshotJson {
   return {
     time: snapshot.time,
     nodes: snapshot.nodes.map((node) => ({
@@ -118,10 +118,10 @@ export function formatDetails({ trace = [], snapshots = [] }: DetailsJson): stri
   const width = String(trace.at(-1)?.id ?? "").length;
   const lines = [
     ...trace.map(
-      ({ id, time, text }) => `${String(id).padStart(width)}  ${printTime(time)}  ${text}`,
+      ({ id, time, text }) => `${String(id).padStart(width)}  ${formatTime(time)}  ${text}`,
     ),
     ...snapshots.flatMap(({ time, nodes, messages }) => [
-      `at ${printTime(time)}`,
+      `at ${formatTime(time)}`,
       ...nodes.map(({ id, role, display, timers }) =>
         `  ${id.padEnd(4)} ${[role, display, ...timers].filter(Boolean).join("  ")}`.trimEnd(),
       ),

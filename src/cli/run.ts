@@ -2,9 +2,9 @@ import type { Script } from "../kernel/intervention.ts";
 import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { Run } from "../kernel/run.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
-import { printStep } from "../kernel/script-text.ts";
+import { formatStep } from "../kernel/script-text.ts";
 import { SECOND } from "../kernel/time.ts";
-import { vocabularyOf, type Vocabulary } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf, type ScriptSchema } from "../kernel/vocabulary.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { playsRecording } from "../recording/kinds.ts";
 import { openRecording } from "../recording/open.ts";
@@ -46,14 +46,14 @@ export async function runCommand(
   const id = lesson ?? (text === null ? null : scenarioOf(text));
   if (id === null) throw new UsageError("run needs a lesson or --script, as in “run cap”");
   const scenario = await scenarioNamed(id);
-  const vocabulary = vocabularyOf(scenario);
+  const schema = scriptSchemaOf(scenario);
   const base: Script =
     text === null
-      ? { scenario: id, seed: 1, knobs: {}, rules: {}, steps: [] }
-      : parseScript(text, vocabulary);
+      ? { scenario: id, seed: 1, parameters: {}, rules: {}, steps: [] }
+      : parseScript(text, schema);
   if (base.scenario !== id)
     throw new UsageError(`${file} is a script for ${base.scenario}, not ${id}`);
-  const script = applyOptions(base, options, vocabulary);
+  const script = applyOptions(base, options, schema);
   const run = new Run(scenario, script);
   run.seek(options.for ?? script.until ?? DEFAULT_DURATION);
   return report(run, options);
@@ -76,7 +76,7 @@ export async function replayCommand(
       "the script has no “scenario” line; start it with one, such as “scenario cap”",
     );
   const scenario = await scenarioNamed(id);
-  const script = parseScript(text, vocabularyOf(scenario));
+  const script = parseScript(text, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
   run.seek(script.until ?? DEFAULT_DURATION);
   const hashMatches = script.hash === undefined ? null : script.hash === run.hash();
@@ -126,46 +126,51 @@ function report(
 export function applyOptions(
   base: Script,
   options: SetupOptions & Pick<RunOptions, "seed" | "do">,
-  vocabulary: Vocabulary,
+  schema: ScriptSchema,
 ): Script {
-  const knobs = { ...base.knobs };
-  for (const [knob, value] of options.set ?? []) {
-    const values = Object.hasOwn(vocabulary.knobs, knob) ? vocabulary.knobs[knob]! : null;
+  const parameters = { ...base.parameters };
+  for (const [parameter, value] of options.set ?? []) {
+    const values = Object.hasOwn(schema.parameters, parameter)
+      ? schema.parameters[parameter]!
+      : null;
     if (!values)
-      throw new UsageError(unknownWord("parameter", knob, Object.keys(vocabulary.knobs)));
+      throw new UsageError(unknownWord("parameter", parameter, Object.keys(schema.parameters)));
     if (!values.includes(value))
-      throw new UsageError(unknownWord(`value of ${knob}`, value, values));
-    knobs[knob] = value;
+      throw new UsageError(unknownWord(`value of ${parameter}`, value, values));
+    parameters[parameter] = value;
   }
   const rules = { ...base.rules };
   for (const rule of options.ruleOff ?? []) {
-    if (!vocabulary.rules.includes(rule))
-      throw new UsageError(unknownWord("rule", rule, vocabulary.rules));
+    if (!schema.rules.includes(rule)) throw new UsageError(unknownWord("rule", rule, schema.rules));
     rules[rule] = false;
   }
-  const problem = vocabulary.validateSettings(vocabulary.start({ knobs, rules }));
+  const problem = schema.validateSettings(schema.start({ parameters, rules }));
   if (problem !== null) throw new UsageError(problem);
   const seed = options.seed ?? base.seed;
-  const variant = vocabulary.under(knobs, seed);
-  checkSteps(base, knobs, variant);
+  const variant = schema.under(parameters, seed);
+  checkSteps(base, parameters, variant);
   const lines = options.do ?? [];
   const actions = lines.length === 0 ? [] : parseActions(lines.join("\n"), variant, 0);
   const steps = [...base.steps, ...actions].sort((a, b) => a.at - b.at);
-  return { ...base, knobs, rules, steps, seed };
+  return { ...base, parameters, rules, steps, seed };
 }
 
 /** Checks that the script's steps are still valid after `--set` has changed start-only parameters. */
-function checkSteps(base: Script, knobs: Script["knobs"], vocabulary: Vocabulary): void {
-  const changed = vocabulary.atStart.filter((knob) => knobs[knob] !== base.knobs[knob]);
+function checkSteps(base: Script, parameters: Script["parameters"], schema: ScriptSchema): void {
+  const changed = schema.atStart.filter(
+    (parameter) => parameters[parameter] !== base.parameters[parameter],
+  );
   if (changed.length === 0) return;
   const conditions = (base.initially ?? []).map((what) => ({ at: 0, what }));
   for (const step of [...conditions, ...base.steps]) {
     try {
-      parseActions(printStep(step), vocabulary, 0);
+      parseActions(formatStep(step), schema, 0);
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
-      const given = changed.map((knob) => `--set ${knob}=${knobs[knob]}`).join(" ");
-      throw new UsageError(`with ${given}, “${printStep(step)}” is invalid: ${error.what}`);
+      const given = changed
+        .map((parameter) => `--set ${parameter}=${parameters[parameter]}`)
+        .join(" ");
+      throw new UsageError(`with ${given}, “${formatStep(step)}” is invalid: ${error.what}`);
     }
   }
 }

@@ -49,9 +49,9 @@ const explored: Explored = {
 const found: Found = {
   script: "scenario cap\nseed 1\n",
   monitor: "linearizable",
-  promised: true,
+  guaranteed: true,
   title: "",
-  simple: "",
+  eli5: "",
   expert: "A stale read.",
   at: 1,
   interventions: 2,
@@ -113,7 +113,7 @@ describe("the pool", () => {
 
 describe("the output", () => {
   const result = {
-    found: { ...found, promised: false },
+    found: { ...found, guaranteed: false },
     explored,
     seconds: 1.5,
     interrupted: false,

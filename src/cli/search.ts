@@ -2,9 +2,9 @@ import { scenarioAt } from "../kernel/variant.ts";
 import type { Script } from "../kernel/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { unknownWord } from "../kernel/words.ts";
-import { neutralAllowance } from "../search/allowance.ts";
+import { neutralFaultBudget } from "../search/allowance.ts";
 import type { SearchRequest } from "../search/request.ts";
 import { numeral, plural } from "../text/plural.ts";
 import { EXIT, type CommandResult } from "./command.ts";
@@ -71,19 +71,19 @@ export async function searchCommand(
 }
 
 function createRequest(options: SearchOptions, scenario: LessonScenario): SearchRequest {
-  const vocabulary = vocabularyOf(scenario);
+  const schema = scriptSchemaOf(scenario);
   const file = options.script ?? null;
   const text = file === null ? `scenario ${scenario.id}` : readScriptFile(file);
-  const base: Script = parseScript(text, vocabulary);
+  const base: Script = parseScript(text, schema);
   if (base.scenario !== scenario.id)
     throw new UsageError(`${file} is a script for ${base.scenario}, not ${scenario.id}`);
-  const script = applyOptions(base, options, vocabulary);
+  const script = applyOptions(base, options, schema);
   const end = file === null ? 0 : (base.until ?? base.steps.at(-1)?.at ?? 0);
-  const variant = scenarioAt(scenario, script.knobs, base.seed);
+  const variant = scenarioAt(scenario, script.parameters, base.seed);
   const invariants = variant.monitors.map(({ id }) => id);
   if (options.invariant !== undefined && !invariants.includes(options.invariant))
     throw new UsageError(unknownWord("invariant", options.invariant, invariants));
-  let allowance = neutralAllowance(variant);
+  let allowance = neutralFaultBudget(variant);
   for (const limit of options.allow ?? []) allowance = { ...allowance, ...limit };
   return {
     // `--seed` seeds the search. The run keeps the script's seed.
@@ -106,7 +106,7 @@ export function searchToJson({ found, explored, seconds, interrupted }: PoolResu
     found: found !== null,
     ...(found && {
       violated: found.monitor,
-      guaranteed: found.promised,
+      guaranteed: found.guaranteed,
       message: found.expert,
       interventions: found.interventions,
       events: found.events,

@@ -10,7 +10,7 @@ import type { History } from "./operation.ts";
 import { checkSequential } from "./sequential/check.ts";
 import { SESSIONS } from "./sessions/index.ts";
 import { TRANSACTIONS } from "./transactions/index.ts";
-import { AMPLE, type Budget, type Consistency, type Verdict } from "./verdict.ts";
+import { DEFAULT_BUDGET, type Budget, type Consistency, type Verdict } from "./verdict.ts";
 
 export type { Checker };
 
@@ -24,7 +24,7 @@ export const CHECKERS: readonly Checker[] = [
   ...TRANSACTIONS,
 ];
 
-export interface JudgeOptions {
+export interface CheckerOptions {
   /** Left out: guessed from the functions. */
   readonly model?: AnyModel;
   /** Left out: `serializable` for transactions, else `linearizable`. */
@@ -33,10 +33,10 @@ export interface JudgeOptions {
 }
 
 /** @throws HistoryError when no model knows the history's functions. */
-export function judge(history: History, options: JudgeOptions = {}): Verdict {
+export function check(history: History, options: CheckerOptions = {}): Verdict {
   const model = options.model ?? modelFor(history).model;
   const consistency = options.consistency ?? usualQuestion(model);
-  const checker = CHECKERS.find((each) => each.consistency === consistency);
+  const checker = CHECKERS.find((candidate) => candidate.consistency === consistency);
   const inapplicable = checker
     ? checker.applies(history, model)
     : `There is no checker for “${consistency}”.`;
@@ -44,11 +44,11 @@ export function judge(history: History, options: JudgeOptions = {}): Verdict {
     return {
       consistency,
       answer: "unknown",
-      simple: inapplicable ?? "",
+      eli5: inapplicable ?? "",
       expert: inapplicable ?? "",
       explored: 0,
     };
-  return checker.check(history, model, options.budget ?? AMPLE);
+  return checker.check(history, model, options.budget ?? DEFAULT_BUDGET);
 }
 
 /** What is asked of a history when nobody says what. */

@@ -8,7 +8,7 @@ import { convergence } from "./convergence.ts";
 
 const monitor = convergence({
   kind: "replica",
-  promised: () => true,
+  guaranteed: () => true,
   within: 5 * SECOND,
   copies: (node) => node.disk as Readonly<Record<string, string>>,
 });
@@ -35,7 +35,7 @@ function worldAt(seconds: number, x1: string, x2: string): World {
     time: seconds * SECOND,
     network,
     nodes,
-    flights: new Map(),
+    packets: new Map(),
     connections: new Map(),
   } as unknown as World;
 }
@@ -45,10 +45,10 @@ function verdict(f: string, x1: string, x2: string): string {
   const data = { op: 1, operation: { f, key: "x" }, outcome: "ok", value: null, call: 1, began: 0 };
   const answered = new TraceRecord(1, 3 * SECOND, "return", "c1", null, 0, 0, data) as TraceEvent;
   const step = { node: null, before: undefined, replay: null };
-  let memory = monitor.start(worldAt(0, x1, x2));
-  memory = monitor.observe(memory, { ...step, events: [answered] }, worldAt(3, x1, x2));
+  let state = monitor.start(worldAt(0, x1, x2));
+  state = monitor.observe(state, { ...step, events: [answered] }, worldAt(3, x1, x2));
   const end = worldAt(7, x1, x2);
-  return monitor.judge(monitor.observe(memory, { ...step, events: [] }, end), end).verdict;
+  return monitor.check(monitor.observe(state, { ...step, events: [] }, end), end).verdict;
 }
 
 test("copies that still differ so long after the last update have not converged", () => {
@@ -66,21 +66,21 @@ test.each(["write", "add", "remove", "increment", "insert"])(
 test("who is not to have a copy is not asked for one", () => {
   const apart = convergence({
     kind: "replica",
-    promised: () => true,
+    guaranteed: () => true,
     within: 5 * SECOND,
     copies: (node) => node.disk as Readonly<Record<string, string>>,
     holders: (key) => (key === "x" ? ["n1"] : ["n1", "n2"]),
   });
-  const judged = (y1: string, y2: string) => {
+  const checked = (y1: string, y2: string) => {
     const world = worldAt(7, "1", "2");
     const [n1, n2] = world.nodes;
     n1!.disk = { x: "1", y: y1 };
     n2!.disk = { x: "2", y: y2 };
     const step = { node: null, before: undefined, events: [], replay: null };
-    return apart.judge(apart.observe(apart.start(world), step, world), world).verdict;
+    return apart.check(apart.observe(apart.start(world), step, world), world).verdict;
   };
-  expect(judged("1", "1")).toBe("holds");
-  expect(judged("1", "2")).toBe("violated");
+  expect(checked("1", "1")).toBe("holds");
+  expect(checked("1", "2")).toBe("violated");
 });
 
 test.each([
@@ -90,6 +90,6 @@ test.each([
   const world = Object.assign(worldAt(7, "1", "2"), ofWorld);
   Object.assign(world.nodes[0]!, ofNode);
   const step = { node: null, before: undefined, events: [], replay: null };
-  const memory = monitor.observe(monitor.start(world), step, world);
-  expect(monitor.judge(memory, world).verdict).toBe("holds");
+  const state = monitor.observe(monitor.start(world), step, world);
+  expect(monitor.check(state, world).verdict).toBe("holds");
 });

@@ -5,16 +5,16 @@
  */
 import type { NodeId, Operation } from "../kernel/behavior.ts";
 import { faultlessWhen } from "../kernel/faultless.ts";
-import { HOLDS, type Finding, type Monitor } from "../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../kernel/monitor.ts";
 import type { Settings } from "../kernel/settings.ts";
-import { tellTime, type Micros } from "../kernel/time.ts";
+import { formatSeconds, type Micros } from "../kernel/time.ts";
 import type { TraceEvent } from "../kernel/trace.ts";
 import type { NodeState, World } from "../kernel/world.ts";
 
 export interface ConvergenceOptions {
   /** The kind of node that keeps copies. */
   readonly kind: string;
-  promised(settings: Settings): boolean;
+  guaranteed(settings: Settings): boolean;
   /** How long after the last fault and the last write the copies may still differ, in simulated µs. */
   readonly within: Micros;
   /** How many messages in a row must fit into that time; 4 by default. On a slower network nothing is judged. */
@@ -29,8 +29,8 @@ interface Calm {
   /** Since when there has been neither fault nor write. */
   readonly since: Micros;
   /** This calm has been judged. */
-  readonly judged: boolean;
-  readonly finding: Finding;
+  readonly checked: boolean;
+  readonly result: CheckResult;
 }
 
 /** The replicas agree once faults and writes have ended. */
@@ -41,26 +41,26 @@ export function convergence(options: ConvergenceOptions): Monitor<Calm> {
   return {
     id: "eventual",
     title: "Eventual consistency",
-    simple: "When everybody can talk again and nobody writes, all copies become the same.",
+    eli5: "When everybody can talk again and nobody writes, all copies become the same.",
     source: "Vogels 2009; DeCandia 2007 §4.6",
-    promised: (settings) => options.promised(settings),
-    start: () => ({ since: 0, judged: false, finding: HOLDS }),
-    observe(memory, step, world) {
+    guaranteed: (settings) => options.guaranteed(settings),
+    start: () => ({ since: 0, checked: false, result: HOLDS }),
+    observe(state, step, world) {
       if (step.events.some(disturbs)) {
-        if (memory.since === world.time && !memory.judged) return memory;
-        return { ...memory, since: world.time, judged: false };
+        if (state.since === world.time && !state.checked) return state;
+        return { ...state, since: world.time, checked: false };
       }
-      if (memory.judged || world.time - memory.since < options.within) return memory;
-      if (!faultless(world) || !nobodyUpdates(world) || overdue(world, memory.since)) return memory;
-      return { ...memory, judged: true, finding: compare(options, world, memory.since) };
+      if (state.checked || world.time - state.since < options.within) return state;
+      if (!faultless(world) || !nobodyUpdates(world) || overdue(world, state.since)) return state;
+      return { ...state, checked: true, result: compare(options, world, state.since) };
     },
-    judge: (memory) => memory.finding,
+    check: (state) => state.result,
   };
 }
 
 /** Whether an event begins a calm anew: a hand acts, or somebody writes. */
 function disturbs(event: TraceEvent): boolean {
-  switch (event.kind) {
+  switch (event.type) {
     case "intervention":
     case "crash":
     case "restart":
@@ -89,11 +89,11 @@ function nobodyUpdates({ nodes }: World): boolean {
 
 /** A message of before the calm is still under way: a hand has delayed it, and it may still bring something. */
 function overdue(world: World, since: Micros): boolean {
-  for (const flight of world.flights.values()) if (flight.sent < since) return true;
+  for (const packet of world.packets.values()) if (packet.sent < since) return true;
   return false;
 }
 
-function compare(options: ConvergenceOptions, world: World, since: Micros): Finding {
+function compare(options: ConvergenceOptions, world: World, since: Micros): CheckResult {
   const replicas = world.nodes.filter((node) => node.spec.kind === options.kind);
   const held = replicas.map((node) => options.copies(node));
   for (const key of new Set(held.flatMap((copies) => Object.keys(copies)))) {
@@ -101,12 +101,12 @@ function compare(options: ConvergenceOptions, world: World, since: Micros): Find
     const [first, ...rest] = replicas
       .map((node, i) => ({ id: node.spec.id, holds: held[i]![key] ?? "nothing" }))
       .filter(({ id }) => holders?.includes(id) ?? true);
-    const other = rest.find((each) => each.holds !== first?.holds);
+    const other = rest.find((item) => item.holds !== first?.holds);
     if (!first || !other) continue;
-    const calm = tellTime(since);
+    const calm = formatSeconds(since);
     return {
       verdict: "violated",
-      simple: `${first.id} still shows ${key} = ${first.holds} and ${other.id} shows ${key} = ${other.holds}, although everybody has been able to talk for a long while.`,
+      eli5: `${first.id} still shows ${key} = ${first.holds} and ${other.id} shows ${key} = ${other.holds}, although everybody has been able to talk for a long while.`,
       expert: `${key} is ${first.holds} at ${first.id} but ${other.holds} at ${other.id}, with no fault and no write since ${calm}: the replicas have not converged.`,
       nodes: [first.id, other.id],
     };

@@ -7,8 +7,8 @@ import { smallHistory } from "./testing/histories.ts";
 import { registerHistories } from "./testing/register-histories.ts";
 import { eventual } from "./eventual.ts";
 import { register } from "./models/register.ts";
-import type { History, Operation } from "./operation.ts";
-import { AMPLE, type Answer } from "./verdict.ts";
+import type { History, HistoryOperation } from "./operation.ts";
+import { DEFAULT_BUDGET, type Answer } from "./verdict.ts";
 
 /** Straight from the definition, key by key. */
 function byDefinition({ operations }: History): Answer {
@@ -27,9 +27,9 @@ function byDefinition({ operations }: History): Answer {
       (op) => !reads.some((other) => other.process === op.process && other.called > op.called),
     );
     const unsure = ofKey.filter((op) => op.f === "write" && op.outcome === "unknown");
-    const isWrittenBy = (writes: readonly Operation[], read: Operation) =>
+    const isWrittenBy = (writes: readonly HistoryOperation[], read: HistoryOperation) =>
       writes.some((write) => write.input === read.output);
-    const possible = (read: Operation) =>
+    const possible = (read: HistoryOperation) =>
       isWrittenBy([...acknowledged, ...unsure], read) ||
       (acknowledged.length === 0 && read.output === null);
     if (!last.every(possible)) return "no";
@@ -46,7 +46,7 @@ function byDefinition({ operations }: History): Answer {
 }
 
 function check(history: History) {
-  return eventual.check(history, register, AMPLE);
+  return eventual.check(history, register, DEFAULT_BUDGET);
 }
 
 describe("eventual consistency", () => {
@@ -79,7 +79,7 @@ describe("eventual consistency", () => {
   });
 
   it("names the two reads that do not agree", () => {
-    const of = (id: number, process: string, f: string, value: unknown): Operation => ({
+    const of = (id: number, process: string, f: string, value: unknown): HistoryOperation => ({
       id,
       process,
       f,
@@ -100,8 +100,8 @@ describe("eventual consistency", () => {
     expect(verdict).toMatchObject({
       answer: "no",
       anomaly: "divergence",
-      culprits: [0, 1, 2, 3],
-      simple: "In the end c1 read x = 1 and c2 read x = 2: they never came to agree.",
+      evidence: [0, 1, 2, 3],
+      eli5: "In the end c1 read x = 1 and c2 read x = 2: they never came to agree.",
     });
     expect(check({ operations: operations.slice(0, 2) }).answer).toBe("unknown");
     expect(check({ operations: operations.slice(0, 3) }).answer).toBe("yes");

@@ -3,8 +3,8 @@
  * agree, for each key, on a value that was written? (Vogels 2009; "quiescent consistency" of replicas: Terry et al. 1995.)
  * A history is finite, so that this can only be asked of what was read after the writes were over.
  */
-import { printValue } from "../kernel/operation.ts";
-import { tellTime } from "../kernel/time.ts";
+import { formatValue } from "../kernel/operation.ts";
+import { formatSeconds } from "../kernel/time.ts";
 import {
   lastingWrites,
   readsInitial,
@@ -19,7 +19,7 @@ import { initialState, startingAs } from "./models/starting.ts";
 import { outOfBounds } from "./one-pass/counter.ts";
 import { completed, verdictOf } from "./one-pass/flaw.ts";
 import { missingElement, onlyGrows, strangeElement } from "./one-pass/set.ts";
-import type { History, Operation } from "./operation.ts";
+import type { History, HistoryOperation } from "./operation.ts";
 import { nameOf } from "./telling.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -37,15 +37,15 @@ export const eventual: Checker = {
         ? operations.filter((op) => op.f !== "read" && op.outcome !== "fail")
         : lastingWrites(operations);
       const end = writes.filter(isSure).reduce((latest, op) => Math.max(latest, op.returned!), -1);
-      const last = new Map<string, Operation>();
+      const last = new Map<string, HistoryOperation>();
       for (const op of sums ? completed(operations, "read") : readsOf(operations))
         if (op.called > end) last.set(op.process, op);
       const reads = [...last.values()];
       if (reads.length === 0) continue;
       asked = true;
       const verdict = sums
-        ? judgeSum(history, sums, writes, reads)
-        : judgeKey(history, key, writes, reads);
+        ? checkSum(history, sums, writes, reads)
+        : checkKey(history, key, writes, reads);
       if (verdict?.answer === "no") return verdict;
       unsure ??= verdict;
     }
@@ -59,7 +59,7 @@ export const eventual: Checker = {
     return {
       consistency,
       answer: "yes",
-      simple: "",
+      eli5: "",
       expert: "",
       explored: history.operations.length,
     };
@@ -72,19 +72,19 @@ function accumulates({ operations }: History, { id }: AnyModel): boolean {
 }
 
 /** Null: the last reads agree, and have every acknowledged change. */
-function judgeSum(
+function checkSum(
   history: History,
   model: AnyModel,
-  changes: readonly Operation[],
-  reads: readonly Operation[],
+  changes: readonly HistoryOperation[],
+  reads: readonly HistoryOperation[],
 ): Verdict | null {
   const all = [...changes, ...reads].sort((a, b) => a.called - b.called);
   const initial = initialState(model, reads[0]!.key);
   const isSet = model.id === "set";
-  const flaw = isSet
+  const anomaly = isSet
     ? (strangeElement(all, initial) ?? missingElement(all, initial))
     : outOfBounds(all, initial);
-  if (flaw) return verdictOf(flaw, consistency);
+  if (anomaly) return verdictOf(anomaly, consistency);
   if (
     new Set(reads.map(({ output }) => (isSet ? elementsOf(output).join() : (output ?? 0)))).size ===
     1
@@ -96,13 +96,13 @@ function judgeSum(
 }
 
 /** Null: the last reads agree. */
-function judgeKey(
+function checkKey(
   history: History,
   key: string | null,
-  writes: readonly Operation[],
-  reads: readonly Operation[],
+  writes: readonly HistoryOperation[],
+  reads: readonly HistoryOperation[],
 ): Verdict | null {
-  const written = (read: Operation) => writes.filter((op) => valueOf(op) === valueOf(read));
+  const written = (read: HistoryOperation) => writes.filter((op) => valueOf(op) === valueOf(read));
   const isInitial = readsInitial(history);
   const strange = reads.find(
     (read) => written(read).length === 0 && (!isInitial(read) || writes.some(isSure)),
@@ -112,12 +112,12 @@ function judgeKey(
     const said = told(key, strange);
     if (!sure)
       return no(history, [strange], "lost write", {
-        simple: `In the end ${said}, which nobody wrote.`,
+        eli5: `In the end ${said}, which nobody wrote.`,
         expert: `After the last write ${said}${when(strange)}, which nobody wrote.`,
       });
-    const lost = printValue(sure.input);
+    const lost = formatValue(sure.input);
     return no(history, [sure, strange], "lost write", {
-      simple: `In the end ${said} although the write of ${lost} had been acknowledged.`,
+      eli5: `In the end ${said} although the write of ${lost} had been acknowledged.`,
       expert: `After the last write ${said}${when(strange)} although the write of ${lost} had been acknowledged.`,
     });
   }
@@ -132,17 +132,17 @@ function judgeKey(
     return unknown(
       history,
       `${told(key, first)} and ${told(key, other)}, but ${nameOf(late.process)}'s write may just have arrived in between.`,
-      `${told(key, first)} and ${told(key, other)}; ${nameOf(late.process)}'s write of ${printValue(late.input)} has an unknown outcome and may have taken effect between them.`,
+      `${told(key, first)} and ${told(key, other)}; ${nameOf(late.process)}'s write of ${formatValue(late.input)} has an unknown outcome and may have taken effect between them.`,
     );
   const sources = [first, other].flatMap((read) => written(read).slice(-1));
   return no(history, [...sources, first, other], "divergence", {
-    simple: `In the end ${told(key, first)} and ${told(key, other)}: they never came to agree.`,
+    eli5: `In the end ${told(key, first)} and ${told(key, other)}: they never came to agree.`,
     expert: `After the last write had returned ${told(key, first)}${when(first)} and ${told(key, other)}${when(other)}, and neither read again: the replicas have not converged.`,
   });
 }
 
-function byKey(history: History): ReadonlyMap<string | null, readonly Operation[]> {
-  const keys = new Map<string | null, Operation[]>();
+function byKey(history: History): ReadonlyMap<string | null, readonly HistoryOperation[]> {
+  const keys = new Map<string | null, HistoryOperation[]>();
   for (const op of history.operations.toSorted((a, b) => a.called - b.called)) {
     const known = keys.get(op.key);
     if (known) known.push(op);
@@ -151,35 +151,35 @@ function byKey(history: History): ReadonlyMap<string | null, readonly Operation[
   return keys;
 }
 
-function isSure(op: Operation): boolean {
+function isSure(op: HistoryOperation): boolean {
   return op.outcome === "ok";
 }
 
-function told(key: string | null, read: Operation): string {
-  const value = printValue(read.output);
+function told(key: string | null, read: HistoryOperation): string {
+  const value = formatValue(read.output);
   return `${nameOf(read.process)} read ${key === null ? value : `${key} = ${value}`}`;
 }
 
-function when({ time }: Operation): string {
-  return time === undefined ? "" : ` at ${tellTime(time.returned ?? time.called)}`;
+function when({ time }: HistoryOperation): string {
+  return time === undefined ? "" : ` at ${formatSeconds(time.returned ?? time.called)}`;
 }
 
 function no(
   history: History,
-  culprits: readonly Operation[],
+  evidence: readonly HistoryOperation[],
   anomaly: string,
-  sentences: { simple: string; expert: string },
+  sentences: { eli5: string; expert: string },
 ): Verdict {
   return {
     consistency,
     answer: "no",
-    culprits: culprits.toSorted((a, b) => a.called - b.called).map((op) => op.id),
+    evidence: evidence.toSorted((a, b) => a.called - b.called).map((op) => op.id),
     anomaly,
     ...sentences,
     explored: history.operations.length,
   };
 }
 
-function unknown(history: History, simple: string, expert: string): Verdict {
-  return { consistency, answer: "unknown", simple, expert, explored: history.operations.length };
+function unknown(history: History, eli5: string, expert: string): Verdict {
+  return { consistency, answer: "unknown", eli5, expert, explored: history.operations.length };
 }

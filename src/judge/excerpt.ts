@@ -1,10 +1,10 @@
-import type { Fault, History, Operation } from "./operation.ts";
+import type { Fault, History, HistoryOperation } from "./operation.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** The part of a history that a picture shows: all that verdicts speak of, and what lies around. */
 export interface Excerpt {
   /** In the order of calls; their ids are those of the whole history. */
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** How many the whole history has. */
   readonly of: number;
   readonly faults?: readonly Fault[];
@@ -31,9 +31,9 @@ export function excerptOf(
 ): Excerpt {
   const of = operations.length;
   if (of <= room) return { operations, of, faults };
-  const shown = new Set(verdicts.flatMap(({ culprits = [] }) => culprits));
-  const { culprits = [], last = culprits.at(-1) } = verdicts[0] ?? {};
-  const keys = new Set(culprits.map((id) => operations[id]!.key));
+  const shown = new Set(verdicts.flatMap(({ evidence = [] }) => evidence));
+  const { evidence = [], last = evidence.at(-1) } = verdicts[0] ?? {};
+  const keys = new Set(evidence.map((id) => operations[id]!.key));
   const near = operations.filter((op) => keys.size === 0 || keys.has(op.key));
   const wanted = last === undefined ? Infinity : near.findIndex((op) => op.id === last) + room / 2;
   const end = Math.min(near.length, Math.max(room, wanted));
@@ -44,11 +44,11 @@ export function excerptOf(
 /** The lines on which the culprits ended: these have the answers. Lines that hold only a bracket, or many operations, are left out. */
 export function quotesOf(
   { operations }: History,
-  { culprits = [], last }: Verdict,
+  { evidence = [], last }: Verdict,
   file: string,
 ): readonly Quote[] {
-  const lines = culprits.length === 0 ? [] : file.split("\n");
-  return culprits
+  const lines = evidence.length === 0 ? [] : file.split("\n");
+  return evidence
     .flatMap((id) => {
       const op = operations[id]!;
       const line = op.endLine ?? op.line ?? 0;

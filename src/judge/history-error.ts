@@ -1,4 +1,4 @@
-import type { Reading } from "./reading.ts";
+import type { ParseOptions } from "./reading.ts";
 
 /** A history that cannot be judged: one sentence, and the line that it is about (from 1; 0 when it is none). */
 export class HistoryError extends Error {
@@ -8,7 +8,7 @@ export class HistoryError extends Error {
     readonly line: number,
     readonly sentence: string,
     /** The choice with which the file would be accepted. */
-    readonly remedy?: Reading,
+    readonly remedy?: ParseOptions,
   ) {
     super(line > 0 ? `line ${line}: ${sentence}` : sentence);
   }

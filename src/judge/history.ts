@@ -29,20 +29,20 @@ export interface Return extends Call {
 
 /** The call that a trace event is; null when it is none. */
 export function callIn(event: TraceEvent): Call | null {
-  if (event.kind !== "call" || event.node === null) return null;
+  if (event.type !== "call" || event.node === null) return null;
   const { f, key = "", value = null } = event.data.operation;
   return { id: event.id, client: event.node, f, key, value, began: event.time };
 }
 
 /** What an operation returned. Versions that a read found side by side are a list, which is no value of a register. */
-export function valueIn({ operation, value, about }: TraceData["return"]): unknown {
-  return (operation.f === "read" && about?.["siblings"]) || value;
+export function valueIn({ operation, value, data }: TraceData["return"]): unknown {
+  return (operation.f === "read" && data?.["siblings"]) || value;
 }
 
 /** The return that a trace event is; null when it is none. */
 export function returnIn(event: TraceEvent): Return | null {
-  if (event.kind !== "return" || event.node === null) return null;
-  const { operation, call, began, outcome, about = {} } = event.data;
+  if (event.type !== "return" || event.node === null) return null;
+  const { operation, call, began, outcome, data = {} } = event.data;
   const written = operation.value ?? null;
   return {
     id: call,
@@ -55,6 +55,6 @@ export function returnIn(event: TraceEvent): Return | null {
     ended: event.time,
     outcome,
     answer: operation.f === "write" ? written : (valueIn(event.data) ?? null),
-    about,
+    about: data,
   };
 }

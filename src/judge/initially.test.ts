@@ -2,16 +2,19 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { judge } from "./check.ts";
+import { check } from "./check.ts";
 import { readHistory } from "./formats/read-history.ts";
 import { fitModel } from "./models/for-history.ts";
 import { modelNamed } from "./models/index.ts";
-import type { Operation } from "./operation.ts";
+import type { HistoryOperation } from "./operation.ts";
 import { smallHistory } from "./testing/histories.ts";
 import type { Consistency } from "./verdict.ts";
 
 /** The same operations after others, which one process did before anybody else asked. */
-function after(first: readonly Operation[], then: readonly Operation[]): Operation[] {
+function after(
+  first: readonly HistoryOperation[],
+  then: readonly HistoryOperation[],
+): HistoryOperation[] {
   const before = first.map((op, id) => ({
     ...op,
     id,
@@ -31,7 +34,7 @@ function after(first: readonly Operation[], then: readonly Operation[]): Operati
   ];
 }
 
-const CHANGES: Readonly<Record<string, readonly Partial<Operation>[]>> = {
+const CHANGES: Readonly<Record<string, readonly Partial<HistoryOperation>[]>> = {
   register: [{ f: "write", input: 1 }],
   "cas-register": [{ f: "write", input: 2 }],
   "key-value": [{ f: "put", input: "a" }],
@@ -53,7 +56,7 @@ test.each(Object.entries(CHANGES))(
       fc.property(smallHistory(id), (operations) => {
         const keys = [...new Set(operations.map((op) => op.key))];
         const initially = keys.flatMap((key) =>
-          changes.map((change, i): Operation => ({
+          changes.map((change, i): HistoryOperation => ({
             id: i,
             process: "before",
             f: "",
@@ -66,9 +69,9 @@ test.each(Object.entries(CHANGES))(
             ...change,
           })),
         );
-        const { answer } = judge({ operations, initially }, { model });
+        const { answer } = check({ operations, initially }, { model });
         seen[answer]++;
-        assert.equal(answer, judge({ operations: after(initially, operations) }, { model }).answer);
+        assert.equal(answer, check({ operations: after(initially, operations) }, { model }).answer);
       }),
       { numRuns: 500 },
     );
@@ -77,18 +80,18 @@ test.each(Object.entries(CHANGES))(
 );
 
 /** Netsplit's JSON: what was there before, then what clients asked, one after another. */
-function judged(consistency: Consistency, before: object, ...operations: readonly object[]) {
-  const items = [before, ...operations].map((each, i) => ({
+function checked(consistency: Consistency, before: object, ...operations: readonly object[]) {
+  const items = [before, ...operations].map((item, i) => ({
     client: i === 0 ? null : "c1",
     called: 10 * i,
     returned: 10 * i + 5,
     outcome: "ok",
-    ...each,
+    ...item,
   }));
   const { history } = readHistory(JSON.stringify(items));
   const model = modelNamed(history.model!)!;
   fitModel(history, model);
-  return judge(history, { model, consistency }).answer;
+  return check(history, { model, consistency }).answer;
 }
 
 const START = { operation: { f: "write", key: "x", value: "first" } };
@@ -104,13 +107,13 @@ test.each<Consistency>([
   "read-your-writes",
   "eventual",
 ])("%s: the first value can be read until it is overwritten", (consistency) => {
-  expect(judged(consistency, START, read("first"), WRITE, read("next"))).toBe("yes");
-  expect(judged(consistency, START, WRITE, read("first"))).toBe("no");
+  expect(checked(consistency, START, read("first"), WRITE, read("next"))).toBe("yes");
+  expect(checked(consistency, START, WRITE, read("first"))).toBe("no");
 });
 
 test("nothing is read where something was", () => {
-  expect(judged("linearizable", START, read(null))).toBe("no");
-  expect(judged("causal-memory", START, read(null))).toBe("no");
+  expect(checked("linearizable", START, read(null))).toBe("no");
+  expect(checked("causal-memory", START, read(null))).toBe("no");
 });
 
 test("nobody pays more than an account held at first", () => {
@@ -118,13 +121,13 @@ test("nobody pays more than an account held at first", () => {
   const pay = (amount: number) => ({
     operation: { f: "transfer", value: { from: "alice", to: "bob", amount } },
   });
-  expect(judged("linearizable", accounts, pay(6), pay(4))).toBe("yes");
-  expect(judged("linearizable", accounts, pay(6), pay(5))).toBe("no");
+  expect(checked("linearizable", accounts, pay(6), pay(4))).toBe("yes");
+  expect(checked("linearizable", accounts, pay(6), pay(5))).toBe("no");
 });
 
 test("a beginning that no object can have is refused", () => {
   const taken = { operation: { f: "dequeue" }, value: 1 };
-  expect(() => judged("linearizable", taken, { operation: { f: "enqueue", value: 1 } })).toThrow(
+  expect(() => checked("linearizable", taken, { operation: { f: "enqueue", value: 1 } })).toThrow(
     "a queue cannot begin with this dequeue",
   );
 });
@@ -149,6 +152,6 @@ test("a write that answers nothing is told with what it wrote", () => {
     { ...one, operation: { f: "write", key: "x", value: "new" }, value: null },
     { ...one, operation: { f: "read", key: "x" }, called: 3, returned: 4, value: null },
   ];
-  const { simple } = judge(readHistory(JSON.stringify(items)).history);
-  expect(simple).toMatch(/^c1 read nil \(x\).*its write of new was done\.$/);
+  const { eli5 } = check(readHistory(JSON.stringify(items)).history);
+  expect(eli5).toMatch(/^c1 read nil \(x\).*its write of new was done\.$/);
 });

@@ -14,7 +14,7 @@ import { modelFor } from "./models/for-history.ts";
 import type { History } from "./operation.ts";
 import { registerHistories } from "./testing/register-histories.ts";
 import { transactionHistories } from "./testing/transaction-histories.ts";
-import { AMPLE } from "./verdict.ts";
+import { DEFAULT_BUDGET } from "./verdict.ts";
 
 const KINDS: readonly (readonly [string, readonly LatticeNode[], fc.Arbitrary<History>])[] = [
   [
@@ -53,15 +53,17 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
     fc.assert(
       fc.property(histories, (history) => {
         const { model } = modelFor(history);
-        const standings = latticeOf(history, model, AMPLE);
+        const standings = latticeOf(history, model, DEFAULT_BUDGET);
         for (const standing of standings) {
           if (standing.verdict) {
             assert.equal(standing.answer, standing.verdict.answer);
             assert.equal(standing.consistency, standing.verdict.consistency);
             continue;
           }
-          const checker = CHECKERS.find((each) => each.consistency === standing.consistency)!;
-          const { answer } = checker.check(history, model, AMPLE);
+          const checker = CHECKERS.find(
+            (candidate) => candidate.consistency === standing.consistency,
+          )!;
+          const { answer } = checker.check(history, model, DEFAULT_BUDGET);
           implied[standing.answer]++;
           // Eventual consistency may have nothing to look at.
           if (answer !== "unknown") assert.equal(answer, standing.answer);
@@ -76,8 +78,10 @@ describe.each(KINDS)("the lattice over %s", (_name, nodes, histories) => {
     fc.assert(
       fc.property(histories, (history) => {
         const { model } = modelFor(history);
-        const found = latticeOf(history, model, AMPLE).map(({ consistency }) => consistency);
-        const asked = CHECKERS.filter((each) => each.applies(history, model) === null);
+        const found = latticeOf(history, model, DEFAULT_BUDGET).map(
+          ({ consistency }) => consistency,
+        );
+        const asked = CHECKERS.filter((checker) => checker.applies(history, model) === null);
         expect([...found].sort()).toEqual(asked.map(({ consistency }) => consistency).sort());
       }),
       { numRuns: propertyRuns(20) },
@@ -94,7 +98,11 @@ describe("two ways to one answer", () => {
         fc.property(transactionHistories({ most: 6, lists }), (history) => {
           const { model } = modelFor(history);
           const of = (consistency: string) =>
-            CHECKERS.find((each) => each.consistency === consistency)!.check(history, model, AMPLE);
+            CHECKERS.find((checker) => checker.consistency === consistency)!.check(
+              history,
+              model,
+              DEFAULT_BUDGET,
+            );
           const { answer } = of("strict-serializable");
           count[answer]++;
           assert.equal(of("linearizable").answer, answer);
@@ -122,8 +130,8 @@ describe("what the literature implies and finite histories do not", () => {
     })),
   });
   const answer = (history: History, consistency: string) =>
-    latticeOf(history, modelFor(history).model, AMPLE).find(
-      (each) => each.consistency === consistency,
+    latticeOf(history, modelFor(history).model, DEFAULT_BUDGET).find(
+      (status) => status.consistency === consistency,
     )!.answer;
 
   it("sequential, and yet not agreed in the end", () => {

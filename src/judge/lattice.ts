@@ -16,7 +16,7 @@ export interface LatticeNode {
   readonly consistency: Consistency;
   readonly title: string;
   /** What it promises, in one sentence: to a child, to an expert. */
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   readonly source: string;
   /** The row, from 0 for the strongest: whatever it implies stands in a later one. */
@@ -30,7 +30,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "linearizable",
     title: "Linearizable",
-    simple: "Every read gets the newest answer, as if there were only one copy.",
+    eli5: "Every read gets the newest answer, as if there were only one copy.",
     expert: "One order of all operations explains every answer and keeps real time.",
     source: "Herlihy & Wing 1990",
     row: 0,
@@ -39,7 +39,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "sequential",
     title: "Sequential",
-    simple: "Everybody sees the same story, though perhaps late.",
+    eli5: "Everybody sees the same story, though perhaps late.",
     expert: "One order of all operations explains every answer and keeps each process's own order.",
     source: "Lamport 1979",
     row: 1,
@@ -48,7 +48,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "causal-memory",
     title: "Causal memory",
-    simple: "Everybody sees causes before effects, in a story of their own that never changes.",
+    eli5: "Everybody sees causes before effects, in a story of their own that never changes.",
     expert:
       "Each process has one order of all writes and its own reads that keeps causal order and explains its reads (CM).",
     source: "Ahamad, Neiger, Burns, Kohli & Hutto 1995",
@@ -58,7 +58,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "causal-convergence",
     title: "Causal convergence",
-    simple: "Everybody sees causes before effects, and all agree on who wins when two collide.",
+    eli5: "Everybody sees causes before effects, and all agree on who wins when two collide.",
     expert:
       "One order of all writes, which keeps causal order, makes each read return the last one in its causal past (CCv).",
     source: "Bouajjani, Enea, Guerraoui & Hamza 2017",
@@ -68,7 +68,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "causal",
     title: "Causal",
-    simple: "Nobody sees an effect without its cause.",
+    eli5: "Nobody sees an effect without its cause.",
     expert: "No read returns the initial value or a write that its causal past overwrites (CC).",
     source: "Bouajjani, Enea, Guerraoui & Hamza 2017",
     row: 3,
@@ -77,7 +77,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "pram",
     title: "PRAM",
-    simple: "What one person does, everybody sees in the order in which it was done.",
+    eli5: "What one person does, everybody sees in the order in which it was done.",
     expert:
       "Each process has one order of all writes and its own reads that keeps every process's own order and explains its reads; also FIFO consistency.",
     source: "Lipton & Sandberg 1988",
@@ -87,7 +87,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "writes-follow-reads",
     title: "Writes follow reads",
-    simple: "An answer is never seen before what it answers.",
+    eli5: "An answer is never seen before what it answers.",
     expert:
       "A write comes after what its process had read before, for every process that reads in order.",
     source: "Terry et al. 1994",
@@ -97,7 +97,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "monotonic-writes",
     title: "Monotonic writes",
-    simple: "What one person writes arrives in the order in which it was written.",
+    eli5: "What one person writes arrives in the order in which it was written.",
     expert: "Each process's writes come in its order, for every process that reads in order.",
     source: "Terry et al. 1994",
     row: 4,
@@ -106,7 +106,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "read-your-writes",
     title: "Read your writes",
-    simple: "You find what you have written.",
+    eli5: "You find what you have written.",
     expert: "A read comes after the writes that its process has made before.",
     source: "Terry et al. 1994",
     row: 5,
@@ -115,7 +115,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "monotonic-reads",
     title: "Monotonic reads",
-    simple: "Nobody ever goes back to something older than they have seen.",
+    eli5: "Nobody ever goes back to something older than they have seen.",
     expert: "A process's reads return values in an order in which none comes back once replaced.",
     source: "Terry et al. 1994",
     row: 5,
@@ -124,7 +124,7 @@ export const OBJECT_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "eventual",
     title: "Eventual",
-    simple: "When nobody writes any more, all come to agree.",
+    eli5: "When nobody writes any more, all come to agree.",
     expert: "After the last write the last reads of all processes return the same written value.",
     source: "Terry et al. 1995; Vogels 2009",
     row: 5,
@@ -137,7 +137,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "strict-serializable",
     title: "Strict serializable",
-    simple: "As if one transaction were done after another, in the order in which they happened.",
+    eli5: "As if one transaction were done after another, in the order in which they happened.",
     expert:
       "One serial order explains every read and keeps real time: no dependency cycle even with real-time edges.",
     source: "Papadimitriou 1979; Herlihy & Wing 1990",
@@ -147,7 +147,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "serializable",
     title: "Serializable",
-    simple: "As if one transaction were done after another, in some order.",
+    eli5: "As if one transaction were done after another, in some order.",
     expert: "One serial order explains every read: no G0, G1 or G2.",
     source: "Papadimitriou 1979; Adya, Liskov & O'Neil 2000",
     row: 1,
@@ -156,8 +156,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "strong-session-snapshot-isolation",
     title: "Strong session SI",
-    simple:
-      "Each transaction works on a picture of one moment, which shows all that its client did before.",
+    eli5: "Each transaction works on a picture of one moment, which shows all that its client did before.",
     expert:
       "Snapshot isolation in which each snapshot has the earlier transactions of its session.",
     source: "Daudjee & Salem 2006",
@@ -167,7 +166,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "repeatable-read",
     title: "Repeatable read",
-    simple: "What a transaction has read does not change until it is done.",
+    eli5: "What a transaction has read does not change until it is done.",
     expert:
       "No G0, G1 or G2-item (PL-2.99); without predicate reads that is serializability. PostgreSQL's level of this name is snapshot isolation.",
     source: "Adya, Liskov & O'Neil 2000",
@@ -177,8 +176,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "snapshot-isolation",
     title: "Snapshot isolation",
-    simple:
-      "Each transaction works on a picture of one moment, and no two change the same thing at once.",
+    eli5: "Each transaction works on a picture of one moment, and no two change the same thing at once.",
     expert:
       "Reads come from one snapshot and the first committer wins: no G0, G1, lost update, G-single or G-nonadjacent; write skew is allowed.",
     source: "Berenson et al. 1995; Cerone & Gotsman 2018",
@@ -188,7 +186,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "read-committed",
     title: "Read committed",
-    simple: "Nobody sees work that is unfinished or was taken back.",
+    eli5: "Nobody sees work that is unfinished or was taken back.",
     expert: "No aborted read (G1a), no intermediate read (G1b), no cycle of ww and wr (G1c).",
     source: "Adya, Liskov & O'Neil 2000",
     row: 3,
@@ -197,7 +195,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
   {
     consistency: "read-uncommitted",
     title: "Read uncommitted",
-    simple: "Transactions do not write over each other in turns.",
+    eli5: "Transactions do not write over each other in turns.",
     expert: "No cycle of ww (G0).",
     source: "Adya, Liskov & O'Neil 2000",
     row: 4,
@@ -207,7 +205,7 @@ export const TRANSACTION_LATTICE: readonly LatticeNode[] = [
 
 const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
 
-export interface Standing {
+export interface ModelStatus {
   readonly consistency: Consistency;
   readonly answer: Answer;
   /** Whether the answer follows from another's, so that nothing was judged. */
@@ -225,23 +223,23 @@ export function latticeOf(
   model: AnyModel,
   budget: Budget,
   checkers: readonly Checker[] = CHECKERS,
-): readonly Standing[] {
+): readonly ModelStatus[] {
   const asked = NODES.flatMap(({ consistency }) => {
-    const checker = checkers.find((each) => each.consistency === consistency);
+    const checker = checkers.find((candidate) => candidate.consistency === consistency);
     return checker && checker.applies(history, model) === null ? [checker] : [];
   });
-  const standing = new Map<Consistency, Standing>();
-  const judge = (checker: Checker): void => {
+  const standing = new Map<Consistency, ModelStatus>();
+  const check = (checker: Checker): void => {
     const { consistency } = checker;
     if (standing.has(consistency)) return;
     const verdict = checker.check(history, model, budget);
     standing.set(consistency, { consistency, answer: verdict.answer, implied: false, verdict });
     const follow =
       verdict.answer === "yes" ? weakerThan : verdict.answer === "no" ? strongerThan : null;
-    for (const each of follow?.(consistency) ?? [])
-      if (!isDecided(standing.get(each)))
-        standing.set(each, {
-          consistency: each,
+    for (const other of follow?.(consistency) ?? [])
+      if (!isDecided(standing.get(other)))
+        standing.set(other, {
+          consistency: other,
           answer: verdict.answer,
           implied: true,
           verdict: null,
@@ -249,13 +247,13 @@ export function latticeOf(
   };
   // From both ends: a history is mostly fine or badly broken, and the weak questions are the cheap ones.
   for (let [strong, weak] = [0, asked.length - 1]; strong <= weak;) {
-    judge(asked[strong++]!);
-    if (strong <= weak) judge(asked[weak--]!);
+    check(asked[strong++]!);
+    if (strong <= weak) check(asked[weak--]!);
   }
   return asked.map(({ consistency }) => standing.get(consistency)!);
 }
 
-function isDecided(standing: Standing | undefined): boolean {
+function isDecided(standing: ModelStatus | undefined): boolean {
   return standing !== undefined && standing.answer !== "unknown";
 }
 
@@ -274,7 +272,7 @@ export function weakerThan(consistency: Consistency): readonly Consistency[] {
 
 /** All that imply a consistency. */
 export function strongerThan(consistency: Consistency): readonly Consistency[] {
-  return NODES.map((node) => node.consistency).filter((each) =>
-    weakerThan(each).includes(consistency),
+  return NODES.map((node) => node.consistency).filter((candidate) =>
+    weakerThan(candidate).includes(consistency),
   );
 }

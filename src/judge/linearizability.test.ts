@@ -2,7 +2,7 @@ import { assert, describe, expect, it } from "vitest";
 import { propertyRuns } from "../../build/test-tiers.ts";
 import { between, drawAgain, mix } from "../kernel/chance.ts";
 import type { NodeId, Operation, Outcome } from "../kernel/behavior.ts";
-import type { Finding } from "../kernel/monitor.ts";
+import type { CheckResult } from "../kernel/monitor.ts";
 import { TraceRecord, type TraceEvent } from "../kernel/trace.ts";
 import type { World } from "../kernel/world.ts";
 import { linearizable } from "./linearizability.ts";
@@ -121,14 +121,17 @@ describe("linearizability of a register", () => {
 // ── The monitor ───────────────────────────────────────────────────────────────────────────────────────────────
 
 const monitor = linearizable({
-  promise: ({ knobs }) => (knobs["mode"] === "AP" ? null : "CP"),
+  invariant: ({ parameters }) => (parameters["mode"] === "AP" ? null : "CP"),
   present: () => new Map([["x", ["kept"]]]),
 });
 
 /** Lets the monitor watch calls and returns, in the order of time. */
 class Watched {
-  private readonly world = { settings: { knobs: {}, rules: {} }, nodes: [] } as unknown as World;
-  private memory = monitor.start(this.world);
+  private readonly world = {
+    settings: { parameters: {}, rules: {} },
+    nodes: [],
+  } as unknown as World;
+  private state = monitor.start(this.world);
   private event = 0;
 
   /** Answers the call event's number. */
@@ -165,16 +168,16 @@ class Watched {
   }
 
   switchTo(mode: string): void {
-    Object.assign(this.world, { settings: { knobs: { mode }, rules: {} } });
+    Object.assign(this.world, { settings: { parameters: { mode }, rules: {} } });
   }
 
-  get finding(): Finding {
-    return monitor.judge(this.memory, this.world);
+  get result(): CheckResult {
+    return monitor.check(this.state, this.world);
   }
 
   private see(event: TraceRecord): void {
     const step = { node: null, before: undefined, events: [event as TraceEvent], replay: null };
-    this.memory = monitor.observe(this.memory, step, this.world);
+    this.state = monitor.observe(this.state, step, this.world);
   }
 }
 
@@ -193,17 +196,17 @@ describe("the monitor", () => {
     seen.did("c1", write("1"), 60_000_000);
     seen.did("c1", write("2"), 61_000_000);
     seen.did("c2", read("y"), 61_500_000, undefined);
-    expect(seen.finding.verdict).toBe("holds");
+    expect(seen.result.verdict).toBe("holds");
     seen.did("c2", read(), 62_000_000, "1");
-    expect(seen.finding).toMatchObject({
+    expect(seen.result).toMatchObject({
       verdict: "violated",
       nodes: ["c2", "c1"],
       events: [101, 102, 103, 104, 107, 108],
     });
-    expect(timeless(seen.finding.simple)).toBe(
+    expect(timeless(seen.result.eli5)).toBe(
       "c2 read x = 1 at …, although c1 had been told at … that 2 is written.",
     );
-    expect(timeless(seen.finding.expert)).toBe(
+    expect(timeless(seen.result.expert)).toBe(
       "c2 read x = 1 at … although c1's write of 2 had been acknowledged at …. No order of these 3 operations explains it.",
     );
   });
@@ -214,7 +217,7 @@ describe("the monitor", () => {
     seen.call("c1", write("new"), 1_000_000);
     seen.did("c2", read(), 2_000_000, "new");
     seen.did("c3", read(), 3_000_000, "old");
-    expect(timeless(seen.finding.expert)).toContain(
+    expect(timeless(seen.result.expert)).toContain(
       "c3 read x = old at … although c2 had read new by …: a new–old inversion",
     );
   });
@@ -224,7 +227,7 @@ describe("the monitor", () => {
     const call = seen.call("c1", write("ghost"), 0);
     seen.did("c2", read(), 1_000_000, "ghost");
     seen.return("c1", call, write("ghost"), 0, 2_000_000, "fail");
-    expect(seen.finding.expert).toContain("write x = ghost was reported to have failed");
+    expect(seen.result.expert).toContain("write x = ghost was reported to have failed");
   });
 
   it("judges keys apart", () => {
@@ -233,7 +236,7 @@ describe("the monitor", () => {
     seen.did("c1", write("2", "y"), 1_000_000);
     seen.did("c2", read("x"), 2_000_000, "1");
     seen.did("c2", read("y"), 3_000_000, "2");
-    expect(seen.finding.verdict).toBe("holds");
+    expect(seen.result.verdict).toBe("holds");
   });
 
   it("a history without order has none for good, whatever is promised later", () => {
@@ -241,10 +244,10 @@ describe("the monitor", () => {
     seen.switchTo("AP");
     seen.did("c1", write("1"), 0);
     seen.did("c2", read(), 1_000_000, null);
-    expect(seen.finding).toMatchObject({ verdict: "violated", promised: false });
+    expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: false });
     seen.switchTo("CP");
     seen.did("c2", read(), 2_000_000, "kept");
-    expect(seen.finding).toMatchObject({ verdict: "violated", promised: false });
+    expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: false });
   });
 
   it("a promise does not answer for what the time before has left behind", () => {
@@ -257,10 +260,10 @@ describe("the monitor", () => {
     seen.switchTo("CP");
     seen.did("c2", read(), 3_000_000, "kept");
     seen.did("c2", read(), 4_000_000, "late");
-    expect(seen.finding).toMatchObject({ verdict: "violated", promised: false });
+    expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: false });
     seen.did("c1", write("2"), 5_000_000);
     seen.did("c2", read(), 6_000_000, "1");
-    expect(seen.finding).toMatchObject({ verdict: "violated", promised: true });
+    expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: true });
   });
 
   it("a broken promise stays broken when nothing is promised any more", () => {
@@ -269,7 +272,7 @@ describe("the monitor", () => {
     seen.did("c2", read(), 1_000_000, null);
     seen.switchTo("AP");
     seen.did("c2", read(), 2_000_000, "1");
-    expect(seen.finding).toMatchObject({ verdict: "violated", promised: true });
+    expect(seen.result).toMatchObject({ verdict: "violated", guaranteed: true });
   });
 
   it("says that it does not know when more can have happened than it can follow", () => {
@@ -277,9 +280,9 @@ describe("the monitor", () => {
     // Twelve clients write one value and twelve another: any of them may be what each read found.
     for (let i = 0; i < 24; i++) seen.call(`w${i}`, write(i % 2 === 0 ? "a" : "b"), i);
     for (let i = 0; i < 8; i++) seen.did("r", read(), 1_000_000 * (i + 1), i % 2 === 0 ? "a" : "b");
-    expect(seen.finding.verdict).toBe("unknown");
+    expect(seen.result.verdict).toBe("unknown");
     // What it has lost track of it does not judge either.
     seen.did("r", read(), 20_000_000, "never written");
-    expect(seen.finding.verdict).toBe("unknown");
+    expect(seen.result.verdict).toBe("unknown");
   });
 });

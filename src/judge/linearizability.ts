@@ -8,17 +8,17 @@
  * called while it stands, and what the time before has left behind may still come to light without breaking it.
  */
 import type { NodeId } from "../kernel/behavior.ts";
-import { HOLDS, type Finding, type Monitor } from "../kernel/monitor.ts";
-import { printValue } from "../kernel/operation.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../kernel/monitor.ts";
+import { formatValue } from "../kernel/operation.ts";
 import type { Settings } from "../kernel/settings.ts";
-import { tellTime } from "../kernel/time.ts";
+import { formatSeconds } from "../kernel/time.ts";
 import type { EventId } from "../kernel/trace.ts";
 import type { World } from "../kernel/world.ts";
 import { callIn, returnIn, type Call, type Return } from "./history.ts";
 import {
   begin,
   end,
-  MOST_CONFIGURATIONS,
+  MAX_CONFIGURATIONS,
   smallest,
   startSearch,
   type Interval,
@@ -41,21 +41,21 @@ interface KeyMemory {
 }
 
 /** A part of the run whose operations are judged together. */
-interface Stretch {
+interface HistorySegment {
   /** The last event before it. Operations called by then are not judged. */
   readonly since: EventId;
   readonly keys: ReadonlyMap<string, KeyMemory>;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
-interface Judged {
-  readonly run: Stretch;
+interface Checked {
+  readonly run: HistorySegment;
   /** What is promised now, and the time since then: the run itself, where nothing else ever was. Null: nothing is. */
-  readonly promise: string | null;
-  readonly promised: Stretch | null;
+  readonly invariant: string | null;
+  readonly guaranteed: HistorySegment | null;
   /** Writes of unknown outcome, of the whole run: they may still take effect under another promise. */
   readonly unknownWrites: Chain<Return> | null;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 export interface LinearizabilityOptions {
@@ -63,79 +63,83 @@ export interface LinearizabilityOptions {
    * What promises linearizability under these settings; null when nothing does. When one mechanism takes another's
    * place, its promise begins anew: it does not answer for what the other has left behind.
    */
-  promise(settings: Settings): string | null;
+  invariant(settings: Settings): string | null;
   /** Every value of each key that is anywhere in the system, on disk or under way; null where a copy has none. */
   present(world: World): ReadonlyMap<string, readonly unknown[]>;
 }
 
 /** The consistency of a register per key. */
-export function linearizable(options: LinearizabilityOptions): Monitor<Judged> {
+export function linearizable(options: LinearizabilityOptions): Monitor<Checked> {
   return {
     id: "linearizable",
     title: "Linearizability",
-    simple: "Every read gets the newest answer, as if there were only one copy.",
+    eli5: "Every read gets the newest answer, as if there were only one copy.",
     source: "Herlihy & Wing 1990",
-    promised: (settings) => options.promise(settings) !== null,
+    guaranteed: (settings) => options.invariant(settings) !== null,
     start(world) {
-      const promise = options.promise(world.settings);
-      const run: Stretch = { since: 0, keys: new Map(), finding: HOLDS };
-      const promised = promise === null ? null : run;
-      return { run, promise, promised, unknownWrites: null, finding: HOLDS };
+      const invariant = options.invariant(world.settings);
+      const run: HistorySegment = { since: 0, keys: new Map(), result: HOLDS };
+      const guaranteed = invariant === null ? null : run;
+      return { run, invariant, guaranteed, unknownWrites: null, result: HOLDS };
     },
-    observe(memory, step, world) {
-      const promise = options.promise(world.settings);
-      let next = memory;
-      if (promise !== memory.promise) {
-        const promised = promise === null ? null : promisedFromNow(memory, options, world);
-        next = { ...memory, promise, promised };
+    observe(state, step, world) {
+      const invariant = options.invariant(world.settings);
+      let next = state;
+      if (invariant !== state.invariant) {
+        const guaranteed = invariant === null ? null : guaranteedFromNow(state, options, world);
+        next = { ...state, invariant, guaranteed };
       }
       for (const event of step.events) {
         const call = callIn(event);
         const op = call === null ? returnIn(event) : null;
         if (call !== null && isRegister(call.f))
-          next = judged(next, (stretch) => observeCall(stretch, call));
+          next = checked(next, (stretch) => observeCall(stretch, call));
         else if (op !== null && isRegister(op.f)) {
-          next = judged(next, (stretch) => observeReturn(stretch, op, world));
+          next = checked(next, (stretch) => observeReturn(stretch, op, world));
           if (op.f === "write" && op.outcome === "unknown")
             next = { ...next, unknownWrites: { last: op, before: next.unknownWrites } };
         }
       }
       return next;
     },
-    judge: (memory) => memory.finding,
+    check: (state) => state.result,
   };
 }
 
 /** Both questions, asked once where they are the same. */
-function judged(memory: Judged, observe: (stretch: Stretch) => Stretch): Judged {
-  const run = observe(memory.run);
-  const promised =
-    memory.promised === memory.run ? run : memory.promised && observe(memory.promised);
-  if (run === memory.run && promised === memory.promised) return memory;
-  const next = { ...memory, run, promised };
+function checked(state: Checked, observe: (stretch: HistorySegment) => HistorySegment): Checked {
+  const run = observe(state.run);
+  const guaranteed =
+    state.guaranteed === state.run ? run : state.guaranteed && observe(state.guaranteed);
+  if (run === state.run && guaranteed === state.guaranteed) return state;
+  const next = { ...state, run, guaranteed };
   // A broken promise stays broken, whatever is promised later.
-  if (memory.finding.promised === true) return next;
-  return { ...next, finding: findingOf(next, memory.run) };
+  if (state.result.guaranteed === true) return next;
+  return { ...next, result: resultOf(next, state.run) };
 }
 
-function findingOf({ run, promised }: Judged, before: Stretch): Finding {
-  if (promised?.finding.verdict === "violated") {
+function resultOf({ run, guaranteed }: Checked, before: HistorySegment): CheckResult {
+  if (guaranteed?.result.verdict === "violated") {
     // The whole run tells the reason best, unless it had been broken before.
-    const reason = before.finding.verdict === "violated" ? promised.finding : run.finding;
-    const told = reason.verdict === "violated" ? reason : promised.finding;
-    return { ...told, promised: true };
+    const reason = before.result.verdict === "violated" ? guaranteed.result : run.result;
+    const told = reason.verdict === "violated" ? reason : guaranteed.result;
+    return { ...told, guaranteed: true };
   }
-  return run.finding.verdict === "violated" ? { ...run.finding, promised: false } : run.finding;
+  return run.result.verdict === "violated" ? { ...run.result, guaranteed: false } : run.result;
 }
 
 /**
  * A promise is given in the middle of the run. What is anywhere in the system may be read, and may take effect later; so
  * may writes that are under way or whose outcome is unknown.
  */
-function promisedFromNow(memory: Judged, options: LinearizabilityOptions, world: World): Stretch {
+function guaranteedFromNow(
+  state: Checked,
+  options: LinearizabilityOptions,
+  world: World,
+): HistorySegment {
   const present = options.present(world);
   const open = world.nodes.flatMap((node) => node.calls.map((call) => call.operation));
-  const writes = [...open, ...links(memory.unknownWrites)].filter(({ f }) => f === "write");
+  const writes = [...open, ...links(state.unknownWrites)].filter(({ f }) => f === "write");
   const keys = new Map<string, KeyMemory>();
   for (const key of new Set([...present.keys(), ...writes.map((write) => write.key ?? "")])) {
     const initial = present.get(key) ?? [null];
@@ -146,7 +150,7 @@ function promisedFromNow(memory: Judged, options: LinearizabilityOptions, world:
     const search = startSearch(initial, lingering);
     keys.set(key, { search, initial, lingering, returned: null });
   }
-  return { since: world.lastEvent, keys, finding: HOLDS };
+  return { since: world.lastEvent, keys, result: HOLDS };
 }
 
 function isRegister(f: string): f is "read" | "write" {
@@ -160,12 +164,12 @@ const UNTOUCHED: KeyMemory = {
   returned: null,
 };
 
-function withKey(stretch: Stretch, key: string, change: KeyMemory): Stretch {
+function withKey(stretch: HistorySegment, key: string, change: KeyMemory): HistorySegment {
   return { ...stretch, keys: new Map(stretch.keys).set(key, change) };
 }
 
-function observeCall(stretch: Stretch, call: Call): Stretch {
-  if (stretch.finding.verdict === "violated") return stretch;
+function observeCall(stretch: HistorySegment, call: Call): HistorySegment {
+  if (stretch.result.verdict === "violated") return stretch;
   const key = stretch.keys.get(call.key) ?? UNTOUCHED;
   const search = begin(key.search, {
     id: call.id,
@@ -175,8 +179,8 @@ function observeCall(stretch: Stretch, call: Call): Stretch {
   return withKey(stretch, call.key, { ...key, search });
 }
 
-function observeReturn(stretch: Stretch, op: Return, world: World): Stretch {
-  if (stretch.finding.verdict === "violated" || op.id <= stretch.since) return stretch;
+function observeReturn(stretch: HistorySegment, op: Return, world: World): HistorySegment {
+  if (stretch.result.verdict === "violated" || op.id <= stretch.since) return stretch;
   const key = stretch.keys.get(op.key) ?? UNTOUCHED;
   const search = end(key.search, op.id, op.outcome, answerOf(op, key));
   const returned = { last: op, before: key.returned };
@@ -185,15 +189,15 @@ function observeReturn(stretch: Stretch, op: Return, world: World): Stretch {
     if (key.search.exhausted) return next;
     return {
       ...next,
-      finding: {
+      result: {
         verdict: "unknown",
-        simple: `Too much happened at once to ${op.key} to tell whether every answer was right.`,
-        expert: `More than ${MOST_CONFIGURATIONS} configurations explain the history of ${op.key}; the search stopped.`,
+        eli5: `Too much happened at once to ${op.key} to tell whether every answer was right.`,
+        expert: `More than ${MAX_CONFIGURATIONS} configurations explain the history of ${op.key}; the search stopped.`,
       },
     };
   }
   if (search.configurations.length > 0) return next;
-  return { ...next, finding: accuse(op, key, returned, world, stretch.since) };
+  return { ...next, result: accuse(op, key, returned, world, stretch.since) };
 }
 
 /** What was read. Versions side by side are no value of a register, unless the time before the promise has left them behind. */
@@ -209,18 +213,18 @@ function accuse(
   returned: Chain<Return>,
   world: World,
   since: EventId,
-): Finding {
+): CheckResult {
   const all = [...links(returned)].reverse();
   const intervals = all
-    .filter((each) => each.outcome === "ok" || (each.f === "write" && each.outcome === "unknown"))
-    .map((each): Interval => ({
-      id: each.id,
-      f: each.f as "read" | "write",
-      value: each.answer,
+    .filter((item) => item.outcome === "ok" || (item.f === "write" && item.outcome === "unknown"))
+    .map((item): Interval => ({
+      id: item.id,
+      f: item.f as "read" | "write",
+      value: item.answer,
       // By trace events, which also tell the order of what falls on one instant.
-      began: each.id,
-      ended: each.event,
-      outcome: each.outcome,
+      began: item.id,
+      ended: item.event,
+      outcome: item.outcome,
     }));
   // Writes that have not returned yet may be what a read returned.
   for (const node of world.nodes) {
@@ -237,16 +241,16 @@ function accuse(
     }
   }
   const core = smallest(intervals, key.initial, key.lingering);
-  const ids = new Set(core.map((each) => each.id));
-  const culprits = all.filter((each) => ids.has(each.id));
+  const ids = new Set(core.map((interval) => interval.id));
+  const evidence = all.filter((item) => ids.has(item.id));
   // Two values alone contradict each other: then the accused read's is the older one.
   const isOlder = key.lingering.length === 0 && new Set(core.map(({ value }) => value)).size <= 2;
   return {
     verdict: "violated",
-    ...sentence(op, culprits, isOlder),
-    nodes: [...new Set<NodeId>([op.client, ...culprits.map((each) => each.client)])],
+    ...sentence(op, evidence, isOlder),
+    nodes: [...new Set<NodeId>([op.client, ...evidence.map((item) => item.client)])],
     events: [
-      ...new Set<EventId>([...culprits.flatMap((each) => [each.id, each.event]), op.id, op.event]),
+      ...new Set<EventId>([...evidence.flatMap((item) => [item.id, item.event]), op.id, op.event]),
     ].sort((a, b) => a - b),
   };
 }
@@ -258,50 +262,50 @@ function accuse(
  */
 function sentence(
   op: Return,
-  culprits: readonly Return[],
+  evidence: readonly Return[],
   isOlder: boolean,
-): { simple: string; expert: string } {
-  const at = tellTime;
+): { eli5: string; expert: string } {
+  const at = formatSeconds;
   if (op.f === "write") {
-    const value = printValue(op.value);
+    const value = formatValue(op.value);
     return {
-      simple: `${op.client} was told that ${value} was never written to ${op.key}, and yet somebody read it.`,
+      eli5: `${op.client} was told that ${value} was never written to ${op.key}, and yet somebody read it.`,
       expert: `${op.client}'s write ${op.key} = ${value} was reported to have failed at ${at(op.ended)}, but its value had been read.`,
     };
   }
-  const read = `${op.client} read ${op.key} = ${tellAnswer(op)} at ${at(op.ended)}`;
+  const read = `${op.client} read ${op.key} = ${describeAnswer(op)} at ${at(op.ended)}`;
   if (siblingsIn(op) !== null)
     return {
-      simple: `${read}: several answers at once, and a single copy has one.`,
+      eli5: `${read}: several answers at once, and a single copy has one.`,
       expert: `${read}: siblings. A register has one value, so no order of operations explains a read of several.`,
     };
   const proof = plural(
-    culprits.length,
+    evidence.length,
     "No order of this operation explains it.",
     "No order of these {n} operations explains it.",
   );
   // The last one whose value the accused read should have seen, or something newer still.
-  const before = culprits
-    .filter((each) => each.outcome === "ok" && each.event < op.id && each.answer !== op.answer)
-    .reduce<Return | null>((last, each) => (last && last.event > each.event ? last : each), null);
+  const before = evidence
+    .filter((item) => item.outcome === "ok" && item.event < op.id && item.answer !== op.answer)
+    .reduce<Return | null>((last, item) => (last && last.event > item.event ? last : item), null);
   if (before === null)
     return {
-      simple: `${read}, and that fits no order of what the others were told.`,
+      eli5: `${read}, and that fits no order of what the others were told.`,
       expert: `${read}, and that fits no order of what the others were told. ${proof}`,
     };
-  const value = tellAnswer(before);
+  const value = describeAnswer(before);
   if (before.f === "write")
     return {
-      simple: `${read}, although ${before.client} had been told at ${at(before.ended)} that ${value} is written.`,
+      eli5: `${read}, although ${before.client} had been told at ${at(before.ended)} that ${value} is written.`,
       expert: `${read} although ${before.client}'s write of ${value} had been acknowledged at ${at(before.ended)}. ${proof}`,
     };
   if (!isOlder)
     return {
-      simple: `${read}, although ${before.client} had already read ${value} at ${at(before.ended)}.`,
+      eli5: `${read}, although ${before.client} had already read ${value} at ${at(before.ended)}.`,
       expert: `${read} although ${before.client} had read ${value} by ${at(before.ended)}. ${proof}`,
     };
   return {
-    simple: `${read}, although ${before.client} had already read the newer ${value} at ${at(before.ended)}.`,
+    eli5: `${read}, although ${before.client} had already read the newer ${value} at ${at(before.ended)}.`,
     expert: `${read} although ${before.client} had read ${value} by ${at(before.ended)}: a new–old inversion. ${proof}`,
   };
 }
@@ -311,8 +315,8 @@ function siblingsIn({ f, about }: Return): readonly unknown[] | null {
   return f === "read" ? ((about["siblings"] as readonly unknown[] | undefined) ?? null) : null;
 }
 
-function tellAnswer(op: Return): string {
-  return (siblingsIn(op) ?? [op.answer]).map(printValue).join(" | ");
+function describeAnswer(op: Return): string {
+  return (siblingsIn(op) ?? [op.answer]).map(formatValue).join(" | ");
 }
 
 function* links<T>(chain: Chain<T> | null): Generator<T> {

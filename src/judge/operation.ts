@@ -6,7 +6,7 @@ import type { Outcome } from "../kernel/behavior.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** One client operation. */
-export interface Operation {
+export interface HistoryOperation {
   /** Its place in the history's list, from 0, in the order of calls. */
   readonly id: number;
   /** Who asked; a process has at most one operation open. */
@@ -46,20 +46,22 @@ export interface Fault {
 
 /** A whole history. */
 export interface History {
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** What made the object what it was before anybody asked, one after another. Left out: it began empty. */
-  readonly initially?: readonly Operation[];
+  readonly initially?: readonly HistoryOperation[];
   /** The kind of object that its author had in mind, when that can be told. */
   readonly model?: string;
   readonly faults?: readonly Fault[];
 }
 
 /** One operation of a transaction, as Elle writes it: `["append", "x", 1]`, `["r", "x", [1]]`, `["w", "x", 1]`. */
-export type Action = readonly [f: "append" | "r" | "w", key: string, value: unknown];
+export type MicroOperation = readonly [f: "append" | "r" | "w", key: string, value: unknown];
 
 /** What a transaction did, with the answers of its reads where it has any. */
-export function actionsOf(op: Operation): readonly Action[] {
-  return ((op.outcome === "ok" ? op.output : undefined) ?? op.input ?? []) as readonly Action[];
+export function actionsOf(op: HistoryOperation): readonly MicroOperation[] {
+  return ((op.outcome === "ok" ? op.output : undefined) ??
+    op.input ??
+    []) as readonly MicroOperation[];
 }
 
 /** Functions that take no argument: a value beside them is their answer. */

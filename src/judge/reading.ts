@@ -1,5 +1,5 @@
 /** What a file does not say about itself, and its reader can choose. */
-export interface Reading {
+export interface ParseOptions {
   /** The id of a model. Left out: guessed from the operations. */
   readonly model?: string;
   /** What every key held at first, or a map of keys to that, in EDN or JSON. Left out or empty: nothing. */

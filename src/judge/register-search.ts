@@ -16,7 +16,7 @@ import {
 } from "./register.ts";
 
 /** More configurations than this and the answer is unknown. */
-export const MOST_CONFIGURATIONS = 2_000;
+export const MAX_CONFIGURATIONS = 2_000;
 /** One key's search. Immutable. */
 export interface Search {
   readonly pending: ReadonlyMap<number, Pending>;
@@ -74,7 +74,7 @@ export function end(
 function tidy(search: Search): Search {
   const isUnknown = (id: number) => search.unknown.has(id);
   let configurations: readonly Configuration[] = search.configurations;
-  if (configurations.length > MOST_CONFIGURATIONS)
+  if (configurations.length > MAX_CONFIGURATIONS)
     return { ...search, configurations: [], exhausted: true };
   if (configurations.length > 1) {
     const kept: Configuration[] = [];
@@ -159,6 +159,6 @@ export function smallest(
       without((op) => group.has(op.value));
     }
   }
-  for (const op of history) if (op.f === "read") without((each) => each === op);
+  for (const op of history) if (op.f === "read") without((interval) => interval === op);
   return kept;
 }

@@ -104,8 +104,8 @@ export function withdraw(at: Configuration, id: number): Configuration[] {
 export function forget(at: Configuration, id: number): Configuration {
   return {
     value: at.value,
-    done: at.done.filter((each) => each !== id),
-    fresh: at.fresh.filter((each) => each !== id),
+    done: at.done.filter((value) => value !== id),
+    fresh: at.fresh.filter((value) => value !== id),
     reads: at.reads.filter((read) => read.id !== id),
   };
 }
@@ -125,7 +125,7 @@ export function dominates(
     b.done.every((id) => a.done.includes(id) || unknown(id)) &&
     a.fresh.every((id) => b.fresh.includes(id) || b.done.includes(id)) &&
     b.reads.every((read) => {
-      const own = a.reads.find((each) => each.id === read.id);
+      const own = a.reads.find((candidate) => candidate.id === read.id);
       return own !== undefined && read.seen.every((value) => own.seen.includes(value));
     })
   );

@@ -5,10 +5,10 @@ import type { ClientOperation } from "./formats/client-operations.ts";
 
 /** What a run's clients have asked up to now, in the terms of the judges' models, after what their object was at first. */
 export function historyIn(run: Run): ClientOperation[] {
-  const { initially = [], asModelled } = run.scenario.object ?? {};
-  const before = initially.map((each): ClientOperation => ({
+  const { initially = [], asModeled } = run.scenario.object ?? {};
+  const before = initially.map((item): ClientOperation => ({
     client: null,
-    ...each,
+    ...item,
     called: 0,
     returned: 0,
     outcome: "ok",
@@ -16,8 +16,8 @@ export function historyIn(run: Run): ClientOperation[] {
   const asked = operationsIn(run.history());
   return [
     ...before,
-    ...(asModelled
-      ? asked.map((op) => ({ ...op, operation: asModelled(op.operation, op.client!) }))
+    ...(asModeled
+      ? asked.map((op) => ({ ...op, operation: asModeled(op.operation, op.client!) }))
       : asked),
   ];
 }
@@ -26,7 +26,7 @@ export function historyIn(run: Run): ClientOperation[] {
 export function operationsIn(events: Iterable<TraceEvent>): ClientOperation[] {
   const found = new Map<number, ClientOperation>();
   for (const event of events) {
-    if (event.kind === "call" && event.node !== null) {
+    if (event.type === "call" && event.node !== null) {
       found.set(event.id, {
         client: event.node,
         operation: event.data.operation,
@@ -35,7 +35,7 @@ export function operationsIn(events: Iterable<TraceEvent>): ClientOperation[] {
         outcome: null,
         events: [event.id, null],
       });
-    } else if (event.kind === "return") {
+    } else if (event.type === "return") {
       const { call, outcome } = event.data;
       const value = valueIn(event.data);
       const open = found.get(call);

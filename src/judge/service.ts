@@ -3,7 +3,7 @@
  * setting under which it was measured (the "else" of PACELC, Abadi 2012: what consistency costs when nothing is broken).
  */
 import type { NodeId } from "../kernel/behavior.ts";
-import type { Meter, Reading } from "../kernel/monitor.ts";
+import type { Metric, MetricValue } from "../kernel/monitor.ts";
 import type { Network } from "../kernel/network.ts";
 import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
@@ -13,7 +13,7 @@ import { returnIn, type Return } from "./history.ts";
 
 /** Operations older than this do not count, and of each client no more than so many. */
 const WINDOW: Micros = 6 * SECOND;
-const MOST = 8;
+const MAX_COUNT = 8;
 
 interface Outcome {
   readonly at: Micros;
@@ -30,29 +30,32 @@ interface Service {
 type Positions = Readonly<Record<NodeId, { readonly x: number }>>;
 
 /** The share of operations that were answered, on each side of what is cut; one reading while nothing is. */
-export function availability(clientKind: string, layout: Positions): Meter<Service> {
+export function availability(clientKind: string, layout: Positions): Metric<Service> {
   return {
     id: "availability",
     start: (world) => ({ outcomes: new Map(), sides: sidesOf(world.network, world) }),
-    observe(memory, step, world) {
+    observe(state, step, world) {
       const sides = sidesOf(world.network, world);
-      let next = sides === memory.sides ? memory : { ...memory, sides };
+      let next = sides === state.sides ? state : { ...state, sides };
       for (const event of step.events) {
-        if (event.kind !== "return" || event.node === null) continue;
+        if (event.type !== "return" || event.node === null) continue;
         const before = next.outcomes.get(event.node) ?? [];
         const outcome = { at: event.time, ok: event.data.outcome === "ok" };
-        const outcomes = new Map(next.outcomes).set(event.node, [...before, outcome].slice(-MOST));
+        const outcomes = new Map(next.outcomes).set(
+          event.node,
+          [...before, outcome].slice(-MAX_COUNT),
+        );
         next = { ...next, outcomes };
       }
       return next;
     },
-    read(memory, world) {
-      const sides = memory.sides
+    read(state, world) {
+      const sides = state.sides
         .filter((side) => side.some((id) => world.node(id).spec.kind === clientKind))
         .toSorted((a, b) => middle(a, layout) - middle(b, layout));
-      return sides.map((side, i): Reading => {
+      return sides.map((side, i): MetricValue => {
         const recent = side
-          .flatMap((id) => memory.outcomes.get(id) ?? [])
+          .flatMap((id) => state.outcomes.get(id) ?? [])
           .filter((outcome) => world.time - outcome.at <= WINDOW);
         const share = recent.filter((outcome) => outcome.ok).length / recent.length;
         const value = recent.length === 0 ? null : Math.round(100 * share);
@@ -129,21 +132,21 @@ export interface LatencySeries {
 }
 
 /** Medians of the latest answered operations, one reading for each series; a series that has none says so. */
-export function latencies(id: string, series: readonly LatencySeries[]): Meter<Latencies> {
+export function latencies(id: string, series: readonly LatencySeries[]): Metric<Latencies> {
   return {
     id,
     start: () => ({ series: new Map() }),
-    observe(memory, step) {
-      let next = memory;
+    observe(state, step) {
+      let next = state;
       for (const event of step.events) {
-        if (event.kind !== "return" || event.data.outcome !== "ok") continue;
+        if (event.type !== "return" || event.data.outcome !== "ok") continue;
         const op = returnIn(event)!;
-        for (const each of series) {
-          if (!each.counts(op)) continue;
-          const before = next.series.get(each.id) ?? [];
+        for (const other of series) {
+          if (!other.counts(op)) continue;
+          const before = next.series.get(other.id) ?? [];
           next = {
             series: new Map(next.series).set(
-              each.id,
+              other.id,
               [...before, op.ended - op.began].slice(-SAMPLE),
             ),
           };
@@ -151,11 +154,11 @@ export function latencies(id: string, series: readonly LatencySeries[]): Meter<L
       }
       return next;
     },
-    read: (memory) =>
-      series.map((each) => ({
-        id: `${id}-${each.id}`,
-        label: each.label,
-        value: median(memory.series.get(each.id) ?? []),
+    read: (state) =>
+      series.map((other) => ({
+        id: `${id}-${other.id}`,
+        label: other.label,
+        value: median(state.series.get(other.id) ?? []),
         unit: "ms",
         tone: "plain",
       })),

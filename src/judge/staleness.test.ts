@@ -24,7 +24,7 @@ function watch(...rows: readonly Row[]): Staleness {
       ...(row[3] === null ? [] : [{ time: row[3], row, i, returns: true }]),
     ])
     .sort((a, b) => a.time - b.time);
-  let memory = staleReads.start(world);
+  let state = staleReads.start(world);
   moments.forEach(({ time, row, i, returns }, n) => {
     const [client, operation, began, , value, counter, siblings] = row;
     const about = {
@@ -32,17 +32,17 @@ function watch(...rows: readonly Row[]): Staleness {
       ...(siblings ? { siblings } : {}),
     };
     const data = returns
-      ? { op: i, operation, outcome: "ok", value, about, call: i, began }
+      ? { op: i, operation, outcome: "ok", value, data: about, call: i, began }
       : { op: i, operation };
     const kind = returns ? "return" : "call";
     const event = new TraceRecord(n + 1, time, kind, client, null, 0, 0, data) as TraceEvent;
-    memory = staleReads.observe(
-      memory,
+    state = staleReads.observe(
+      state,
       { node: null, before: undefined, events: [event], replay: null },
       world,
     );
   });
-  return memory;
+  return state;
 }
 
 const write = (value: unknown): Operation => ({ f: "write", key: "x", value });
@@ -76,7 +76,7 @@ test("what another read has returned counts as acknowledged", () => {
   );
   expect(seen.count).toBe(1);
   // Nobody says that it was acknowledged: its write has never returned.
-  expect(staleReads.remark!(seen, watch())?.expert).toBe(
+  expect(staleReads.annotate!(seen, watch())?.expert).toBe(
     "c3 read x = 1: stale, since c2 had read 2 before this read began.",
   );
 });

@@ -6,8 +6,8 @@
  * clients' answers together.
  */
 import type { NodeId } from "../kernel/behavior.ts";
-import type { Meter } from "../kernel/monitor.ts";
-import { printValue } from "../kernel/operation.ts";
+import type { Metric } from "../kernel/monitor.ts";
+import { formatValue } from "../kernel/operation.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { EventId } from "../kernel/trace.ts";
 import { callIn, returnIn, type Call, type Return } from "./history.ts";
@@ -64,26 +64,26 @@ export interface Staleness {
 const REMEMBERED = 40;
 
 /** Counts stale reads; its memory keeps the last ones with their evidence. */
-export const staleReads: Meter<Staleness> = {
+export const staleReads: Metric<Staleness> = {
   id: "stale",
   start: () => ({ keys: new Map(), count: 0, latest: [] }),
-  observe(memory, step) {
-    let next = memory;
+  observe(state, step) {
+    let next = state;
     for (const event of step.events) {
-      if (event.kind === "call") next = noteCall(next, callIn(event)!);
-      else if (event.kind === "return") next = noteReturn(next, returnIn(event)!);
+      if (event.type === "call") next = noteCall(next, callIn(event)!);
+      else if (event.type === "return") next = noteReturn(next, returnIn(event)!);
     }
     return next;
   },
-  remark(memory, before) {
-    const stale = memory.count > before.count ? memory.latest.at(-1) : undefined;
+  annotate(state, before) {
+    const stale = state.count > before.count ? state.latest.at(-1) : undefined;
     if (!stale) return null;
     const { client, key, values, newer, known, event } = stale;
-    const [got, missed] = [values.map(printValue).join(" | "), printValue(newer)];
+    const [got, missed] = [values.map(formatValue).join(" | "), formatValue(newer)];
     return {
       node: client,
       word: "stale",
-      simple: `${client} got an old answer: ${key} = ${got}, although ${known.by} had been told ${missed} already.`,
+      eli5: `${client} got an old answer: ${key} = ${got}, although ${known.by} had been told ${missed} already.`,
       expert:
         known.from === "write"
           ? `${client} read ${key} = ${got}: stale, since ${missed} had been acknowledged to ${known.by} before the read began.`
@@ -91,36 +91,36 @@ export const staleReads: Meter<Staleness> = {
       cause: event,
     };
   },
-  read: (memory) => [
+  read: (state) => [
     {
       id: "stale",
       label: "stale reads",
-      value: memory.count,
+      value: state.count,
       unit: "",
-      tone: memory.count > 0 ? "bad" : "good",
-      ...(memory.latest.length > 0 ? { nodes: [memory.latest.at(-1)!.client] } : {}),
+      tone: state.count > 0 ? "bad" : "good",
+      ...(state.latest.length > 0 ? { nodes: [state.latest.at(-1)!.client] } : {}),
     },
   ],
 };
 
-function keyOf(memory: Staleness, key: string): KeyHistory {
-  return memory.keys.get(key) ?? { told: [], written: [] };
+function keyOf(state: Staleness, key: string): KeyHistory {
+  return state.keys.get(key) ?? { told: [], written: [] };
 }
 
-function withKey(memory: Staleness, key: string, change: KeyHistory): Staleness {
-  return { ...memory, keys: new Map(memory.keys).set(key, change) };
+function withKey(state: Staleness, key: string, change: KeyHistory): Staleness {
+  return { ...state, keys: new Map(state.keys).set(key, change) };
 }
 
-function noteCall(memory: Staleness, call: Call): Staleness {
-  if (call.f !== "write") return memory;
-  const history = keyOf(memory, call.key);
+function noteCall(state: Staleness, call: Call): Staleness {
+  if (call.f !== "write") return state;
+  const history = keyOf(state, call.key);
   const written = [...history.written, { value: call.value, began: call.began, ended: null }];
-  return withKey(memory, call.key, { ...history, written: written.slice(-REMEMBERED) });
+  return withKey(state, call.key, { ...history, written: written.slice(-REMEMBERED) });
 }
 
-function noteReturn(memory: Staleness, op: Return): Staleness {
-  if (op.outcome !== "ok") return memory;
-  const history = keyOf(memory, op.key);
+function noteReturn(state: Staleness, op: Return): Staleness {
+  if (op.outcome !== "ok") return state;
+  const history = keyOf(state, op.key);
   const siblings = op.about["siblings"] as readonly unknown[] | undefined;
   const values = op.f === "read" && siblings ? siblings : [op.answer];
   // The tag is that of the first sibling, which is the value.
@@ -140,13 +140,13 @@ function noteReturn(memory: Staleness, op: Return): Staleness {
             : write,
         )
       : history.written;
-  const next = withKey(memory, op.key, {
+  const next = withKey(state, op.key, {
     told: [...history.told, ...told].slice(-REMEMBERED),
     written,
   });
   if (op.f !== "read") return next;
   const newer = history.told.findLast(
-    (each) => each.at < op.began && told.every((one) => isNewer(each, one, history)),
+    (candidate) => candidate.at < op.began && told.every((one) => isNewer(candidate, one, history)),
   );
   if (newer === undefined) return next;
   const stale: Stale = {

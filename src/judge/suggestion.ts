@@ -1,16 +1,21 @@
 /** A "no" may come from how the file was read. This finds the reading that takes the complaint away. */
-import { judge } from "./check.ts";
+import { check } from "./check.ts";
 import { withInitial } from "./formats/initial.ts";
 import { overdraftBank } from "./models/bank.ts";
 import type { AnyModel } from "./models/model.ts";
 import { unorderedQueue } from "./models/unordered-queue.ts";
-import { actionsOf, type Action, type History, type Operation } from "./operation.ts";
-import type { Reading } from "./reading.ts";
+import {
+  actionsOf,
+  type MicroOperation,
+  type History,
+  type HistoryOperation,
+} from "./operation.ts";
+import type { ParseOptions } from "./reading.ts";
 import { equal, isMap, textOf } from "./value.ts";
 import type { Budget, Verdict } from "./verdict.ts";
 
 export interface Suggestion {
-  readonly reading: Reading;
+  readonly reading: ParseOptions;
   /** Why, and what the answer would be. The history has been judged that way. */
   readonly sentence: string;
 }
@@ -25,13 +30,13 @@ const THEN = {
 export function suggestionFor(
   history: History,
   model: AnyModel,
-  { answer, consistency, anomaly, culprits = [] }: Verdict,
+  { answer, consistency, anomaly, evidence = [] }: Verdict,
   budget: Budget,
 ): Suggestion | null {
   if (answer !== "no") return null;
   if (
     model.id === "queue" &&
-    judge(history, { model: unorderedQueue, consistency, budget }).answer === "yes"
+    check(history, { model: unorderedQueue, consistency, budget }).answer === "yes"
   )
     return {
       reading: { model: unorderedQueue.id },
@@ -40,7 +45,7 @@ export function suggestionFor(
   if (anomaly === "negative balance")
     return {
       reading: { model: overdraftBank.id },
-      sentence: `If the test allows negative balances, ${THEN[judge(history, { model: overdraftBank, consistency, budget }).answer]}.`,
+      sentence: `If the test allows negative balances, ${THEN[check(history, { model: overdraftBank, consistency, budget }).answer]}.`,
     };
   if (history.initially || !WITH_VALUES.includes(model.id)) return null;
   const first = firstValues(history);
@@ -48,12 +53,12 @@ export function suggestionFor(
     accessesOf(history.operations[id]!).some(
       ([f, key, value]) => f === "r" && value !== null && equal(first.get(key), value),
     );
-  if (!culprits.some(isFirstRead)) return null;
+  if (!evidence.some(isFirstRead)) return null;
   const [one, ...others] = first.values();
-  const isShared = first.has("") || (!isMap(one) && others.every((each) => equal(each, one)));
+  const isShared = first.has("") || (!isMap(one) && others.every((other) => equal(other, one)));
   const initial = JSON.stringify(isShared ? one : Object.fromEntries(first));
-  const again = judge(withInitial(history, model, initial), { model, consistency, budget });
-  if (again.culprits?.some((id) => culprits.includes(id)) === true) return null;
+  const again = check(withInitial(history, model, initial), { model, consistency, budget });
+  if (again.evidence?.some((id) => evidence.includes(id)) === true) return null;
   return {
     reading: { initial },
     sentence: `A value was read before any client wrote it. If that was the initial value, ${THEN[again.answer]}.`,
@@ -83,7 +88,7 @@ function firstValues({ operations }: History): ReadonlyMap<string, unknown> {
   return first;
 }
 
-function accessesOf(op: Operation): readonly Action[] {
+function accessesOf(op: HistoryOperation): readonly MicroOperation[] {
   const { f, input, output = null } = op;
   const key = op.key ?? "";
   if (f === "txn") return actionsOf(op);

@@ -1,31 +1,35 @@
 /** Operations and verdicts in sentences, at both levels. */
-import { tellTime } from "../kernel/time.ts";
-import { actionsOf, type History, type Operation } from "./operation.ts";
+import { formatSeconds } from "../kernel/time.ts";
+import { actionsOf, type History, type HistoryOperation } from "./operation.ts";
 import { equal, isMap } from "./value.ts";
 
-interface Sentences {
-  readonly simple: string;
+interface Explanation {
+  readonly eli5: string;
   readonly expert: string;
 }
 
 /** @param ofMemory whether memory ran out before states or time did. @param keys those that are undecided. */
-export function outOfBudget(ofMemory: boolean, keys: readonly string[] = []): Sentences {
+export function outOfBudget(ofMemory: boolean, keys: readonly string[] = []): Explanation {
   const more = keys.length > 5 ? ` and ${keys.length - 5} more` : "";
   const which =
     keys.length === 0
       ? ""
       : ` Undecided keys: ${keys.slice(0, 5).join(", ")}${more}. No other key has a violation.`;
   return {
-    simple: `There are too many possible orders; the search ended before it knew.${which}`,
+    eli5: `There are too many possible orders; the search ended before it knew.${which}`,
     expert: `${ofMemory ? "The memory limit was reached" : "The budget was spent"} before an order was found or all orders were ruled out.${which}`,
   };
 }
 
 /** What a register could hold while an operation ran, beside what that found. */
-export function tellPossible(op: Operation, possible: readonly unknown[], seen: unknown): string {
-  const values = possible.map(tellValue);
+export function describePossible(
+  op: HistoryOperation,
+  possible: readonly unknown[],
+  seen: unknown,
+): string {
+  const values = possible.map(formatValue);
   const list = [values.slice(0, -1).join(", "), values.at(-1)].filter(Boolean).join(" or ");
-  return `During this ${op.f} the register could hold only ${list}, not ${tellValue(seen)}.`;
+  return `During this ${op.f} the register could hold only ${list}, not ${formatValue(seen)}.`;
 }
 
 /** What each `f` does, as a clause: who, and a value where there is one; and as a noun. */
@@ -62,7 +66,7 @@ export function nameOf(process: string): string {
 }
 
 /** A value as sentences show it. */
-export function tellValue(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return "nil";
   // Balances are compared account by account, so none is cut out.
   if (
@@ -79,34 +83,36 @@ export function tellValue(value: unknown): string {
 }
 
 /** A whole clause: `c2 read 1`, `process 3 set 1 to 4`. */
-export function tellOperation(op: Operation, withKey = false): string {
+export function describeHistoryOperation(op: HistoryOperation, withKey = false): string {
   const who = nameOf(op.process);
   const where = withKey && op.key !== null ? ` (${op.key})` : "";
   if (op.label !== undefined) return `${who} ran ${op.label}`;
   if (op.f === "txn")
     return `${who} ran ${actionsOf(op)
-      .map(([f, key, value]) => `${f} ${key} ${tellValue(value)}`)
+      .map(([f, key, value]) => `${f} ${key} ${formatValue(value)}`)
       .join(", ")}`;
   if (op.f === "cas" && Array.isArray(op.input)) {
     const [expected, next] = op.input as readonly unknown[];
     const refused = op.outcome === "fail" || op.output === false;
     return refused
-      ? `${who} could not set ${tellValue(expected)} to ${tellValue(next)}${where}`
-      : `${who} set ${tellValue(expected)} to ${tellValue(next)}${where}`;
+      ? `${who} could not set ${formatValue(expected)} to ${formatValue(next)}${where}`
+      : `${who} set ${formatValue(expected)} to ${formatValue(next)}${where}`;
   }
   const value = op.outcome === "ok" && op.output !== undefined ? op.output : op.input;
   const silent = (value ?? null) === null && !(answers(op) && MAY_ANSWER_NIL.has(op.f));
   const known = WORDS[op.f];
   const clause = known ? known[0] : `{0} ${op.f} {1}`;
   // Functions: a value may have a dollar sign, which means something to "replace".
-  const told = silent ? clause.replace(" {1}", "") : clause.replace("{1}", () => tellValue(value));
+  const told = silent
+    ? clause.replace(" {1}", "")
+    : clause.replace("{1}", () => formatValue(value));
   return `${told.replace("{0}", () => who)}${where}`;
 }
 
 /** The same with its key, and how it ended where that was not ok. */
-export function tellWithOutcome(op: Operation): string {
+export function describeWithOutcome(op: HistoryOperation): string {
   return (
-    tellOperation(op, true) +
+    describeHistoryOperation(op, true) +
     { ok: "", fail: op.f === "cas" ? "" : ", which failed", unknown: ", with unknown outcome" }[
       op.outcome
     ]
@@ -114,36 +120,36 @@ export function tellWithOutcome(op: Operation): string {
 }
 
 /** What happened, as something that somebody did: `c1's write of 2`. */
-function possessivePhrase(op: Operation): string {
+function possessivePhrase(op: HistoryOperation): string {
   return `${nameOf(op.process)}'s ${nounPhrase(op)}`;
 }
 
 /** `write of 2`. */
-function nounPhrase(op: Operation): string {
+function nounPhrase(op: HistoryOperation): string {
   if (op.label !== undefined) return op.label;
   if (op.f === "cas" && Array.isArray(op.input))
-    return `cas from ${op.input.map(tellValue).join(" to ")}`;
+    return `cas from ${op.input.map(formatValue).join(" to ")}`;
   const noun = WORDS[op.f]?.[1] ?? op.f;
   const value = answers(op) ? op.output : op.input;
-  return value === null || value === undefined ? noun : `${noun} of ${tellValue(value)}`;
+  return value === null || value === undefined ? noun : `${noun} of ${formatValue(value)}`;
 }
 
-function answers(op: Operation): boolean {
+function answers(op: HistoryOperation): boolean {
   return op.outcome === "ok" && op.output !== undefined;
 }
 
-function at(op: Operation, which: "called" | "returned"): string {
+function at(op: HistoryOperation, which: "called" | "returned"): string {
   const time = op.time?.[which];
-  return time === undefined || time === null ? "" : ` at ${tellTime(time)}`;
+  return time === undefined || time === null ? "" : ` at ${formatSeconds(time)}`;
 }
 
 /** @param sources what the culprits' answers come from; null where that was not found out. */
 function proof(
-  culprits: readonly Operation[],
+  evidence: readonly HistoryOperation[],
   sources: readonly number[] | null,
   kept: "real time" | "programs",
 ): string {
-  const count = culprits.length + (sources?.length ?? 0);
+  const count = evidence.length + (sources?.length ?? 0);
   if (count === 1) return "Nothing that happened explains it.";
   const order = kept === "real time" ? "real time" : "each process's own order";
   const whatever = sources === null ? ", whatever the others did" : "";
@@ -159,34 +165,34 @@ function proof(
  */
 export function accuse(
   history: History,
-  culprits: readonly Operation[],
-  last: Operation | null,
+  evidence: readonly HistoryOperation[],
+  last: HistoryOperation | null,
   sources: readonly number[] | null,
   held: string,
-): Sentences {
-  const accused = last ?? latest(culprits);
-  const said = `${tellOperation(accused, true)}${at(accused, "returned")}`;
-  const end = `${held} ${proof(culprits, sources, "real time")}`.trim();
+): Explanation {
+  const accused = last ?? latest(evidence);
+  const said = `${describeHistoryOperation(accused, true)}${at(accused, "returned")}`;
+  const end = `${held} ${proof(evidence, sources, "real time")}`.trim();
   if (accused.outcome === "fail" && !isRefusedCas(accused))
     return {
-      simple: `${nameOf(accused.process)} was told that its ${nounPhrase(accused)} had failed, and yet it was seen.`,
+      eli5: `${nameOf(accused.process)} was told that its ${nounPhrase(accused)} had failed, and yet it was seen.`,
       expert: `${possessivePhrase(accused)} was reported to have failed${at(accused, "returned")}, but its effect had been seen. ${end}`,
     };
   const out = outOfThinAir(history, accused);
-  if (out !== null) return { simple: `${said}, ${out}.`, expert: `${said}, ${out}. ${end}` };
-  const before = acknowledgedBefore(culprits, accused);
+  if (out !== null) return { eli5: `${said}, ${out}.`, expert: `${said}, ${out}. ${end}` };
+  const before = acknowledgedBefore(evidence, accused);
   if (before === undefined)
     return {
-      simple: `${said}, and that cannot be, whatever happened first.`,
+      eli5: `${said}, and that cannot be, whatever happened first.`,
       expert: `${said}, which cannot be placed. ${end}`,
     };
   if (LOOKS.has(before.f))
     return {
-      simple: `${said}, although ${tellOperation(before)} before.`,
-      expert: `${said} although ${tellOperation(before)}${at(before, "returned") || " before"}. ${end}`,
+      eli5: `${said}, although ${describeHistoryOperation(before)} before.`,
+      expert: `${said} although ${describeHistoryOperation(before)}${at(before, "returned") || " before"}. ${end}`,
     };
   return {
-    simple: `${said}, although ${nameOf(before.process)} had been told${at(before, "returned")} that its ${nounPhrase(before)} was done.`,
+    eli5: `${said}, although ${nameOf(before.process)} had been told${at(before, "returned")} that its ${nounPhrase(before)} was done.`,
     expert: `${said} although ${possessivePhrase(before)} had been acknowledged${at(before, "returned")}. ${end}`,
   };
 }
@@ -194,54 +200,56 @@ export function accuse(
 /** Why a history is not sequentially consistent. */
 export function accuseWithoutTime(
   history: History,
-  culprits: readonly Operation[],
+  evidence: readonly HistoryOperation[],
   sources: readonly number[] | null,
-): Sentences {
-  const accused = latest(culprits);
-  const said = tellOperation(accused, true);
+): Explanation {
+  const accused = latest(evidence);
+  const said = describeHistoryOperation(accused, true);
   const out = outOfThinAir(history, accused);
-  const end = proof(culprits, sources, "programs");
-  if (out !== null) return { simple: `${said}, ${out}.`, expert: `${said}, ${out}. ${end}` };
+  const end = proof(evidence, sources, "programs");
+  if (out !== null) return { eli5: `${said}, ${out}.`, expert: `${said}, ${out}. ${end}` };
   return {
-    simple: `${said}, and no single story fits that and what the others saw.`,
+    eli5: `${said}, and no single story fits that and what the others saw.`,
     expert: `${said}. ${end}`,
   };
 }
 
-function isRefusedCas(op: Operation): boolean {
+function isRefusedCas(op: HistoryOperation): boolean {
   return op.f === "cas" && op.output === false;
 }
 
-function latest(ops: readonly Operation[]): Operation {
+function latest(ops: readonly HistoryOperation[]): HistoryOperation {
   return ops.reduce((a, b) => ((b.returned ?? Infinity) > (a.returned ?? Infinity) ? b : a));
 }
 
 /** Said of a register's read of a value that nobody wrote. */
-function outOfThinAir(history: History, op: Operation): string | null {
+function outOfThinAir(history: History, op: HistoryOperation): string | null {
   if (op.f !== "read" || op.output === null || op.output === undefined) return null;
-  const others = history.operations.filter((each) => each.key === op.key && each !== op);
-  if (!others.some((each) => each.f === "write")) return null;
+  const others = history.operations.filter(
+    (operation) => operation.key === op.key && operation !== op,
+  );
+  if (!others.some((other) => other.f === "write")) return null;
   const began = history.initially?.some(
-    (each) => each.key === op.key && equal(each.input, op.output),
+    (operation) => operation.key === op.key && equal(operation.input, op.output),
   );
   if (began) return null;
-  const wrote = (each: Operation) =>
+  const wrote = (each: HistoryOperation) =>
     (each.f === "write" && equal(each.input, op.output)) ||
     (each.f === "cas" && Array.isArray(each.input) && equal(each.input[1], op.output));
   const writers = others.filter(wrote);
   if (writers.length === 0) return "which nobody wrote";
-  if (writers.every((each) => each.called > (op.returned ?? Infinity)))
+  if (writers.every((writer) => writer.called > (op.returned ?? Infinity)))
     return "before anybody wrote it";
-  if (writers.every((each) => each.outcome === "fail")) return "although that write had failed";
+  if (writers.every((writer) => writer.outcome === "fail")) return "although that write had failed";
   return null;
 }
 
 /** What contradicts the accused: the last change with another value, else the last look, that had ended before it. */
 function acknowledgedBefore(
-  culprits: readonly Operation[],
-  accused: Operation,
-): Operation | undefined {
-  const before = culprits
+  evidence: readonly HistoryOperation[],
+  accused: HistoryOperation,
+): HistoryOperation | undefined {
+  const before = evidence
     .filter(
       (op) =>
         op.outcome === "ok" &&
@@ -254,7 +262,7 @@ function acknowledgedBefore(
 }
 
 /** Whether one operation's value is the very value that the other is about. */
-function saysTheSame(op: Operation, accused: Operation): boolean {
+function saysTheSame(op: HistoryOperation, accused: HistoryOperation): boolean {
   if (!LOOKS.has(accused.f)) return false;
   const value = LOOKS.has(op.f) ? op.output : WRITES.has(op.f) ? op.input : undefined;
   return value !== undefined && equal(value ?? null, accused.output ?? null);

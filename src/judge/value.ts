@@ -20,7 +20,7 @@ export function equal(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (a === null || b === null || typeof a !== "object" || typeof b !== "object") return false;
   if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((each, i) => equal(each, b[i]));
+    return a.length === b.length && a.every((item, i) => equal(item, b[i]));
   return textOf(a) === textOf(b);
 }
 

@@ -35,7 +35,7 @@ export interface Verdict {
    * A long history is proved from its last certain state instead (`linearizable/window.ts`), and what one pass finds by
    * the operations that its sentence names (`one-pass/`).
    */
-  readonly culprits?: readonly number[];
+  readonly evidence?: readonly number[];
   /**
    * No: those of the culprits that are there only because others' answers come from them, such as the enqueue of what was
    * dequeued; when they ended does not matter. Missing where there are too many for anybody to look at.
@@ -53,7 +53,7 @@ export interface Verdict {
   /** The anomaly's name in the literature: `CyclicCO`, `G1c`, `G-single`, `stale read`. */
   readonly anomaly?: string;
   /** One sentence each; empty for yes. */
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   /** How many states were looked at. */
   readonly explored: number;
@@ -85,4 +85,4 @@ export interface Budget {
 export const MEMORY = 256_000_000;
 
 /** Enough for every history that a person looks at. */
-export const AMPLE: Budget = { states: 20_000_000 };
+export const DEFAULT_BUDGET: Budget = { states: 20_000_000 };

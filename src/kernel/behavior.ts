@@ -1,4 +1,4 @@
-import type { Luck } from "./chance.ts";
+import type { RandomValue } from "./chance.ts";
 import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
 import type { Chart } from "./chart.ts";
@@ -15,14 +15,14 @@ export interface Message {
   readonly from?: never;
   readonly now?: never;
   readonly monotonic?: never;
-  readonly luck?: never;
+  readonly random?: never;
 }
 
 /**
  * What a node reacts to, flat, so that a state machine can take it as its event: a message's own fields with
  * `from`, a timer's event, a client's command (`type: "command"`), changed settings (`type: "settings"`).
  */
-export interface Stimulus {
+export interface NodeEvent {
   readonly type: string;
   /** The node's wall clock, in its local µs: for timestamps. Hands may set it. */
   readonly now: Micros;
@@ -32,7 +32,7 @@ export interface Stimulus {
    */
   readonly monotonic: Micros;
   /** This step's chance; further draws by `drawAgain`. */
-  readonly luck: Luck;
+  readonly random: RandomValue;
   /** Who sent it, for messages. */
   readonly from?: NodeId;
 }
@@ -49,10 +49,10 @@ export interface Boot {
   readonly settings: Settings;
   /** The scenario's parameters for this node. */
   readonly config: unknown;
-  /** The wall clock and the monotonic one, as in a {@link Stimulus}. */
+  /** The wall clock and the monotonic one, as in a {@link NodeEvent}. */
   readonly now: Micros;
   readonly monotonic: Micros;
-  readonly luck: Luck;
+  readonly random: RandomValue;
 }
 
 /** Durable state: named values that a crash leaves in place. */
@@ -94,7 +94,7 @@ export interface EffectParams {
   /** It ends. `value` is what it answered; `stale`, `reason` and such go into `about`. */
   return: ReturnParams;
   /** Something worth a sentence; `en/notes.ts` of the protocol has the sentence for `note`. */
-  note: { readonly note: string; readonly about?: Readonly<Record<string, unknown>> };
+  log: { readonly name: string; readonly data?: Readonly<Record<string, unknown>> };
 }
 
 export interface TimerParams {
@@ -109,7 +109,7 @@ export interface ReturnParams {
   readonly op: number;
   readonly outcome: Outcome;
   readonly value?: unknown;
-  readonly about?: Readonly<Record<string, unknown>>;
+  readonly data?: Readonly<Record<string, unknown>>;
 }
 
 /** Something a node wants done, in the order it asked. */
@@ -128,9 +128,9 @@ export interface Step<S> {
  */
 export interface Behavior<S = unknown> {
   boot(input: Boot): Step<S>;
-  react(state: S, stimulus: Stimulus): Step<S>;
+  react(state: S, event: NodeEvent): Step<S>;
   /** The name of the state's mode, such as `follower`; a change of it becomes a trace event. */
-  mode(state: S): string;
+  stateName(state: S): string;
   /** The state as plain data, for fingerprints and inspection. */
   data(state: S): unknown;
   /** Whom a client may be told to ask for this, `client c1 read x via n2`; left out: it always chooses by itself. */

@@ -45,8 +45,8 @@ test("successive moments of a stream know nothing of each other", () => {
 
 test("between covers its ends and nothing beyond", () => {
   fc.assert(
-    fc.property(fc.nat(1_000), fc.nat(1_000), fc.nat(0xffffffff), (low, span, luck) => {
-      const value = between(luck, low, low + span);
+    fc.property(fc.nat(1_000), fc.nat(1_000), fc.nat(0xffffffff), (low, span, random) => {
+      const value = between(random, low, low + span);
       expect(value).toBeGreaterThanOrEqual(low);
       expect(value).toBeLessThanOrEqual(low + span);
     }),

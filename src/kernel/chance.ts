@@ -10,7 +10,7 @@ import type { Micros } from "./time.ts";
 export type Seed = number;
 
 /** 32 evenly spread bits, as an unsigned integer. */
-export type Luck = number;
+export type RandomValue = number;
 
 const GOLDEN = 0x9e3779b9;
 
@@ -35,34 +35,34 @@ export function streamOf(seed: Seed, name: string): number {
 }
 
 /** The stream's draw at a moment, for a purpose (`salt` tells apart draws of the same moment). */
-export function drawAt(stream: number, time: Micros, salt: number): Luck {
+export function drawAt(stream: number, time: Micros, salt: number): RandomValue {
   const high = (time / 0x1_0000_0000) | 0;
   return mix(mix(mix(stream ^ time) ^ salt) + high) >>> 0;
 }
 
 /** The n-th further draw from one draw: lets a pure function that was handed one number use several. */
-export function drawAgain(luck: Luck, n: number): Luck {
-  return mix(mix(luck ^ 0x51ed270b) + Math.imul(n + 1, GOLDEN)) >>> 0;
+export function drawAgain(random: RandomValue, n: number): RandomValue {
+  return mix(mix(random ^ 0x51ed270b) + Math.imul(n + 1, GOLDEN)) >>> 0;
 }
 
 /** A fraction in [0, 1). */
-export function fraction(luck: Luck): number {
-  return luck / 0x1_0000_0000;
+export function fraction(random: RandomValue): number {
+  return random / 0x1_0000_0000;
 }
 
 /** An integer between `low` and `high`, both included. */
-export function between(luck: Luck, low: number, high: number): number {
-  return low + Math.floor(fraction(luck) * (high - low + 1));
+export function between(random: RandomValue, low: number, high: number): number {
+  return low + Math.floor(fraction(random) * (high - low + 1));
 }
 
 /** True with the given probability in [0, 1]. */
-export function happens(luck: Luck, probability: number): boolean {
-  return fraction(luck) < probability;
+export function happens(random: RandomValue, probability: number): boolean {
+  return fraction(random) < probability;
 }
 
 /** One of the items, evenly. Throws on an empty list. */
-export function pick<T>(luck: Luck, items: readonly T[]): T {
-  const item = items[between(luck, 0, items.length - 1)];
+export function pick<T>(random: RandomValue, items: readonly T[]): T {
+  const item = items[between(random, 0, items.length - 1)];
   if (item === undefined) throw new RangeError("pick: nothing to pick from");
   return item;
 }
@@ -71,14 +71,14 @@ export function pick<T>(luck: Luck, items: readonly T[]): T {
  * An exponentially distributed fraction with mean 1, by von Neumann's comparison method (1951): additions and
  * comparisons only, so that every engine agrees to the last bit where `Math.log` need not.
  */
-export function exponential(luck: Luck): number {
+export function exponential(random: RandomValue): number {
   let draws = 0;
   for (let whole = 0; ; whole++) {
-    const first = fraction(drawAgain(luck, draws++));
+    const first = fraction(drawAgain(random, draws++));
     let previous = first;
     let length = 1;
     for (;;) {
-      const next = fraction(drawAgain(luck, draws++));
+      const next = fraction(drawAgain(random, draws++));
       if (next >= previous) break;
       previous = next;
       length++;

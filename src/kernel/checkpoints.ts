@@ -49,23 +49,23 @@ export class Checkpoints {
 
   /** The last one at or before a step. */
   beforeStep(step: number): Checkpoint {
-    return this.list.findLast((each) => each.step <= step) ?? this.list[0]!;
+    return this.list.findLast((checkpoint) => checkpoint.step <= step) ?? this.list[0]!;
   }
 
   /** The last one at or before a time. */
   beforeTime(time: Micros): Checkpoint {
-    return this.list.findLast((each) => each.time <= time) ?? this.list[0]!;
+    return this.list.findLast((checkpoint) => checkpoint.time <= time) ?? this.list[0]!;
   }
 
   /** The last one at which a trace event had not happened yet. */
   beforeEvent(id: EventId): Checkpoint {
-    return this.list.findLast((each) => each.world.lastEvent < id) ?? this.list[0]!;
+    return this.list.findLast((checkpoint) => checkpoint.world.lastEvent < id) ?? this.list[0]!;
   }
 
   /** Those up to a step, for a fork. */
   fork(step: number): Checkpoints {
     return new Checkpoints(
-      this.list.filter((each) => each.step <= step),
+      this.list.filter((checkpoint) => checkpoint.step <= step),
       this.spacing,
       this.most,
     );

@@ -1,12 +1,12 @@
-import { between, exponential, type Luck } from "./chance.ts";
-import { parseDuration, printDuration, type Micros } from "./time.ts";
+import { between, exponential, type RandomValue } from "./chance.ts";
+import { parseDuration, formatDuration, type Micros } from "./time.ts";
 
 /** How long a message travels, in simulated µs. Never below 1 µs, so that an instant always ends. */
 export type Latency =
-  | { readonly kind: "fixed"; readonly value: Micros }
-  | { readonly kind: "uniform"; readonly low: Micros; readonly high: Micros }
+  | { readonly type: "fixed"; readonly value: Micros }
+  | { readonly type: "uniform"; readonly low: Micros; readonly high: Micros }
   /** A floor, plus an exponential tail with the given mean: the shape of a busy network. */
-  | { readonly kind: "exponential"; readonly floor: Micros; readonly mean: Micros };
+  | { readonly type: "exponential"; readonly floor: Micros; readonly mean: Micros };
 
 /** Everything that can be wrong with one direction of one link, short of being cut. Neutral by default. */
 export interface LinkConditions {
@@ -20,27 +20,27 @@ export interface LinkConditions {
 }
 
 export const NEUTRAL: LinkConditions = {
-  latency: { kind: "uniform", low: 40_000, high: 60_000 },
+  latency: { type: "uniform", low: 40_000, high: 60_000 },
   loss: 0,
   duplication: 0,
   order: "any",
 };
 
 /** One travel time. */
-export function sampleLatency(latency: Latency, luck: Luck): Micros {
-  switch (latency.kind) {
+export function sampleLatency(latency: Latency, random: RandomValue): Micros {
+  switch (latency.type) {
     case "fixed":
       return Math.max(1, latency.value);
     case "uniform":
-      return Math.max(1, between(luck, latency.low, latency.high));
+      return Math.max(1, between(random, latency.low, latency.high));
     case "exponential":
-      return Math.max(1, latency.floor + Math.round(latency.mean * exponential(luck)));
+      return Math.max(1, latency.floor + Math.round(latency.mean * exponential(random)));
   }
 }
 
 /** The longest that a message may travel; infinite where nothing bounds it. */
 export function longestOf(latency: Latency): Micros {
-  switch (latency.kind) {
+  switch (latency.type) {
     case "fixed":
       return latency.value;
     case "uniform":
@@ -56,26 +56,26 @@ export function parseLatency(text: string): Latency | null {
   if (range.length === 2) {
     const low = parseDuration(range[0]!);
     const high = parseDuration(range[1]!);
-    return low === null || high === null || high < low ? null : { kind: "uniform", low, high };
+    return low === null || high === null || high < low ? null : { type: "uniform", low, high };
   }
   const tail = text.split("+");
   if (tail.length === 2) {
     const floor = parseDuration(tail[0]!);
     const mean = parseDuration(tail[1]!);
-    return floor === null || mean === null ? null : { kind: "exponential", floor, mean };
+    return floor === null || mean === null ? null : { type: "exponential", floor, mean };
   }
   const value = parseDuration(text);
-  return value === null ? null : { kind: "fixed", value };
+  return value === null ? null : { type: "fixed", value };
 }
 
 /** The text that {@link parseLatency} reads back. */
-export function printLatency(latency: Latency): string {
-  switch (latency.kind) {
+export function formatLatency(latency: Latency): string {
+  switch (latency.type) {
     case "fixed":
-      return printDuration(latency.value);
+      return formatDuration(latency.value);
     case "uniform":
-      return `${printDuration(latency.low)}..${printDuration(latency.high)}`;
+      return `${formatDuration(latency.low)}..${formatDuration(latency.high)}`;
     case "exponential":
-      return `${printDuration(latency.floor)}+${printDuration(latency.mean)}`;
+      return `${formatDuration(latency.floor)}+${formatDuration(latency.mean)}`;
   }
 }

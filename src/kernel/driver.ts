@@ -1,7 +1,10 @@
 import type { Engine } from "./engine.ts";
 
 /** What a run uses to advance its world: the engine, or the scenario's own `player`. */
-export type Driver = Pick<Engine, "world" | "alarm" | "start" | "next" | "idle" | "apply" | "hash">;
+export type Driver = Pick<
+  Engine,
+  "world" | "breakReason" | "start" | "next" | "idle" | "apply" | "hash"
+>;
 
 /** The error message for an intervention in a scenario that has a `player`. */
 export const UNCHANGEABLE =

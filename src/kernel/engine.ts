@@ -1,19 +1,26 @@
 import { aimed, aimedStep } from "./aim.ts";
-import type { Behavior, Boot, Effect, Message, NodeId, Step, Stimulus } from "./behavior.ts";
+import type { Behavior, Boot, Effect, Message, NodeId, Step, NodeEvent } from "./behavior.ts";
 import { drawAt, fingerprint, streamOf, type Seed } from "./chance.ts";
 import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
 import type { Intervention } from "./intervention.ts";
-import { Journal, type Alarm, type Emit, type JournalOptions } from "./journal.ts";
-import { BY_HAND, told, withLie } from "./lies.ts";
+import { Journal, type BreakReason, type Emit, type JournalOptions } from "./journal.ts";
+import { MANUAL, told, withLie } from "./lies.ts";
 import { Network } from "./network.ts";
 import { hashCall, hashResult, runHash } from "./run-hash.ts";
-import { membersOf, type Scenario, type Treachery } from "./scenario.ts";
+import { membersOf, type Scenario, type ByzantineBehavior } from "./scenario.ts";
 import { applySetting, type Settings } from "./settings.ts";
-import { HOLDS, type Finding, type Replay } from "./monitor.ts";
+import { HOLDS, type CheckResult, type Replay } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 import type { EventId } from "./trace.ts";
 import { offTheLink, Traffic } from "./traffic.ts";
-import { freshNode, World, type Entry, type Flight, type NodeState, type Timer } from "./world.ts";
+import {
+  freshNode,
+  World,
+  type Entry,
+  type InFlightMessage,
+  type NodeState,
+  type Timer,
+} from "./world.ts";
 
 const NO_DISK = {};
 
@@ -21,7 +28,7 @@ const NO_DISK = {};
 export interface Reaction {
   readonly behavior: Behavior;
   readonly before: unknown;
-  readonly stimulus: Stimulus;
+  readonly event: NodeEvent;
   readonly step: Step<unknown>;
 }
 
@@ -33,7 +40,7 @@ export interface Reaction {
 export class Engine {
   world: World;
   /** Set by a step that ended a promise or broke a machine; the driver clears it. */
-  alarm: Alarm | null = null;
+  breakReason: BreakReason | null = null;
 
   /** Counts the reactions of nodes. */
   reaction = 0;
@@ -69,7 +76,7 @@ export class Engine {
   start(initially: readonly Intervention[] = []): void {
     this.world.past = { ...this.world.past, initially };
     for (const what of initially) {
-      if (what.do === "crash") this.world.node(what.node).status = "crashed";
+      if (what.type === "crash") this.world.node(what.node).status = "crashed";
       else this.intervene(what, 0);
     }
     this.world.network = this.world.network.asUsual();
@@ -79,8 +86,8 @@ export class Engine {
     // Judges and meters see them as they see what is done later.
     for (const what of initially) {
       const event = this.emit("intervention", null, null, 0, 0, { what, initially: true });
-      if (what.do === "crash") this.emit("crash", what.node, null, 0, event, null);
-      this.conclude(what.do === "crash" ? this.world.node(what.node) : null, undefined);
+      if (what.type === "crash") this.emit("crash", what.node, null, 0, event, null);
+      this.conclude(what.type === "crash" ? this.world.node(what.node) : null, undefined);
     }
   }
 
@@ -95,8 +102,8 @@ export class Engine {
       if (!this.counts(entry)) continue;
       world.time = entry.time;
       world.steps++;
-      if (entry.what === "flight") this.traffic.arrive(entry);
-      else if (entry.what === "timer") this.comeDue(entry);
+      if (entry.type === "packet") this.traffic.arrive(entry);
+      else if (entry.type === "timer") this.comeDue(entry);
       else this.traffic.stalls.comeDue(entry);
       return true;
     }
@@ -109,12 +116,12 @@ export class Engine {
 
   /** An entry counts as long as nothing has taken its place. */
   private counts(entry: Entry): boolean {
-    if (entry.what === "flight")
+    if (entry.type === "packet")
       return (
-        this.world.flights.get(entry.id) === entry &&
+        this.world.packets.get(entry.id) === entry &&
         (entry.waits === null || entry.waits === "turn")
       );
-    if (entry.what === "timer") return this.world.nodes[entry.node]!.timers.includes(entry);
+    if (entry.type === "timer") return this.world.nodes[entry.node]!.timers.includes(entry);
     return this.world.connections.get(entry.from * this.world.network.size + entry.to) === entry;
   }
 
@@ -130,7 +137,7 @@ export class Engine {
   ): void {
     const world = this.world;
     const timer: Timer = {
-      what: "timer",
+      type: "timer",
       time: world.time + realDelay(node.clock, delay),
       sequence: ++world.sequence,
       node: node.index,
@@ -178,7 +185,7 @@ export class Engine {
     world.counters.timers++;
     const event = this.emit("timer", node.spec.id, null, 0, cause, { label: timer.label });
     this.ringing = timer;
-    this.react(node, this.stimulus(node, told), event);
+    this.react(node, this.event(node, told), event);
     this.ringing = null;
   }
 
@@ -195,25 +202,29 @@ export class Engine {
       settings: this.world.settings,
       config: spec.config,
       ...this.clocks(node),
-      luck: drawAt(node.stream, this.world.time, this.salt("boot")),
+      random: drawAt(node.stream, this.world.time, this.salt("boot")),
     };
     this.carryOut(node, () => spec.behavior.boot(input), cause);
   }
 
   /** A message reaches a running node. */
-  deliver(node: NodeState, flight: Flight, from: NodeId, event: EventId): void {
+  deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void {
     const { now, monotonic } = this.clocks(node);
-    const luck = drawAt(node.stream, this.world.time, this.salt(flight.message.type) + flight.from);
-    const stimulus: Stimulus = Object.assign({ from, now, monotonic, luck }, flight.message);
-    this.react(node, stimulus, event);
+    const random = drawAt(
+      node.stream,
+      this.world.time,
+      this.salt(packet.message.type) + packet.from,
+    );
+    const nodeEvent: NodeEvent = Object.assign({ from, now, monotonic, random }, packet.message);
+    this.react(node, nodeEvent, event);
   }
 
-  private react(node: NodeState, stimulus: Stimulus, cause: EventId): void {
+  private react(node: NodeState, event: NodeEvent, cause: EventId): void {
     const { behavior } = node.spec;
     const before = node.state;
     const program = (): Step<unknown> => {
-      const step = behavior.react(before, stimulus);
-      this.onReaction?.({ behavior, before, stimulus, step });
+      const step = behavior.react(before, event);
+      this.onReaction?.({ behavior, before, event, step });
       return step;
     };
     this.carryOut(node, program, cause);
@@ -227,19 +238,22 @@ export class Engine {
       const { state, effects } = program();
       if (state !== before) {
         node.state = state;
-        const mode = node.spec.behavior.mode(state);
-        if (mode !== node.mode) {
-          this.emit("mode", node.spec.id, null, 0, cause, { from: node.mode, to: mode });
-          node.mode = mode;
+        const stateName = node.spec.behavior.stateName(state);
+        if (stateName !== node.stateName) {
+          this.emit("stateName", node.spec.id, null, 0, cause, {
+            from: node.stateName,
+            to: stateName,
+          });
+          node.stateName = stateName;
         }
       }
       for (const effect of effects) this.perform(node, effect, cause);
     } catch (error) {
-      const event = this.emit("fault", node.spec.id, null, 0, cause, {
+      const event = this.emit("error", node.spec.id, null, 0, cause, {
         error: error instanceof Error ? error.message : String(error),
       });
       this.down(node, event);
-      this.alarm = { kind: "fault", event };
+      this.breakReason = { type: "error", event };
     }
     this.conclude(node, before);
   }
@@ -281,7 +295,7 @@ export class Engine {
         // A timer that rang while the node was paused has not been heard yet and can still be cancelled.
         else if (node.backlog.length > 0)
           node.backlog = node.backlog.filter(
-            (entry) => entry.what !== "timer" || entry.id !== effect.params.id,
+            (entry) => entry.type !== "timer" || entry.id !== effect.params.id,
           );
         return;
       }
@@ -300,8 +314,8 @@ export class Engine {
       case "return":
         this.finish(node, effect.params, cause);
         return;
-      case "note":
-        this.emit("note", node.spec.id, null, 0, cause, effect.params);
+      case "log":
+        this.emit("log", node.spec.id, null, 0, cause, effect.params);
         return;
     }
   }
@@ -311,14 +325,16 @@ export class Engine {
     const sent =
       node.traitor === null
         ? message
-        : this.treachery(node).says(message, { from: node.spec.id, to });
+        : this.byzantineBehavior(node).says(message, { from: node.spec.id, to });
     if (sent !== null) this.traffic.send(node, to, sent, cause);
   }
 
-  private treachery(node: NodeState): Pick<Treachery, "says"> {
-    if (node.traitor === BY_HAND)
+  private byzantineBehavior(node: NodeState): Pick<ByzantineBehavior, "says"> {
+    if (node.traitor === MANUAL)
       return { says: (message, way) => told(this.scenario, node.lies, message, way) };
-    const found = this.scenario.treacheries?.find((each) => each.id === node.traitor);
+    const found = this.scenario.byzantineBehaviors?.find(
+      (byzantineBehavior) => byzantineBehavior.id === node.traitor,
+    );
     if (!found) throw new Error(`nobody here can betray by “${node.traitor}”`);
     return found;
   }
@@ -335,7 +351,7 @@ export class Engine {
         `${node.spec.id} returns from operation ${result.op}, which it has not called`,
       );
     node.calls.splice(place, 1);
-    node.remark = null;
+    node.annotation = null;
     const { operation, call, began } = open;
     const { counters } = this.world;
     counters.returns++;
@@ -359,16 +375,16 @@ export class Engine {
   private down(node: NodeState, cause: EventId): void {
     const about = { reason: `${node.spec.id} crashed`, answered: false };
     for (const { op } of node.calls.slice())
-      this.finish(node, { op, outcome: "unknown", about }, cause);
+      this.finish(node, { op, outcome: "unknown", data: about }, cause);
     for (const entry of node.backlog)
-      if (entry.what === "flight") this.traffic.drop(entry, "crashed", cause);
-    for (const flight of [...this.world.flights.values()])
-      if (flight.waits === "turn" && flight.to === node.index)
-        this.traffic.drop(flight, "crashed", cause);
+      if (entry.type === "packet") this.traffic.drop(entry, "crashed", cause);
+    for (const packet of [...this.world.packets.values()])
+      if (packet.waits === "turn" && packet.to === node.index)
+        this.traffic.drop(packet, "crashed", cause);
     this.traffic.stalls.reset(node.index, cause);
     node.status = "crashed";
     node.state = undefined;
-    node.mode = "";
+    node.stateName = "";
     node.timers = [];
     node.backlog = [];
     node.busyUntil = 0;
@@ -399,10 +415,10 @@ export class Engine {
     const { time, past } = this.world;
     const aside = new Engine(this.scenario, this.seed, past.settings, { replays: false });
     const at = this.scenario.monitors.findIndex(({ id }) => id === monitor);
-    const found = (): Finding => {
-      const finding = aside.world.findings[at]!;
+    const found = (): CheckResult => {
+      const result = aside.world.results[at]!;
       // What was never promised is no promise broken.
-      return finding.verdict === "violated" && finding.promised === false ? HOLDS : finding;
+      return result.verdict === "violated" && result.guaranteed === false ? HOLDS : result;
     };
     aside.start(past.initially.flatMap((what) => amend(what) ?? []));
     for (const step of past.steps) {
@@ -418,7 +434,7 @@ export class Engine {
 
   private intervene(what: Intervention, event: EventId): void {
     const world = this.world;
-    switch (what.do) {
+    switch (what.type) {
       case "crash": {
         const node = world.node(what.node);
         if (node.status === "crashed") return;
@@ -455,7 +471,7 @@ export class Engine {
       }
       case "hold":
       case "release":
-        if (what.link === "timers") this.holdTimers(what.do === "hold");
+        if (what.link === "timers") this.holdTimers(what.type === "hold");
         else this.traffic.rewire(world.network.after(what), event);
         return;
       case "slow":
@@ -468,7 +484,7 @@ export class Engine {
       case "lie": {
         const node = world.node(what.node);
         node.lies = withLie(node.lies, { to: what.to, topic: what.topic, claim: what.claim });
-        node.traitor = node.lies.length > 0 ? BY_HAND : null;
+        node.traitor = node.lies.length > 0 ? MANUAL : null;
         return;
       }
       case "cut":
@@ -482,28 +498,28 @@ export class Engine {
         this.traffic.rewire(world.network.after(what), event);
         return;
       case "drop": {
-        const flight = world.flights.get(what.message);
-        if (flight && !offTheLink(flight)) this.traffic.drop(flight, "hand", event);
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.drop(packet, "hand", event);
         return;
       }
       case "delay": {
-        const flight = world.flights.get(what.message);
-        if (flight && !offTheLink(flight)) this.traffic.delay(flight, what.by);
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.delay(packet, what.by);
         return;
       }
       case "move": {
-        const flight = world.flights.get(what.message);
-        if (flight && !offTheLink(flight)) this.traffic.move(flight, what.to);
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.move(packet, what.to);
         return;
       }
       case "duplicate": {
-        const flight = world.flights.get(what.message);
-        if (flight) this.traffic.duplicate(flight, event);
+        const packet = world.packets.get(what.message);
+        if (packet) this.traffic.duplicate(packet, event);
         return;
       }
       case "deliver": {
-        const flight = world.flights.get(what.message);
-        if (flight && !offTheLink(flight)) this.traffic.deliver(flight, event);
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.deliver(packet, event);
         return;
       }
       case "clock": {
@@ -534,11 +550,7 @@ export class Engine {
       case "client": {
         const node = world.node(what.client);
         if (node.status !== "up") return;
-        this.react(
-          node,
-          this.stimulus(node, { type: "command", operation: what.operation }),
-          event,
-        );
+        this.react(node, this.event(node, { type: "command", operation: what.operation }), event);
         return;
       }
     }
@@ -567,7 +579,7 @@ export class Engine {
     node.backlog = [];
     for (const entry of backlog) {
       const again = { ...entry, waits: null, time: world.time, sequence: ++world.sequence };
-      if (again.what === "flight") world.flights.set(again.id, again);
+      if (again.type === "packet") world.packets.set(again.id, again);
       else node.timers.push(again);
       world.queue.push(again);
     }
@@ -596,20 +608,20 @@ export class Engine {
     this.world.settings = settings;
     const told = { type: "settings", settings };
     for (const node of this.world.nodes) {
-      if (node.status !== "crashed") this.react(node, this.stimulus(node, told), event);
+      if (node.status !== "crashed") this.react(node, this.event(node, told), event);
     }
   }
 
   /** A stimulus that no message brought. */
-  private stimulus<T extends { type: string }>(node: NodeState, event: T): T & Stimulus {
-    const luck = drawAt(node.stream, this.world.time, this.salt(event.type));
+  private event<T extends { type: string }>(node: NodeState, event: T): T & NodeEvent {
+    const random = drawAt(node.stream, this.world.time, this.salt(event.type));
     const { now, monotonic } = this.clocks(node);
     // Not `{ ...event, luck }`: V8 makes a new hidden class each time a field is added to a spread copy.
-    return Object.assign({}, event, { now, monotonic, luck });
+    return Object.assign({}, event, { now, monotonic, random });
   }
 
   /** What a node's clocks show now. */
-  private clocks({ clock }: NodeState): Pick<Stimulus, "now" | "monotonic"> {
+  private clocks({ clock }: NodeState): Pick<NodeEvent, "now" | "monotonic"> {
     const { time } = this.world;
     return { now: readClock(clock, time), monotonic: readMonotonic(clock, time) };
   }

@@ -16,29 +16,29 @@ const scenario = chatterScenario();
 
 /** A run in which every message takes 100 ms, at a moment when some are on their way. */
 function slowLinks(...first: readonly Intervention[]): Run {
-  const latency = { kind: "fixed", value: 100 * MILLISECOND } as const;
-  const all: Intervention[] = [{ do: "latency", link: null, latency }, ...first];
+  const latency = { type: "fixed", value: 100 * MILLISECOND } as const;
+  const all: Intervention[] = [{ type: "latency", link: null, latency }, ...first];
   const steps = all.map((what) => ({ at: 0, what }));
   const run = new Run(scenario, { ...emptyScript("chatter", 5), steps });
   run.seek(SECOND);
   return run;
 }
 
-const flightsOf = (run: Run) => [...run.world.flights.values()];
-const now = (run: Run, what: Intervention) => run.act({ at: run.time, what });
+const packetsOf = (run: Run) => [...run.world.packets.values()];
+const now = (run: Run, what: Intervention) => run.intervene({ at: run.time, what });
 
 function deliveryOf(run: Run, message: number): Micros | undefined {
   return run
     .events(1, run.trace.last)
-    .find((event) => event.kind === "deliver" && event.message === message)?.time;
+    .find((event) => event.type === "deliver" && event.message === message)?.time;
 }
 
 describe("a message that is moved", () => {
   test("goes on from where it was put, at its own pace", () => {
     const run = slowLinks();
-    const message = flightsOf(run)[0]!;
-    now(run, { do: "move", message: message.id, to: 0.25 });
-    const moved = run.world.flights.get(message.id)!;
+    const message = packetsOf(run)[0]!;
+    now(run, { type: "move", message: message.id, to: 0.25 });
+    const moved = run.world.packets.get(message.id)!;
     expect(progressAt(moved, run.time)).toBe(0.25);
     expect(moved.arrives).toBe(run.time + 75 * MILLISECOND);
     run.seek(run.time + 200 * MILLISECOND);
@@ -47,24 +47,25 @@ describe("a message that is moved", () => {
 
   test("at the end of its way has arrived, and overtakes what it is put before", () => {
     const run = slowLinks();
-    const behind = flightsOf(run).find((late) =>
-      flightsOf(run).some(
+    const behind = packetsOf(run).find((late) =>
+      packetsOf(run).some(
         (early) => early.from === late.from && early.to === late.to && early.arrives < late.arrives,
       ),
     )!;
-    const ahead = flightsOf(run).find(
-      (each) => each.from === behind.from && each.to === behind.to && each.arrives < behind.arrives,
+    const ahead = packetsOf(run).find(
+      (packet) =>
+        packet.from === behind.from && packet.to === behind.to && packet.arrives < behind.arrives,
     )!;
-    now(run, { do: "move", message: behind.id, to: 1 });
+    now(run, { type: "move", message: behind.id, to: 1 });
     run.seek(run.time + SECOND);
     expect(deliveryOf(run, behind.id)!).toBeLessThan(deliveryOf(run, ahead.id)!);
   });
 
   test("on a link that keeps order takes nothing over", () => {
-    const run = slowLinks({ do: "order", link: null, order: "fifo" });
-    for (const { id } of flightsOf(run).toReversed())
-      now(run, { do: "move", message: id, to: 0.99 });
-    const ids = flightsOf(run);
+    const run = slowLinks({ type: "order", link: null, order: "fifo" });
+    for (const { id } of packetsOf(run).toReversed())
+      now(run, { type: "move", message: id, to: 0.99 });
+    const ids = packetsOf(run);
     run.seek(run.time + SECOND);
     const overtakings = ids.flatMap((a) =>
       ids.filter(
@@ -83,7 +84,7 @@ describe("held timers", () => {
   test("ring by hand alone, and when they are let go in the order in which they were due", () => {
     const run = new Run(scenario, emptyScript("chatter", 3));
     run.seek(SECOND);
-    now(run, { do: "hold", link: "timers" });
+    now(run, { type: "hold", link: "timers" });
     const rung = run.world.counters.timers;
     run.seek(2 * SECOND);
     expect(run.world.counters.timers).toBe(rung);
@@ -91,12 +92,12 @@ describe("held timers", () => {
       .flatMap((node) => node.timers)
       .toSorted((a, b) => a.time - b.time || a.sequence - b.sequence);
     expect(due.map((timer) => timer.waits)).toEqual(["hand", "hand", "hand", "hand"]);
-    now(run, { do: "fire", node: "n3", timer: "chat" });
+    now(run, { type: "fire", node: "n3", timer: "chat" });
     expect(run.world.counters.timers).toBe(rung + 1);
     const last = run.trace.last;
-    now(run, { do: "release", link: "timers" });
+    now(run, { type: "release", link: "timers" });
     run.seek(run.time);
-    const rings = run.events(last, run.trace.last).filter((event) => event.kind === "timer");
+    const rings = run.events(last, run.trace.last).filter((event) => event.type === "timer");
     const waited = due.filter((timer) => timer.node !== 2);
     expect(rings.slice(0, 3).map((event) => event.node)).toEqual(
       waited.map((timer) => scenario.nodes[timer.node]!.id),
@@ -108,7 +109,7 @@ describe("a slow node", () => {
   test("handles one thing after another, in the order in which they came, and forgets nothing", () => {
     const by = 30 * MILLISECOND;
     const run = slowLinks();
-    now(run, { do: "slow", node: "n1", by });
+    now(run, { type: "slow", node: "n1", by });
     run.seek(3 * SECOND);
     const handled = run
       .events(1, run.trace.last)
@@ -116,55 +117,55 @@ describe("a slow node", () => {
         (event) =>
           event.node === "n1" &&
           event.time > SECOND + 200 * MILLISECOND &&
-          (event.kind === "deliver" || event.kind === "timer"),
+          (event.type === "deliver" || event.type === "timer"),
       );
     expect(handled.length).toBeGreaterThan(20);
     for (let i = 1; i < handled.length; i++)
       expect(handled[i]!.time - handled[i - 1]!.time).toBeGreaterThanOrEqual(by);
-    const waiting = flightsOf(run).filter((flight) => flight.waits === "turn");
+    const waiting = packetsOf(run).filter((packet) => packet.waits === "turn");
     expect(waiting.length).toBeGreaterThan(3);
-    const order = waiting.toSorted((a, b) => a.time - b.time).map((flight) => flight.id);
-    now(run, { do: "slow", node: "n1", by: 0 });
+    const order = waiting.toSorted((a, b) => a.time - b.time).map((packet) => packet.id);
+    now(run, { type: "slow", node: "n1", by: 0 });
     run.seek(10 * SECOND);
     expect(order.map((id) => deliveryOf(run, id))).not.toContain(undefined);
   });
 
   test("that crashes loses what waited for its turn", () => {
     const run = slowLinks();
-    now(run, { do: "slow", node: "n1", by: 200 * MILLISECOND });
+    now(run, { type: "slow", node: "n1", by: 200 * MILLISECOND });
     run.seek(2 * SECOND);
-    const waiting = flightsOf(run).filter((flight) => flight.waits === "turn");
+    const waiting = packetsOf(run).filter((packet) => packet.waits === "turn");
     expect(waiting.length).toBeGreaterThan(0);
-    expect(rejectionReason(run.world, { do: "drop", message: waiting[0]!.id }, scenario)).toMatch(
+    expect(rejectionReason(run.world, { type: "drop", message: waiting[0]!.id }, scenario)).toMatch(
       "its turn at n1",
     );
-    now(run, { do: "crash", node: "n1" });
-    const lost = run.events(1, run.trace.last).filter((event) => event.kind === "drop");
+    now(run, { type: "crash", node: "n1" });
+    const lost = run.events(1, run.trace.last).filter((event) => event.type === "drop");
     for (const { id } of waiting) expect(lost.map((event) => event.message)).toContain(id);
-    expect(flightsOf(run).some((flight) => flight.waits === "turn")).toBe(false);
+    expect(packetsOf(run).some((packet) => packet.waits === "turn")).toBe(false);
   });
 });
 
 describe("a traitor", () => {
   test("says what its treachery says, to each receiver, and is honest again when told", () => {
     const run = slowLinks();
-    now(run, { do: "traitor", node: "n2", as: "mumbles" });
+    now(run, { type: "traitor", node: "n2", as: "mumbles" });
     const from = run.trace.last;
     run.seek(3 * SECOND);
     const said = run
       .events(from, run.trace.last)
-      .flatMap((event) => (event.kind === "send" && event.node === "n2" ? [event] : []));
+      .flatMap((event) => (event.type === "send" && event.node === "n2" ? [event] : []));
     expect(said.length).toBeGreaterThan(10);
     for (const { peer, data } of said)
       expect(data.message["number" as never]).toBe(peer === "n1" ? 0 : -1);
-    now(run, { do: "traitor", node: "n2", as: "silent" });
+    now(run, { type: "traitor", node: "n2", as: "silent" });
     const { lastEvent } = run.world;
     run.seek(4 * SECOND);
     const after = run.events(lastEvent, run.trace.last);
-    expect(after.some((event) => event.kind === "send" && event.node === "n2")).toBe(false);
+    expect(after.some((event) => event.type === "send" && event.node === "n2")).toBe(false);
     expect((run.world.node("n2").state as ChatterState).said).toBeGreaterThan(said.length);
-    now(run, { do: "traitor", node: "n2", as: null });
-    expect(rejectionReason(run.world, { do: "traitor", node: "n2", as: null }, scenario)).toBe(
+    now(run, { type: "traitor", node: "n2", as: null });
+    expect(rejectionReason(run.world, { type: "traitor", node: "n2", as: null }, scenario)).toBe(
       "n2 is honest",
     );
   });
@@ -173,16 +174,18 @@ describe("a traitor", () => {
 test("a setting under which nothing can run is refused, and changes nothing", () => {
   const moody = {
     ...scenario,
-    validateSettings: ({ knobs }: Settings) =>
-      knobs["mood"] === "bad" ? "no bad moods here" : null,
+    validateSettings: ({ parameters }: Settings) =>
+      parameters["mood"] === "bad" ? "no bad moods here" : null,
   };
   const run = new Run(moody, {
     ...emptyScript("chatter", 1),
-    steps: [{ at: SECOND, what: { do: "set", knob: "mood", value: "bad" } }],
+    steps: [{ at: SECOND, what: { type: "set", parameter: "mood", value: "bad" } }],
   });
-  expect(() => now(run, { do: "set", knob: "mood", value: "bad" })).toThrow("no bad moods here");
+  expect(() => now(run, { type: "set", parameter: "mood", value: "bad" })).toThrow(
+    "no bad moods here",
+  );
   run.seek(2 * SECOND);
-  expect(run.world.settings.knobs["mood"]).toBe("good");
+  expect(run.world.settings.parameters["mood"]).toBe("good");
 });
 
 describe("random trouble under a dial", () => {
@@ -232,7 +235,7 @@ describe("random trouble under a dial", () => {
       const strike = nextFault(calm, 4, run.time, 3);
       run.seek(strike.at);
       for (const what of strike.what(run.world)) {
-        kinds.add(what.do);
+        kinds.add(what.type);
         now(run, what);
       }
     }
@@ -259,7 +262,7 @@ describe("counting", () => {
           .events(1, run.trace.last)
           .reduce(
             (bytes, event) =>
-              bytes + (event.kind === "send" ? JSON.stringify(event.data.message).length : 0),
+              bytes + (event.type === "send" ? JSON.stringify(event.data.message).length : 0),
             0,
           );
         expect(run.world.counters.bytes).toBe(sum);

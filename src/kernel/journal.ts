@@ -1,18 +1,18 @@
 import type { NodeId } from "./behavior.ts";
 import type { MessageId } from "./intervention.ts";
-import { isPromised, type Replay } from "./monitor.ts";
+import { isGuaranteed, type Replay } from "./monitor.ts";
 import type { Scenario } from "./scenario.ts";
 import {
-  KIND_NUMBER,
+  EVENT_TYPE_CODE,
   TraceRecord,
   type EventId,
   type TraceData,
   type TraceEvent,
-  type TraceKind,
+  type TraceEventType,
 } from "./trace.ts";
 import type { NodeState, World } from "./world.ts";
 
-const { send: SEND, deliver: DELIVER } = KIND_NUMBER;
+const { send: SEND, deliver: DELIVER } = EVENT_TYPE_CODE;
 
 /** What may be left out where only speed counts; a run with a page or a verdict has all of it. */
 export interface JournalOptions {
@@ -27,13 +27,13 @@ export interface JournalOptions {
 }
 
 /** Why the engine asks its driver to stop and look. */
-export interface Alarm {
-  readonly kind: "violation" | "fault";
+export interface BreakReason {
+  readonly type: "violation" | "error";
   readonly event: EventId;
 }
 
 /** Writes a trace event, folds it into the world's fingerprint, and answers its number. */
-export type Emit = <K extends TraceKind>(
+export type Emit = <K extends TraceEventType>(
   kind: K,
   node: NodeId | null,
   peer: NodeId | null,
@@ -47,7 +47,7 @@ export class Journal {
   private readonly events: TraceEvent[] = [];
   private readonly sink: ((event: TraceEvent) => void) | null;
   private readonly monitored: boolean;
-  private readonly meters: Scenario["meters"];
+  private readonly metrics: Scenario["metrics"];
   private readonly observed: boolean;
   private readonly replay: Replay | null;
   private readonly index: ReadonlyMap<NodeId, number>;
@@ -56,7 +56,7 @@ export class Journal {
   private place = -1;
 
   constructor(
-    private readonly host: { readonly world: World; alarm: Alarm | null },
+    private readonly host: { readonly world: World; breakReason: BreakReason | null },
     private readonly scenario: Scenario,
     options: JournalOptions,
     replay: Replay,
@@ -64,8 +64,8 @@ export class Journal {
     this.replay = options.replays === false ? null : replay;
     this.sink = options.sink ?? null;
     this.monitored =
-      (options.monitored ?? true) && scenario.monitors.length + scenario.meters.length > 0;
-    this.meters = options.metered === false ? [] : scenario.meters;
+      (options.monitored ?? true) && scenario.monitors.length + scenario.metrics.length > 0;
+    this.metrics = options.metered === false ? [] : scenario.metrics;
     this.observed = this.sink !== null || this.monitored;
     this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
   }
@@ -76,11 +76,11 @@ export class Journal {
     const { world } = this.host;
     const { monitors } = this.scenario;
     world.memories = monitors.map((monitor) => monitor.start(world));
-    world.findings = monitors.map((monitor, i) => monitor.judge(world.memories[i], world));
-    world.meters = this.meters.map((meter) => meter.start(world));
+    world.results = monitors.map((monitor, i) => monitor.check(world.memories[i], world));
+    world.metrics = this.metrics.map((metric) => metric.start(world));
   }
 
-  readonly emit: Emit = <K extends TraceKind>(
+  readonly emit: Emit = <K extends TraceEventType>(
     kind: K,
     node: NodeId | null,
     peer: NodeId | null,
@@ -94,7 +94,7 @@ export class Journal {
       this.node = node;
       this.place = node === null ? -1 : this.index.get(node)!;
     }
-    const number = kind === "send" ? SEND : kind === "deliver" ? DELIVER : KIND_NUMBER[kind];
+    const number = kind === "send" ? SEND : kind === "deliver" ? DELIVER : EVENT_TYPE_CODE[kind];
     const a = Math.imul(world.hashA ^ (number + (this.place << 8)), 0x01000193);
     const b = Math.imul(world.hashB ^ message, 0x85ebca6b);
     world.hashA = Math.imul(a ^ world.time, 0x01000193) ^ (b >>> 15);
@@ -118,44 +118,44 @@ export class Journal {
 
   private fold(node: NodeState | null, before: unknown, events: TraceEvent[]): void {
     const world = this.host.world;
-    const { meters } = this;
+    const { metrics } = this;
     const { monitors } = this.scenario;
     const view = { node, before, events, replay: this.replay };
-    for (let i = 0; i < meters.length; i++) {
-      const meter = meters[i]!;
-      const before = world.meters[i];
-      const memory = meter.observe(before, view, world);
-      if (memory === before) continue;
-      world.meters[i] = memory;
-      const remark = meter.remark?.(memory, before);
-      if (!remark) continue;
-      const { node: about, word, simple, expert, cause } = remark;
-      world.node(about).remark = word;
-      this.emit("remark", about, null, 0, cause, { word, simple, expert });
+    for (let i = 0; i < metrics.length; i++) {
+      const metric = metrics[i]!;
+      const before = world.metrics[i];
+      const state = metric.observe(before, view, world);
+      if (state === before) continue;
+      world.metrics[i] = state;
+      const annotation = metric.annotate?.(state, before);
+      if (!annotation) continue;
+      const { node: about, word, eli5, expert, cause } = annotation;
+      world.node(about).annotation = word;
+      this.emit("remark", about, null, 0, cause, { word, eli5, expert });
     }
     for (let i = 0; i < monitors.length; i++) {
       const monitor = monitors[i]!;
-      const memory = monitor.observe(world.memories[i], view, world);
-      if (memory === world.memories[i]) continue;
-      world.memories[i] = memory;
-      const last = world.findings[i]!;
-      let finding = monitor.judge(memory, world);
-      if (finding.verdict === "violated" && finding.promised === undefined) {
+      const state = monitor.observe(world.memories[i], view, world);
+      if (state === world.memories[i]) continue;
+      world.memories[i] = state;
+      const last = world.results[i]!;
+      let result = monitor.check(state, world);
+      if (result.verdict === "violated" && result.guaranteed === undefined) {
         // What it broke when it was found it has broken, whatever the settings say later.
-        const known = last.verdict === "violated" ? last : finding;
-        finding = { ...finding, promised: isPromised(monitor, known, world.settings) };
+        const known = last.verdict === "violated" ? last : result;
+        result = { ...result, guaranteed: isGuaranteed(monitor, known, world.settings) };
       }
-      world.findings[i] = finding;
-      if (finding.verdict === last.verdict && finding.promised === last.promised) continue;
-      const cause = finding.events?.at(-1) ?? events.at(-1)?.id ?? 0;
-      const promised = isPromised(monitor, finding, world.settings);
+      world.results[i] = result;
+      if (result.verdict === last.verdict && result.guaranteed === last.guaranteed) continue;
+      const cause = result.events?.at(-1) ?? events.at(-1)?.id ?? 0;
+      const guaranteed = isGuaranteed(monitor, result, world.settings);
       const event = this.emit("verdict", null, null, 0, cause, {
         monitor: monitor.id,
-        finding,
-        promised,
+        result,
+        guaranteed,
       });
-      if (finding.verdict === "violated" && promised)
-        this.host.alarm = { kind: "violation", event };
+      if (result.verdict === "violated" && guaranteed)
+        this.host.breakReason = { type: "violation", event };
     }
   }
 }

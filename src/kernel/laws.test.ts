@@ -6,14 +6,14 @@ import type { Behavior } from "./behavior.ts";
 import { emptyScript, type Script } from "./intervention.ts";
 import { randomFaults } from "./random-faults.ts";
 import { ActionError, Run } from "./run.ts";
-import { printScript } from "./script-text.ts";
+import { formatScript } from "./script-text.ts";
 import { parseScript } from "./script.ts";
 import { stateHash } from "./testing/state-hash.ts";
 import { MILLISECOND, SECOND } from "./time.ts";
 import type { TraceEvent } from "./trace.ts";
 import { scripts, steps } from "./testing/arbitraries.ts";
 import { chatterScenario, type ChatterState } from "./testing/chatter.ts";
-import { vocabularyOf } from "./vocabulary.ts";
+import { scriptSchemaOf } from "./vocabulary.ts";
 import type { World } from "./world.ts";
 
 const scenario = chatterScenario();
@@ -55,7 +55,7 @@ describe("determinism", () => {
   test("random trouble survives being written down", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const script = { ...emptyScript("chatter", seed), steps: randomFaults(scenario, seed, SPAN) };
-      expect(parseScript(printScript(script), vocabularyOf(scenario))).toEqual(script);
+      expect(parseScript(formatScript(script), scriptSchemaOf(scenario))).toEqual(script);
     }
   });
 
@@ -96,7 +96,7 @@ describe("determinism", () => {
               behavior: {
                 ...node.behavior,
                 boot: () => ({ state: {}, effects: [] }),
-                mode: () => "",
+                stateName: () => "",
                 data: () => null,
               },
             }
@@ -110,7 +110,7 @@ describe("determinism", () => {
     const strip = (run: Run) =>
       traceOf(run)
         .filter((event) => event.node !== "n5")
-        .map(({ time, kind, node, peer }) => [time, kind, node, peer]);
+        .map(({ time, type, node, peer }) => [time, type, node, peer]);
     expect(strip(b)).toEqual(strip(a));
   });
 });
@@ -164,24 +164,25 @@ describe("history", () => {
       fc.property(script, fc.nat(SPAN - 1), steps(SPAN, 3), (script, at, acts) => {
         const run = played(script);
         const [hash, trace] = [stateHash(run.world), traceOf(run)];
-        const first = run.lane;
+        const first = run.branch;
         run.seek(at);
         for (const { what } of acts) {
           try {
-            run.act({ at: run.time, what });
+            run.intervene({ at: run.time, what });
           } catch (error) {
             expect(error).toBeInstanceOf(ActionError);
           }
         }
         run.seek(SPAN);
-        const fork = { hash: stateHash(run.world), id: run.lane.id, script: run.record() };
+        const fork = { hash: stateHash(run.world), id: run.branch.id, script: run.record() };
         // A fork's future is empty: what was done later in the old one was not done here.
-        if (fork.id !== first.id) expect(run.lane.steps.filter((step) => step.at > at)).toEqual([]);
-        run.switchLane(first.id);
+        if (fork.id !== first.id)
+          expect(run.branch.steps.filter((step) => step.at > at)).toEqual([]);
+        run.switchBranch(first.id);
         run.seek(SPAN);
         expect(stateHash(run.world)).toBe(hash);
         expect(traceOf(run)).toEqual(trace);
-        run.switchLane(fork.id);
+        run.switchBranch(fork.id);
         run.seek(SPAN);
         expect(stateHash(run.world)).toBe(fork.hash);
         expect(stateHash(played(fork.script).world)).toBe(fork.hash);
@@ -196,7 +197,7 @@ describe("history", () => {
         const run = played(script);
         run.seek(at);
         for (let i = 0; i < further; i++) run.stepForward();
-        const recording = parseScript(printScript(run.record()), vocabularyOf(scenario));
+        const recording = parseScript(formatScript(run.record()), scriptSchemaOf(scenario));
         const again = new Run(scenario, recording);
         again.seek(recording.until!);
         expect(again.hash()).toBe(recording.hash);
@@ -212,14 +213,14 @@ describe("history", () => {
   test("an act announced for later happens then, and does not fork what has not been played", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     run.seek(SECOND);
-    run.act({ at: 1.5 * SECOND, what: { do: "crash", node: "n1" } });
+    run.intervene({ at: 1.5 * SECOND, what: { type: "crash", node: "n1" } });
     expect(run.time).toBe(SECOND);
-    expect(run.lanes).toHaveLength(1);
+    expect(run.branches).toHaveLength(1);
     run.seek(SPAN);
     expect(run.world.node("n1").status).toBe("crashed");
     run.seek(SECOND);
-    run.act({ at: 1.2 * SECOND, what: { do: "crash", node: "n2" } });
-    expect(run.lanes).toHaveLength(2);
+    run.intervene({ at: 1.2 * SECOND, what: { type: "crash", node: "n2" } });
+    expect(run.branches).toHaveLength(2);
     expect(run.time).toBe(SECOND);
   });
 
@@ -245,17 +246,17 @@ describe("network laws", () => {
         const run = played(script);
         const under = new Map<number, { from: string | null; to: string | null; at: number }>();
         for (const event of traceOf(run)) {
-          if (event.kind === "send" || event.kind === "duplicate")
+          if (event.type === "send" || event.type === "duplicate")
             under.set(event.message, { from: event.node, to: event.peer, at: event.time });
-          if (event.kind !== "deliver" && event.kind !== "drop") continue;
+          if (event.type !== "deliver" && event.type !== "drop") continue;
           const sent = under.get(event.message);
           expect(sent, `m${event.message}`).toBeDefined();
           expect(event.time).toBeGreaterThanOrEqual(sent!.at);
-          if (event.kind === "deliver")
+          if (event.type === "deliver")
             expect([event.peer, event.node]).toEqual([sent!.from, sent!.to]);
           under.delete(event.message);
         }
-        expect([...under.keys()]).toEqual([...run.world.flights.keys()].sort((a, b) => a - b));
+        expect([...under.keys()]).toEqual([...run.world.packets.keys()].sort((a, b) => a - b));
       }),
       { numRuns: propertyRuns(300) },
     );
@@ -269,7 +270,7 @@ describe("network laws", () => {
         let cut = cutDirections(run.world);
         while (run.time < SPAN && run.stepForward() !== false) {
           for (const event of run.events(seen + 1, run.world.lastEvent)) {
-            if (event.kind === "deliver" && !resumed(run, event) && !slowed(script, event.node))
+            if (event.type === "deliver" && !resumed(run, event) && !slowed(script, event.node))
               expect(cut.has(`${event.peer}>${event.node}`), `event ${event.id}`).toBe(false);
           }
           seen = run.world.lastEvent;
@@ -284,16 +285,17 @@ describe("network laws", () => {
     fc.assert(
       fc.property(steps(SPAN), (more) => {
         const acts = more.filter(
-          ({ what }) => what.do !== "order" && what.do !== "duplication" && what.do !== "duplicate",
+          ({ what }) =>
+            what.type !== "order" && what.type !== "duplication" && what.type !== "duplicate",
         );
         const run = played({
           ...emptyScript("chatter", 4),
-          steps: [{ at: 0, what: { do: "order", link: null, order: "fifo" } }, ...acts],
+          steps: [{ at: 0, what: { type: "order", link: null, order: "fifo" } }, ...acts],
         });
         const last = new Map<string, number>();
         const early = new Set([...firstMessages(run)]);
         for (const event of traceOf(run)) {
-          if (event.kind !== "deliver" || early.has(event.message)) continue;
+          if (event.type !== "deliver" || early.has(event.message)) continue;
           const link = `${event.peer}>${event.node}`;
           expect(event.message, `event ${event.id} on ${link}`).toBeGreaterThan(
             last.get(link) ?? 0,
@@ -306,26 +308,26 @@ describe("network laws", () => {
   });
 
   test("a held link delivers nothing but by hand", () => {
-    const hold = { at: 0, what: { do: "hold", link: null } } as const;
+    const hold = { at: 0, what: { type: "hold", link: null } } as const;
     const run = played({ ...emptyScript("chatter", 2), steps: [hold] });
     expect(run.world.counters.delivered).toBe(0);
-    const waiting = [...run.world.flights.values()].filter((flight) => flight.waits === "hand");
+    const waiting = [...run.world.packets.values()].filter((packet) => packet.waits === "hand");
     expect(waiting.length).toBeGreaterThan(20);
-    run.act({ at: run.time, what: { do: "deliver", message: waiting[3]!.id } });
+    run.intervene({ at: run.time, what: { type: "deliver", message: waiting[3]!.id } });
     expect(run.world.counters.delivered).toBe(1);
-    run.act({ at: run.time, what: { do: "release", link: null } });
+    run.intervene({ at: run.time, what: { type: "release", link: null } });
     run.seek(run.time + 1);
     expect(run.world.counters.delivered).toBeGreaterThanOrEqual(waiting.length);
   });
 
   test("loss and duplication happen about as often as they should", () => {
     const steps = [
-      { at: 0, what: { do: "loss", link: null, share: 0.3 } },
-      { at: 0, what: { do: "duplication", link: null, share: 0.2 } },
+      { at: 0, what: { type: "loss", link: null, share: 0.3 } },
+      { at: 0, what: { type: "duplication", link: null, share: 0.2 } },
     ] as const;
     const run = played({ ...emptyScript("chatter", 6), steps }, 60 * SECOND);
     const { sent, lost } = run.world.counters;
-    const copies = traceOf(run).filter((event) => event.kind === "duplicate").length;
+    const copies = traceOf(run).filter((event) => event.type === "duplicate").length;
     expect(Math.abs(lost / (sent + copies * 0.3) - 0.3)).toBeLessThan(0.06);
     expect(Math.abs(copies / sent - 0.2)).toBeLessThan(0.02);
   });
@@ -342,11 +344,11 @@ describe("nodes", () => {
         (seed, at, gap, wiped) => {
           const run = played(emptyScript("chatter", seed), at);
           const before = run.world.node("n1").state as ChatterState;
-          run.act({ at, what: { do: "crash", node: "n1" } });
+          run.intervene({ at, what: { type: "crash", node: "n1" } });
           const down = run.world.node("n1");
-          expect([down.state, down.timers, down.mode]).toEqual([undefined, [], ""]);
+          expect([down.state, down.timers, down.stateName]).toEqual([undefined, [], ""]);
           run.seek(at + gap);
-          run.act({ at: run.time, what: { do: "restart", node: "n1", wiped } });
+          run.intervene({ at: run.time, what: { type: "restart", node: "n1", wiped } });
           const after = run.world.node("n1").state as ChatterState;
           expect(after.steps).toBe(0);
           expect(after.heard).toEqual([]);
@@ -361,20 +363,20 @@ describe("nodes", () => {
     fc.assert(
       fc.property(fc.nat(1_000), fc.integer({ min: 0, max: SECOND }), (seed, at) => {
         const run = played(emptyScript("chatter", seed), at);
-        run.act({ at, what: { do: "pause", node: "n2" } });
+        run.intervene({ at, what: { type: "pause", node: "n2" } });
         run.seek(at + 300 * MILLISECOND);
         const asleep = traceOf(run).filter(
-          (event) => event.time > at && event.node === "n2" && event.kind !== "send",
+          (event) => event.time > at && event.node === "n2" && event.type !== "send",
         );
         expect(asleep).toEqual([]);
         const missed = run.world
           .node("n2")
-          .backlog.flatMap((entry) => (entry.what === "flight" ? [entry.id] : []));
-        run.act({ at: run.time, what: { do: "resume", node: "n2" } });
+          .backlog.flatMap((entry) => (entry.type === "packet" ? [entry.id] : []));
+        run.intervene({ at: run.time, what: { type: "resume", node: "n2" } });
         const resumed = run.time;
         run.seek(resumed + 1);
         const caught = traceOf(run).filter(
-          (event) => event.kind === "deliver" && event.node === "n2" && event.time === resumed,
+          (event) => event.type === "deliver" && event.node === "n2" && event.time === resumed,
         );
         expect(caught.map((event) => event.message).slice(0, missed.length)).toEqual(missed);
       }),
@@ -394,15 +396,15 @@ describe("nodes", () => {
           },
         ],
       }),
-      react(state, stimulus) {
-        rings.push(stimulus.type);
+      react(state, event) {
+        rings.push(event.type);
         return {
           state,
           effects:
-            stimulus.type === "settings" ? [{ type: "cancelTimer", params: { id: "once" } }] : [],
+            event.type === "settings" ? [{ type: "cancelTimer", params: { id: "once" } }] : [],
         };
       },
-      mode: () => "",
+      stateName: () => "",
       data: () => null,
     };
     const alone = {
@@ -418,7 +420,7 @@ describe("nodes", () => {
     const slow = played(
       {
         ...emptyScript("chatter", 8),
-        steps: [{ at: 0, what: { do: "drift", node: "n1", rate: 500_000 } }],
+        steps: [{ at: 0, what: { type: "drift", node: "n1", rate: 500_000 } }],
       },
       60 * SECOND,
     );
@@ -432,11 +434,11 @@ describe("nodes", () => {
   test("a machine that throws takes its own node down, seen, and the run can go back before it", () => {
     const bad = chatterScenario(4, "bad");
     const run = new Run(bad, emptyScript("chatter", 1));
-    const alarm = run.advance(60 * SECOND);
-    expect(alarm?.kind).toBe("fault");
-    const fault = run.event(alarm!.event)!;
-    expect([fault.kind, fault.node, fault.data]).toEqual(["fault", "bad", { error: "thirteen" }]);
-    expect(run.event(fault.cause)?.kind).toBe("deliver");
+    const breakReason = run.advance(60 * SECOND);
+    expect(breakReason?.type).toBe("error");
+    const fault = run.event(breakReason!.event)!;
+    expect([fault.type, fault.node, fault.data]).toEqual(["error", "bad", { error: "thirteen" }]);
+    expect(run.event(fault.cause)?.type).toBe("deliver");
     expect(run.world.node("bad").status).toBe("crashed");
     run.stepBack();
     expect(run.world.node("bad").status).toBe("up");
@@ -448,17 +450,17 @@ describe("nodes", () => {
   test("an act that would do nothing is refused in a sentence, and nothing is done", () => {
     const run = played(emptyScript("chatter", 1), SECOND);
     const hash = stateHash(run.world);
-    expect(() => run.act({ at: run.time, what: { do: "resume", node: "n1" } })).toThrow(
+    expect(() => run.intervene({ at: run.time, what: { type: "resume", node: "n1" } })).toThrow(
       new ActionError("n1 is not paused"),
     );
     expect(() =>
-      run.act({ at: run.time, what: { do: "restart", node: "n1", wiped: false } }),
+      run.intervene({ at: run.time, what: { type: "restart", node: "n1", wiped: false } }),
     ).toThrow("n1 is running");
-    expect(() => run.act({ at: run.time, what: { do: "drop", message: 9_999 } })).toThrow(
+    expect(() => run.intervene({ at: run.time, what: { type: "drop", message: 9_999 } })).toThrow(
       "m9999 is not in flight at 1s",
     );
     expect(stateHash(run.world)).toBe(hash);
-    expect(run.lanes).toHaveLength(1);
+    expect(run.branches).toHaveLength(1);
   });
 });
 
@@ -481,19 +483,19 @@ function resumed(run: Run, event: TraceEvent): boolean {
   return run
     .events(Math.max(1, event.id - 2_000), event.id)
     .some(
-      (other) => other.kind === "resume" && other.node === event.node && other.time === event.time,
+      (other) => other.type === "resume" && other.node === event.node && other.time === event.time,
     );
 }
 
 /** What waited for its turn at a slow node had come through before the cut. */
 function slowed(script: Script, node: string | null): boolean {
   return [...(script.initially ?? []), ...script.steps.map(({ what }) => what)].some(
-    (what) => what.do === "slow" && what.node === node,
+    (what) => what.type === "slow" && what.node === node,
   );
 }
 
 /** Messages sent at the start, before the link was told to keep order. */
 function* firstMessages(run: Run): Generator<number> {
   for (const event of run.events(1, run.trace.last))
-    if (event.kind === "send" && event.time === 0) yield event.message;
+    if (event.type === "send" && event.time === 0) yield event.message;
 }

@@ -3,11 +3,11 @@
  * forges only what its model allows. A lie stands until it is taken back, and the receiver always knows who has sent the message.
  */
 import type { Message, NodeId } from "./behavior.ts";
-import type { Scenario, Treachery } from "./scenario.ts";
+import type { Scenario, ByzantineBehavior } from "./scenario.ts";
 import { unknownWord } from "./words.ts";
 
 /** How a node betrays that has been given lies. */
-export const BY_HAND = "by-hand";
+export const MANUAL = "by-hand";
 /** The claim that takes a lie back. */
 export const TRUTH = "truth";
 /** The claim that every topic has: no message is sent. */
@@ -24,7 +24,7 @@ export interface Topic {
   readonly to: string;
   covers(message: Message): boolean;
   /** What can be said in place of the truth. A label follows “tells g1”: `“retreat”`. */
-  readonly claims: readonly Pick<Treachery, "id" | "label" | "says">[];
+  readonly claims: readonly Pick<ByzantineBehavior, "id" | "label" | "says">[];
 }
 
 /** What a traitor tells one receiver about one topic, by their ids. */
@@ -35,13 +35,13 @@ export interface Lie {
 }
 
 /** A topic as scripts and forms know it, with all its claims. */
-export interface TopicCard extends Pick<Topic, "id" | "label"> {
+export interface TopicInfo extends Pick<Topic, "id" | "label"> {
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
-  readonly claims: readonly Pick<Treachery, "id" | "label">[];
+  readonly claims: readonly Pick<ByzantineBehavior, "id" | "label">[];
 }
 
-export function topicCards({ topics = [], nodes }: Scenario): readonly TopicCard[] {
+export function topicInfos({ topics = [], nodes }: Scenario): readonly TopicInfo[] {
   const ofKind = (kind: string) => nodes.filter((node) => node.kind === kind).map(({ id }) => id);
   return topics.map(({ id, label, from, to, claims }) => ({
     id,
@@ -57,7 +57,7 @@ export function topicCards({ topics = [], nodes }: Scenario): readonly TopicCard
 }
 
 /** Why `from` cannot tell this lie, in one sentence; null when it can. */
-export function wrongWithLie(cards: readonly TopicCard[], from: NodeId, lie: Lie): string | null {
+export function wrongWithLie(cards: readonly TopicInfo[], from: NodeId, lie: Lie): string | null {
   if (cards.length === 0) return "nobody can lie in this lesson";
   const own = cards.filter((card) => card.from.includes(from) && card.to.includes(lie.to));
   if (own.length === 0) return `${from} tells ${lie.to} nothing that it could lie about`;
@@ -91,7 +91,7 @@ export function told(
   message: Message,
   way: { readonly from: NodeId; readonly to: NodeId },
 ): Message | null {
-  const topic = topics.find((each) => each.covers(message));
+  const topic = topics.find((candidate) => candidate.covers(message));
   const claim = topic ? claimOf(lies, way.to, topic.id) : TRUTH;
   if (claim === TRUTH) return message;
   return topic?.claims.find(({ id }) => id === claim)?.says(message, way) ?? null;

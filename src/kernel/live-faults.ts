@@ -5,7 +5,7 @@ import {
   happens,
   pick,
   streamOf,
-  type Luck,
+  type RandomValue,
   type Seed,
 } from "./chance.ts";
 import type { NodeId } from "./behavior.ts";
@@ -60,7 +60,7 @@ class Blow {
   constructor(
     private readonly scenario: Scenario,
     private readonly world: World,
-    private readonly luck: Luck,
+    private readonly random: RandomValue,
   ) {
     this.servers = scenario.nodes.filter((node) => node.kind !== "client").map((node) => node.id);
   }
@@ -73,8 +73,8 @@ class Blow {
     return chosen.length === 0 ? [] : [pick(this.draw(), chosen)()];
   }
 
-  private draw(): Luck {
-    return drawAgain(this.luck, this.draws++);
+  private draw(): RandomValue {
+    return drawAgain(this.random, this.draws++);
   }
 
   /** What could be made good again. */
@@ -89,16 +89,16 @@ class Blow {
     return [
       ...nodes.flatMap((node): (() => Intervention)[] => {
         const id = node.spec.id;
-        if (node.status === "crashed") return [() => ({ do: "restart", node: id, wiped: false })];
-        return node.status === "paused" ? [() => ({ do: "resume", node: id })] : [];
+        if (node.status === "crashed") return [() => ({ type: "restart", node: id, wiped: false })];
+        return node.status === "paused" ? [() => ({ type: "resume", node: id })] : [];
       }),
       ...nodes
         .filter(({ traitor }) => traitor !== null)
-        .map(({ spec }) => (): Intervention => ({ do: "traitor", node: spec.id, as: null })),
-      ...(cut ? [(): Intervention => ({ do: "heal", link: null })] : []),
+        .map(({ spec }) => (): Intervention => ({ type: "traitor", node: spec.id, as: null })),
+      ...(cut ? [(): Intervention => ({ type: "heal", link: null })] : []),
       ...(["loss", "duplication"] as const)
         .filter(overall)
-        .map((what) => (): Intervention => ({ do: what, link: null, share: 0 })),
+        .map((what) => (): Intervention => ({ type: what, link: null, share: 0 })),
     ];
   }
 
@@ -115,30 +115,30 @@ class Blow {
     const share = (most: number): number =>
       Math.max(0.001, Math.round(most * fraction(this.draw()) * 1_000) / 1_000);
     const kinds: (false | (() => Intervention))[] = [
-      faults.crash && spare > 0 && (() => ({ do: "crash", node: pick(this.draw(), up) })),
-      faults.pause && spare > 0 && (() => ({ do: "pause", node: pick(this.draw(), up) })),
+      faults.crash && spare > 0 && (() => ({ type: "crash", node: pick(this.draw(), up) })),
+      faults.pause && spare > 0 && (() => ({ type: "pause", node: pick(this.draw(), up) })),
       faults.cut &&
         links.length > 0 &&
         (() => {
           const [from, to] = pick(this.draw(), links);
           const both = happens(this.draw(), 0.5) && this.world.network.link(to, from) !== null;
-          return { do: "cut", link: { from: name(from), to: name(to), both } };
+          return { type: "cut", link: { from: name(from), to: name(to), both } };
         }),
       faults.partition && this.world.network.partition === null && (() => this.partition()),
-      faults.loss > 0 && (() => ({ do: "loss", link: null, share: share(faults.loss) })),
+      faults.loss > 0 && (() => ({ type: "loss", link: null, share: share(faults.loss) })),
       faults.duplication > 0 &&
-        (() => ({ do: "duplication", link: null, share: share(faults.duplication) })),
+        (() => ({ type: "duplication", link: null, share: share(faults.duplication) })),
       faults.drift > 0 &&
         up.length > 0 &&
         (() => {
           const skew = faults.drift * (2 * fraction(this.draw()) - 1);
           const rate = Math.round(1_000 * (1 + skew)) * 1_000;
-          return { do: "drift", node: pick(this.draw(), up), rate };
+          return { type: "drift", node: pick(this.draw(), up), rate };
         }),
       ways.length > 0 &&
         (() => {
           const [node, as] = pick(this.draw(), ways);
-          return { do: "traitor", node, as };
+          return { type: "traitor", node, as };
         }),
     ];
     return kinds.filter((kind) => kind !== false);
@@ -146,11 +146,11 @@ class Blow {
 
   /** Each honest node with each treachery that its kind may; none while there are as many traitors as may be. */
   private waysToBetray(): readonly (readonly [NodeId, string])[] {
-    const { faults, treacheries = [] } = this.scenario;
+    const { faults, byzantineBehaviors = [] } = this.scenario;
     const honest = this.world.nodes.filter(({ traitor }) => traitor === null);
     if (this.world.nodes.length - honest.length >= (faults.traitors ?? 0)) return [];
     return honest.flatMap(({ spec }) =>
-      treacheries
+      byzantineBehaviors
         .filter(({ kinds }) => kinds.includes(spec.kind))
         .map(({ id }) => [spec.id, id] as const),
     );
@@ -166,6 +166,6 @@ class Blow {
       const last = i === others.length - 1 && groups[1].length === 0;
       groups[last || happens(this.draw(), 0.5) ? 1 : 0].push(id);
     });
-    return { do: "partition", groups };
+    return { type: "partition", groups };
   }
 }

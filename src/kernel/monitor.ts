@@ -6,19 +6,19 @@ import type { EventId, TraceEvent } from "./trace.ts";
 import type { NodeState, World } from "./world.ts";
 
 /** What a monitor says of the run so far, with what proves it. */
-export interface Finding {
+export interface CheckResult {
   readonly verdict: "holds" | "violated" | "unknown";
   /** One sentence each, when there is something to say. */
-  readonly simple?: string;
+  readonly eli5?: string;
   readonly expert?: string;
   /** Of a violation: whether it broke a promise. A monitor may leave that to what the settings say when it is found. */
-  readonly promised?: boolean;
+  readonly guaranteed?: boolean;
   /** The nodes and trace events that prove it. */
   readonly nodes?: readonly NodeId[];
   readonly events?: readonly EventId[];
 }
 
-export const HOLDS: Finding = { verdict: "holds" };
+export const HOLDS: CheckResult = { verdict: "holds" };
 
 /** What one step of the simulation did. Valid only during the call. */
 export interface StepView {
@@ -43,7 +43,7 @@ export type Replay = (
   monitor: string,
   amend: (what: Intervention) => Intervention | null,
   spare: Micros,
-) => Finding;
+) => CheckResult;
 
 /**
  * A fold over the run, evaluated after every step: an invariant, a consistency check, a meter. The memory is
@@ -55,50 +55,50 @@ export interface Monitor<M = unknown> {
   /** The promise, as the literature names it. */
   readonly title: string;
   /** The promise in one plain sentence. */
-  readonly simple: string;
+  readonly eli5: string;
   readonly source: string;
   /** Whether the system promises this under these settings; when not, a violation is told but does not stop the run. Default: always. */
-  promised?(settings: Settings): boolean;
+  guaranteed?(settings: Settings): boolean;
   start(world: World): M;
-  observe(memory: M, step: StepView, world: World): M;
-  judge(memory: M, world: World): Finding;
+  observe(state: M, step: StepView, world: World): M;
+  check(state: M, world: World): CheckResult;
 }
 
 /** Whether a promise is spoken of: for a violation as it was when it was found, else as the settings say now. */
-export function isPromised(
-  monitor: Pick<Monitor, "promised">,
-  finding: Finding,
+export function isGuaranteed(
+  monitor: Pick<Monitor, "guaranteed">,
+  result: CheckResult,
   settings: Settings,
 ): boolean {
-  return finding.promised ?? monitor.promised?.(settings) ?? true;
+  return result.guaranteed ?? monitor.guaranteed?.(settings) ?? true;
 }
 
 /** A number worth watching, folded like a monitor but without a verdict. */
-export interface Meter<M = unknown> {
+export interface Metric<M = unknown> {
   readonly id: string;
   start(world: World): M;
-  observe(memory: M, step: StepView, world: World): M;
-  read(memory: M, world: World): readonly Reading[];
+  observe(state: M, step: StepView, world: World): M;
+  read(state: M, world: World): readonly MetricValue[];
   /** What the last step made it notice about a node; null when nothing. Asked whenever its memory has changed. */
-  remark?(memory: M, before: M): Remark | null;
+  annotate?(state: M, before: M): Annotation | null;
 }
 
 /**
  * Something about a node that only an onlooker can know, such as that an answer was stale. It becomes a trace event, and
  * the node bears the word until its next operation ends.
  */
-export interface Remark {
+export interface Annotation {
   readonly node: NodeId;
   /** One word under the node: `stale`. */
   readonly word: string;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   /** The event that it is about. */
   readonly cause: EventId;
 }
 
 /** One number on the stage. `value` null: nothing measured yet. */
-export interface Reading {
+export interface MetricValue {
   readonly id: string;
   readonly label: string;
   readonly value: number | null;

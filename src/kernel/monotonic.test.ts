@@ -1,6 +1,6 @@
 /** The monotonic clock of a node: what leases and timeouts are measured on. */
 import { expect, test } from "vitest";
-import type { Behavior, Boot, Step, Stimulus } from "./behavior.ts";
+import type { Behavior, Boot, Step, NodeEvent } from "./behavior.ts";
 import type { Intervention } from "./intervention.ts";
 import { emptyScript } from "./intervention.ts";
 import { Run } from "./run.ts";
@@ -15,12 +15,12 @@ interface Readings {
 /** Reads both clocks every second of its own time. */
 const reader: Behavior<Readings> = {
   boot: (input) => read(input),
-  react: (_, stimulus) => read(stimulus),
-  mode: () => "reading",
+  react: (_, event) => read(event),
+  stateName: () => "reading",
   data: (state) => state,
 };
 
-function read({ now, monotonic }: Boot | Stimulus): Step<Readings> {
+function read({ now, monotonic }: Boot | NodeEvent): Step<Readings> {
   const params = { id: "tick", label: "tick", delay: SECOND, event: { type: "tick" } };
   return { state: { now, monotonic }, effects: [{ type: "setTimer", params }] };
 }
@@ -31,7 +31,10 @@ const scenario = bareScenario({
 });
 
 /** What n1 last read before `until`, with interventions at their times in seconds. */
-function readings(until: number, ...hands: readonly (readonly [number, Intervention])[]): Readings {
+function metricValues(
+  until: number,
+  ...hands: readonly (readonly [number, Intervention])[]
+): Readings {
   const steps = hands.map(([at, what]) => ({ at: at * SECOND, what }));
   const run = new Run(scenario, { ...emptyScript("clocks", 1), steps });
   run.seek(until * SECOND);
@@ -39,29 +42,29 @@ function readings(until: number, ...hands: readonly (readonly [number, Intervent
 }
 
 const set = (offset: number): Intervention => ({
-  do: "clock",
+  type: "clock",
   node: "n1",
   offset: offset * SECOND,
 });
 
 test("both clocks read the same until a hand sets the wall clock, which moves that one alone", () => {
-  expect(readings(3)).toEqual({ now: 3 * SECOND, monotonic: 3 * SECOND });
-  expect(readings(4, [1.5, set(-60)])).toEqual({ now: -56 * SECOND, monotonic: 4 * SECOND });
-  expect(readings(6, [1.5, set(-60)], [4.5, set(0)])).toEqual({
+  expect(metricValues(3)).toEqual({ now: 3 * SECOND, monotonic: 3 * SECOND });
+  expect(metricValues(4, [1.5, set(-60)])).toEqual({ now: -56 * SECOND, monotonic: 4 * SECOND });
+  expect(metricValues(6, [1.5, set(-60)], [4.5, set(0)])).toEqual({
     now: 6 * SECOND,
     monotonic: 6 * SECOND,
   });
 });
 
 test("it goes on through a crash", () => {
-  const crash: Intervention = { do: "crash", node: "n1" };
-  const restart: Intervention = { do: "restart", node: "n1", wiped: true };
-  expect(readings(5, [1.5, set(60)], [2.5, crash], [5, restart]).monotonic).toBe(5 * SECOND);
+  const crash: Intervention = { type: "crash", node: "n1" };
+  const restart: Intervention = { type: "restart", node: "n1", wiped: true };
+  expect(metricValues(5, [1.5, set(60)], [2.5, crash], [5, restart]).monotonic).toBe(5 * SECOND);
 });
 
 test("it runs at the node's rate", () => {
-  const drift: Intervention = { do: "drift", node: "n1", rate: 500_000 };
-  expect(readings(6, [2, drift], [3, set(-60)])).toEqual({
+  const drift: Intervention = { type: "drift", node: "n1", rate: 500_000 };
+  expect(metricValues(6, [2, drift], [3, set(-60)])).toEqual({
     now: -55.5 * SECOND,
     monotonic: 4 * SECOND,
   });

@@ -138,7 +138,7 @@ export class Network {
 
   /** The network after an intervention that speaks of links; the same one when it does not. */
   after(what: Intervention): Network {
-    switch (what.do) {
+    switch (what.type) {
       case "cut":
         return this.cut(what.link, null);
       case "stall": {

@@ -8,9 +8,9 @@ import { chatterScenario } from "./testing/chatter.ts";
 import { SECOND } from "./time.ts";
 import { nextFault } from "./live-faults.ts";
 
-const MOST = 2;
+const MAX_COUNT = 2;
 const chatter = chatterScenario(4);
-const treacherous: Scenario = { ...chatter, faults: { ...chatter.faults, traitors: MOST } };
+const byzantine: Scenario = { ...chatter, faults: { ...chatter.faults, traitors: MAX_COUNT } };
 const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
 
 function traitors(run: Run): readonly string[] {
@@ -21,8 +21,8 @@ test("written beforehand: never more at once than may be, every way comes about,
   const seen = new Set<string>();
   let most = 0;
   for (const seed of SEEDS) {
-    const steps = randomFaults(treacherous, seed, 20 * SECOND);
-    const run = new Run(treacherous, { ...emptyScript(treacherous.id, seed), steps });
+    const steps = randomFaults(byzantine, seed, 20 * SECOND);
+    const run = new Run(byzantine, { ...emptyScript(byzantine.id, seed), steps });
     for (let at = 0; at < 20; at++) {
       run.seek(at * SECOND);
       most = Math.max(most, traitors(run).length);
@@ -31,7 +31,7 @@ test("written beforehand: never more at once than may be, every way comes about,
     run.seek(21 * SECOND);
     expect(traitors(run), `seed ${seed}`).toEqual([]);
   }
-  expect(most).toBe(MOST);
+  expect(most).toBe(MAX_COUNT);
   expect([...seen].toSorted()).toEqual(["mumbles", "silent"]);
 });
 
@@ -39,18 +39,18 @@ test("under the dial: it betrays, it repents, and never more at once than may be
   let betrayals = 0;
   let repentances = 0;
   for (const seed of SEEDS.slice(0, 20)) {
-    const run = new Run(treacherous, emptyScript(treacherous.id, seed));
+    const run = new Run(byzantine, emptyScript(byzantine.id, seed));
     for (let i = 0; i < 20; i++) {
-      const strike = nextFault(treacherous, seed, run.time, 3);
+      const strike = nextFault(byzantine, seed, run.time, 3);
       run.seek(strike.at);
       for (const what of strike.what(run.world)) {
-        if (what.do === "traitor") {
+        if (what.type === "traitor") {
           if (what.as === null) repentances++;
           else betrayals++;
         }
-        run.act({ at: run.time, what });
+        run.intervene({ at: run.time, what });
       }
-      expect(traitors(run).length).toBeLessThanOrEqual(MOST);
+      expect(traitors(run).length).toBeLessThanOrEqual(MAX_COUNT);
     }
   }
   expect(betrayals).toBeGreaterThan(10);
@@ -59,7 +59,7 @@ test("under the dial: it betrays, it repents, and never more at once than may be
 
 test("without traitors in the fault model nobody betrays", () => {
   for (const seed of SEEDS)
-    expect(randomFaults(chatter, seed, 20 * SECOND).map(({ what }) => what.do)).not.toContain(
+    expect(randomFaults(chatter, seed, 20 * SECOND).map(({ what }) => what.type)).not.toContain(
       "traitor",
     );
 });

@@ -5,13 +5,13 @@ import {
   happens,
   pick,
   streamOf,
-  type Luck,
+  type RandomValue,
   type Seed,
 } from "./chance.ts";
 import type { NodeId } from "./behavior.ts";
 import type { Intervention, TimedIntervention } from "./intervention.ts";
 import type { Scenario } from "./scenario.ts";
-import { isCrowd } from "./crowd.ts";
+import { isLargeCluster } from "./crowd.ts";
 import { MILLISECOND, type Micros } from "./time.ts";
 
 /**
@@ -25,8 +25,8 @@ import { MILLISECOND, type Micros } from "./time.ts";
  * @param until when trouble ends, in simulated µs.
  */
 export function randomFaults(scenario: Scenario, seed: Seed, until: Micros): TimedIntervention[] {
-  const trouble = new Trouble(scenario, streamOf(seed, "random trouble") >>> 0);
-  return trouble.make(until);
+  const faults = new FaultInjector(scenario, streamOf(seed, "random trouble") >>> 0);
+  return faults.make(until);
 }
 
 type Kind =
@@ -52,7 +52,7 @@ const PACES: readonly Micros[] = [
   2_000 * MILLISECOND,
 ];
 
-class Trouble {
+class FaultInjector {
   private draws = 0;
   private readonly steps: TimedIntervention[] = [];
   private readonly servers: readonly NodeId[];
@@ -64,11 +64,11 @@ class Trouble {
 
   constructor(
     private readonly scenario: Scenario,
-    private readonly stream: Luck,
+    private readonly stream: RandomValue,
   ) {
     const { nodes } = scenario;
     this.servers = nodes.filter((node) => node.kind !== "client").map((node) => node.id);
-    this.links = isCrowd(nodes)
+    this.links = isLargeCluster(nodes)
       ? []
       : nodes.flatMap((a) =>
           nodes
@@ -81,31 +81,32 @@ class Trouble {
     const { faults } = this.scenario;
     if (faults.drift > 0) {
       for (const node of this.servers) {
-        const rate = Math.round(1_000_000 * (1 + faults.drift * (2 * fraction(this.luck()) - 1)));
-        this.steps.push({ at: 0, what: { do: "drift", node, rate } });
+        const rate = Math.round(1_000_000 * (1 + faults.drift * (2 * fraction(this.random()) - 1)));
+        this.steps.push({ at: 0, what: { type: "drift", node, rate } });
       }
     }
     const kinds = this.swarm();
-    const pace = pick(this.luck(), PACES);
-    let at = between(this.luck(), 0, 2 * pace);
+    const pace = pick(this.random(), PACES);
+    let at = between(this.random(), 0, 2 * pace);
     while (at < until && kinds.length > 0) {
-      const kind = pick(this.luck(), kinds);
+      const kind = pick(this.random(), kinds);
       if (kind === "reboot") at = this.reboot(at, until);
       else {
         const what = this.one(kind);
         if (what) this.steps.push({ at, what });
       }
-      at += between(this.luck(), 1, 2 * pace);
+      at += between(this.random(), 1, 2 * pace);
     }
     for (const node of this.down)
-      this.steps.push({ at: until, what: { do: "restart", node, wiped: false } });
-    for (const node of this.paused) this.steps.push({ at: until, what: { do: "resume", node } });
+      this.steps.push({ at: until, what: { type: "restart", node, wiped: false } });
+    for (const node of this.paused) this.steps.push({ at: until, what: { type: "resume", node } });
     for (const node of this.traitors)
-      this.steps.push({ at: until, what: { do: "traitor", node, as: null } });
-    this.steps.push({ at: until, what: { do: "heal", link: null } });
-    if (faults.loss > 0) this.steps.push({ at: until, what: { do: "loss", link: null, share: 0 } });
+      this.steps.push({ at: until, what: { type: "traitor", node, as: null } });
+    this.steps.push({ at: until, what: { type: "heal", link: null } });
+    if (faults.loss > 0)
+      this.steps.push({ at: until, what: { type: "loss", link: null, share: 0 } });
     if (faults.duplication > 0)
-      this.steps.push({ at: until, what: { do: "duplication", link: null, share: 0 } });
+      this.steps.push({ at: until, what: { type: "duplication", link: null, share: 0 } });
     return this.steps;
   }
 
@@ -121,7 +122,7 @@ class Trouble {
       ...(faults.duplication > 0 ? [["duplication"] as Kind[]] : []),
       ...((faults.traitors ?? 0) > 0 ? [["betray", "repent"] as Kind[]] : []),
     ];
-    const weights = possible.map(() => pick(this.luck(), [0, 1, 1, 4]));
+    const weights = possible.map(() => pick(this.random(), [0, 1, 1, 4]));
     return possible.flatMap((kinds, i) =>
       kinds.flatMap((kind) => Array.from({ length: weights[i]! }, () => kind)),
     );
@@ -133,18 +134,18 @@ class Trouble {
     const free = this.scenario.faults.down - this.down.size - this.paused.size;
     for (let i = 0; i < 3 && free > 0; i++) {
       const node = this.fit();
-      const back = at + between(this.luck(), 20 * MILLISECOND, 300 * MILLISECOND);
+      const back = at + between(this.random(), 20 * MILLISECOND, 300 * MILLISECOND);
       if (node === null || back >= until) break;
       this.steps.push(
-        { at, what: { do: "crash", node } },
-        { at: back, what: { do: "restart", node, wiped: false } },
+        { at, what: { type: "crash", node } },
+        { at: back, what: { type: "restart", node, wiped: false } },
       );
       at = back;
     }
     return at;
   }
 
-  private luck(): Luck {
+  private random(): RandomValue {
     return drawAgain(this.stream, this.draws++);
   }
 
@@ -155,44 +156,44 @@ class Trouble {
         const node = this.fit();
         if (node === null || this.down.size + this.paused.size >= faults.down) return null;
         this.down.add(node);
-        return { do: "crash", node };
+        return { type: "crash", node };
       }
       case "restart":
-        return this.takeFrom(this.down, (node) => ({ do: "restart", node, wiped: false }));
+        return this.takeFrom(this.down, (node) => ({ type: "restart", node, wiped: false }));
       case "pause": {
         const node = this.fit();
         if (node === null || this.down.size + this.paused.size >= faults.down) return null;
         this.paused.add(node);
-        return { do: "pause", node };
+        return { type: "pause", node };
       }
       case "resume":
-        return this.takeFrom(this.paused, (node) => ({ do: "resume", node }));
+        return this.takeFrom(this.paused, (node) => ({ type: "resume", node }));
       case "cut":
       case "heal": {
         const [from, to] = this.link();
-        return { do: kind, link: { from, to, both: happens(this.luck(), 0.5) } };
+        return { type: kind, link: { from, to, both: happens(this.random(), 0.5) } };
       }
       case "partition":
         return this.partition();
       case "heal all":
-        return { do: "heal", link: null };
+        return { type: "heal", link: null };
       case "loss":
-        return { do: "loss", link: null, share: this.share(faults.loss) };
+        return { type: "loss", link: null, share: this.share(faults.loss) };
       case "duplication":
-        return { do: "duplication", link: null, share: this.share(faults.duplication) };
+        return { type: "duplication", link: null, share: this.share(faults.duplication) };
       case "betray":
         return this.betray();
       case "repent":
-        return this.takeFrom(this.traitors, (node) => ({ do: "traitor", node, as: null }));
+        return this.takeFrom(this.traitors, (node) => ({ type: "traitor", node, as: null }));
     }
   }
 
   private link(): readonly [NodeId, NodeId] {
-    if (this.links.length > 0) return pick(this.luck(), this.links);
+    if (this.links.length > 0) return pick(this.random(), this.links);
     const { nodes } = this.scenario;
-    const from = pick(this.luck(), nodes);
+    const from = pick(this.random(), nodes);
     const to = pick(
-      this.luck(),
+      this.random(),
       nodes.filter((node) => node !== from),
     );
     return [from.id, to.id];
@@ -200,34 +201,34 @@ class Trouble {
 
   /** A share up to the greatest allowed, in the steps that scripts can write. */
   private share(most: number): number {
-    return Math.round(most * fraction(this.luck()) * 1_000) / 1_000;
+    return Math.round(most * fraction(this.random()) * 1_000) / 1_000;
   }
 
   private fit(): NodeId | null {
     const fit = this.servers.filter((node) => !this.down.has(node) && !this.paused.has(node));
-    return fit.length === 0 ? null : pick(this.luck(), fit);
+    return fit.length === 0 ? null : pick(this.random(), fit);
   }
 
   /** An honest node turns traitor, in any way that its kind may. */
   private betray(): Intervention | null {
-    const { nodes, faults, treacheries = [] } = this.scenario;
+    const { nodes, faults, byzantineBehaviors = [] } = this.scenario;
     if (this.traitors.size >= (faults.traitors ?? 0)) return null;
     const ways = nodes.flatMap(({ id, kind }) =>
       this.traitors.has(id)
         ? []
-        : treacheries
+        : byzantineBehaviors
             .filter(({ kinds }) => kinds.includes(kind))
             .map((way) => [id, way.id] as const),
     );
     if (ways.length === 0) return null;
-    const [node, as] = pick(this.luck(), ways);
+    const [node, as] = pick(this.random(), ways);
     this.traitors.add(node);
-    return { do: "traitor", node, as };
+    return { type: "traitor", node, as };
   }
 
   private takeFrom(set: Set<NodeId>, what: (node: NodeId) => Intervention): Intervention | null {
     if (set.size === 0) return null;
-    const node = pick(this.luck(), [...set]);
+    const node = pick(this.random(), [...set]);
     set.delete(node);
     return what(node);
   }
@@ -236,9 +237,9 @@ class Trouble {
     const left: NodeId[] = [];
     const right: NodeId[] = [];
     for (const node of this.scenario.nodes)
-      (happens(this.luck(), 0.5) ? left : right).push(node.id);
+      (happens(this.random(), 0.5) ? left : right).push(node.id);
     return left.length === 0 || right.length === 0
       ? null
-      : { do: "partition", groups: [left, right] };
+      : { type: "partition", groups: [left, right] };
   }
 }

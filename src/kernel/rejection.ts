@@ -3,7 +3,7 @@ import type { Intervention, MessageId } from "./intervention.ts";
 import { claimOf } from "./lies.ts";
 import type { Scenario } from "./scenario.ts";
 import { applySetting } from "./settings.ts";
-import { printDuration } from "./time.ts";
+import { formatDuration } from "./time.ts";
 import type { NodeState, World } from "./world.ts";
 
 /** Why an action would do nothing at this moment, in one sentence; null when it would do something. */
@@ -12,7 +12,7 @@ export function rejectionReason(
   what: Intervention,
   scenario: Pick<Scenario, "validateSettings">,
 ): string | null {
-  switch (what.do) {
+  switch (what.type) {
     case "crash":
       return world.node(what.node).status === "crashed" ? `${what.node} is down already` : null;
     case "restart":
@@ -39,7 +39,7 @@ export function rejectionReason(
     case "client":
       return clientRejection(what.client, world.node(what.client).status);
     case "traitor":
-      return treacheryRejection(world, what.node, what.as);
+      return byzantineRejection(world, what.node, what.as);
     case "lie":
       return claimOf(world.node(what.node).lies, what.to, what.topic) === what.claim
         ? `${what.node} already tells ${what.to} that`
@@ -49,7 +49,7 @@ export function rejectionReason(
     case "move":
     case "delay":
     case "deliver":
-      return messageRejection(world, what.message, what.do);
+      return messageRejection(world, what.message, what.type);
     default:
       return null;
   }
@@ -71,21 +71,21 @@ function clientRejection(client: NodeId, status: Status): string | null {
     : `${client} is paused and can’t send requests`;
 }
 
-function treacheryRejection(world: World, node: NodeId, as: string | null): string | null {
+function byzantineRejection(world: World, node: NodeId, as: string | null): string | null {
   if (world.node(node).traitor !== as) return null;
   return as === null ? `${node} is honest` : `${node} is already Byzantine`;
 }
 
 function messageRejection(world: World, message: MessageId, act: string): string | null {
-  const flight = world.flights.get(message);
-  if (!flight) return `m${message} is not in flight at ${printDuration(world.time)}`;
-  const receiver = world.nodes[flight.to]!.spec.id;
-  if (flight.waits === "node") return `m${message} has arrived and waits for ${receiver} to resume`;
-  if (flight.waits === "turn")
+  const packet = world.packets.get(message);
+  if (!packet) return `m${message} is not in flight at ${formatDuration(world.time)}`;
+  const receiver = world.nodes[packet.to]!.spec.id;
+  if (packet.waits === "node") return `m${message} has arrived and waits for ${receiver} to resume`;
+  if (packet.waits === "turn")
     return `m${message} has arrived and waits for its turn at ${receiver}, which is slow`;
-  if (flight.waits === "retransmission" && act !== "duplicate")
+  if (packet.waits === "retransmission" && act !== "duplicate")
     return `m${message} waits at its sender until a retransmission gets through`;
-  if (act === "deliver" && world.network.link(flight.from, flight.to)?.cut)
+  if (act === "deliver" && world.network.link(packet.from, packet.to)?.cut)
     return `m${message} cannot be delivered: its link is cut`;
   return null;
 }

@@ -39,11 +39,11 @@ function play(variation: Variation, until = SECOND): Run {
       state,
       effects: [
         { type: "persist", params: { [v.diskField]: true } },
-        { type: "note", params: { note: v.logId, about: { [v.logField]: 1 } } },
+        { type: "log", params: { name: v.logId, data: { [v.logField]: 1 } } },
         send("c1", "Reply", { [v.payloadField]: state[v.contextField] }),
       ],
     }),
-    mode: () => v.stateName,
+    stateName: () => v.stateName,
     data: (state) => state,
   };
   const client: Behavior<Context> = {
@@ -65,10 +65,10 @@ function play(variation: Variation, until = SECOND): Run {
               { type: "call", params: { op: 1, operation: { f: "read", key: v.key } } },
               send(v.server, v.requestType),
             ]
-          : [{ type: "return", params: { op: 1, outcome: v.outcome, value, about } }];
+          : [{ type: "return", params: { op: 1, outcome: v.outcome, value, data: about } }];
       return { state, effects };
     },
-    mode: () => "running",
+    stateName: () => "running",
     data: (state) => state,
   };
   const nodes = [

@@ -1,10 +1,10 @@
 import { Checkpoints, type Checkpoint } from "./checkpoints.ts";
 import { Engine } from "./engine.ts";
-import type { Alarm, JournalOptions } from "./journal.ts";
+import type { BreakReason, JournalOptions } from "./journal.ts";
 import type { Intervention, Script, TimedIntervention } from "./intervention.ts";
 import { UNCHANGEABLE, type Driver } from "./driver.ts";
 import { rejectionReason } from "./rejection.ts";
-import { printIntervention } from "./script-text.ts";
+import { formatIntervention } from "./script-text.ts";
 import type { Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
@@ -14,7 +14,7 @@ import { scenarioAt } from "./variant.ts";
 import type { World } from "./world.ts";
 
 /** One future: the interventions that lead through it and what has been played of it. */
-export interface Lane {
+export interface Branch {
   readonly id: number;
   readonly parent: number | null;
   /** Where it left its parent, and the last trace event that both share. */
@@ -57,13 +57,13 @@ export function sameSteps(
 }
 
 function sameStep(a: TimedIntervention, b: TimedIntervention): boolean {
-  return a === b || (a.at === b.at && printIntervention(a.what) === printIntervention(b.what));
+  return a === b || (a.at === b.at && formatIntervention(a.what) === formatIntervention(b.what));
 }
 
 /** How many trace events a lane keeps at hand; older ones are made again when asked for. */
 const TRACE_BUDGET = 400_000;
 /** How many futures are kept; beyond that the oldest is let go. */
-const MOST_LANES = 40;
+const MAX_BRANCHES = 40;
 
 /**
  * One step if it falls at `limit` or before: queue entries of an instant come before interventions of it. Answers
@@ -89,13 +89,13 @@ function stepOnce(
 export class Run<S extends Scenario = Scenario> {
   /** As it stands under the script's choices at the start. */
   readonly scenario: S;
-  readonly lanes: Lane[];
-  lane: Lane;
+  readonly branches: Branch[];
+  branch: Branch;
   private readonly engine: Driver;
   private readonly initial: Settings;
   /** How many of the lane's interventions lie behind the playhead. */
   private applied = 0;
-  private laneCount = 1;
+  private branchCount = 1;
   /** Set while a stretch is played only to see where it leads. */
   private muted = false;
 
@@ -105,7 +105,7 @@ export class Run<S extends Scenario = Scenario> {
     readonly script: Script,
     traceBudget = TRACE_BUDGET,
   ) {
-    this.scenario = scenarioAt(scenario, script.knobs, script.seed);
+    this.scenario = scenarioAt(scenario, script.parameters, script.seed);
     this.initial = startingSettings(scenario, script);
     let trace = TraceLog.empty(traceBudget);
     this.engine = this.newEngine({
@@ -113,7 +113,7 @@ export class Run<S extends Scenario = Scenario> {
         if (!this.muted) trace.append(event);
       },
     });
-    this.follow = (lane) => (trace = lane.trace);
+    this.follow = (branch) => (trace = branch.trace);
     this.engine.start(script.initially);
     const checkpoints = Checkpoints.starting({
       step: 0,
@@ -121,7 +121,7 @@ export class Run<S extends Scenario = Scenario> {
       world: this.engine.world.copy(),
       applied: 0,
     });
-    this.lane = {
+    this.branch = {
       id: 1,
       parent: null,
       from: 0,
@@ -136,7 +136,7 @@ export class Run<S extends Scenario = Scenario> {
       end: 0,
       endStep: 0,
     };
-    this.lanes = [this.lane];
+    this.branches = [this.branch];
   }
 
   private newEngine(options: JournalOptions = {}): Driver {
@@ -145,7 +145,7 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   /** Sends the trace to a lane's log. */
-  private readonly follow: (lane: Lane) => void;
+  private readonly follow: (branch: Branch) => void;
 
   /** The world at the playhead. Read only. */
   get world(): World {
@@ -157,7 +157,7 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   get trace(): TraceLog {
-    return this.lane.trace;
+    return this.branch.trace;
   }
 
   /** The fingerprint of the run at the playhead. */
@@ -171,11 +171,11 @@ export class Run<S extends Scenario = Scenario> {
    * Plays on to `to`. Stops early at an alarm (the step that raised it has happened), or when `enough`, which is asked
    * after every 64 steps, says so: then the playhead stands where it got to.
    */
-  advance(to: Micros, enough?: () => boolean): Alarm | null {
-    this.engine.alarm = null;
+  advance(to: Micros, enough?: () => boolean): BreakReason | null {
+    this.engine.breakReason = null;
     let since = 0;
     while (this.stepWithin(to)) {
-      if (this.engine.alarm) return this.engine.alarm;
+      if (this.engine.breakReason) return this.engine.breakReason;
       if (enough && ++since % 64 === 0 && enough()) return null;
     }
     this.rest(to);
@@ -187,25 +187,25 @@ export class Run<S extends Scenario = Scenario> {
    * which is asked after every 64 steps, has stopped it before: the same call then goes on from there.
    */
   seek(to: Micros, enough?: () => boolean): boolean {
-    const checkpoint = this.lane.checkpoints.beforeTime(to);
+    const checkpoint = this.branch.checkpoints.beforeTime(to);
     if (to < this.time || checkpoint.step > this.world.steps) this.restore(checkpoint);
     while (this.stepWithin(to)) if (enough && this.world.steps % 64 === 0 && enough()) return false;
     this.rest(to);
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
     return true;
   }
 
   /** One queue entry or intervention on. Answers what alarm it raised; false when nothing is ever due again. */
-  stepForward(): Alarm | null | false {
-    this.engine.alarm = null;
+  stepForward(): BreakReason | null | false {
+    this.engine.breakReason = null;
     if (!this.stepWithin(Number.MAX_SAFE_INTEGER)) return false;
-    return this.engine.alarm;
+    return this.engine.breakReason;
   }
 
   /** To before the last queue entry or intervention. False at the beginning. */
   stepBack(): boolean {
     if (this.world.steps === 0) {
-      if (this.time > 0) this.restore(this.lane.checkpoints.beforeStep(0));
+      if (this.time > 0) this.restore(this.branch.checkpoints.beforeStep(0));
       return false;
     }
     this.seekStep(this.world.steps - 1);
@@ -214,21 +214,21 @@ export class Run<S extends Scenario = Scenario> {
 
   /** To just after the given step. */
   seekStep(step: number): void {
-    if (step < this.world.steps) this.restore(this.lane.checkpoints.beforeStep(step));
+    if (step < this.world.steps) this.restore(this.branch.checkpoints.beforeStep(step));
     while (this.world.steps < step && this.stepWithin(Number.MAX_SAFE_INTEGER)) continue;
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
   }
 
   /** To just after a trace event that has been played. */
   seekEvent(id: EventId): void {
     const last = Math.min(id, this.trace.last);
-    if (last <= this.world.lastEvent) this.restore(this.lane.checkpoints.beforeEvent(last));
+    if (last <= this.world.lastEvent) this.restore(this.branch.checkpoints.beforeEvent(last));
     while (this.world.lastEvent < last && this.stepWithin(Number.MAX_SAFE_INTEGER)) continue;
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
   }
 
   private stepWithin(limit: Micros): boolean {
-    const applied = stepOnce(this.engine, this.lane.steps, this.applied, limit);
+    const applied = stepOnce(this.engine, this.branch.steps, this.applied, limit);
     if (applied === null) return false;
     this.applied = applied;
     this.remember();
@@ -237,18 +237,18 @@ export class Run<S extends Scenario = Scenario> {
 
   private rest(time: Micros): void {
     this.engine.idle(time);
-    if (this.lane.end < this.time) this.lane.end = this.time;
+    if (this.branch.end < this.time) this.branch.end = this.time;
   }
 
   private remember(): void {
     const world = this.engine.world;
-    const lane = this.lane;
-    if (world.steps > lane.endStep) {
-      lane.endStep = world.steps;
-      if (lane.end < world.time) lane.end = world.time;
+    const branch = this.branch;
+    if (world.steps > branch.endStep) {
+      branch.endStep = world.steps;
+      if (branch.end < world.time) branch.end = world.time;
     }
-    if (lane.checkpoints.wants(world.steps)) {
-      lane.checkpoints.add({
+    if (branch.checkpoints.wants(world.steps)) {
+      branch.checkpoints.add({
         step: world.steps,
         time: world.time,
         world: world.copy(),
@@ -259,7 +259,7 @@ export class Run<S extends Scenario = Scenario> {
 
   private restore(checkpoint: Checkpoint): void {
     this.engine.world = checkpoint.world.copy();
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
     this.applied = checkpoint.applied;
   }
 
@@ -270,7 +270,7 @@ export class Run<S extends Scenario = Scenario> {
    * written into the script and the playhead stays. Where that would change what has been played, a new lane
    * begins and the old one stays. @throws ActionError when it would do nothing at the playhead.
    */
-  act(action: TimedIntervention): Alarm | null {
+  intervene(action: TimedIntervention): BreakReason | null {
     if (this.scenario.player) throw new ActionError(UNCHANGEABLE);
     if (action.at > this.time) {
       this.schedule(action);
@@ -281,23 +281,23 @@ export class Run<S extends Scenario = Scenario> {
     const why = rejectionReason(this.world, action.what, this.scenario);
     if (why !== null) throw new ActionError(why);
     this.forkIfPlayed(action.what);
-    this.lane.untouched = false;
-    this.lane.steps = [
-      ...this.lane.steps.slice(0, this.applied),
+    this.branch.untouched = false;
+    this.branch.steps = [
+      ...this.branch.steps.slice(0, this.applied),
       action,
-      ...this.lane.steps.slice(this.applied),
+      ...this.branch.steps.slice(this.applied),
     ];
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
     this.engine.apply(action.at, action.what);
     this.applied++;
     this.remember();
     this.rest(this.time);
-    return this.engine.alarm;
+    return this.engine.breakReason;
   }
 
   /** What is due at this very instant happens before a hand acts in it. */
   private settleInstant(): boolean {
-    const next = this.lane.steps[this.applied];
+    const next = this.branch.steps[this.applied];
     if (next !== undefined && next.at <= this.time) return this.stepWithin(this.time);
     if (!this.engine.next(this.time)) return false;
     this.remember();
@@ -306,32 +306,32 @@ export class Run<S extends Scenario = Scenario> {
 
   private schedule(action: TimedIntervention): void {
     const back = this.time;
-    if (action.at < this.lane.end) {
+    if (action.at < this.branch.end) {
       this.seek(action.at);
       this.forkIfPlayed(action.what);
     }
-    const place = this.lane.steps.findIndex((step) => step.at > action.at);
-    const steps = this.lane.steps.slice();
+    const place = this.branch.steps.findIndex((step) => step.at > action.at);
+    const steps = this.branch.steps.slice();
     steps.splice(place < 0 ? steps.length : place, 0, action);
-    this.lane.steps = steps;
-    this.lane.untouched = false;
+    this.branch.steps = steps;
+    this.branch.untouched = false;
     if (this.time !== back) this.seek(back);
   }
 
   private forkIfPlayed(what: Intervention): void {
-    const old = this.lane;
+    const old = this.branch;
     const world = this.world;
     if (old.end <= world.time && old.endStep <= world.steps) return;
-    this.fork(printIntervention(what), old.steps.slice(0, this.applied));
+    this.fork(formatIntervention(what), old.steps.slice(0, this.applied));
   }
 
   /** Begins a lane here; `because` says what the hand did. */
   private fork(because: string, steps: readonly TimedIntervention[]): void {
-    const old = this.lane;
+    const old = this.branch;
     const world = this.world;
     old.leftFor = because;
-    this.lane = {
-      id: ++this.laneCount,
+    this.branch = {
+      id: ++this.branchCount,
       parent: old.id,
       from: world.time,
       fromEvent: world.lastEvent,
@@ -345,34 +345,34 @@ export class Run<S extends Scenario = Scenario> {
       end: world.time,
       endStep: world.steps,
     };
-    this.follow(this.lane);
-    this.lanes.push(this.lane);
-    if (this.lanes.length > MOST_LANES)
-      this.lanes.splice(
-        this.lanes.findIndex((lane) => lane !== this.lane),
+    this.follow(this.branch);
+    this.branches.push(this.branch);
+    if (this.branches.length > MAX_BRANCHES)
+      this.branches.splice(
+        this.branches.findIndex((branch) => branch !== this.branch),
         1,
       );
   }
 
   /** Goes over to another lane, at the same time where it reaches so far. @throws ActionError when there is none. */
-  switchLane(id: number): void {
-    const lane = this.laneOf(id);
-    this.goOver(lane, Math.min(this.time, lane.end));
+  switchBranch(id: number): void {
+    const branch = this.branchOf(id);
+    this.goOver(branch, Math.min(this.time, branch.end));
   }
 
   /** Gives a lane a name of its own, or with null takes it away. @throws ActionError when there is no such lane. */
-  nameLane(id: number, name: string | null): void {
-    this.laneOf(id).name = name;
+  nameBranch(id: number, name: string | null): void {
+    this.branchOf(id).name = name;
   }
 
   /** Lets a lane go for good. @throws ActionError when it is the one that is shown. */
-  dropLane(id: number): void {
-    const lane = this.laneOf(id);
-    if (lane === this.lane)
+  dropBranch(id: number): void {
+    const branch = this.branchOf(id);
+    if (branch === this.branch)
       throw new ActionError(
         "you’re viewing this branch. Switch to another one before you delete it",
       );
-    this.lanes.splice(this.lanes.indexOf(lane), 1);
+    this.branches.splice(this.branches.indexOf(branch), 1);
   }
 
   /**
@@ -381,12 +381,12 @@ export class Run<S extends Scenario = Scenario> {
    * @param steps in the order of time. @param because what the hand did, for the lanes' names.
    */
   adopt(steps: readonly TimedIntervention[], time: Micros, because: string): void {
-    const old = this.lane;
+    const old = this.branch;
     if (sameSteps(old.steps, steps)) {
       this.seek(time);
       return;
     }
-    const known = this.lanes.find((lane) => sameSteps(lane.steps, steps));
+    const known = this.branches.find((branch) => sameSteps(branch.steps, steps));
     if (known) this.goOver(known, time);
     else {
       const shared = sharedSteps(old.steps, steps);
@@ -394,22 +394,22 @@ export class Run<S extends Scenario = Scenario> {
       if (parting > 0) this.seek(parting - 1);
       else this.restore(old.checkpoints.beforeStep(0));
       this.fork(because, steps);
-      this.lane.untouched = true;
+      this.branch.untouched = true;
       this.seek(time);
     }
-    if (old.untouched) this.lanes.splice(this.lanes.indexOf(old), 1);
+    if (old.untouched) this.branches.splice(this.branches.indexOf(old), 1);
   }
 
-  private laneOf(id: number): Lane {
-    const lane = this.lanes.find((each) => each.id === id);
-    if (!lane) throw new ActionError(`there is no branch ${id}`);
-    return lane;
+  private branchOf(id: number): Branch {
+    const branch = this.branches.find((candidate) => candidate.id === id);
+    if (!branch) throw new ActionError(`there is no branch ${id}`);
+    return branch;
   }
 
-  private goOver(lane: Lane, time: Micros): void {
-    this.lane = lane;
-    this.follow(lane);
-    this.restore(lane.checkpoints.beforeTime(time));
+  private goOver(branch: Branch, time: Micros): void {
+    this.branch = branch;
+    this.follow(branch);
+    this.restore(branch.checkpoints.beforeTime(time));
     this.seek(time);
   }
 
@@ -443,12 +443,12 @@ export class Run<S extends Scenario = Scenario> {
       if (event.id >= from && event.id <= to) found.push(event);
     };
     const aside = this.newEngine({ sink });
-    const start = this.lane.checkpoints.beforeEvent(from);
+    const start = this.branch.checkpoints.beforeEvent(from);
     let applied: number | null = start.applied;
     if (start.world.lastEvent >= from) aside.start(this.script.initially);
     else aside.world = start.world.copy();
     while (applied !== null && aside.world.lastEvent < to)
-      applied = stepOnce(aside, this.lane.steps, applied, this.lane.end);
+      applied = stepOnce(aside, this.branch.steps, applied, this.branch.end);
     return found;
   }
 
@@ -457,17 +457,17 @@ export class Run<S extends Scenario = Scenario> {
     const target = this.world.steps - 1;
     if (target < 0) return null;
     const aside = this.newEngine();
-    const start = this.lane.checkpoints.beforeStep(target);
+    const start = this.branch.checkpoints.beforeStep(target);
     aside.world = start.world.copy();
     let applied: number | null = start.applied;
     while (applied !== null && aside.world.steps < target)
-      applied = stepOnce(aside, this.lane.steps, applied, this.lane.end);
+      applied = stepOnce(aside, this.branch.steps, applied, this.branch.end);
     return aside.world;
   }
 
   /** The script of a whole lane, with all that is still to come in it. */
   scriptOf(id: number): Script {
-    const { steps } = this.laneOf(id);
+    const { steps } = this.branchOf(id);
     return { ...this.script, version: this.scenario.version, steps };
   }
 
@@ -479,7 +479,7 @@ export class Run<S extends Scenario = Scenario> {
     while (this.engine.next(here.time)) continue;
     const hash = this.engine.hash();
     this.engine.world = here;
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
     this.muted = false;
     return {
       scenario: this.scenario.id,
@@ -487,17 +487,17 @@ export class Run<S extends Scenario = Scenario> {
       seed: this.script.seed,
       until: here.time,
       hash,
-      knobs: this.script.knobs,
+      parameters: this.script.parameters,
       rules: this.script.rules,
       ...(this.script.initially && { initially: this.script.initially }),
-      steps: this.lane.steps.slice(0, this.applied),
+      steps: this.branch.steps.slice(0, this.applied),
     };
   }
 
   /** The lane's name: what left it behind, or what started it. */
-  labelOf(lane: Lane): string {
-    if (lane.name !== null) return lane.name;
-    if (lane !== this.lane && lane.leftFor !== null) return `before you ${lane.leftFor}`;
-    return lane.startedBy === null ? "from the beginning" : `after you ${lane.startedBy}`;
+  labelOf(branch: Branch): string {
+    if (branch.name !== null) return branch.name;
+    if (branch !== this.branch && branch.leftFor !== null) return `before you ${branch.leftFor}`;
+    return branch.startedBy === null ? "from the beginning" : `after you ${branch.startedBy}`;
   }
 }

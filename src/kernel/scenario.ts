@@ -3,11 +3,11 @@ import type { LinkConditions } from "./conditions.ts";
 import type { Driver } from "./driver.ts";
 import type { JournalOptions } from "./journal.ts";
 import type { Topic } from "./lies.ts";
-import type { Meter, Monitor } from "./monitor.ts";
-import type { Knob, Rule, Settings } from "./settings.ts";
+import type { Metric, Monitor } from "./monitor.ts";
+import type { Parameter, Rule, Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
 import type { Choices } from "./variant.ts";
-import type { Flight, World } from "./world.ts";
+import type { InFlightMessage, World } from "./world.ts";
 
 /** One participant. */
 export interface NodeSpec {
@@ -50,7 +50,7 @@ export interface FaultModel {
 }
 
 /** One way to betray: what a Byzantine node of this protocol says in place of the truth. */
-export interface Treachery {
+export interface ByzantineBehavior {
   /** As scripts write it: `lies`. */
   readonly id: string;
   readonly label: string;
@@ -76,12 +76,15 @@ export interface SharedObject {
   /** What it was before the run, as operations that would have made it so, with their answers. Left out: it was empty. */
   readonly initially?: readonly { readonly operation: Operation; readonly value?: unknown }[];
   /** A client's operation in the terms of the judges' models, where its own are others. */
-  asModelled?(this: void, operation: Operation, client: NodeId): Operation;
+  asModeled?(this: void, operation: Operation, client: NodeId): Operation;
 }
 
 /** What a choice at the start may change of a scenario. Its name, its settings and its rules stay. */
 export type Variant<S extends Scenario = Scenario> = Partial<
-  Omit<S, "id" | "version" | "knobs" | "rules" | "variant" | "variantUsesSeed" | "validateSettings">
+  Omit<
+    S,
+    "id" | "version" | "parameters" | "rules" | "variant" | "variantUsesSeed" | "validateSettings"
+  >
 >;
 
 /** Everything that a run is made of, but for seed and interventions. */
@@ -99,10 +102,10 @@ export interface Scenario {
    * An adversary that sees the whole world and chooses the order of messages: how much longer a message that has reached its receiver
    * is held back, in simulated µs. Asked once for each message; it cannot lose one. Pure.
    */
-  scheduler?(flight: Flight, world: World): Micros;
-  readonly knobs: readonly Knob[];
+  scheduler?(packet: InFlightMessage, world: World): Micros;
+  readonly parameters: readonly Parameter[];
   /**
-   * What is different under these choices of the knobs that are turned before the start (`Knob.atStart`), each of which
+   * What is different under these choices of the knobs that are turned before the start (`Parameter.atStart`), each of which
    * has its value here. Under their first values, the scenario as it stands. `seed` is the run's seed if
    * `variantUsesSeed` is set, and 1 otherwise. Pure.
    */
@@ -116,10 +119,10 @@ export interface Scenario {
    */
   validateSettings?(settings: Settings): string | null;
   readonly monitors: readonly Monitor[];
-  readonly meters: readonly Meter[];
+  readonly metrics: readonly Metric[];
   readonly faults: FaultModel;
   /** What a traitor may say here; nothing by default. */
-  readonly treacheries?: readonly Treachery[];
+  readonly byzantineBehaviors?: readonly ByzantineBehavior[];
   /** What a hand may have a traitor lie about; nothing by default. */
   readonly topics?: readonly Topic[];
   readonly operations: readonly OperationSpec[];

@@ -1,18 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { printIntervention, printScript } from "./script-text.ts";
+import { formatIntervention, formatScript } from "./script-text.ts";
 import { parseActions, parseScript, ScriptError } from "./script.ts";
-import { parseDuration, printDuration, LONGEST } from "./time.ts";
-import { vocabularyOf, type Vocabulary } from "./vocabulary.ts";
+import { parseDuration, formatDuration, MAX_TIME } from "./time.ts";
+import { scriptSchemaOf, type ScriptSchema } from "./vocabulary.ts";
 import { chatterScenario } from "./testing/chatter.ts";
 import { scripts } from "./testing/arbitraries.ts";
 
-const vocabulary = vocabularyOf(chatterScenario());
+const schema = scriptSchemaOf(chatterScenario());
 
 test("a duration is read back as it was printed", () => {
   fc.assert(
-    fc.property(fc.integer({ min: 0, max: LONGEST }), (time) => {
-      expect(parseDuration(printDuration(time))).toBe(time);
+    fc.property(fc.integer({ min: 0, max: MAX_TIME }), (time) => {
+      expect(parseDuration(formatDuration(time))).toBe(time);
     }),
   );
 });
@@ -20,8 +20,8 @@ test("a duration is read back as it was printed", () => {
 test("a script is read back as it was printed, checked against the vocabulary", () => {
   fc.assert(
     fc.property(
-      scripts(LONGEST),
-      fc.option(fc.integer({ min: 0, max: LONGEST })),
+      scripts(MAX_TIME),
+      fc.option(fc.integer({ min: 0, max: MAX_TIME })),
       (script, until) => {
         const whole = {
           ...script,
@@ -29,7 +29,7 @@ test("a script is read back as it was printed, checked against the vocabulary", 
           hash: "v2-0123456789abcdef",
           ...(until === null ? {} : { until }),
         };
-        expect(parseScript(printScript(whole), vocabulary)).toEqual(whole);
+        expect(parseScript(formatScript(whole), schema)).toEqual(whole);
       },
     ),
     { numRuns: 500 },
@@ -38,12 +38,12 @@ test("a script is read back as it was printed, checked against the vocabulary", 
 
 test("comments, blank lines and Windows line ends are read over", () => {
   const text = "# a story\r\nscenario chatter\r\n\r\nseed 7   # lucky\r\nat 2s crash n1\r\n";
-  expect(parseScript(text, vocabulary)).toEqual({
+  expect(parseScript(text, schema)).toEqual({
     scenario: "chatter",
     seed: 7,
-    knobs: {},
+    parameters: {},
     rules: {},
-    steps: [{ at: 2_000_000, what: { do: "crash", node: "n1" } }],
+    steps: [{ at: 2_000_000, what: { type: "crash", node: "n1" } }],
   });
 });
 
@@ -114,7 +114,7 @@ describe("what is wrong is said in one sentence with the line and the nearest wo
       "line 4: “set” without “at” sets how the run starts and stands before the first “at”",
     ],
   ])("%s", (line, sentence) => {
-    expect(() => parseScript(head + line, vocabulary)).toThrow(
+    expect(() => parseScript(head + line, schema)).toThrow(
       new ScriptError(Number(/line (\d+)/.exec(sentence)![1]), sentence.replace(/^line \d+: /, "")),
     );
   });
@@ -127,15 +127,16 @@ describe("what is wrong is said in one sentence with the line and the nearest wo
     expect(() => parseScript(head + "at 1s heal\n".repeat(5_001))).toThrow(
       "more than 5000 interventions",
     ));
-  test("nothing", () =>
-    expect(() => parseActions(" ; \n", vocabulary, 0)).toThrow("nothing to do"));
+  test("nothing", () => expect(() => parseActions(" ; \n", schema, 0)).toThrow("nothing to do"));
 });
 
 describe("settings under which nothing can run are refused with the reason", () => {
-  const moody = vocabularyOf({
+  const moody = scriptSchemaOf({
     ...chatterScenario(),
-    validateSettings: ({ knobs, rules }) =>
-      knobs["mood"] === "bad" && rules["manners"] === false ? "a bad mood needs manners" : null,
+    validateSettings: ({ parameters, rules }) =>
+      parameters["mood"] === "bad" && rules["manners"] === false
+        ? "a bad mood needs manners"
+        : null,
   });
   test("at the start, by the last line that sets it", () => {
     const text = "scenario chatter\nset mood bad\nrule manners off\nseed 2\nat 1s crash n1\n";
@@ -184,7 +185,7 @@ test("any text is either read or refused with a ScriptError", () => {
       ),
       (text) => {
         try {
-          parseScript(text, vocabulary);
+          parseScript(text, schema);
         } catch (error) {
           expect(error).toBeInstanceOf(ScriptError);
         }
@@ -196,13 +197,13 @@ test("any text is either read or refused with a ScriptError", () => {
 
 test("lines without a time act now, lines with one then", () => {
   expect(
-    parseActions("crash n1; at 9s restart n1", vocabulary, 5_000_000).map((step) => step.at),
+    parseActions("crash n1; at 9s restart n1", schema, 5_000_000).map((step) => step.at),
   ).toEqual([5_000_000, 9_000_000]);
 });
 
 describe("a client may be told whom to ask", () => {
-  const words: Vocabulary = {
-    ...vocabulary,
+  const words: ScriptSchema = {
+    ...schema,
     clients: ["c1", "c2"],
     operations: { read: ["key"] },
     keys: ["x"],
@@ -213,11 +214,11 @@ describe("a client may be told whom to ask", () => {
   test("and the line is printed as it was read", () => {
     const what = read("client c1 read x via n2");
     expect(what).toEqual({
-      do: "client",
+      type: "client",
       client: "c1",
       operation: { f: "read", key: "x", via: "n2" },
     });
-    expect(printIntervention(what)).toBe("client c1 read x via n2");
+    expect(formatIntervention(what)).toBe("client c1 read x via n2");
   });
 
   test.each([

@@ -4,8 +4,8 @@ import { wrongWithLie } from "./lies.ts";
 import { RUN_HASH_PREFIX } from "./run-hash.ts";
 import { HONEST } from "./script-text.ts";
 import { applySetting, type Settings } from "./settings.ts";
-import { MINUTE, parseDuration, printDuration, type Micros } from "./time.ts";
-import type { Vocabulary } from "./vocabulary.ts";
+import { MINUTE, parseDuration, formatDuration, type Micros } from "./time.ts";
+import type { ScriptSchema } from "./vocabulary.ts";
 import { unknownWord } from "./words.ts";
 
 /** Longest script text read, in characters; more is refused before any of it is looked at. */
@@ -36,7 +36,7 @@ export function scenarioOf(text: string): string | null {
  * Reads a whole script. With a vocabulary every word is checked against the scenario's own.
  * @throws ScriptError with the line and what is wrong, and the nearest word that would have been right.
  */
-export function parseScript(text: string, vocabulary?: Vocabulary): Script {
+export function parseScript(text: string, schema?: ScriptSchema): Script {
   if (text.length > MAX_SCRIPT_LENGTH)
     throw new ScriptError(
       0,
@@ -44,11 +44,11 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
     );
   const head: { -readonly [K in "scenario" | "version" | "seed" | "until" | "hash"]?: Script[K] } =
     {};
-  const knobs: Record<string, string> = {};
+  const parameters: Record<string, string> = {};
   const rules: Record<string, boolean> = {};
   const initially: Intervention[] = [];
   const steps: TimedIntervention[] = [];
-  let chosen: Vocabulary | undefined;
+  let chosen: ScriptSchema | undefined;
   /** The settings that the lines so far lead to, and the last line that sets how the run starts. */
   let settings: Settings | undefined;
   let settled = 0;
@@ -56,11 +56,11 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
   const conditions: { readonly words: readonly string[]; readonly line: number }[] = [];
   /** The lines that say how the run starts are all read: what stands below is about a run that goes on. */
   const begin = () => {
-    if (vocabulary && !settings) {
-      settings = vocabulary.start({ knobs, rules });
-      const why = vocabulary.validateSettings(settings);
+    if (schema && !settings) {
+      settings = schema.start({ parameters, rules });
+      const why = schema.validateSettings(settings);
       if (why !== null) throw new ScriptError(settled, why);
-      chosen = vocabulary.under(knobs, head.seed);
+      chosen = schema.under(parameters, head.seed);
     }
     for (const { words, line } of conditions.splice(0))
       atLine(line, () => initially.push(readIntervention(words, chosen)));
@@ -88,18 +88,18 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
       case "set":
       case "rule": {
         if (steps.length > 0) throw new Wrong(tooLate(verb));
-        const what = readIntervention(words, vocabulary);
-        if (what.do === "set") knobs[what.knob] = what.value;
-        else if (what.do === "rule") rules[what.rule] = what.on;
+        const what = readIntervention(words, schema);
+        if (what.type === "set") parameters[what.parameter] = what.value;
+        else if (what.type === "rule") rules[what.rule] = what.on;
         settled = line;
         return;
       }
       case "at": {
         begin();
         const step = readStep(rest, chosen, steps.at(-1)?.at ?? 0);
-        if (settings && (step.what.do === "set" || step.what.do === "rule")) {
+        if (settings && (step.what.type === "set" || step.what.type === "rule")) {
           settings = applySetting(settings, step.what);
-          const why = vocabulary!.validateSettings(settings);
+          const why = schema!.validateSettings(settings);
           if (why !== null) throw new Wrong(why);
         }
         steps.push(step);
@@ -107,7 +107,7 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
         return;
       }
       default: {
-        if (INITIAL.some((each) => each === verb)) {
+        if (INITIAL.some((item) => item === verb)) {
           if (steps.length > 0) throw new Wrong(tooLate(verb!));
           conditions.push({ words, line });
           if (conditions.length > MAX_STEPS)
@@ -130,7 +130,7 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
     seed: 1,
     ...head,
     scenario: head.scenario,
-    knobs,
+    parameters,
     rules,
     ...(initially.length > 0 && { initially }),
     steps,
@@ -138,7 +138,7 @@ export function parseScript(text: string, vocabulary?: Vocabulary): Script {
 }
 
 /** What a run may begin with, written without `at`: nobody did it, it holds from the start. */
-export const INITIAL: readonly Intervention["do"][] = [
+export const INITIAL: readonly Intervention["type"][] = [
   "latency",
   "loss",
   "duplication",
@@ -168,7 +168,7 @@ function tooLate(verb: string): string {
  */
 export function parseActions(
   text: string,
-  vocabulary: Vocabulary | undefined,
+  schema: ScriptSchema | undefined,
   now: Micros,
 ): TimedIntervention[] {
   if (text.length > MAX_SCRIPT_LENGTH)
@@ -178,11 +178,11 @@ export function parseActions(
     );
   const steps: TimedIntervention[] = [];
   eachLine(text.replaceAll(";", "\n"), (words) => {
-    if (words[0] === "at") steps.push(readStep(words.slice(1), vocabulary, steps.at(-1)?.at ?? 0));
+    if (words[0] === "at") steps.push(readStep(words.slice(1), schema, steps.at(-1)?.at ?? 0));
     else
       steps.push({
         at: Math.max(now, steps.at(-1)?.at ?? 0),
-        what: readAction(words, vocabulary),
+        what: readAction(words, schema),
       });
     if (steps.length > MAX_STEPS) throw new Wrong(`more than ${MAX_STEPS} interventions`);
   });
@@ -214,7 +214,7 @@ function atLine(line: number, read: () => void): void {
 
 function readStep(
   words: readonly string[],
-  vocabulary: Vocabulary | undefined,
+  schema: ScriptSchema | undefined,
   previous: Micros,
 ): TimedIntervention {
   const [when, ...rest] = words;
@@ -223,23 +223,23 @@ function readStep(
   const at = time(when);
   if (at < previous)
     throw new Wrong(
-      `${when} lies before ${printDuration(previous)}, the time of the line above; lines stand in the order of time`,
+      `${when} lies before ${formatDuration(previous)}, the time of the line above; lines stand in the order of time`,
     );
-  return { at, what: readAction(rest, vocabulary) };
+  return { at, what: readAction(rest, schema) };
 }
 
 /** What is done to a run that goes on. */
-function readAction(words: readonly string[], vocabulary: Vocabulary | undefined): Intervention {
-  const what = readIntervention(words, vocabulary);
-  if (what.do === "set" && vocabulary?.atStart.includes(what.knob))
+function readAction(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
+  const what = readIntervention(words, schema);
+  if (what.type === "set" && schema?.atStart.includes(what.parameter))
     throw new Wrong(
-      `${what.knob} is chosen before the run starts; write “set ${what.knob} ${what.value}” before the first “at”`,
+      `${what.parameter} is chosen before the run starts; write “set ${what.parameter} ${what.value}” before the first “at”`,
     );
   return what;
 }
 
 /** How each action is written; also what the error of a misspelt one shows. */
-export const USAGE: Readonly<Record<Intervention["do"], string>> = {
+export const USAGE: Readonly<Record<Intervention["type"], string>> = {
   crash: "crash n1",
   restart: "restart n1, or restart n1 wiped",
   pause: "pause n1",
@@ -272,12 +272,12 @@ export const USAGE: Readonly<Record<Intervention["do"], string>> = {
 
 function readIntervention(
   words: readonly string[],
-  vocabulary: Vocabulary | undefined,
+  schema: ScriptSchema | undefined,
 ): Intervention {
   const [verb, ...rest] = words;
   if (verb === undefined || !Object.hasOwn(USAGE, verb))
     throw new Wrong(unknownWord("action", verb ?? "", Object.keys(USAGE)));
-  const what = verb as Intervention["do"];
+  const what = verb as Intervention["type"];
   const exactly = (count: number): void => {
     if (rest.length !== count) throw new Wrong(`“${what}” is written ${USAGE[what]}`);
   };
@@ -291,131 +291,132 @@ function readIntervention(
     case "pause":
     case "resume":
       exactly(1);
-      return { do: what, node: node(word(0), vocabulary) };
+      return { type: what, node: node(word(0), schema) };
     case "restart":
       if (rest.length === 2 && rest[1] !== "wiped")
         throw new Wrong(`“restart” is written ${USAGE.restart}`);
       exactly(rest.length === 2 ? 2 : 1);
-      return { do: "restart", node: node(word(0), vocabulary), wiped: rest.length === 2 };
+      return { type: "restart", node: node(word(0), schema), wiped: rest.length === 2 };
     case "cut":
       exactly(1);
-      return { do: "cut", link: link(word(0), vocabulary) };
+      return { type: "cut", link: link(word(0), schema) };
     case "stall":
-      return readStall(rest, vocabulary);
+      return readStall(rest, schema);
     case "heal":
       exactly(Math.min(1, rest.length));
-      return { do: "heal", link: rest.length === 0 ? null : links(word(0), vocabulary) };
+      return { type: "heal", link: rest.length === 0 ? null : links(word(0), schema) };
     case "partition":
-      return { do: "partition", groups: groups(rest, vocabulary) };
+      return { type: "partition", groups: groups(rest, schema) };
     case "hold":
     case "release":
       exactly(1);
-      return { do: what, link: word(0) === "timers" ? "timers" : links(word(0), vocabulary) };
+      return { type: what, link: word(0) === "timers" ? "timers" : links(word(0), schema) };
     case "slow": {
       exactly(2);
       const by = time(word(1));
       if (by > MINUTE)
-        throw new Wrong(`“${clip(word(1))}” is too slow; at most ${printDuration(MINUTE)}`);
-      return { do: "slow", node: node(word(0), vocabulary), by };
+        throw new Wrong(`“${clip(word(1))}” is too slow; at most ${formatDuration(MINUTE)}`);
+      return { type: "slow", node: node(word(0), schema), by };
     }
     case "traitor":
       exactly(2);
-      return readTraitor(node(word(0), vocabulary), word(1), vocabulary);
+      return readTraitor(node(word(0), schema), word(1), schema);
     case "lie": {
       exactly(3);
-      const { from, to, both } = link(word(0), vocabulary);
+      const { from, to, both } = link(word(0), schema);
       if (both) throw new Wrong(`a lie goes one way; write ${from}>${to}`);
       const lie = { to, topic: word(1), claim: word(2) };
-      const why = vocabulary && wrongWithLie(vocabulary.topics, from, lie);
+      const why = schema && wrongWithLie(schema.topics, from, lie);
       if (why) throw new Wrong(why);
-      return { do: "lie", node: from, ...lie };
+      return { type: "lie", node: from, ...lie };
     }
     case "latency": {
       exactly(2);
       const latency = parseLatency(word(1));
       if (!latency)
         throw new Wrong(`“${clip(word(1))}” is no latency; write 80ms, 20ms..40ms or 20ms+10ms`);
-      return { do: "latency", link: links(word(0), vocabulary), latency };
+      return { type: "latency", link: links(word(0), schema), latency };
     }
     case "loss":
     case "duplication":
       exactly(2);
-      return { do: what, link: links(word(0), vocabulary), share: percent(word(1)) };
+      return { type: what, link: links(word(0), schema), share: percent(word(1)) };
     case "order": {
       exactly(2);
       const order = word(1);
       if (order !== "any" && order !== "fifo")
         throw new Wrong(unknownWord("order", order, ["any", "fifo"]));
-      return { do: "order", link: links(word(0), vocabulary), order };
+      return { type: "order", link: links(word(0), schema), order };
     }
     case "drop":
     case "duplicate":
     case "deliver":
       exactly(1);
-      return { do: what, message: message(word(0)) };
+      return { type: what, message: message(word(0)) };
     case "delay":
       exactly(2);
-      return { do: "delay", message: message(word(0)), by: signed(word(1)) };
+      return { type: "delay", message: message(word(0)), by: signed(word(1)) };
     case "move":
       exactly(2);
-      return { do: "move", message: message(word(0)), to: percent(word(1)) };
+      return { type: "move", message: message(word(0)), to: percent(word(1)) };
     case "clock":
       exactly(2);
-      return { do: "clock", node: node(word(0), vocabulary), offset: signed(word(1)) };
+      return { type: "clock", node: node(word(0), schema), offset: signed(word(1)) };
     case "drift":
       exactly(2);
-      return { do: "drift", node: node(word(0), vocabulary), rate: rate(word(1)) };
+      return { type: "drift", node: node(word(0), schema), rate: rate(word(1)) };
     case "fire": {
       exactly(rest[2] === "to" ? 4 : Math.min(2, Math.max(1, rest.length)));
       const timer = rest[1] ?? null;
-      if (timer !== null && vocabulary && !vocabulary.timers.includes(timer))
-        throw new Wrong(unknownWord("timer", timer, vocabulary.timers));
-      const fire = { do: "fire", node: node(word(0), vocabulary), timer } as const;
-      return rest.length < 4
-        ? fire
-        : { ...fire, to: receiver(word(3), word(0), word(1), vocabulary) };
+      if (timer !== null && schema && !schema.timers.includes(timer))
+        throw new Wrong(unknownWord("timer", timer, schema.timers));
+      const fire = { type: "fire", node: node(word(0), schema), timer } as const;
+      return rest.length < 4 ? fire : { ...fire, to: receiver(word(3), word(0), word(1), schema) };
     }
     case "set": {
       exactly(2);
-      const knob = word(0);
+      const parameter = word(0);
       const value = word(1);
-      if (vocabulary) {
-        const values = Object.hasOwn(vocabulary.knobs, knob) ? vocabulary.knobs[knob]! : null;
-        if (!values) throw new Wrong(unknownWord("knob", knob, Object.keys(vocabulary.knobs)));
+      if (schema) {
+        const values = Object.hasOwn(schema.parameters, parameter)
+          ? schema.parameters[parameter]!
+          : null;
+        if (!values)
+          throw new Wrong(unknownWord("knob", parameter, Object.keys(schema.parameters)));
         if (!values.includes(value))
-          throw new Wrong(unknownWord(`value of ${knob}`, value, values));
+          throw new Wrong(unknownWord(`value of ${parameter}`, value, values));
       }
-      return { do: "set", knob, value };
+      return { type: "set", parameter, value };
     }
     case "rule": {
       exactly(2);
-      const rule = currentRuleId(word(0), vocabulary);
-      if (vocabulary && !vocabulary.rules.includes(rule))
-        throw new Wrong(unknownWord("rule", rule, vocabulary.rules));
+      const rule = currentRuleId(word(0), schema);
+      if (schema && !schema.rules.includes(rule))
+        throw new Wrong(unknownWord("rule", rule, schema.rules));
       if (rest[1] !== "on" && rest[1] !== "off")
         throw new Wrong(`a rule is “on” or “off”, not “${clip(word(1))}”`);
-      return { do: "rule", rule, on: rest[1] === "on" };
+      return { type: "rule", rule, on: rest[1] === "on" };
     }
     case "client":
-      return readClient(rest, vocabulary);
+      return readClient(rest, schema);
   }
 }
 
-function readStall(words: readonly string[], vocabulary: Vocabulary | undefined): Intervention {
+function readStall(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
   const timed = words.at(-2) === "timeout";
   const where = timed ? words.slice(0, -2) : words;
   const limit = timed ? { timeout: time(words.at(-1)!) } : {};
   if (limit.timeout === 0)
     throw new Wrong("a timeout is longer than 0s; a cut loses messages at once");
   if (where.some((word) => word.includes("|")))
-    return { do: "stall", groups: groups(where, vocabulary), ...limit };
+    return { type: "stall", groups: groups(where, schema), ...limit };
   if (where.length !== 1) throw new Wrong(`“stall” is written ${USAGE.stall}`);
-  return { do: "stall", link: link(where[0]!, vocabulary), ...limit };
+  return { type: "stall", link: link(where[0]!, schema), ...limit };
 }
 
-function readTraitor(who: string, as: string, vocabulary: Vocabulary | undefined): Intervention {
-  if (as === HONEST) return { do: "traitor", node: who, as: null };
-  const known = vocabulary?.treacheries;
+function readTraitor(who: string, as: string, schema: ScriptSchema | undefined): Intervention {
+  if (as === HONEST) return { type: "traitor", node: who, as: null };
+  const known = schema?.byzantineBehaviors;
   if (known) {
     const words = Object.keys(known);
     if (words.length === 0) throw new Wrong("nobody can be a traitor in this lesson");
@@ -423,25 +424,25 @@ function readTraitor(who: string, as: string, vocabulary: Vocabulary | undefined
       throw new Wrong(unknownWord("treachery", as, [...words, HONEST]));
     if (!known[as]!.includes(who)) throw new Wrong(`${who} cannot be a traitor by “${as}”`);
   }
-  return { do: "traitor", node: who, as };
+  return { type: "traitor", node: who, as };
 }
 
-function readClient(words: readonly string[], vocabulary: Vocabulary | undefined): Intervention {
+function readClient(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
   const told = words.length > 3 && words.at(-2) === "via";
   const [client, f, ...given] = told ? words.slice(0, -2) : words;
   if (client === undefined || f === undefined)
     throw new Wrong(`“client” is written ${USAGE.client}`);
-  if (vocabulary && !vocabulary.clients.includes(client))
-    throw new Wrong(unknownWord("client", client, vocabulary.clients));
+  if (schema && !schema.clients.includes(client))
+    throw new Wrong(unknownWord("client", client, schema.clients));
   let wanted: readonly ("key" | "value")[] =
     given.length > 1 ? ["key", "value"] : given.length === 1 ? ["key"] : [];
-  if (vocabulary) {
-    if (!Object.hasOwn(vocabulary.operations, f))
-      throw new Wrong(unknownWord("operation", f, Object.keys(vocabulary.operations)));
-    wanted = vocabulary.operations[f]!;
+  if (schema) {
+    if (!Object.hasOwn(schema.operations, f))
+      throw new Wrong(unknownWord("operation", f, Object.keys(schema.operations)));
+    wanted = schema.operations[f]!;
   }
-  const example = { key: vocabulary?.keys[0] ?? "x", value: "1" };
-  const like = ["client", client, f, ...wanted.map((each) => example[each])].join(" ");
+  const example = { key: schema?.keys[0] ?? "x", value: "1" };
+  const like = ["client", client, f, ...wanted.map((item) => example[item])].join(" ");
   if (given.length !== wanted.length)
     throw new Wrong(
       wanted.length === 0
@@ -450,10 +451,10 @@ function readClient(words: readonly string[], vocabulary: Vocabulary | undefined
     );
   const operation: { f: string; key?: string; value?: string; via?: string } = { f };
   wanted.forEach((name, i) => (operation[name] = given[i]!));
-  if (vocabulary && operation.key !== undefined && !vocabulary.keys.includes(operation.key))
-    throw new Wrong(unknownWord("key", operation.key, vocabulary.keys));
-  if (told) operation.via = server(words.at(-1)!, client, f, vocabulary);
-  return { do: "client", client, operation };
+  if (schema && operation.key !== undefined && !schema.keys.includes(operation.key))
+    throw new Wrong(unknownWord("key", operation.key, schema.keys));
+  if (told) operation.via = server(words.at(-1)!, client, f, schema);
+  return { type: "client", client, operation };
 }
 
 /** Whom a node's timer is to concern. */
@@ -461,23 +462,18 @@ function receiver(
   word: string,
   node: string,
   timer: string,
-  vocabulary: Vocabulary | undefined,
+  schema: ScriptSchema | undefined,
 ): string {
-  if (!vocabulary) return word;
-  const known = vocabulary.receivers.get(timer)?.filter((each) => each !== node);
+  if (!schema) return word;
+  const known = schema.receivers.get(timer)?.filter((item) => item !== node);
   if (!known) throw new Wrong(`${timer} takes no receiver; leave out “to ${clip(word)}”`);
   if (!known.includes(word)) throw new Wrong(unknownWord(`receiver for ${node}`, word, known));
   return word;
 }
 
 /** Whom the client is to ask. */
-function server(
-  word: string,
-  client: string,
-  f: string,
-  vocabulary: Vocabulary | undefined,
-): string {
-  const known = vocabulary?.servers(client, f);
+function server(word: string, client: string, f: string, schema: ScriptSchema | undefined): string {
+  const known = schema?.servers(client, f);
   if (known?.length === 0)
     throw new Wrong(
       `${client} chooses by itself whom it asks to ${f}; leave out “via ${clip(word)}”`,
@@ -492,9 +488,9 @@ const RENAMED_RULES: ReadonlyMap<string, string> = new Map([
   ["wait-when-uncertain", "wait-when-prepared"],
 ]);
 
-function currentRuleId(id: string, vocabulary: Vocabulary | undefined): string {
+function currentRuleId(id: string, schema: ScriptSchema | undefined): string {
   const renamed = RENAMED_RULES.get(id);
-  return renamed !== undefined && vocabulary?.rules.includes(renamed) ? renamed : id;
+  return renamed !== undefined && schema?.rules.includes(renamed) ? renamed : id;
 }
 
 /**
@@ -566,33 +562,32 @@ function message(word: string): number {
   return Number(match[1]);
 }
 
-function node(word: string, vocabulary: Vocabulary | undefined): string {
-  if (vocabulary && !vocabulary.nodes.includes(word))
-    throw new Wrong(unknownWord("node", word, vocabulary.nodes));
+function node(word: string, schema: ScriptSchema | undefined): string {
+  if (schema && !schema.nodes.includes(word))
+    throw new Wrong(unknownWord("node", word, schema.nodes));
   return word;
 }
 
-function link(word: string, vocabulary: Vocabulary | undefined): LinkRef {
+function link(word: string, schema: ScriptSchema | undefined): LinkRef {
   const match = /^([^->]+)([->])([^->]+)$/.exec(word);
   if (!match)
     throw new Wrong(`“${clip(word)}” is no link; write n1-n2 for both directions or n1>n2 for one`);
-  const from = node(match[1]!, vocabulary);
-  const to = node(match[3]!, vocabulary);
+  const from = node(match[1]!, schema);
+  const to = node(match[3]!, schema);
   if (from === to) throw new Wrong(`a link joins two different nodes, not ${from} with itself`);
-  if (vocabulary && !vocabulary.linked(from, to))
-    throw new Wrong(`no link leads from ${from} to ${to}`);
+  if (schema && !schema.linked(from, to)) throw new Wrong(`no link leads from ${from} to ${to}`);
   return { from, to, both: match[2] === "-" };
 }
 
-function links(word: string, vocabulary: Vocabulary | undefined): LinkRef | null {
-  return word === "all" ? null : link(word, vocabulary);
+function links(word: string, schema: ScriptSchema | undefined): LinkRef | null {
+  return word === "all" ? null : link(word, schema);
 }
 
-function groups(words: readonly string[], vocabulary: Vocabulary | undefined): string[][] {
+function groups(words: readonly string[], schema: ScriptSchema | undefined): string[][] {
   const found: string[][] = [[]];
   for (const word of words.join(" ").replaceAll("|", " | ").split(" ").filter(Boolean)) {
     if (word === "|") found.push([]);
-    else found.at(-1)!.push(node(word, vocabulary));
+    else found.at(-1)!.push(node(word, schema));
   }
   const names = found.flat();
   const twice = names.find((name, i) => names.indexOf(name) !== i);

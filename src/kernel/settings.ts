@@ -5,18 +5,18 @@ import type { Intervention } from "./intervention.ts";
  * protocol). All rules on is the correct protocol.
  */
 export interface Settings {
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, boolean>>;
 }
 
 /** A choice or a number that the scenario offers. Values are texts, as scripts write them. */
-export interface Knob {
+export interface Parameter {
   readonly id: string;
   readonly label: string;
   /** One sentence: what turning it does. */
   readonly help: string;
   /** The values it may take; the first is where it starts. */
-  readonly values: readonly KnobValue[];
+  readonly values: readonly ParameterValue[];
   /** It is turned before a run starts and never while one goes on: the scenario's `variant` depends on it. */
   readonly atStart?: true;
   /** It holds the learner's answer about this run: a new run begins without it. */
@@ -25,7 +25,7 @@ export interface Knob {
   readonly excludeFromSearch?: true;
 }
 
-export interface KnobValue {
+export interface ParameterValue {
   readonly value: string;
   readonly label: string;
   readonly help?: string;
@@ -38,16 +38,16 @@ export interface Rule {
   readonly id: string;
   readonly label: string;
   /** What it is for, to a child and to an expert. */
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   /** Where the literature states it. */
   readonly source: string;
   /** What history knows it by: systems that lacked it or keep it, and what came of that, each with its source. */
-  readonly known?: string;
+  readonly realWorld?: string;
 }
 
 /** A hand on a knob or a rule. */
-export type Turn = Extract<Intervention, { readonly do: "set" | "rule" }>;
+export type SettingChange = Extract<Intervention, { readonly type: "set" | "rule" }>;
 
 /** Whether a rule is followed: it is unless it was switched off. */
 export function ruleOn({ rules }: Pick<Settings, "rules">, rule: string): boolean {
@@ -55,21 +55,26 @@ export function ruleOn({ rules }: Pick<Settings, "rules">, rule: string): boolea
 }
 
 /** The settings after such a hand. */
-export function applySetting(settings: Settings, turn: Turn): Settings {
-  return turn.do === "set"
-    ? { ...settings, knobs: { ...settings.knobs, [turn.knob]: turn.value } }
+export function applySetting(settings: Settings, turn: SettingChange): Settings {
+  return turn.type === "set"
+    ? { ...settings, parameters: { ...settings.parameters, [turn.parameter]: turn.value } }
     : { ...settings, rules: { ...settings.rules, [turn.rule]: turn.on } };
 }
 
 /** How a run starts: what is given, and else every knob at its first value and every rule on. */
 export function startingSettings(
-  { knobs, rules }: { readonly knobs: readonly Knob[]; readonly rules: readonly Rule[] },
+  {
+    parameters,
+    rules,
+  }: { readonly parameters: readonly Parameter[]; readonly rules: readonly Rule[] },
   given: Partial<Settings> = {},
 ): Settings {
   return {
-    knobs: {
-      ...Object.fromEntries(knobs.map((knob) => [knob.id, knob.values[0]?.value ?? ""])),
-      ...given.knobs,
+    parameters: {
+      ...Object.fromEntries(
+        parameters.map((parameter) => [parameter.id, parameter.values[0]?.value ?? ""]),
+      ),
+      ...given.parameters,
     },
     rules: { ...Object.fromEntries(rules.map((rule) => [rule.id, true])), ...given.rules },
   };

@@ -2,15 +2,15 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Run } from "./run.ts";
-import { printIntervention } from "./script-text.ts";
+import { formatIntervention } from "./script-text.ts";
 import { parseActions, parseScript } from "./script.ts";
 import { chatterScenario } from "./testing/chatter.ts";
 import { MILLISECOND, SECOND, type Micros } from "./time.ts";
-import type { TraceEvent, TraceEventOf, TraceKind } from "./trace.ts";
-import { vocabularyOf } from "./vocabulary.ts";
+import type { TraceEvent, TraceEventOf, TraceEventType } from "./trace.ts";
+import { scriptSchemaOf } from "./vocabulary.ts";
 
 const scenario = chatterScenario(2);
-const words = vocabularyOf(scenario);
+const words = scriptSchemaOf(scenario);
 const seed = fc.nat(10_000);
 const ms = (min: number, max: number) => fc.integer({ min, max }).map((n) => n * MILLISECOND);
 
@@ -22,16 +22,17 @@ function played(lines: string, until: Micros, seed = 1): Run {
 }
 
 /** The events of one kind about what a node sends. */
-function of<K extends TraceKind>(run: Run, kind: K, sender = "n1"): TraceEventOf<K>[] {
+function of<K extends TraceEventType>(run: Run, kind: K, sender = "n1"): TraceEventOf<K>[] {
   return run
     .events(1, run.trace.last)
     .filter(
       (event): event is TraceEvent & TraceEventOf<K> =>
-        event.kind === kind && (kind === "deliver" ? event.peer : event.node) === sender,
+        event.type === kind && (kind === "deliver" ? event.peer : event.node) === sender,
     );
 }
 
-const ids = (events: readonly { readonly message: number }[]) => events.map((each) => each.message);
+const ids = (events: readonly { readonly message: number }[]) =>
+  events.map((event) => event.message);
 
 describe("a stalled link", () => {
   test("loses nothing: what waited arrives in order, with the first retransmission after the heal, and nothing overtakes it", () => {
@@ -110,13 +111,13 @@ describe("a stalled link", () => {
     const run = played("stall n1-n2; at 1s heal", 2 * SECOND);
     const chain: string[] = [];
     for (let id = of(run, "deliver")[0]!.id; chain.length < 4; id = run.event(id)!.cause)
-      chain.push(run.event(id)!.kind);
+      chain.push(run.event(id)!.type);
     expect(chain).toEqual(["deliver", "resent", "stalled", "send"]);
   });
 
   test("keeps its messages out of the reach of hands", () => {
     const run = played("stall n1-n2", SECOND);
-    expect(() => run.act({ at: SECOND, what: { do: "deliver", message: 1 } })).toThrow(
+    expect(() => run.intervene({ at: SECOND, what: { type: "deliver", message: 1 } })).toThrow(
       "m1 waits at its sender until a retransmission gets through",
     );
   });
@@ -125,7 +126,7 @@ describe("a stalled link", () => {
 describe("in a script", () => {
   test.each(["stall n1-n2", "stall n2>n1 timeout 10s", "stall n1 | n2 timeout 1.5s"])(
     "%s is read and printed alike",
-    (line) => expect(printIntervention(parseActions(line, words, 0)[0]!.what)).toBe(line),
+    (line) => expect(formatIntervention(parseActions(line, words, 0)[0]!.what)).toBe(line),
   );
 
   test.each([

@@ -14,11 +14,11 @@ import { sampleLatency } from "./conditions.ts";
 import { MILLISECOND, SECOND, type Micros } from "./time.ts";
 import type { DropReason, EventId } from "./trace.ts";
 import type { TrafficHost } from "./traffic.ts";
-import type { Connection, Flight } from "./world.ts";
+import type { Connection, InFlightMessage } from "./world.ts";
 
 /** The first and the longest interval between retransmissions: Linux's `TCP_RTO_MIN` and `TCP_RTO_MAX`. */
 const FIRST_INTERVAL: Micros = 200 * MILLISECOND;
-const LONGEST_INTERVAL: Micros = 120 * SECOND;
+const MAX_INTERVAL: Micros = 120 * SECOND;
 /** What has waited sets out together, and each message takes this share of the latency longer than the one before, at most. */
 const SPACING = 0.1;
 
@@ -26,26 +26,26 @@ const SPACING = 0.1;
 export class Stalls {
   constructor(
     private readonly host: TrafficHost,
-    private readonly drop: (flight: Flight, reason: DropReason, cause: EventId) => void,
+    private readonly drop: (packet: InFlightMessage, reason: DropReason, cause: EventId) => void,
   ) {}
 
   /** Takes a message that a stall keeps from going its way. False: it goes on as it is. */
-  takes(flight: Flight): boolean {
+  takes(packet: InFlightMessage): boolean {
     const { world } = this.host;
-    const link = world.network.link(flight.from, flight.to)!;
+    const link = world.network.link(packet.from, packet.to)!;
     // Nobody retransmits for a node that is down, and nobody at all over a plain cut.
-    if (world.nodes[flight.from]!.status === "crashed" || (link.cut && link.stall === null))
+    if (world.nodes[packet.from]!.status === "crashed" || (link.cut && link.stall === null))
       return false;
-    const known = world.connections.get(this.direction(flight));
-    const connection = known && known.state !== "draining" ? known : this.open(flight);
+    const known = world.connections.get(this.direction(packet));
+    const connection = known && known.state !== "draining" ? known : this.open(packet);
     if (connection && (link.stall !== null || connection.state === "stuck")) {
       if (connection.state !== "stuck") this.schedule({ ...connection, state: "stuck" });
-      this.keep(flight);
+      this.keep(packet);
       return true;
     }
     const clear = (connection ?? known)?.clear ?? 0;
-    if (flight.fate !== "arrives" || flight.arrives >= clear) return false;
-    this.launch({ ...flight, arrives: clear });
+    if (packet.fate !== "arrives" || packet.arrives >= clear) return false;
+    this.launch({ ...packet, arrives: clear });
     return true;
   }
 
@@ -56,9 +56,9 @@ export class Stalls {
       const link = world.network.link(connection.from, connection.to)!;
       if (link.cut && link.stall === null) this.close(connection, "cut", event);
     }
-    for (const flight of [...world.flights.values()]) {
-      if (flight.fate !== "arrives" || (flight.waits !== null && flight.waits !== "hand")) continue;
-      if (world.network.link(flight.from, flight.to)!.stall !== null) this.takes(flight);
+    for (const packet of [...world.packets.values()]) {
+      if (packet.fate !== "arrives" || (packet.waits !== null && packet.waits !== "hand")) continue;
+      if (world.network.link(packet.from, packet.to)!.stall !== null) this.takes(packet);
     }
   }
 
@@ -77,7 +77,7 @@ export class Stalls {
     else if (world.time >= givesUp) this.close(connection, "timeout", cause);
     else if (this.timeoutOf(connection) === null) this.resume(connection);
     else {
-      const interval = Math.min(2 * connection.interval, LONGEST_INTERVAL);
+      const interval = Math.min(2 * connection.interval, MAX_INTERVAL);
       const time = Math.min(world.time + interval, givesUp);
       this.schedule({ ...connection, state: "stuck", interval, set: world.time, time });
       emit("retransmit", this.name(from), this.name(to), 0, cause, {
@@ -89,40 +89,40 @@ export class Stalls {
   }
 
   /** A message will not be acknowledged, if a stall stands in its way or in the way back. */
-  private open(flight: Flight): Connection | null {
-    const timeout = this.timeoutOf(flight);
+  private open(packet: InFlightMessage): Connection | null {
+    const timeout = this.timeoutOf(packet);
     if (timeout === null) return null;
     const { time, connections } = this.host.world;
     return this.schedule({
-      what: "connection",
+      type: "connection",
       time: time + Math.min(FIRST_INTERVAL, timeout),
       sequence: 0,
-      from: flight.from,
-      to: flight.to,
+      from: packet.from,
+      to: packet.to,
       state: "unacknowledged",
       set: time,
       interval: FIRST_INTERVAL,
       givesUp: time + timeout,
-      clear: connections.get(this.direction(flight))?.clear ?? 0,
-      cause: flight.cause,
+      clear: connections.get(this.direction(packet))?.clear ?? 0,
+      cause: packet.cause,
     });
   }
 
-  private keep(flight: Flight): void {
+  private keep(packet: InFlightMessage): void {
     const { world, emit } = this.host;
-    const { id, from, to, message } = flight;
+    const { id, from, to, message } = packet;
     const { network } = world;
-    const cause = emit("stalled", this.name(from), this.name(to), id, flight.cause, {
+    const cause = emit("stalled", this.name(from), this.name(to), id, packet.cause, {
       message,
       by:
         network.link(from, to)!.stall !== null
           ? "link"
-          : this.timeoutOf(flight) !== null
+          : this.timeoutOf(packet) !== null
             ? "acknowledgements"
             : "backoff",
     });
-    world.flights.set(id, {
-      ...flight,
+    world.packets.set(id, {
+      ...packet,
       cause,
       fate: "arrives",
       since: world.time,
@@ -142,23 +142,23 @@ export class Stalls {
     const spacing = Math.floor(latency * Math.min(SPACING, 1 / waiting.length));
     const first = Math.max(world.time + latency, world.tails.get(direction) ?? 0, connection.clear);
     let { clear } = connection;
-    for (const [i, flight] of waiting.entries()) {
+    for (const [i, packet] of waiting.entries()) {
       clear = first + i * spacing;
-      const cause = emit("resent", this.name(from), this.name(to), flight.id, flight.cause, {
-        message: flight.message,
+      const cause = emit("resent", this.name(from), this.name(to), packet.id, packet.cause, {
+        message: packet.message,
         arrives: clear,
-        waited: world.time - flight.sent,
+        waited: world.time - packet.sent,
       });
-      this.launch({ ...flight, cause, arrives: clear, since: world.time, waits: null });
+      this.launch({ ...packet, cause, arrives: clear, since: world.time, waits: null });
     }
     if (clear > world.time) this.schedule({ ...connection, state: "draining", clear, time: clear });
     else this.forget(connection);
   }
 
-  private launch(flight: Flight): void {
+  private launch(packet: InFlightMessage): void {
     const { world } = this.host;
-    const next: Flight = { ...flight, time: flight.arrives, sequence: ++world.sequence };
-    world.flights.set(next.id, next);
+    const next: InFlightMessage = { ...packet, time: packet.arrives, sequence: ++world.sequence };
+    world.packets.set(next.id, next);
     world.queue.push(next);
     if (world.network.link(next.from, next.to)!.conditions.order === "fifo")
       world.tails.set(this.direction(next), next.arrives);
@@ -166,8 +166,8 @@ export class Stalls {
 
   private close(connection: Connection, reason: DropReason, cause: EventId): void {
     this.forget(connection);
-    for (const flight of this.waiting(connection))
-      this.drop(flight, reason, reason === "timeout" ? flight.cause : cause);
+    for (const packet of this.waiting(connection))
+      this.drop(packet, reason, reason === "timeout" ? packet.cause : cause);
   }
 
   /** The timeout of the stall that stops a direction, its own or that of the way back; null where none does. */
@@ -177,9 +177,9 @@ export class Stalls {
   }
 
   /** In the order of sending. */
-  private waiting({ from, to }: Ends): Flight[] {
-    return [...this.host.world.flights.values()].filter(
-      (flight) => flight.waits === "retransmission" && flight.from === from && flight.to === to,
+  private waiting({ from, to }: Ends): InFlightMessage[] {
+    return [...this.host.world.packets.values()].filter(
+      (packet) => packet.waits === "retransmission" && packet.from === from && packet.to === to,
     );
   }
 
@@ -207,4 +207,4 @@ export class Stalls {
   }
 }
 
-type Ends = Pick<Flight, "from" | "to">;
+type Ends = Pick<InFlightMessage, "from" | "to">;

@@ -16,7 +16,7 @@ const UNIT: Readonly<Record<string, number>> = {
 const DURATION = /^(\d+(?:\.\d+)?)(us|ms|s|min)$/;
 
 /** The longest moment a script may name: a simulated day. Keeps every sum of times far below 2^53. */
-export const LONGEST: Micros = 86_400 * SECOND;
+export const MAX_TIME: Micros = 86_400 * SECOND;
 
 /**
  * Reads `2s`, `2.5s`, `200ms`, `150us`, `1min`. Answers null when the text is no duration, is finer than a
@@ -27,12 +27,12 @@ export function parseDuration(text: string): Micros | null {
   if (!match) return null;
   const exact = Number(match[1]) * (UNIT[match[2]!] ?? 0);
   const micros = Math.round(exact);
-  if (micros > LONGEST || Math.abs(exact - micros) > 1e-3) return null;
+  if (micros > MAX_TIME || Math.abs(exact - micros) > 1e-3) return null;
   return micros;
 }
 
 /** Prints so that {@link parseDuration} reads back the same number: `2s`, `2.5s`, `200ms`, `1.234567s`. */
-export function printDuration(time: Micros): string {
+export function formatDuration(time: Micros): string {
   if (time === 0) return "0s";
   if (time >= SECOND) return `${decimal(time, 6)}s`;
   if (time >= MILLISECOND) return `${decimal(time, 3)}ms`;
@@ -42,22 +42,22 @@ export function printDuration(time: Micros): string {
 /** A time at least so many seconds after a moment of the run, as scripts write it; on the half second. */
 export function later({ time }: { readonly time: Micros }, seconds: number): string {
   const half = SECOND / 2;
-  return printDuration(Math.ceil((time + seconds * SECOND) / half) * half);
+  return formatDuration(Math.ceil((time + seconds * SECOND) / half) * half);
 }
 
 /** A line of script so many ms after a moment of the run, or up to 50 ms later. */
 export function soon({ time }: { readonly time: Micros }, wait: number, line: string): string {
   const grid = 50 * MILLISECOND;
-  return `at ${printDuration(Math.ceil((time + wait * MILLISECOND) / grid) * grid)} ${line}`;
+  return `at ${formatDuration(Math.ceil((time + wait * MILLISECOND) / grid) * grid)} ${line}`;
 }
 
 /** A time as sentences say it, to the hundredth of a second: `2.99 s`. */
-export function tellTime(time: Micros): string {
+export function formatSeconds(time: Micros): string {
   return `${(Math.round(time / 10_000) / 100).toFixed(2)} s`;
 }
 
 /** How long something took, as sentences say it: `240 ms`, `1.3 s`. */
-export function tellSpan(span: Micros): string {
+export function formatSpan(span: Micros): string {
   return span < SECOND
     ? `${Math.round(span / MILLISECOND)} ms`
     : `${(Math.round(span / 100_000) / 10).toFixed(1)} s`;

@@ -1,5 +1,5 @@
 import type { Message, NodeId } from "./behavior.ts";
-import { TraceRecord, type EventId, type TraceEvent, type TraceKind } from "./trace.ts";
+import { TraceRecord, type EventId, type TraceEvent, type TraceEventType } from "./trace.ts";
 
 /** How many events a chunk holds. */
 export const CHUNK = 512;
@@ -24,19 +24,19 @@ export class TraceChunk {
     numbers[at] = event.time;
     numbers[at + 1] = event.message;
     numbers[at + 2] = event.cause;
-    values[at] = event.kind;
+    values[at] = event.type;
     values[at + 1] = event.node;
     values[at + 2] = event.peer;
-    if (event.kind === "send") numbers[at + 3] = event.data.arrives;
+    if (event.type === "send") numbers[at + 3] = event.data.arrives;
     values[at + 3] =
-      event.kind === "send" || event.kind === "deliver" ? event.data.message : event.data;
+      event.type === "send" || event.type === "deliver" ? event.data.message : event.data;
   }
 
   /** An event that has been pushed: equal to it, but another object each time. */
   get(id: EventId): TraceEvent {
     const { numbers, values } = this;
     const at = 4 * (id - this.first);
-    const kind = values[at] as TraceKind;
+    const kind = values[at] as TraceEventType;
     let data = values[at + 3];
     if (kind === "send") data = { message: data as Message, arrives: numbers[at + 3] };
     else if (kind === "deliver") data = { message: data as Message };

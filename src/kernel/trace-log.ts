@@ -4,8 +4,8 @@ import type { EventId, TraceEvent } from "./trace.ts";
 /** So many calls and returns are kept: a day of two operations a second. */
 const HISTORY = 400_000;
 
-export function isOfClient({ kind }: TraceEvent): boolean {
-  return kind === "call" || kind === "return";
+export function isOfClient({ type }: TraceEvent): boolean {
+  return type === "call" || type === "return";
 }
 
 /**
@@ -40,7 +40,7 @@ export class TraceLog {
       throw new RangeError(`trace event ${event.id} follows ${this.last}`);
     this.tail.push(event);
     if (isOfClient(event) && this.history.length < HISTORY) this.history.push(event);
-    if (event.kind === "intervention" && !event.data.initially) this.interventions.push(event.id);
+    if (event.type === "intervention" && !event.data.initially) this.interventions.push(event.id);
     if (this.tail.length < CHUNK) return;
     this.chunks.push(this.tail);
     this.tail = new TraceChunk(event.id + 1);

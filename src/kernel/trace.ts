@@ -1,6 +1,6 @@
 import type { Message, NodeId, Operation, Outcome } from "./behavior.ts";
 import type { Intervention, MessageId } from "./intervention.ts";
-import type { Finding } from "./monitor.ts";
+import type { CheckResult } from "./monitor.ts";
 import type { Micros } from "./time.ts";
 
 /** A trace event's number, from 1 in the order of happening. 0 stands for "no cause: the run's beginning". */
@@ -39,7 +39,7 @@ export interface TraceData {
   /** A retransmission gets through: a message that has waited sets out. */
   resent: { readonly message: Message; readonly arrives: Micros; readonly waited: Micros };
   timer: { readonly label: string };
-  mode: { readonly from: string; readonly to: string };
+  stateName: { readonly from: string; readonly to: string };
   persist: { readonly keys: readonly string[] };
   crash: null;
   restart: { readonly wiped: boolean };
@@ -51,28 +51,28 @@ export interface TraceData {
     readonly operation: Operation;
     readonly outcome: Outcome;
     readonly value?: unknown;
-    readonly about?: Readonly<Record<string, unknown>>;
+    readonly data?: Readonly<Record<string, unknown>>;
     /** The `call` event. */
     readonly call: EventId;
     readonly began: Micros;
   };
-  note: { readonly note: string; readonly about?: Readonly<Record<string, unknown>> };
+  log: { readonly name: string; readonly data?: Readonly<Record<string, unknown>> };
   /** `initially`: nobody did it, the run began with it. */
   intervention: { readonly what: Intervention; readonly initially?: true };
   /** `promised`: whether the system promises it under the settings of that moment. */
-  verdict: { readonly monitor: string; readonly finding: Finding; readonly promised: boolean };
+  verdict: { readonly monitor: string; readonly result: CheckResult; readonly guaranteed: boolean };
   /** An onlooker noticed something about the node. */
-  remark: { readonly word: string; readonly simple: string; readonly expert: string };
+  remark: { readonly word: string; readonly eli5: string; readonly expert: string };
   /** A protocol machine threw. */
-  fault: { readonly error: string };
+  error: { readonly error: string };
 }
 
-export type TraceKind = keyof TraceData;
+export type TraceEventType = keyof TraceData;
 
-interface Common<K extends TraceKind> {
+interface Common<K extends TraceEventType> {
   readonly id: EventId;
   readonly time: Micros;
-  readonly kind: K;
+  readonly type: K;
   /** Where it happened; the sender for what happens to a message on its way; null for network and judges. */
   readonly node: NodeId | null;
   /** The other end: the receiver of what is sent, duplicated, held or dropped, the sender of what is delivered. */
@@ -84,15 +84,15 @@ interface Common<K extends TraceKind> {
   readonly data: TraceData[K];
 }
 
-export type TraceEvent = { [K in TraceKind]: Common<K> }[TraceKind];
-export type TraceEventOf<K extends TraceKind> = Common<K>;
+export type TraceEvent = { [K in TraceEventType]: Common<K> }[TraceEventType];
+export type TraceEventOf<K extends TraceEventType> = Common<K>;
 
 /** One hidden class for all kinds: the engine writes several of these for every message. */
 export class TraceRecord {
   constructor(
     readonly id: EventId,
     readonly time: Micros,
-    readonly kind: TraceKind,
+    readonly type: TraceEventType,
     readonly node: NodeId | null,
     readonly peer: NodeId | null,
     readonly message: MessageId,
@@ -102,7 +102,7 @@ export class TraceRecord {
 }
 
 /** The run hash uses these codes instead of the names. A kind may be renamed, but its code must never change. */
-export const KIND_NUMBER: Readonly<Record<TraceKind, number>> = {
+export const EVENT_TYPE_CODE: Readonly<Record<TraceEventType, number>> = {
   boot: 1,
   send: 2,
   duplicate: 3,
@@ -110,7 +110,7 @@ export const KIND_NUMBER: Readonly<Record<TraceKind, number>> = {
   drop: 5,
   held: 6,
   timer: 7,
-  mode: 8,
+  stateName: 8,
   persist: 9,
   crash: 10,
   restart: 11,
@@ -118,10 +118,10 @@ export const KIND_NUMBER: Readonly<Record<TraceKind, number>> = {
   resume: 13,
   call: 14,
   return: 15,
-  note: 16,
+  log: 16,
   intervention: 17,
   verdict: 18,
-  fault: 19,
+  error: 19,
   remark: 20,
   stalled: 21,
   retransmit: 22,

@@ -1,5 +1,5 @@
 import type { Message, NodeId } from "./behavior.ts";
-import { drawAgain, drawAt, fingerprint, fraction, happens, type Luck } from "./chance.ts";
+import { drawAgain, drawAt, fingerprint, fraction, happens, type RandomValue } from "./chance.ts";
 import { sampleLatency } from "./conditions.ts";
 import { jsonLength } from "./json-length.ts";
 import type { MessageId } from "./intervention.ts";
@@ -10,7 +10,7 @@ import type { Scenario } from "./scenario.ts";
 import { Stalls } from "./stall.ts";
 import type { Micros } from "./time.ts";
 import type { DropReason, EventId } from "./trace.ts";
-import { progressAt, type Flight, type NodeState, type World } from "./world.ts";
+import { progressAt, type InFlightMessage, type NodeState, type World } from "./world.ts";
 
 /** What messages need of the engine. */
 export interface TrafficHost {
@@ -24,7 +24,7 @@ export interface TrafficHost {
   /** When a slow node has handled one thing more. */
   turnOf(node: NodeState): Micros;
   /** A message reaches a running node. */
-  deliver(node: NodeState, flight: Flight, from: NodeId, event: EventId): void;
+  deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void;
 }
 
 /**
@@ -45,7 +45,7 @@ export class Traffic {
     private readonly scenario: Scenario,
   ) {
     this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
-    this.stalls = new Stalls(host, (flight, reason, cause) => this.drop(flight, reason, cause));
+    this.stalls = new Stalls(host, (packet, reason, cause) => this.drop(packet, reason, cause));
     this.ordinals = new Int32Array(scenario.nodes.length);
     this.ordinalStep = new Float64Array(scenario.nodes.length);
   }
@@ -58,19 +58,19 @@ export class Traffic {
     if (target === undefined || link === null)
       throw new Error(`${node.spec.id} sends ${message.type} to ${to}, but no link leads there`);
     const salt = this.host.salt(message.type);
-    const luck = drawAt(link.stream, world.time, salt + this.ordinal(target));
+    const random = drawAt(link.stream, world.time, salt + this.ordinal(target));
     hashMessage(world, salt, target);
     const id = ++world.lastMessage;
     world.counters.sent++;
     world.counters.bytes += this.weigh(message);
-    const arrives = this.arrival(link, node.index, target, luck);
+    const arrives = this.arrival(link, node.index, target, random);
     const event = this.host.emit("send", node.spec.id, to, id, cause, { message, arrives });
-    this.launch(link, id, node.index, target, message, event, arrives, luck);
+    this.launch(link, id, node.index, target, message, event, arrives, random);
     if (
       link.conditions.duplication > 0 &&
-      happens(drawAgain(luck, 3), link.conditions.duplication)
+      happens(drawAgain(random, 3), link.conditions.duplication)
     ) {
-      this.copy(link, node.index, target, message, id, event, drawAgain(luck, 4));
+      this.copy(link, node.index, target, message, id, event, drawAgain(random, 4));
     }
   }
 
@@ -90,21 +90,21 @@ export class Traffic {
     message: Message,
     of: MessageId,
     cause: EventId,
-    luck: Luck,
+    random: RandomValue,
   ): void {
     const id = ++this.host.world.lastMessage;
-    const arrives = this.arrival(link, from, to, luck);
+    const arrives = this.arrival(link, from, to, random);
     const event = this.host.emit("duplicate", this.name(from), this.name(to), id, cause, {
       message,
       arrives,
       of,
     });
-    this.launch(link, id, from, to, message, event, arrives, luck);
+    this.launch(link, id, from, to, message, event, arrives, random);
   }
 
-  private arrival(link: Link, from: number, to: number, luck: Luck): Micros {
+  private arrival(link: Link, from: number, to: number, random: RandomValue): Micros {
     const world = this.host.world;
-    let arrives = world.time + sampleLatency(link.conditions.latency, luck);
+    let arrives = world.time + sampleLatency(link.conditions.latency, random);
     if (link.conditions.order === "fifo") {
       const direction = from * world.network.size + to;
       arrives = Math.max(arrives, world.tails.get(direction) ?? 0);
@@ -121,23 +121,23 @@ export class Traffic {
     message: Message,
     cause: EventId,
     arrives: Micros,
-    luck: Luck,
+    random: RandomValue,
   ): void {
     const world = this.host.world;
     const now = world.time;
-    let fate: Flight["fate"] = "arrives";
+    let fate: InFlightMessage["fate"] = "arrives";
     let time = arrives;
     if (link.cut) {
       // It sets out and dies at the fault line, half-way, where it can be seen.
       fate = "cut";
       time = now + Math.ceil((arrives - now) / 2);
-    } else if (isLost(link, luck)) {
+    } else if (isLost(link, random)) {
       fate = "lost";
-      time = now + Math.ceil((arrives - now) * (0.25 + fraction(drawAgain(luck, 2)) / 2));
+      time = now + Math.ceil((arrives - now) * (0.25 + fraction(drawAgain(random, 2)) / 2));
     }
     const sequence = ++world.sequence;
-    const flight: Flight = {
-      what: "flight",
+    const packet: InFlightMessage = {
+      type: "packet",
       time,
       sequence,
       id,
@@ -152,102 +152,102 @@ export class Traffic {
       progress: 0,
       waits: null,
     };
-    if ((world.network.stalls || world.connections.size > 0) && this.stalls.takes(flight)) return;
-    world.flights.set(id, flight);
-    world.queue.push(flight);
+    if ((world.network.stalls || world.connections.size > 0) && this.stalls.takes(packet)) return;
+    world.packets.set(id, packet);
+    world.queue.push(packet);
   }
 
   /** A message has come as far as it comes by itself. */
-  arrive(flight: Flight): void {
-    if (flight.waits === "turn") {
-      this.handOver(flight, flight.cause);
+  arrive(packet: InFlightMessage): void {
+    if (packet.waits === "turn") {
+      this.handOver(packet, packet.cause);
       return;
     }
-    if (flight.fate !== "arrives") {
-      this.drop(flight, flight.fate, flight.cause);
+    if (packet.fate !== "arrives") {
+      this.drop(packet, packet.fate, packet.cause);
       this.host.conclude(null, undefined);
       return;
     }
-    if (this.host.world.network.link(flight.from, flight.to)?.held) {
-      this.host.world.flights.set(flight.id, {
-        ...flight,
+    if (this.host.world.network.link(packet.from, packet.to)?.held) {
+      this.host.world.packets.set(packet.id, {
+        ...packet,
         waits: "hand",
         since: this.host.world.time,
         progress: 1,
       });
       this.host.emit(
         "held",
-        this.name(flight.from),
-        this.name(flight.to),
-        flight.id,
-        flight.cause,
+        this.name(packet.from),
+        this.name(packet.to),
+        packet.id,
+        packet.cause,
         {
-          message: flight.message,
+          message: packet.message,
         },
       );
       this.host.conclude(null, undefined);
       return;
     }
     const late =
-      flight.progress < 1 ? (this.scenario.scheduler?.(flight, this.host.world) ?? 0) : 0;
-    if (late > 0) this.delay(flight, late);
-    else this.receive(flight, flight.cause);
+      packet.progress < 1 ? (this.scenario.scheduler?.(packet, this.host.world) ?? 0) : 0;
+    if (late > 0) this.delay(packet, late);
+    else this.receive(packet, packet.cause);
   }
 
   /** A message is at its receiver, who may be slow. */
-  private receive(flight: Flight, cause: EventId): void {
+  private receive(packet: InFlightMessage, cause: EventId): void {
     const world = this.host.world;
-    const node = world.nodes[flight.to]!;
+    const node = world.nodes[packet.to]!;
     if (node.status !== "up" || (node.slow === 0 && node.busyUntil <= world.time)) {
-      this.handOver(flight, cause);
+      this.handOver(packet, cause);
       return;
     }
-    const waiting: Flight = {
-      ...flight,
+    const waiting: InFlightMessage = {
+      ...packet,
       waits: "turn",
       time: this.host.turnOf(node),
       sequence: ++world.sequence,
       since: world.time,
       progress: 1,
     };
-    world.flights.set(flight.id, waiting);
+    world.packets.set(packet.id, waiting);
     world.queue.push(waiting);
   }
 
   /** A message comes to its receiver, who may be down or paused. */
-  private handOver(flight: Flight, cause: EventId): void {
+  private handOver(packet: InFlightMessage, cause: EventId): void {
     const world = this.host.world;
-    const node = world.nodes[flight.to]!;
+    const node = world.nodes[packet.to]!;
     if (node.status === "paused") {
-      const waiting: Flight = { ...flight, waits: "node", since: world.time, progress: 1 };
-      world.flights.set(flight.id, waiting);
+      const waiting: InFlightMessage = { ...packet, waits: "node", since: world.time, progress: 1 };
+      world.packets.set(packet.id, waiting);
       node.backlog.push(waiting);
       return;
     }
     if (node.status === "crashed") {
-      this.drop(flight, "crashed", cause);
+      this.drop(packet, "crashed", cause);
       this.host.conclude(null, undefined);
       return;
     }
-    world.flights.delete(flight.id);
+    world.packets.delete(packet.id);
     world.counters.delivered++;
-    const from = this.name(flight.from);
-    const event = this.host.emit("deliver", node.spec.id, from, flight.id, cause, {
-      message: flight.message,
+    const from = this.name(packet.from);
+    const event = this.host.emit("deliver", node.spec.id, from, packet.id, cause, {
+      message: packet.message,
     });
-    this.host.deliver(node, flight, from, event);
+    this.host.deliver(node, packet, from, event);
   }
 
   /** A message is lost, where it is. */
-  drop(flight: Flight, reason: DropReason, cause: EventId): void {
+  drop(packet: InFlightMessage, reason: DropReason, cause: EventId): void {
     const world = this.host.world;
-    world.flights.delete(flight.id);
+    world.packets.delete(packet.id);
     if (reason === "cut" || reason === "timeout" || reason === "reset") world.counters.cut++;
     else if (reason === "crashed") world.counters.refused++;
     else world.counters.lost++;
-    const at = progressAt(flight, world.time);
-    this.host.emit("drop", this.name(flight.from), this.name(flight.to), flight.id, cause, {
-      message: flight.message,
+    const at = progressAt(packet, world.time);
+    this.host.emit("drop", this.name(packet.from), this.name(packet.to), packet.id, cause, {
+      message: packet.message,
       reason,
       at,
     });
@@ -259,97 +259,97 @@ export class Traffic {
     const old = world.network;
     world.network = network;
     if (network.stalls || world.connections.size > 0) this.stalls.rewire(event);
-    for (const flight of [...world.flights.values()]) {
-      const link = network.link(flight.from, flight.to);
-      if (link?.cut && !old.link(flight.from, flight.to)?.cut && !offTheLink(flight))
-        this.drop(flight, "cut", event);
-      else if (flight.waits === "hand" && !link?.held)
-        this.reschedule({ ...flight, waits: null, arrives: world.time });
+    for (const packet of [...world.packets.values()]) {
+      const link = network.link(packet.from, packet.to);
+      if (link?.cut && !old.link(packet.from, packet.to)?.cut && !offTheLink(packet))
+        this.drop(packet, "cut", event);
+      else if (packet.waits === "hand" && !link?.held)
+        this.reschedule({ ...packet, waits: null, arrives: world.time });
     }
   }
 
   /** A hand hastens or delays a message. */
-  delay(flight: Flight, by: Micros): void {
+  delay(packet: InFlightMessage, by: Micros): void {
     const world = this.host.world;
-    if (world.network.link(flight.from, flight.to)?.conditions.order !== "fifo") {
-      this.postpone(flight, by);
+    if (world.network.link(packet.from, packet.to)?.conditions.order !== "fifo") {
+      this.postpone(packet, by);
       return;
     }
     // On a link that keeps order nothing overtakes: not what was sent before, nor what was sent after.
-    const queue = [...world.flights.values()].filter(
-      (other) => other.from === flight.from && other.to === flight.to && other.waits === null,
+    const queue = [...world.packets.values()].filter(
+      (other) => other.from === packet.from && other.to === packet.to && other.waits === null,
     );
-    const ahead = queue.filter((other) => other.id < flight.id).map((other) => other.arrives);
-    let tail = Math.max(world.time, flight.arrives + by, ...ahead);
-    this.postpone(flight, tail - flight.arrives);
+    const ahead = queue.filter((other) => other.id < packet.id).map((other) => other.arrives);
+    let tail = Math.max(world.time, packet.arrives + by, ...ahead);
+    this.postpone(packet, tail - packet.arrives);
     for (const other of queue) {
-      if (other.id <= flight.id) continue;
+      if (other.id <= packet.id) continue;
       tail = Math.max(tail, other.arrives);
       this.postpone(other, tail - other.arrives);
     }
-    const direction = flight.from * world.network.size + flight.to;
+    const direction = packet.from * world.network.size + packet.to;
     world.tails.set(direction, Math.max(tail, world.tails.get(direction) ?? 0));
   }
 
   /** A hand puts a message elsewhere on its link; from there it goes on at its own pace. */
-  move(flight: Flight, to: number): void {
+  move(packet: InFlightMessage, to: number): void {
     const { time } = this.host.world;
-    const left = flight.progress < 1 ? 1 - flight.progress : 0;
-    const whole = left > 0 ? (flight.arrives - flight.since) / left : flight.arrives - flight.sent;
-    this.delay(flight, time + Math.round((1 - to) * whole) - flight.arrives);
-    const moved = this.host.world.flights.get(flight.id);
+    const left = packet.progress < 1 ? 1 - packet.progress : 0;
+    const whole = left > 0 ? (packet.arrives - packet.since) / left : packet.arrives - packet.sent;
+    this.delay(packet, time + Math.round((1 - to) * whole) - packet.arrives);
+    const moved = this.host.world.packets.get(packet.id);
     if (moved) this.reschedule(moved, to);
   }
 
-  private postpone(flight: Flight, by: Micros): void {
+  private postpone(packet: InFlightMessage, by: Micros): void {
     this.reschedule({
-      ...flight,
+      ...packet,
       waits: null,
-      arrives: Math.max(this.host.world.time, flight.arrives + by),
+      arrives: Math.max(this.host.world.time, packet.arrives + by),
     });
   }
 
   /** The flight goes on from where it is, or from where a hand has put it, to arrive at its new time. */
-  private reschedule(flight: Flight, from?: number): void {
+  private reschedule(packet: InFlightMessage, from?: number): void {
     const world = this.host.world;
-    const progress = from ?? progressAt(world.flights.get(flight.id) ?? flight, world.time);
+    const progress = from ?? progressAt(world.packets.get(packet.id) ?? packet, world.time);
     const time =
-      flight.fate === "arrives"
-        ? flight.arrives
-        : Math.min(flight.arrives, Math.max(world.time, flight.time));
-    const next: Flight = {
-      ...flight,
+      packet.fate === "arrives"
+        ? packet.arrives
+        : Math.min(packet.arrives, Math.max(world.time, packet.time));
+    const next: InFlightMessage = {
+      ...packet,
       since: world.time,
       progress,
       time,
       sequence: ++world.sequence,
     };
-    world.flights.set(flight.id, next);
+    world.packets.set(packet.id, next);
     world.queue.push(next);
   }
 
   /** A hand delivers a message now; on a link that keeps order, with all that is ahead of it. */
-  deliver(flight: Flight, event: EventId): void {
+  deliver(packet: InFlightMessage, event: EventId): void {
     const world = this.host.world;
-    const link = world.network.link(flight.from, flight.to);
+    const link = world.network.link(packet.from, packet.to);
     if (!link || link.cut) return;
     const ahead =
       link.conditions.order === "fifo"
-        ? [...world.flights.values()].filter(
+        ? [...world.packets.values()].filter(
             (other) =>
-              other.from === flight.from &&
-              other.to === flight.to &&
-              other.id < flight.id &&
+              other.from === packet.from &&
+              other.to === packet.to &&
+              other.id < packet.id &&
               !offTheLink(other),
           )
         : [];
-    for (const each of [...ahead, flight])
-      if (world.flights.get(each.id) === each) this.receive(each, event);
+    for (const message of [...ahead, packet])
+      if (world.packets.get(message.id) === message) this.receive(message, event);
   }
 
   /** A hand doubles a message that is on its way. */
-  duplicate(flight: Flight, event: EventId): void {
-    const { from, to, message, id } = flight;
+  duplicate(packet: InFlightMessage, event: EventId): void {
+    const { from, to, message, id } = packet;
     const link = this.host.world.network.link(from, to);
     if (link)
       this.copy(link, from, to, message, id, event, drawAt(link.stream, this.host.world.time, id));
@@ -369,12 +369,12 @@ export class Traffic {
 }
 
 /** Whether a message has come to its receiver's door, or still waits at its sender: no hand and no cut reaches it there. */
-export function offTheLink(flight: Flight): boolean {
-  return flight.waits !== null && flight.waits !== "hand";
+export function offTheLink(packet: InFlightMessage): boolean {
+  return packet.waits !== null && packet.waits !== "hand";
 }
 
-function isLost({ conditions: { loss } }: Link, luck: Luck): boolean {
-  return loss > 0 && happens(drawAgain(luck, 1), loss);
+function isLost({ conditions: { loss } }: Link, random: RandomValue): boolean {
+  return loss > 0 && happens(drawAgain(random, 1), loss);
 }
 
 /**

@@ -6,7 +6,7 @@ import { propertyRuns } from "../../build/test-tiers.ts";
 import { UndoHistory } from "./undo-history.ts";
 import { emptyScript, type TimedIntervention } from "./intervention.ts";
 import { ActionError, Run } from "./run.ts";
-import { printIntervention } from "./script-text.ts";
+import { formatIntervention } from "./script-text.ts";
 import { SECOND } from "./time.ts";
 import { scripts, steps } from "./testing/arbitraries.ts";
 import { chatterScenario } from "./testing/chatter.ts";
@@ -18,7 +18,7 @@ const moment = fc.integer({ min: 0, max: SPAN });
 /** Acts as the page does. False when the act made no sense at that moment. */
 function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boolean {
   try {
-    undoHistory.doing(printIntervention(action.what), () => run.act(action));
+    undoHistory.doing(formatIntervention(action.what), () => run.intervene(action));
     return true;
   } catch (error) {
     expect(error).toBeInstanceOf(ActionError);
@@ -28,7 +28,7 @@ function act(run: Run, undoHistory: UndoHistory, action: TimedIntervention): boo
 
 /** Where the run is, whole: its moment, its fingerprint and the script that leads there. */
 function place(run: Run): unknown {
-  return [run.time, stateHash(run.world), run.lane.steps];
+  return [run.time, stateHash(run.world), run.branch.steps];
 }
 
 describe("undo and redo", () => {
@@ -72,22 +72,22 @@ describe("undo and redo", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     const undoHistory = new UndoHistory(run);
     run.seek(SECOND);
-    act(run, undoHistory, { at: SECOND, what: { do: "crash", node: "n1" } });
+    act(run, undoHistory, { at: SECOND, what: { type: "crash", node: "n1" } });
     run.seek(1.5 * SECOND);
-    act(run, undoHistory, { at: 1.5 * SECOND, what: { do: "crash", node: "n2" } });
+    act(run, undoHistory, { at: 1.5 * SECOND, what: { type: "crash", node: "n2" } });
     run.seek(SPAN);
-    const [hash, id] = [stateHash(run.world), run.lane.id];
+    const [hash, id] = [stateHash(run.world), run.branch.id];
     undoHistory.undo();
     expect(run.time).toBe(1.5 * SECOND);
     undoHistory.undo();
-    expect([run.time, run.lane.steps]).toEqual([SECOND, []]);
-    expect(run.lanes).toHaveLength(2);
-    expect(run.labelOf(run.lanes[0]!)).toBe("before you undo crash n2");
+    expect([run.time, run.branch.steps]).toEqual([SECOND, []]);
+    expect(run.branches).toHaveLength(2);
+    expect(run.labelOf(run.branches[0]!)).toBe("before you undo crash n2");
     undoHistory.redo();
-    expect(run.lane.steps).toHaveLength(1);
+    expect(run.branch.steps).toHaveLength(1);
     run.seek(SPAN);
     expect(run.world.node("n2").status).toBe("up");
-    run.switchLane(id);
+    run.switchBranch(id);
     run.seek(SPAN);
     expect(stateHash(run.world)).toBe(hash);
   });
@@ -96,12 +96,12 @@ describe("undo and redo", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     const undoHistory = new UndoHistory(run);
     run.seek(SECOND);
-    act(run, undoHistory, { at: SECOND, what: { do: "crash", node: "n1" } });
+    act(run, undoHistory, { at: SECOND, what: { type: "crash", node: "n1" } });
     undoHistory.undo();
-    act(run, undoHistory, { at: run.time, what: { do: "pause", node: "n2" } });
+    act(run, undoHistory, { at: run.time, what: { type: "pause", node: "n2" } });
     expect(undoHistory.next).toEqual({ undo: "pause n2", redo: null });
-    expect(run.lanes).toHaveLength(2);
-    run.switchLane(1);
+    expect(run.branches).toHaveLength(2);
+    run.switchBranch(1);
     expect(undoHistory.next).toEqual({ undo: "crash n1", redo: null });
   });
 
@@ -110,10 +110,10 @@ describe("undo and redo", () => {
     const undoHistory = new UndoHistory(run);
     run.seek(SECOND);
     undoHistory.doing("crash n1; crash n2", () => {
-      run.act({ at: SECOND, what: { do: "crash", node: "n1" } });
-      run.act({ at: SECOND, what: { do: "crash", node: "n2" } });
+      run.intervene({ at: SECOND, what: { type: "crash", node: "n1" } });
+      run.intervene({ at: SECOND, what: { type: "crash", node: "n2" } });
     });
-    expect(act(run, undoHistory, { at: SECOND, what: { do: "crash", node: "n1" } })).toBe(false);
+    expect(act(run, undoHistory, { at: SECOND, what: { type: "crash", node: "n1" } })).toBe(false);
     undoHistory.undo();
     expect(run.world.nodes.map((node) => node.status)).toEqual(["up", "up", "up", "up"]);
     expect(undoHistory.next.undo).toBeNull();
@@ -124,17 +124,17 @@ describe("lanes", () => {
   test("take a name, give it back, and are let go but for the one that is shown", () => {
     const run = new Run(scenario, emptyScript("chatter", 1));
     run.seek(SPAN);
-    run.act({ at: SECOND, what: { do: "crash", node: "n1" } });
-    const [first, second] = run.lanes as [(typeof run.lanes)[0], (typeof run.lanes)[0]];
-    run.nameLane(1, "all is well");
+    run.intervene({ at: SECOND, what: { type: "crash", node: "n1" } });
+    const [first, second] = run.branches as [(typeof run.branches)[0], (typeof run.branches)[0]];
+    run.nameBranch(1, "all is well");
     expect(run.labelOf(first)).toBe("all is well");
-    run.nameLane(1, null);
+    run.nameBranch(1, null);
     expect(run.labelOf(first)).toBe("before you crash n1");
     expect(run.scriptOf(second.id).steps).toHaveLength(1);
-    expect(() => run.dropLane(second.id)).toThrow(ActionError);
-    run.dropLane(1);
-    expect(run.lanes).toEqual([second]);
-    expect(() => run.dropLane(1)).toThrow("there is no branch 1");
+    expect(() => run.dropBranch(second.id)).toThrow(ActionError);
+    run.dropBranch(1);
+    expect(run.branches).toEqual([second]);
+    expect(() => run.dropBranch(1)).toThrow("there is no branch 1");
   });
 });
 

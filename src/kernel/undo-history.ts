@@ -17,7 +17,7 @@ interface Change {
 }
 
 /** How many changes can be undone at most. */
-const MOST = 500;
+const MAX_UNDO_STEPS = 500;
 
 /**
  * What a hand has done to a run, so that it can be undone and done again. Nothing is lost by undoing: it goes over to
@@ -33,16 +33,16 @@ export class UndoHistory {
 
   /** Runs `act`, which acts on the run, as one change. @param what as the hand would say it: `crash n1`. */
   doing<T>(what: string, act: () => T): T {
-    const { lane, time: from } = this.run;
-    const before = lane.steps;
+    const { branch, time: from } = this.run;
+    const before = branch.steps;
     try {
       return act();
     } finally {
-      const after = this.run.lane.steps;
+      const after = this.run.branch.steps;
       if (!sameSteps(before, after)) {
         const { time: to, world } = this.run;
         this.done.push({ what, before, after, from, to, step: world.steps });
-        if (this.done.length > MOST) this.done.shift();
+        if (this.done.length > MAX_UNDO_STEPS) this.done.shift();
         this.undone.length = 0;
       }
     }
@@ -54,12 +54,12 @@ export class UndoHistory {
   }
 
   private get toUndo(): Change | undefined {
-    return this.done.findLast((change) => sameSteps(change.after, this.run.lane.steps));
+    return this.done.findLast((change) => sameSteps(change.after, this.run.branch.steps));
   }
 
   private get toRedo(): Change | undefined {
     const change = this.undone.at(-1);
-    return change && sameSteps(change.before, this.run.lane.steps) ? change : undefined;
+    return change && sameSteps(change.before, this.run.branch.steps) ? change : undefined;
   }
 
   /** Goes back to where the hand was before its last change, in the future without it. @throws ActionError */

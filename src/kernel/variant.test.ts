@@ -4,16 +4,16 @@ import { emptyScript } from "./intervention.ts";
 import { randomFaults } from "./random-faults.ts";
 import { Run } from "./run.ts";
 import type { Scenario } from "./scenario.ts";
-import { printScript } from "./script-text.ts";
+import { formatScript } from "./script-text.ts";
 import { parseActions, parseScript } from "./script.ts";
 import { chatterScenario, chosenScenario, type ChatterState } from "./testing/chatter.ts";
 import { stateHash } from "./testing/state-hash.ts";
 import { SECOND } from "./time.ts";
 import { choicesAt, scenarioAt } from "./variant.ts";
-import { vocabularyOf } from "./vocabulary.ts";
+import { scriptSchemaOf } from "./vocabulary.ts";
 
 const scenario = chosenScenario();
-const vocabulary = vocabularyOf(scenario);
+const schema = scriptSchemaOf(scenario);
 const choices = fc.record({
   talkers: fc.constantFrom("2", "3", "5"),
   disk: fc.constantFrom("empty", "notes"),
@@ -41,33 +41,33 @@ describe("what is chosen before the start", () => {
   test("a run consists of what was chosen, and its disks hold it", () => {
     const run = new Run(scenario, {
       ...emptyScript("chosen", 1),
-      knobs: { talkers: "5", disk: "notes" },
+      parameters: { talkers: "5", disk: "notes" },
     });
     expect(run.scenario).toBe(scenarioAt(scenario, { talkers: "5", disk: "notes" }));
     const states = run.world.nodes.map((node) => node.state as ChatterState);
     expect(states.map(({ said }) => said)).toEqual([10, 0, 0, 0, 0]);
     expect(states[0]!.peers).toEqual(["n2", "n3", "n4", "n5"]);
-    expect(run.world.settings.knobs).toEqual({ talkers: "5", disk: "notes", mood: "good" });
+    expect(run.world.settings.parameters).toEqual({ talkers: "5", disk: "notes", mood: "good" });
   });
 
   test("a recorded run of any variant is met again, trouble and all, however it is looked at", () => {
     fc.assert(
-      fc.property(choices, fc.nat({ max: 1_000 }), (knobs, seed) => {
-        const variant = scenarioAt(scenario, knobs);
+      fc.property(choices, fc.nat({ max: 1_000 }), (parameters, seed) => {
+        const variant = scenarioAt(scenario, parameters);
         const steps = randomFaults(variant, seed, 4 * SECOND);
-        const run = new Run(scenario, { ...emptyScript("chosen", seed), knobs, steps });
+        const run = new Run(scenario, { ...emptyScript("chosen", seed), parameters, steps });
         run.seek(5 * SECOND);
-        const text = printScript(run.record());
-        const again = new Run(scenario, parseScript(text, vocabulary));
+        const text = formatScript(run.record());
+        const again = new Run(scenario, parseScript(text, schema));
         again.seek(5 * SECOND);
         expect(`hash ${again.hash()}`).toBe(/^hash .*$/m.exec(text)![0]);
         expect(stateHash(again.world)).toBe(stateHash(run.world));
         // Nobody notices when a variant is given in the scenario's place.
-        const given = new Run(variant, parseScript(text, vocabularyOf(variant)));
+        const given = new Run(variant, parseScript(text, scriptSchemaOf(variant)));
         given.seek(5 * SECOND);
         expect(stateHash(given.world)).toBe(stateHash(again.world));
         again.seek(2 * SECOND);
-        expect(again.before()?.nodes).toHaveLength(Number(knobs.talkers));
+        expect(again.before()?.nodes).toHaveLength(Number(parameters.talkers));
         expect(again.events(1, 3)).toEqual(given.events(1, 3));
       }),
       { numRuns: 25 },
@@ -89,7 +89,7 @@ describe("a scenario that is dealt by the seed", () => {
   const said = (run: Run) => run.world.nodes.map((node) => (node.state as ChatterState).said);
 
   test("hides something else in each run, and the same again in a replay", () => {
-    const words = vocabularyOf(dealt);
+    const words = scriptSchemaOf(dealt);
     for (const [seed, hidden] of [
       [3, [10, 0, 0]],
       [4, [0, 10, 0]],
@@ -100,8 +100,8 @@ describe("a scenario that is dealt by the seed", () => {
       run.seek(SECOND);
       // Read with the words of another seed's run.
       const recorded = parseScript(
-        printScript(run.record()),
-        vocabularyOf(scenarioAt(dealt, {}, 9)),
+        formatScript(run.record()),
+        scriptSchemaOf(scenarioAt(dealt, {}, 9)),
       );
       const again = new Run(dealt, recorded);
       again.seek(SECOND);
@@ -124,7 +124,7 @@ describe("a scenario that is dealt by the seed", () => {
 
 describe("scripts speak of the run that their settings start", () => {
   const read = (...lines: string[]) =>
-    parseScript(["scenario chosen", ...lines].join("\n"), vocabulary);
+    parseScript(["scenario chosen", ...lines].join("\n"), schema);
 
   test("nodes that only a variant has are known behind its setting", () => {
     expect(read("set talkers 5", "at 1s cut n4-n5").steps).toHaveLength(1);
@@ -141,14 +141,14 @@ describe("scripts speak of the run that their settings start", () => {
     expect(() => read("at 5s set talkers 5")).toThrow(`line 2: ${later}`);
     expect(() => read("set talkers 5", "at 5s set talkers 5")).toThrow(`line 3: ${later}`);
     for (const line of ["set talkers 5", "at 5s set talkers 5", "crash n1; set talkers 5"])
-      expect(() => parseActions(line, vocabulary, 0)).toThrow(later);
-    expect(parseActions("set mood bad", vocabulary, 0)).toHaveLength(1);
+      expect(() => parseActions(line, schema, 0)).toThrow(later);
+    expect(parseActions("set mood bad", schema, 0)).toHaveLength(1);
     expect(() => read("set talkers 4")).toThrow("line 2: there is no value of talkers “4”");
   });
 
   test("the words of a run that is open are those of its variant", () => {
     const run = new Run(scenario, read("set talkers 5"));
-    const words = vocabularyOf(run.scenario);
+    const words = scriptSchemaOf(run.scenario);
     expect(parseActions("crash n5", words, 0)).toHaveLength(1);
     expect(words.linked("n5", "n4")).toBe(true);
     expect(words.under({ talkers: "2" }).nodes).toEqual(["n1", "n2"]);

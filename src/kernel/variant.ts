@@ -17,11 +17,14 @@ interface Family<S extends Scenario> {
 const families = new WeakMap<Scenario, Family<Scenario>>();
 
 /** The value of every knob that is turned before the start; those not given stand at their first value. */
-export function choicesAt(scenario: Scenario, knobs: Choices): Choices {
+export function choicesAt(scenario: Scenario, parameters: Choices): Choices {
   return Object.fromEntries(
-    scenario.knobs
-      .filter((knob) => knob.atStart)
-      .map((knob) => [knob.id, knobs[knob.id] ?? knob.values[0]?.value ?? ""]),
+    scenario.parameters
+      .filter((parameter) => parameter.atStart)
+      .map((parameter) => [
+        parameter.id,
+        parameters[parameter.id] ?? parameter.values[0]?.value ?? "",
+      ]),
   );
 }
 
@@ -32,11 +35,11 @@ const KEPT = 500;
  * The scenario as it stands under these settings at the start. One without such knobs is itself; a variant may be given
  * too, and stands for the scenario that it was made from. `seed` is ignored unless the scenario sets `variantUsesSeed`.
  */
-export function scenarioAt<S extends Scenario>(scenario: S, knobs: Choices, seed = 1): S {
+export function scenarioAt<S extends Scenario>(scenario: S, parameters: Choices, seed = 1): S {
   const family = familyOf(scenario);
   const { origin, variants } = family;
   if (!origin.variant) return origin;
-  const choices = choicesAt(origin, knobs);
+  const choices = choicesAt(origin, parameters);
   const variantSeed = origin.variantUsesSeed ? seed : 1;
   const key = JSON.stringify([choices, variantSeed]);
   let variant = variants.get(key);

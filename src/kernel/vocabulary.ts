@@ -1,14 +1,14 @@
 import type { NodeId } from "./behavior.ts";
-import { topicCards, type TopicCard } from "./lies.ts";
+import { topicInfos, type TopicInfo } from "./lies.ts";
 import { membersOf, type Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import { scenarioAt, type Choices } from "./variant.ts";
 
 /** The words that a script of one scenario may use. */
-export interface Vocabulary {
+export interface ScriptSchema {
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  readonly knobs: Readonly<Record<string, readonly string[]>>;
+  readonly parameters: Readonly<Record<string, readonly string[]>>;
   /** The knobs that are turned before the start. */
   readonly atStart: readonly string[];
   readonly rules: readonly string[];
@@ -21,9 +21,9 @@ export interface Vocabulary {
   /** Whom a client may be told to ask for an operation; nobody, where it chooses by itself. */
   servers(client: NodeId, f: string): readonly NodeId[];
   /** Who may betray, by the treachery. */
-  readonly treacheries: Readonly<Record<string, readonly NodeId[]>>;
+  readonly byzantineBehaviors: Readonly<Record<string, readonly NodeId[]>>;
   /** What can be lied about. */
-  readonly topics: readonly TopicCard[];
+  readonly topics: readonly TopicInfo[];
   /** Whether a direction exists. */
   linked(from: NodeId, to: NodeId): boolean;
   /** How a run starts that is given these settings and no others. */
@@ -31,19 +31,24 @@ export interface Vocabulary {
   /** Why nothing can run under these settings, in one sentence; null when it can. */
   validateSettings(settings: Settings): string | null;
   /** The words of a run with such choices at the start, and with this seed. */
-  under(choices: Choices, seed?: number): Vocabulary;
+  under(choices: Choices, seed?: number): ScriptSchema;
 }
 
 /** The words of a scenario as it stands; `under` others, those of its variants. */
-export function vocabularyOf(scenario: Scenario): Vocabulary {
+export function scriptSchemaOf(scenario: Scenario): ScriptSchema {
   const specs = new Map(scenario.nodes.map((node) => [node.id, node]));
-  const words: Vocabulary = {
+  const words: ScriptSchema = {
     nodes: scenario.nodes.map((node) => node.id),
     clients: scenario.nodes.filter((node) => node.kind === "client").map((node) => node.id),
-    knobs: Object.fromEntries(
-      scenario.knobs.map((knob) => [knob.id, knob.values.map((each) => each.value)]),
+    parameters: Object.fromEntries(
+      scenario.parameters.map((parameter) => [
+        parameter.id,
+        parameter.values.map((value) => value.value),
+      ]),
     ),
-    atStart: scenario.knobs.filter((knob) => knob.atStart).map((knob) => knob.id),
+    atStart: scenario.parameters
+      .filter((parameter) => parameter.atStart)
+      .map((parameter) => parameter.id),
     rules: scenario.rules.map((rule) => rule.id),
     timers: scenario.timers,
     receivers: new Map(Object.entries(scenario.receivers ?? {})),
@@ -56,13 +61,13 @@ export function vocabularyOf(scenario: Scenario): Vocabulary {
       const members = membersOf(scenario.nodes);
       return spec?.behavior.servers?.(f, { config: spec.config, members }) ?? [];
     },
-    treacheries: Object.fromEntries(
-      (scenario.treacheries ?? []).map(({ id, kinds }) => [
+    byzantineBehaviors: Object.fromEntries(
+      (scenario.byzantineBehaviors ?? []).map(({ id, kinds }) => [
         id,
         scenario.nodes.filter((node) => kinds.includes(node.kind)).map((node) => node.id),
       ]),
     ),
-    topics: topicCards(scenario),
+    topics: topicInfos(scenario),
     linked(from, to) {
       const [a, b] = [specs.get(from), specs.get(to)];
       return a !== undefined && b !== undefined && a !== b && scenario.links(a, b) !== null;
@@ -71,7 +76,7 @@ export function vocabularyOf(scenario: Scenario): Vocabulary {
     validateSettings: (settings) => scenario.validateSettings?.(settings) ?? null,
     under(choices, seed) {
       const there = scenarioAt(scenario, choices, seed);
-      return there === scenario ? words : vocabularyOf(there);
+      return there === scenario ? words : scriptSchemaOf(there);
     },
   };
   return words;

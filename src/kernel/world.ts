@@ -4,7 +4,7 @@ import { TRUE_CLOCK, type Clock } from "./clock.ts";
 import type { Step } from "./aim.ts";
 import type { Intervention, MessageId } from "./intervention.ts";
 import type { Lie } from "./lies.ts";
-import type { Finding } from "./monitor.ts";
+import type { CheckResult } from "./monitor.ts";
 import type { Network } from "./network.ts";
 import type { NodeSpec } from "./scenario.ts";
 import type { Settings } from "./settings.ts";
@@ -18,8 +18,8 @@ interface Queued {
 }
 
 /** A message on its way. Immutable: a change puts another in its place, and the queue's old entry counts no more. */
-export interface Flight extends Queued {
-  readonly what: "flight";
+export interface InFlightMessage extends Queued {
+  readonly type: "packet";
   readonly id: MessageId;
   readonly from: number;
   readonly to: number;
@@ -42,7 +42,7 @@ export interface Flight extends Queued {
 
 /** A timer that runs. */
 export interface Timer extends Queued {
-  readonly what: "timer";
+  readonly type: "timer";
   readonly node: number;
   readonly id: string;
   readonly label: string;
@@ -56,7 +56,7 @@ export interface Timer extends Queued {
 
 /** A direction whose messages are not acknowledged, because of a stall (`stall.ts`). `time` is its next retransmission, or its end. */
 export interface Connection extends Queued {
-  readonly what: "connection";
+  readonly type: "connection";
   readonly from: number;
   readonly to: number;
   /** Its messages still arrive; they wait; what has waited is on its way. */
@@ -71,7 +71,7 @@ export interface Connection extends Queued {
   readonly cause: EventId;
 }
 
-export type Entry = Flight | Timer | Connection;
+export type Entry = InFlightMessage | Timer | Connection;
 
 const NO_CONNECTIONS: ReadonlyMap<number, Connection> = new Map();
 
@@ -90,15 +90,15 @@ export interface NodeState {
   status: "up" | "paused" | "crashed";
   /** What the program holds in memory; undefined while it is down. Immutable. */
   state: unknown;
-  mode: string;
+  stateName: string;
   disk: Disk;
   clock: Clock;
   timers: Timer[];
   /** What came while it was paused. */
-  backlog: (Flight | Timer)[];
+  backlog: (InFlightMessage | Timer)[];
   calls: OpenCall[];
   /** What an onlooker has remarked of its last operation, in a word. */
-  remark: string | null;
+  annotation: string | null;
   /** How long it takes for each thing that it handles; 0 when it is well. */
   slow: Micros;
   /** When a slow node will have handled everything that has come. */
@@ -165,15 +165,15 @@ export class World {
   };
   /** Timers that are due wait for a hand. */
   holdTimers = false;
-  flights = new Map<MessageId, Flight>();
+  packets = new Map<MessageId, InFlightMessage>();
   queue: TinyQueue<Entry> = new TinyQueue<Entry>([], soonest);
   /** On links that keep order: when the last message sent so far arrives. */
   tails = new Map<number, Micros>();
   /** By the number of their direction. Immutable, and empty in a run without stalls. */
   connections = NO_CONNECTIONS;
   memories: unknown[] = [];
-  findings: Finding[] = [];
-  meters: unknown[] = [];
+  results: CheckResult[] = [];
+  metrics: unknown[] = [];
   past: Past;
 
   constructor(
@@ -193,11 +193,11 @@ export class World {
 
   /** Messages that will still be received: on their way, or kept while their receiver is paused. */
   arriving(): readonly Message[] {
-    const flights = [...this.flights.values()].filter(({ fate }) => fate === "arrives");
+    const packets = [...this.packets.values()].filter(({ fate }) => fate === "arrives");
     const kept = this.nodes.flatMap(({ backlog }) =>
-      backlog.flatMap((entry) => (entry.what === "flight" ? [entry] : [])),
+      backlog.flatMap((entry) => (entry.type === "packet" ? [entry] : [])),
     );
-    return [...flights, ...kept].map(({ message }) => message);
+    return [...packets, ...kept].map(({ message }) => message);
   }
 
   /** A world that goes on by itself. Everything immutable is shared; what is left is small. */
@@ -209,13 +209,13 @@ export class World {
         index: node.index,
         status: node.status,
         state: node.state,
-        mode: node.mode,
+        stateName: node.stateName,
         disk: node.disk,
         clock: node.clock,
         timers: node.timers.slice(),
         backlog: node.backlog.slice(),
         calls: node.calls.slice(),
-        remark: node.remark,
+        annotation: node.annotation,
         slow: node.slow,
         busyUntil: node.busyUntil,
         traitor: node.traitor,
@@ -234,14 +234,14 @@ export class World {
     copy.hashB = this.hashB;
     copy.counters = { ...this.counters };
     copy.holdTimers = this.holdTimers;
-    copy.flights = new Map(this.flights);
+    copy.packets = new Map(this.packets);
     copy.queue.data = this.queue.data.slice();
     copy.queue.length = this.queue.length;
     copy.tails = new Map(this.tails);
     copy.connections = this.connections;
     copy.memories = this.memories.slice();
-    copy.findings = this.findings.slice();
-    copy.meters = this.meters.slice();
+    copy.results = this.results.slice();
+    copy.metrics = this.metrics.slice();
     copy.past = this.past;
     return copy;
   }
@@ -254,13 +254,13 @@ export function freshNode(spec: NodeSpec, index: number, stream: number): NodeSt
     index,
     status: "up",
     state: undefined,
-    mode: "",
+    stateName: "",
     disk: spec.disk ?? {},
     clock: TRUE_CLOCK,
     timers: [],
     backlog: [],
     calls: [],
-    remark: null,
+    annotation: null,
     slow: 0,
     busyUntil: 0,
     traitor: null,
@@ -274,9 +274,9 @@ function soonest(a: Entry, b: Entry): number {
 }
 
 /** How far along its link a message is at a time, 0 to 1. */
-export function progressAt(flight: Flight, time: Micros): number {
-  if (flight.waits === "retransmission") return 0;
-  const length = flight.arrives - flight.since;
+export function progressAt(packet: InFlightMessage, time: Micros): number {
+  if (packet.waits === "retransmission") return 0;
+  const length = packet.arrives - packet.since;
   if (length <= 0) return 1;
-  return Math.min(1, flight.progress + (1 - flight.progress) * ((time - flight.since) / length));
+  return Math.min(1, packet.progress + (1 - packet.progress) * ((time - packet.since) / length));
 }

@@ -3,7 +3,7 @@
  * written for another message is a type error. Where any event may come (`entry`, `exit`, `always`) or a machine names its own, the
  * annotation of a guard or action is taken on trust.
  */
-import type { Boot, Command, Message, Stimulus } from "../kernel/behavior.ts";
+import type { Boot, Command, Message, NodeEvent } from "../kernel/behavior.ts";
 import type { Received } from "./machine.ts";
 
 /** An action that can be done for an event `E`. `sees` exists only as a type. */
@@ -16,7 +16,7 @@ type Transitions<G, E> = Some<
   | string
   | {
       readonly guard?: {
-        [K in keyof G]: G[K] extends (memory: never, event: E) => boolean ? K : never;
+        [K in keyof G]: G[K] extends (state: never, event: E) => boolean ? K : never;
       }[keyof G];
       readonly target?: string;
       readonly reenter?: boolean;
@@ -33,13 +33,13 @@ interface State<G, D, M extends Message> {
   readonly entry?: Some<Action<never>>;
   readonly exit?: Some<Action<never>>;
   readonly always?: Transitions<G, never>;
-  readonly after?: { readonly [K in keyof D]?: Transitions<G, Stimulus> };
+  readonly after?: { readonly [K in keyof D]?: Transitions<G, NodeEvent> };
   readonly on?: Readonly<Record<string, Transitions<G, never>>> & {
     readonly [K in M["type"] as string extends K ? never : K]?: Transitions<
       G,
       Received<M & { readonly type: K }>
     >;
-  } & { readonly command?: Transitions<G, Stimulus & { readonly operation: Command }> };
+  } & { readonly command?: Transitions<G, NodeEvent & { readonly operation: Command }> };
 }
 
 /** `C`: the node's memory. */

@@ -1,8 +1,8 @@
 /** The parts that all clients are made of: `defineClient`, and those that have a statechart of their own. */
-import type { Boot, Command, Operation, Outcome, Stimulus } from "../kernel/behavior.ts";
-import { between, type Luck } from "../kernel/chance.ts";
+import type { Boot, Command, Operation, Outcome, NodeEvent } from "../kernel/behavior.ts";
+import { between, type RandomValue } from "../kernel/chance.ts";
 import type { Micros } from "../kernel/time.ts";
-import type { ByHand } from "./program.ts";
+import type { ManualRequest } from "./program.ts";
 import type { Action } from "./chart.ts";
 
 /** The pause between two operations of the workload, in local µs. */
@@ -23,11 +23,11 @@ export function atWorkload(pause: Micros, workload = "on"): Micros {
 export function thinkTime(
   {
     config,
-    knobs,
-  }: { readonly config: ThinkTime; readonly knobs?: Readonly<Record<string, string>> },
-  luck: Luck,
+    parameters,
+  }: { readonly config: ThinkTime; readonly parameters?: Readonly<Record<string, string>> },
+  random: RandomValue,
 ): Micros {
-  return atWorkload(between(luck, config.thinkLow, config.thinkHigh), knobs?.["workload"]);
+  return atWorkload(between(random, config.thinkLow, config.thinkHigh), parameters?.["workload"]);
 }
 
 /** What became of an operation. */
@@ -54,11 +54,11 @@ export function lastOp({ disk, monotonic }: Pick<Boot, "disk" | "monotonic">): n
 }
 
 /** How many operations asked by hand may wait. */
-export const MOST_WAITING = 8;
+export const MAX_WAITING = 8;
 
 /** A change: what a hand asks of a busy client waits its turn. */
-export function enqueue({ queue }: Pick<ClosedLoop, "queue">, { operation }: ByHand) {
-  return { queue: [...queue, operation].slice(0, MOST_WAITING) };
+export function enqueue({ queue }: Pick<ClosedLoop, "queue">, { operation }: ManualRequest) {
+  return { queue: [...queue, operation].slice(0, MAX_WAITING) };
 }
 
 /** The outcome of an operation that got no answer: a read had no effect, anything else may have. */
@@ -67,23 +67,23 @@ export function timeoutOutcome({ operation }: ClosedLoop): Outcome {
 }
 
 /** Picks the next operation, from the client's memory and the event of this step. */
-export type NextOperation<C, E = Stimulus> = (client: C, event: E) => Command;
+export type NextOperation<C, E = NodeEvent> = (client: C, event: E) => Command;
 
 /**
  * The state `idle`. It is left for `target` by the actions of `begin`: with an operation that waits, with one that a hand asks for,
  * or after the delay `thinkTime` with one of the workload. The program needs the guards "has something to ask" and "working".
  */
 export function idleState<C extends ClosedLoop, A>(
-  kit: { readonly change: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },
+  kit: { readonly assign: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },
   target: string,
-  begin: <E extends Stimulus>(next: NextOperation<C, E>) => readonly Action<E>[],
+  begin: <E extends NodeEvent>(next: NextOperation<C, E>) => readonly Action<E>[],
   think: NextOperation<C>,
 ) {
-  const dequeue = kit.change(({ queue }) => ({ queue: queue.slice(1) }));
+  const dequeue = kit.assign(({ queue }) => ({ queue: queue.slice(1) }));
   const beginQueued = [...begin(({ queue }) => queue[0]!), dequeue];
   return {
     always: { guard: "has something to ask", target, actions: beginQueued },
-    on: { command: { target, actions: begin((_, { operation }: ByHand) => operation) } },
+    on: { command: { target, actions: begin((_, { operation }: ManualRequest) => operation) } },
     after: {
       thinkTime: [
         { guard: "working", target, actions: begin(think) },

@@ -1,29 +1,29 @@
 /** How the clients of {@link defineClient} show. */
 import type { Message } from "../kernel/behavior.ts";
-import { describeOperation, printValue } from "../kernel/operation.ts";
-import type { MessageView, Presenter } from "../sdk/view/view.ts";
+import { describeOperation, formatValue } from "../kernel/operation.ts";
+import type { MessageView, NodeRenderer } from "../sdk/view/view.ts";
 import { REFUSED, type ClientContext } from "./client.ts";
-import { inMemory, onDisk, presenterOf, type ModeLook } from "./look.ts";
+import { inMemory, onDisk, rendererOf, type StateStyle } from "./look.ts";
 
-export const clientLook = {
+export const clientStyle = {
   role: "client",
   tone: "client",
   shape: "rounded",
-  means: "client",
-} satisfies ModeLook;
+  legend: "client",
+} satisfies StateStyle;
 
 /** @param message how the protocol's messages show */
-export function clientPresenter(message: (message: Message) => MessageView): Presenter {
-  return presenterOf<ClientContext>({
-    modes: { idle: { ...clientLook, tone: "plain" }, busy: clientLook },
-    notes: {},
+export function clientRenderer(message: (message: Message) => MessageView): NodeRenderer {
+  return rendererOf<ClientContext>({
+    stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
+    logEvents: {},
     message,
     view(client, mode) {
-      const { op, operation, target, attempts, knobs, queue } = client;
+      const { op, operation, target, attempts, parameters, queue } = client;
       const busy = mode !== "idle" && operation !== null;
       const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(client);
       return {
-        tone: clientLook.tone,
+        tone: clientStyle.tone,
         ...(caption === undefined ? {} : { caption }),
         fields: [
           ...onDisk([
@@ -34,7 +34,7 @@ export function clientPresenter(message: (message: Message) => MessageView): Pre
           ...inMemory(
             ["asks", target, "The server it takes for the right one to ask."],
             ["attempts", attempts, "How often it has asked for the present operation."],
-            ["workload", workloadLabel(knobs)],
+            ["workload", workloadLabel(parameters)],
           ),
           ...inMemory({ waiting: queue.map(describeOperation).join(", ") || null }),
         ],
@@ -44,7 +44,7 @@ export function clientPresenter(message: (message: Message) => MessageView): Pre
 }
 
 /** Describes a client's workload in the inspector: off, light, on, or heavy. It's on in lessons without that setting. */
-export function workloadLabel({ workload = "on" }: ClientContext["knobs"]): string {
+export function workloadLabel({ workload = "on" }: ClientContext["parameters"]): string {
   return workload === "busy" ? "heavy" : workload;
 }
 
@@ -55,5 +55,5 @@ export function outcomeOf({ last }: Pick<ClientContext, "last">): string | undef
   if (last.outcome !== "ok" && last.value === null) return `${asked} no answer`;
   if (last.outcome === "fail" || last.value === REFUSED) return `${asked} refused`;
   if (last.outcome === "unknown") return `${asked}: unknown`;
-  return last.operation.f === "read" ? `${asked} = ${printValue(last.value)}` : `${asked} done`;
+  return last.operation.f === "read" ? `${asked} = ${formatValue(last.value)}` : `${asked} done`;
 }

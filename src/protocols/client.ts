@@ -5,10 +5,10 @@
  * already. When its patience ends a read has had no effect, but a write's outcome is unknown, as in a real system: a
  * request, or a copy of one that was refused, may be on its way still.
  *
- * What a protocol's clients think of, whom they ask first and what they learn from answers are its own: {@link Habits}.
+ * What a protocol's clients think of, whom they ask first and what they learn from answers are its own: {@link ClientStrategy}.
  */
-import type { Behavior, Boot, NodeId, Operation, Outcome, Stimulus } from "../kernel/behavior.ts";
-import type { Luck } from "../kernel/chance.ts";
+import type { Behavior, Boot, NodeId, Operation, Outcome, NodeEvent } from "../kernel/behavior.ts";
+import type { RandomValue } from "../kernel/chance.ts";
 import type { Micros } from "../kernel/time.ts";
 import {
   enqueue,
@@ -21,7 +21,7 @@ import {
   type ThinkTime,
 } from "./client-parts.ts";
 import type { StepInput, Received } from "./machine.ts";
-import { program } from "./program.ts";
+import { listProtocol } from "./program.ts";
 
 export interface ClientRequest {
   readonly type: "ClientRequest";
@@ -54,7 +54,7 @@ export interface ClientConfig extends ThinkTime {
   /** How long it waits for an answer before it asks another server the same. */
   readonly attempt: Micros;
   /** How long it waits in all. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** Pause after a refusal before it tries another server. */
   readonly retry: Micros;
 }
@@ -63,7 +63,7 @@ export interface ClientContext<C extends ClientConfig = ClientConfig> extends Cl
   readonly id: NodeId;
   readonly servers: readonly NodeId[];
   readonly config: C;
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
   readonly target: NodeId;
   /** How often it has asked for it. */
   readonly attempts: number;
@@ -72,15 +72,15 @@ export interface ClientContext<C extends ClientConfig = ClientConfig> extends Cl
 }
 
 /** What is a protocol's own about its clients. `M`: what they remember beside {@link ClientContext}. */
-export interface Habits<C extends ClientConfig, M extends object> {
+export interface ClientStrategy<C extends ClientConfig, M extends object> {
   /** What it remembers at its start. */
   remembers(boot: Boot, config: C, servers: readonly NodeId[]): M;
   /** Whom it may ask, in order; by default every node of the kind `config.servers`. */
   servers?(config: C): readonly NodeId[];
   /** The next operation of its workload, which is number `context.op + 1`. */
-  thinks(context: ClientContext<C> & M, luck: Luck): Operation;
+  thinks(context: ClientContext<C> & M, random: RandomValue): Operation;
   /** Whom it asks first; by default whom it asked last. */
-  asks?(context: ClientContext<C> & M, operation: Operation, luck: Luck): NodeId;
+  asks?(context: ClientContext<C> & M, operation: Operation, random: RandomValue): NodeId;
   /** Whom a hand may have it ask for this; by default any of its servers. */
   mayAsk?(f: string, members: Boot["members"]): readonly NodeId[];
   /** Whom it asks again after silence; by default the next server. */
@@ -98,13 +98,13 @@ export const REFUSED = "refused at every attempt";
 
 /** The program of clients with such habits. Their nodes' `config` is a `C`. */
 export function defineClient<C extends ClientConfig, M extends object>(
-  habits: Habits<C, M>,
+  strategy: ClientStrategy<C, M>,
 ): Behavior {
   return {
-    ...clientMachine(habits),
+    ...clientMachine(strategy),
     servers: (f, { config, members }) =>
-      habits.mayAsk?.(f, members) ??
-      habits.servers?.(config as C) ??
+      strategy.mayAsk?.(f, members) ??
+      strategy.servers?.(config as C) ??
       members[(config as C).servers] ??
       [],
   };
@@ -120,10 +120,10 @@ function nextServer({ servers, target }: ClientContext): NodeId {
   return servers[(servers.indexOf(target) + 1) % servers.length] ?? target;
 }
 
-const kit = program<ClientContext, Record<never, never>, ClientRequest>()({
+const kit = listProtocol<ClientContext, Record<never, never>, ClientRequest>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "answers this": ({ op }, reply: ClientReply) => reply.op === op && reply.ok,
     "refuses for good": ({ op }, { op: answered, ok, reason }: ClientReply) =>
       answered === op && !ok && reason !== undefined,
@@ -133,21 +133,23 @@ const kit = program<ClientContext, Record<never, never>, ClientRequest>()({
   delays: {
     thinkTime,
     attempt: ({ config }) => config.attempt,
-    patience: ({ config }) => config.patience,
+    patience: ({ config }) => config.timeout,
     retryDelay: ({ config }) => config.retry,
   },
 });
-const { change } = kit;
+const { assign } = kit;
 
 /** Their state machine. */
-function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, M>): Behavior {
-  const habits = own as unknown as Habits<ClientConfig, object>;
+function clientMachine<C extends ClientConfig, M extends object>(
+  own: ClientStrategy<C, M>,
+): Behavior {
+  const strategy = own as unknown as ClientStrategy<ClientConfig, object>;
 
   /** Begins an operation. */
-  const begin = <E extends Stimulus>(next: NextOperation<ClientContext, E>) => [
-    change((client, event: E) => {
+  const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
+    assign((client, event: E) => {
       const { via, ...operation } = next(client, event);
-      const target = via ?? habits.asks?.(client, operation, event.luck) ?? client.target;
+      const target = via ?? strategy.asks?.(client, operation, event.random) ?? client.target;
       return { op: client.op + 1, operation, attempts: 0, refused: false, target };
     }),
     kit.call(({ op, operation }) => ({ op, operation: operation! })),
@@ -157,46 +159,46 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
     id: "client",
     context: ({ input }) => {
       const config = input.config as ClientConfig;
-      const servers = habits.servers?.(config) ?? input.members[config.servers] ?? [];
+      const servers = strategy.servers?.(config) ?? input.members[config.servers] ?? [];
       return {
         id: input.id,
         servers,
         config,
-        knobs: input.settings.knobs,
+        parameters: input.settings.parameters,
         target: servers[0] ?? "",
         op: lastOp(input),
         operation: null,
         attempts: 0,
         refused: false,
         queue: [],
-        ...habits.remembers(input, config, servers),
+        ...strategy.remembers(input, config, servers),
         last: null,
       };
     },
     initial: "idle",
     states: {
-      idle: idleState(kit, "busy", begin, (client, { luck }: StepInput) =>
-        habits.thinks(client, luck),
+      idle: idleState(kit, "busy", begin, (client, { random }: StepInput) =>
+        strategy.thinks(client, random),
       ),
       busy: {
         initial: "asking",
         entry: kit.persist(({ op }) => ({ op })),
         on: {
-          command: { actions: change(enqueue) },
+          command: { actions: assign(enqueue) },
           ClientReply: [
             {
               guard: "answers this",
               target: "idle",
               actions: [
-                change((client, reply: Received<ClientReply>) => ({
+                assign((client, reply: Received<ClientReply>) => ({
                   last: { operation: client.operation!, outcome: "ok", value: reply.value },
-                  ...habits.learns?.(client, reply.value, reply),
+                  ...strategy.learns?.(client, reply.value, reply),
                 })),
                 kit.return(({ op }, { value, about }: ClientReply) => ({
                   op,
                   outcome: "ok",
                   value,
-                  ...(about && { about }),
+                  ...(about && { data: about }),
                 })),
               ],
             },
@@ -204,7 +206,7 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
               guard: "refuses for good",
               target: "idle",
               actions: [
-                change(({ operation }, reply: ClientReply) => ({
+                assign(({ operation }, reply: ClientReply) => ({
                   last: {
                     operation: operation!,
                     outcome: refusedOutcome(reply),
@@ -214,7 +216,7 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
                 kit.return(({ op }, reply: ClientReply) => ({
                   op,
                   outcome: refusedOutcome(reply),
-                  about: { reason: reply.reason!.replaceAll("-", " "), answered: true },
+                  data: { reason: reply.reason!.replaceAll("-", " "), answered: true },
                 })),
               ],
             },
@@ -227,19 +229,19 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
               kit.return((client) => ({
                 op: client.op,
                 outcome: timeoutOutcome(client),
-                about: {
+                data: {
                   reason: client.refused ? REFUSED : "nobody answered in time",
                   answered: client.refused,
                 },
               })),
-              change((client) => ({
+              assign((client) => ({
                 last: {
                   operation: client.operation!,
                   outcome: timeoutOutcome(client),
                   value: client.refused ? REFUSED : null,
                 },
                 target: nextServer(client),
-                ...habits.misses?.(client),
+                ...strategy.misses?.(client),
               })),
             ],
           },
@@ -247,14 +249,14 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
         states: {
           asking: {
             entry: [
-              change(({ attempts }) => ({ attempts: attempts + 1 })),
+              assign(({ attempts }) => ({ attempts: attempts + 1 })),
               kit.send((client) => ({
                 to: client.target,
                 message: {
                   type: "ClientRequest",
                   op: client.op,
                   operation: client.operation!,
-                  ...habits.adds?.(client),
+                  ...strategy.adds?.(client),
                 },
               })),
             ],
@@ -262,9 +264,9 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
               attempt: {
                 target: "asking",
                 reenter: true,
-                actions: change((client) => ({
+                actions: assign((client) => ({
                   refused: false,
-                  target: habits.insists?.(client) ?? nextServer(client),
+                  target: strategy.insists?.(client) ?? nextServer(client),
                 })),
               },
             },
@@ -272,7 +274,7 @@ function clientMachine<C extends ClientConfig, M extends object>(own: Habits<C, 
               ClientReply: {
                 guard: "sends elsewhere",
                 target: "waiting",
-                actions: change((client, { leader }: ClientReply) => ({
+                actions: assign((client, { leader }: ClientReply) => ({
                   refused: client.refused || client.attempts === 1,
                   target: leader !== null && leader !== client.target ? leader : nextServer(client),
                 })),

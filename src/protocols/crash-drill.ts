@@ -2,13 +2,13 @@
  * An experiment that replicated logs share, so that they can be compared. Each leader sends two commands once and stops at that very
  * point, as if it had crashed. It starts again from its disk when it hears from its successor. A meter counts which commands survive.
  */
-import type { Knob, Settings } from "../kernel/settings.ts";
+import type { Parameter, Settings } from "../kernel/settings.ts";
 import { SECOND } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
-import { judging } from "./judging.ts";
-import type { ModeLook } from "./look.ts";
-import type { Notes } from "./notes.ts";
-import { reading } from "./readings.ts";
+import { defineChecks } from "./judging.ts";
+import type { StateStyle } from "./look.ts";
+import type { LogEvents } from "./notes.ts";
+import { metricValue } from "./readings.ts";
 
 /** One of a trial's two commands. A trial bears the ballot or epoch of its leader. */
 export interface DrillCommand {
@@ -16,7 +16,7 @@ export interface DrillCommand {
   readonly nth: 1 | 2;
 }
 
-export const drillKnob: Knob = {
+export const drillParameter: Parameter = {
   id: "drill",
   label: "Crash drill",
   help: "Each leader sends two commands and stops, until there is a new leader. Add message loss, and see which commands survive.",
@@ -26,25 +26,26 @@ export const drillKnob: Knob = {
   ],
 };
 
-export const inDrill = ({ knobs }: Pick<Settings, "knobs">): boolean => knobs["drill"] === "on";
+export const inDrill = ({ parameters }: Pick<Settings, "parameters">): boolean =>
+  parameters["drill"] === "on";
 
 /** A stopped leader that hears of no successor starts again after so many local µs. */
 export const RESTART_DELAY = 60 * SECOND;
 
-export const stoppedLook: ModeLook = { role: "stopped", tone: "crashed", shape: "circle" };
+export const stoppedLook: StateStyle = { role: "stopped", tone: "crashed", shape: "circle" };
 
-export const drillNotes = {
+export const drillLogEvents = {
   stopped: (node, _: Pick<DrillCommand, "trial">) => ({
-    simple: `${node} calls out two things and falls asleep.`,
+    eli5: `${node} calls out two things and falls asleep.`,
     expert: `${node} has sent two commands and stops, as the drill demands.`,
     weight: "detail",
   }),
   survived: (node, { nth }: DrillCommand) => ({
-    simple: `${node} does the ${nth === 1 ? "first" : "second"} of the two things.`,
+    eli5: `${node} does the ${nth === 1 ? "first" : "second"} of the two things.`,
     expert: `${node} applies command ${nth} of the stopped leader.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;
 
 /** By the sum of the surviving commands' numbers. */
 const OUTCOMES = ["neither", "first only", "second only", "both"];
@@ -60,17 +61,17 @@ export interface Trials {
 
 /** How many trials are finished, and in how many the second command survived without the first. */
 export function tally({ counts }: Trials) {
-  return { crashes: counts.reduce((sum, each) => sum + each), secondOnly: counts[SECOND_ONLY]! };
+  return { crashes: counts.reduce((sum, count) => sum + count), secondOnly: counts[SECOND_ONLY]! };
 }
 
 /** @param expected the share of trials that keep the second command alone, 0 to 1, when that share of messages is lost. */
-export function drillMeter(protocol: string, expected: (loss: number, world: World) => number) {
+export function drillMetric(protocol: string, expected: (loss: number, world: World) => number) {
   const percent = (share: number) => ({ text: `${(100 * share).toFixed(1)} %` });
-  return judging<typeof drillNotes>().meter<Trials>({
+  return defineChecks<typeof drillLogEvents>().defineMetric<Trials>({
     id: "drill",
     start: () => ({ trial: null, survivors: 0, counts: OUTCOMES.map(() => 0) }),
     on: {
-      note: {
+      log: {
         stopped: (last, { trial }) => ({
           trial,
           survivors: 0,
@@ -86,8 +87,8 @@ export function drillMeter(protocol: string, expected: (loss: number, world: Wor
       const { crashes, secondOnly } = tally(trials);
       if (crashes === 0) return [];
       return [
-        reading("crashes", "crashes", crashes),
-        reading("second-only", "second only", secondOnly),
+        metricValue("crashes", "crashes", crashes),
+        metricValue("second-only", "second only", secondOnly),
       ];
     },
     figure(trials, world) {
@@ -95,7 +96,7 @@ export function drillMeter(protocol: string, expected: (loss: number, world: Wor
       if (crashes === 0) return null;
       const { loss } = world.network.link(0, 1)!.conditions;
       return {
-        is: "table",
+        type: "table",
         title: `${protocol}, ${Math.round(100 * loss)} % loss: what survived`,
         columns: ["crashes", "share", "computed"],
         rows: [3, 1, 0, SECOND_ONLY].map((outcome) => ({

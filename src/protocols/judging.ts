@@ -12,29 +12,35 @@
 import { assuming, type Assumption } from "../kernel/assumptions.ts";
 import type { Message, NodeId } from "../kernel/behavior.ts";
 import type { Figure } from "../sdk/view/figure.ts";
-import { HOLDS, type Finding, type Monitor, type StepView } from "../kernel/monitor.ts";
-import type { VisualMeter } from "../sdk/view/visual-meter.ts";
-import type { EventId, TraceData, TraceEvent, TraceEventOf, TraceKind } from "../kernel/trace.ts";
+import { HOLDS, type CheckResult, type Monitor, type StepView } from "../kernel/monitor.ts";
+import type { VisualMetric } from "../sdk/view/visual-meter.ts";
+import type {
+  EventId,
+  TraceData,
+  TraceEvent,
+  TraceEventOf,
+  TraceEventType,
+} from "../kernel/trace.ts";
 import type { World } from "../kernel/world.ts";
-import type { AboutOf, Notes } from "./notes.ts";
+import type { LogDataOf, LogEvents } from "./notes.ts";
 
 /** A broken promise, given back in place of a memory. */
 export class Violation {
-  constructor(readonly finding: Finding) {}
+  constructor(readonly result: CheckResult) {}
 }
 
 /** A violation that broke no promise, and why. */
-export function excused(finding: Finding, reason: string): Finding {
+export function outOfModel(result: CheckResult, reason: string): CheckResult {
   return {
-    ...finding,
+    ...result,
     verdict: "unknown",
-    simple: `${finding.simple} ${reason}`,
-    expert: `${finding.expert} ${reason}`,
+    eli5: `${result.eli5} ${reason}`,
+    expert: `${result.expert} ${reason}`,
   };
 }
 
 /** What broke a promise: a sentence for each reader, and the nodes and trace events that prove it. Event 0 is none. */
-export type Proof = Required<Pick<Finding, "simple" | "expert" | "nodes" | "events">>;
+export type Proof = Required<Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">>;
 
 export function violated(proof: Proof): Violation {
   return new Violation({
@@ -74,59 +80,61 @@ type OfMessage = "send" | "duplicate" | "deliver" | "drop" | "held" | "stalled" 
 type OfNobody = "intervention" | "verdict";
 
 /** An event with the places that its kind always has. */
-export type Happened<K extends TraceKind> = TraceEventOf<K> &
+export type Happened<K extends TraceEventType> = TraceEventOf<K> &
   (K extends OfNobody ? unknown : { readonly node: NodeId }) &
   (K extends OfMessage ? { readonly peer: NodeId } : unknown);
 
-type On<M, R, K extends TraceKind> = (memory: M, event: Happened<K>, world: World) => R;
+type On<M, R, K extends TraceEventType> = (state: M, event: Happened<K>, world: World) => R;
 
 /** For one note, or one type of message: `about` is what the note tells, or the message. */
-type OnPart<M, R, K extends TraceKind, A> = (
-  memory: M,
-  about: A,
+type OnPart<M, R, K extends TraceEventType, A> = (
+  state: M,
+  data: A,
   event: Happened<K>,
   world: World,
 ) => R;
 
-type OnMessages<M, R, K extends TraceKind, S extends Message> = {
+type OnMessages<M, R, K extends TraceEventType, S extends Message> = {
   readonly [T in S["type"]]?: OnPart<M, R, K, Extract<S, { readonly type: T }>>;
 };
 
 /** What becomes of a memory, by the kind of event; by the notes' names and the messages' types where only some concern it. */
-type Handlers<M, R, N extends Notes, S extends Message> = {
-  readonly [K in Exclude<TraceKind, "note" | OfMessage>]?: On<M, R, K>;
+type Handlers<M, R, N extends LogEvents, S extends Message> = {
+  readonly [K in Exclude<TraceEventType, "log" | OfMessage>]?: On<M, R, K>;
 } & {
   readonly [K in OfMessage]?: On<M, R, K> | OnMessages<M, R, K, S>;
 } & {
-  readonly note?: { readonly [K in keyof N]?: OnPart<M, R, "note", AboutOf<N[K]>> };
+  readonly log?: { readonly [K in keyof N]?: OnPart<M, R, "log", LogDataOf<N[K]>> };
 };
 
 /** A memory over the run. A fold that has nothing new to remember gives back the very same one: that costs nothing. */
-interface Fold<M, R, N extends Notes, S extends Message> {
+interface Fold<M, R, N extends LogEvents, S extends Message> {
   readonly start: (world: World) => M;
   readonly on?: Handlers<M, R, N, S>;
   /** What becomes of it by the step as a whole, after its events. */
-  readonly step?: (memory: M, step: StepView, world: World) => R;
+  readonly step?: (state: M, step: StepView, world: World) => R;
 }
 
-type Called<M> = (memory: M, ...about: readonly unknown[]) => M | Violation;
+type Called<M> = (state: M, ...data: readonly unknown[]) => M | Violation;
 
 function stepwise<M>(
-  handlers: Partial<Readonly<Record<TraceKind, Called<M> | Readonly<Record<string, Called<M>>>>>>,
-  step: ((memory: M, step: StepView, world: World) => M | Violation) | undefined,
-): (memory: M, view: StepView, world: World) => M | Violation {
+  handlers: Partial<
+    Readonly<Record<TraceEventType, Called<M> | Readonly<Record<string, Called<M>>>>>
+  >,
+  step: ((state: M, step: StepView, world: World) => M | Violation) | undefined,
+): (state: M, view: StepView, world: World) => M | Violation {
   const byKind = new Map(Object.entries(handlers));
-  const after = (memory: M, event: TraceEvent, world: World): M | Violation => {
-    const handler = byKind.get(event.kind);
-    if (handler === undefined) return memory;
-    if (typeof handler === "function") return handler(memory, event, world);
-    const { note, about, message } = event.data as Partial<TraceData["note"] & TraceData["send"]>;
-    const part = handler[note ?? message!.type];
-    return part ? part(memory, about ?? message, event, world) : memory;
+  const after = (state: M, event: TraceEvent, world: World): M | Violation => {
+    const handler = byKind.get(event.type);
+    if (handler === undefined) return state;
+    if (typeof handler === "function") return handler(state, event, world);
+    const { name, data, message } = event.data as Partial<TraceData["log"] & TraceData["send"]>;
+    const part = handler[name ?? message!.type];
+    return part ? part(state, data ?? message, event, world) : state;
   };
   if (byKind.size === 0 && step) return step;
-  return (memory, view, world) => {
-    let next = memory;
+  return (state, view, world) => {
+    let next = state;
     for (const event of view.events) {
       const now = after(next, event, world);
       if (now instanceof Violation) return now;
@@ -137,14 +145,14 @@ function stepwise<M>(
 }
 
 /** What a promise is called, whether it is made, and what it takes for granted. */
-export type Card = Omit<Monitor, "start" | "observe" | "judge"> & {
+export type InvariantInfo = Omit<Monitor, "start" | "observe" | "check"> & {
   readonly assumes?: readonly Assumption[];
 };
 
 /** What a promise remembers, and how it stands. */
-interface Judged<M> {
-  readonly memory: M;
-  readonly finding: Finding;
+interface Checked<M> {
+  readonly state: M;
+  readonly result: CheckResult;
 }
 
 /**
@@ -152,41 +160,44 @@ interface Judged<M> {
  *
  * A promise holds until something gives back a violation. From then on it is broken, and its judge rests.
  */
-export function judging<N extends Notes = Record<never, never>, S extends Message = never>() {
-  function promise<M>({
+export function defineChecks<
+  N extends LogEvents = Record<never, never>,
+  S extends Message = never,
+>() {
+  function defineInvariant<M>({
     start,
     on = {},
     step,
     assumes = [],
     ...card
-  }: Card & Fold<M, M | Violation, N, S>): Monitor {
+  }: InvariantInfo & Fold<M, M | Violation, N, S>): Monitor {
     const after = stepwise<M>(on as never, step);
-    const monitor: Monitor<Judged<M>> = {
+    const monitor: Monitor<Checked<M>> = {
       ...card,
-      start: (world) => ({ memory: start(world), finding: HOLDS }),
-      observe(judged, view, world) {
-        if (judged.finding !== HOLDS) return judged;
-        const memory = after(judged.memory, view, world);
-        if (memory === judged.memory) return judged;
-        return memory instanceof Violation
-          ? { ...judged, finding: memory.finding }
-          : { memory, finding: HOLDS };
+      start: (world) => ({ state: start(world), result: HOLDS }),
+      observe(checked, view, world) {
+        if (checked.result !== HOLDS) return checked;
+        const state = after(checked.state, view, world);
+        if (state === checked.state) return checked;
+        return state instanceof Violation
+          ? { ...checked, result: state.result }
+          : { state, result: HOLDS };
       },
-      judge: ({ finding }) => finding,
+      check: ({ result }) => result,
     };
     return assumes.length === 0 ? monitor : assuming(monitor, ...assumes);
   }
 
-  function meter<M>({
+  function defineMetric<M>({
     on = {},
     step,
-    ...meter
-  }: Omit<VisualMeter<M>, "observe"> & Fold<M, M, N, S>): VisualMeter<M> {
-    return { ...meter, observe: stepwise<M>(on as never, step) as VisualMeter<M>["observe"] };
+    ...metric
+  }: Omit<VisualMetric<M>, "observe"> & Fold<M, M, N, S>): VisualMetric<M> {
+    return { ...metric, observe: stepwise<M>(on as never, step) as VisualMetric<M>["observe"] };
   }
 
   /** For what may hold again, or is told and broke no promise: `judge` says how it stands. */
-  function monitor<M>({
+  function defineMonitor<M>({
     on = {},
     step,
     ...monitor
@@ -199,11 +210,11 @@ export function judging<N extends Notes = Record<never, never>, S extends Messag
     return stepwise<M>(on as never, undefined) as Monitor<M>["observe"];
   }
 
-  return { promise, monitor, meter, follow };
+  return { defineInvariant, defineMonitor, defineMetric, follow };
 }
 
 /** A meter that only draws the world as it is. It remembers the last event, because figures are drawn anew only when a memory has changed. */
-export function picture(id: string, draw: (world: World) => Figure | null): VisualMeter<EventId> {
+export function picture(id: string, draw: (world: World) => Figure | null): VisualMetric<EventId> {
   return {
     id,
     start: () => 0,

@@ -4,10 +4,10 @@ import { emptyScript } from "../kernel/intervention.ts";
 import { Run } from "../kernel/run.ts";
 import { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "./lesson.ts";
 import { after, ifFound, isolate, presetsOf } from "./presets.ts";
-import { program } from "./program.ts";
+import { listProtocol } from "./program.ts";
 
 function nodesWith(timer: string) {
-  const { machine } = program()({ guards: {}, delays: { [timer]: () => 1_000 } });
+  const { machine } = listProtocol()({ guards: {}, delays: { [timer]: () => 1_000 } });
   const behavior = machine({
     id: "node",
     context: {},
@@ -21,7 +21,7 @@ const own = {
   id: "small",
   nodes: nodesWith("tick"),
   links: () => ({ latency: uniformMs(1, 2) }),
-  presenters: {},
+  renderers: {},
   monitors: [],
   layout: {},
   legend: [],

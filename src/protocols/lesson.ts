@@ -1,7 +1,7 @@
 /** What most lessons share. A lesson says only what is its own. */
 import type { Latency } from "../kernel/conditions.ts";
 import type { FaultModel, NodeSpec } from "../kernel/scenario.ts";
-import type { Place } from "../sdk/view/scenario-view.ts";
+import type { Position } from "../sdk/view/scenario-view.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../kernel/time.ts";
 
@@ -17,16 +17,16 @@ export const USUAL_FAULTS: FaultModel = {
   down: 1,
 };
 
-type Own = "id" | "nodes" | "links" | "presenters" | "monitors" | "layout" | "legend";
+type Own = "id" | "nodes" | "links" | "renderers" | "monitors" | "layout" | "legend";
 
 /** A scenario from its own parts. Without `timers`, those that the nodes' statecharts name can be fired by hand, in each variant its own. */
 export function lesson(own: Pick<LessonScenario, Own> & Partial<LessonScenario>): LessonScenario {
   const { variant, timers } = own;
   return {
     version: 1,
-    knobs: [],
+    parameters: [],
     rules: [],
-    meters: [],
+    metrics: [],
     faults: USUAL_FAULTS,
     operations: [],
     keys: [],
@@ -66,10 +66,10 @@ type Ellipse = Readonly<Record<"x" | "y" | "rx" | "ry" | "offset", number>>;
 export function inCircle(
   ids: readonly string[],
   { x = 0.5, y = 0.46, rx = 0.34, ry = rx, offset = 0 }: Partial<Ellipse> = {},
-): Readonly<Record<string, Place>> {
+): Readonly<Record<string, Position>> {
   const rounded = (share: number): number => Math.round(1_000 * share) / 1_000;
   return Object.fromEntries(
-    ids.map((id, i): [string, Place] => {
+    ids.map((id, i): [string, Position] => {
       const angle = (2 * Math.PI * (i + offset)) / ids.length - Math.PI / 2;
       return [id, { x: rounded(x + rx * Math.cos(angle)), y: rounded(y + ry * Math.sin(angle)) }];
     }),
@@ -83,5 +83,5 @@ export function group(ids: readonly string[], spec: Omit<NodeSpec, "id">): NodeS
 
 /** A latency drawn evenly from `low` to `high`, in simulated ms. */
 export function uniformMs(low: number, high: number): Latency {
-  return { kind: "uniform", low: low * MILLISECOND, high: high * MILLISECOND };
+  return { type: "uniform", low: low * MILLISECOND, high: high * MILLISECOND };
 }

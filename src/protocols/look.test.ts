@@ -1,6 +1,6 @@
 /** Presenter and legend, from the tables of a small protocol. */
 import { expect, test } from "vitest";
-import { inMemory, legendOf, messageView, onDisk, presenterOf, type MessageLooks } from "./look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf, type MessageStyles } from "./look.ts";
 
 interface Vote {
   readonly type: "Vote";
@@ -8,41 +8,47 @@ interface Vote {
 }
 
 const follower = { role: "follower", tone: "follower", shape: "circle" } as const;
-const modes = {
-  up: { ...follower, means: "follower" },
-  "up.leading": { role: "leader", tone: "leader", shape: "hexagon", crown: true, means: "leader" },
+const stateStyles = {
+  up: { ...follower, legend: "follower" },
+  "up.leading": {
+    role: "leader",
+    tone: "leader",
+    shape: "hexagon",
+    isLeader: true,
+    legend: "leader",
+  },
   starting: follower,
 } as const;
-const messages: MessageLooks<Vote> = {
+const messages: MessageStyles<Vote> = {
   Vote: {
     glyph: "ring",
     tone: "plain",
     label: ({ granted }) => (granted ? "yes" : "no"),
-    means: "vote",
+    legend: "vote",
     varies: ({ granted }) => (granted ? {} : { glyph: "cross" }),
   },
 };
-const presenter = presenterOf<{ term: number }, { term: number }>({
-  modes,
-  notes: {},
+const renderer = rendererOf<{ term: number }, { term: number }>({
+  stateStyles,
+  logEvents: {},
   help: { term: "The latest term." },
   message: messageView(messages),
   view: ({ term }) => ({ fields: onDisk({ term }) }),
   down: ({ term = 0 }) => ({ fields: onDisk(["term", term, "What is left."]) }),
 });
-const viewIn = (value: unknown) => presenter.view({ value, context: { term: 2 } }, { id: "n1" });
-const viewOf = (type: string, fields: object) => presenter.message({ type, ...fields });
+const viewIn = (value: unknown) => renderer.view({ value, context: { term: 2 } }, { id: "n1" });
+const viewOf = (type: string, fields: object) => renderer.message({ type, ...fields });
 
 test("a substate looks like its state, unless it has a look of its own", () => {
   expect(viewIn({ up: "waiting" })).toMatchObject(follower);
-  expect(viewIn({ up: "leading" })).toMatchObject({ role: "leader", crown: true });
+  expect(viewIn({ up: "leading" })).toMatchObject({ role: "leader", isLeader: true });
 });
 
 test("a row is explained by its name, unless it brings its own help", () => {
   expect(viewIn("starting").fields).toEqual([
     { name: "term", value: "2", durable: true, help: "The latest term." },
   ]);
-  expect(presenter.down({}).fields).toMatchObject([{ value: "0", help: "What is left." }]);
+  expect(renderer.down({}).fields).toMatchObject([{ value: "0", help: "What is left." }]);
 });
 
 test("only null leaves a row out", () => {
@@ -73,6 +79,6 @@ test.each([
 });
 
 test("the legend names each meaning once, nodes before messages", () => {
-  const labels = legendOf([modes, modes], messages).map(({ label }) => label);
+  const labels = legendOf([stateStyles, stateStyles], messages).map(({ label }) => label);
   expect(labels).toEqual(["follower", "leader", "down", "vote"]);
 });

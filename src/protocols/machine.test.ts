@@ -32,18 +32,23 @@ test("a machine starts and cancels timers by their own names", () => {
     peers: [],
     members: {},
     disk: {},
-    settings: { knobs: {}, rules: {} },
+    settings: { parameters: {}, rules: {} },
     config: null,
     now: 0,
     monotonic: 0,
-    luck: 1,
+    random: 1,
   };
   const { state, effects: started } = node.boot(boot);
   expect(started.map(({ params }) => params)).toEqual([
     expect.objectContaining({ id: "serviceTime.1", label: "serviceTime", delay: 100 }),
     expect.objectContaining({ id: "serviceTime.2", label: "serviceTime", delay: 200 }),
   ]);
-  const { effects: asked } = node.react(state, { type: "done", now: 100, monotonic: 100, luck: 1 });
+  const { effects: asked } = node.react(state, {
+    type: "done",
+    now: 100,
+    monotonic: 100,
+    random: 1,
+  });
   expect(asked.map(({ type, params }) => [type, params])).toEqual([
     ["cancelTimer", { id: "serviceTime.2" }],
   ]);

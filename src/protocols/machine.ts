@@ -3,8 +3,8 @@
  * `after` delays are what learners see. {@link defineNode} turns it into a `Behavior`.
  */
 import type { AnyStateMachine, EventObject } from "xstate";
-import type { Behavior, Boot, Command, Stimulus } from "../kernel/behavior.ts";
-import type { Luck } from "../kernel/chance.ts";
+import type { Behavior, Boot, Command, NodeEvent } from "../kernel/behavior.ts";
+import type { RandomValue } from "../kernel/chance.ts";
 import type { Settings } from "../kernel/settings.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { NodeState } from "../kernel/world.ts";
@@ -13,16 +13,16 @@ import { compile } from "../statechart/compile.ts";
 import { interpret } from "../statechart/interpret.ts";
 import type { Snapshot } from "../statechart/stepper.ts";
 
-export { modeOf, type Snapshot } from "../statechart/stepper.ts";
+export { stateNameOf, type Snapshot } from "../statechart/stepper.ts";
 
 /** What the kernel adds to every event. */
-export type StepInput = Pick<Stimulus, "now" | "monotonic" | "luck">;
+export type StepInput = Pick<NodeEvent, "now" | "monotonic" | "random">;
 
 /** A message as its receiver sees it: its own fields, who sent it, the local clocks, this step's chance. */
 export type Received<M> = M & StepInput & { readonly from: string };
 
 /** A timer's event. `to`: whom a hand wants it to concern, where the scenario has `receivers`. */
-export type Rung = StepInput & { readonly to?: string };
+export type TimerEvent = StepInput & { readonly to?: string };
 
 /** Events that every node may get. `command` reaches clients only. */
 export type CommonEvent =
@@ -30,9 +30,9 @@ export type CommonEvent =
   | (StepInput & { readonly type: "command"; readonly operation: Command });
 
 /** The chance of the step that an event began, also when that step is the start. */
-export function luckOf(event: EventObject): Luck {
-  const heard = event as EventObject & { luck?: Luck; input?: Boot };
-  return heard.luck ?? heard.input?.luck ?? 0;
+export function randomOf(event: EventObject): RandomValue {
+  const heard = event as EventObject & { random?: RandomValue; input?: Boot };
+  return heard.random ?? heard.input?.random ?? 0;
 }
 
 /** The monotonic clock at the step that an event began, also when that step is the start: for leases, patience and timeouts. */

@@ -1,20 +1,20 @@
 /** A table of notes gives their sentences and finds them in a trace. */
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../kernel/trace.ts";
-import { narrator, noteIn, type Notes } from "./notes.ts";
+import { narrator, logEventIn, type LogEvents } from "./notes.ts";
 
-const notes = {
+const logEvents = {
   voted: (node, { term }: { term: number }) => ({
-    simple: `${node} votes.`,
+    eli5: `${node} votes.`,
     expert: `Term ${term}.`,
   }),
-  won: () => ({ simple: "Won.", expert: "Elected.", weight: "turn" }),
-} satisfies Notes;
-const narrate = narrator(notes);
+  won: () => ({ eli5: "Won.", expert: "Elected.", weight: "turn" }),
+} satisfies LogEvents;
+const narrate = narrator(logEvents);
 
 test("a note weighs as an event unless it says otherwise", () => {
   expect(narrate("voted", { term: 2 }, "n1")).toEqual({
-    simple: "n1 votes.",
+    eli5: "n1 votes.",
     expert: "Term 2.",
     weight: "event",
   });
@@ -26,9 +26,9 @@ test("an unknown note has no sentences", () => {
 });
 
 test("an event is found by the name of its note", () => {
-  const noted = noteIn<typeof notes>();
+  const noted = logEventIn<typeof logEvents>();
   const about: Record<string, unknown> = { term: 2 };
-  const event = { kind: "note", node: "n1", data: { note: "voted", about } } as TraceEvent;
-  expect(noted(event, "voted")).toEqual({ node: "n1", about });
+  const event = { type: "log", node: "n1", data: { name: "voted", data: about } } as TraceEvent;
+  expect(noted(event, "voted")).toEqual({ node: "n1", data: about });
   expect(noted(event, "won")).toBeNull();
 });

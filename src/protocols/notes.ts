@@ -4,39 +4,39 @@
  */
 import type { NodeId } from "../kernel/behavior.ts";
 import type { TraceEvent } from "../kernel/trace.ts";
-import type { Narration, Presenter } from "../sdk/view/view.ts";
+import type { Narration, NodeRenderer } from "../sdk/view/view.ts";
 
 /** One note's sentences. It weighs as an `event` unless it says otherwise. */
-export type Sentences = Omit<Narration, "weight"> & Partial<Pick<Narration, "weight">>;
+export type LogText = Omit<Narration, "weight"> & Partial<Pick<Narration, "weight">>;
 
 /** `A`: what is told about the note. */
-export type Note<A> = (node: NodeId, about: A) => Sentences;
-export type Notes = Readonly<Record<string, Note<never>>>;
+export type LogEvent<A> = (node: NodeId, data: A) => LogText;
+export type LogEvents = Readonly<Record<string, LogEvent<never>>>;
 /** What is told about a note. */
-export type AboutOf<T> = T extends (node: NodeId, about: infer A) => Sentences ? A : never;
+export type LogDataOf<T> = T extends (node: NodeId, data: infer A) => LogText ? A : never;
 
 /** A note with what is told about it, as data: in a list of what a step does. */
-export type Noted<N extends Notes> = {
-  readonly [K in keyof N]: unknown extends AboutOf<N[K]>
-    ? { readonly note: K }
-    : { readonly note: K; readonly about: AboutOf<N[K]> };
+export type Logged<N extends LogEvents> = {
+  readonly [K in keyof N]: unknown extends LogDataOf<N[K]>
+    ? { readonly name: K }
+    : { readonly name: K; readonly data: LogDataOf<N[K]> };
 }[keyof N];
 
 /** The sentences of a presenter's nodes, from their table. */
-export function narrator(notes: Notes): Presenter["narrate"] {
-  return (note, about, node) => {
-    const sentences = notes[note]?.(node, about as never);
+export function narrator(logEvents: LogEvents): NodeRenderer["narrate"] {
+  return (name, data, node) => {
+    const sentences = logEvents[name]?.(node, data as never);
     return sentences ? { weight: "event", ...sentences } : null;
   };
 }
 
 /** A note in a trace, with the node that made it; null when the event is not this note. */
-export function noteIn<N extends Notes>() {
+export function logEventIn<N extends LogEvents>() {
   return <K extends keyof N & string>(
     event: TraceEvent,
-    note: K,
-  ): { readonly node: NodeId; readonly about: AboutOf<N[K]> } | null =>
-    event.kind === "note" && event.data.note === note && event.node !== null
-      ? { node: event.node, about: event.data.about as AboutOf<N[K]> }
+    name: K,
+  ): { readonly node: NodeId; readonly data: LogDataOf<N[K]> } | null =>
+    event.type === "log" && event.data.name === name && event.node !== null
+      ? { node: event.node, data: event.data.data as LogDataOf<N[K]> }
       : null;
 }

@@ -1,6 +1,6 @@
 /** A lesson's presets: what the buttons say stands in its `en/presets.ts`, what they do in its code. */
-import type { Preset, SetUp, Trouble } from "../sdk/teaching/preset.ts";
-import { MILLISECOND, printDuration } from "../kernel/time.ts";
+import type { Preset, SetUp, FaultPreset } from "../sdk/teaching/preset.ts";
+import { MILLISECOND, formatDuration } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
 
 /** What a preset's button says, and its key. */
@@ -12,9 +12,9 @@ type PresetText = Pick<Preset, "label" | "key" | "help">;
  */
 export function presetsOf<Id extends string>(
   texts: Readonly<Record<Id, PresetText>>,
-  scripts: Readonly<Record<NoInfer<Id>, Trouble["script"] | SetUp["opens"]>>,
+  scripts: Readonly<Record<NoInfer<Id>, FaultPreset["script"] | SetUp["opens"]>>,
 ): readonly Preset[] {
-  return Object.entries<Trouble["script"] | SetUp["opens"]>(scripts).map(([id, script]) => ({
+  return Object.entries<FaultPreset["script"] | SetUp["opens"]>(scripts).map(([id, script]) => ({
     id,
     ...texts[id as Id],
     ...(typeof script === "function" ? { script } : { opens: script }),
@@ -23,14 +23,14 @@ export function presetsOf<Id extends string>(
 
 /** A line of script exactly so many simulated ms from now. */
 export function after({ time }: Pick<World, "time">, ms: number, line: string): string {
-  return `at ${printDuration(time + ms * MILLISECOND)} ${line}`;
+  return `at ${formatDuration(time + ms * MILLISECOND)} ${line}`;
 }
 
 /** A script about something that may not be there, such as a leader. Without it there are no lines. */
 export function ifFound<T>(
   find: (world: World) => T | null,
   lines: (found: T, world: World) => readonly string[],
-): Trouble["script"] {
+): FaultPreset["script"] {
   return (world) => {
     const found = find(world);
     return found === null ? [] : lines(found, world);

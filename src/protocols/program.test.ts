@@ -2,37 +2,43 @@
 import { expect, expectTypeOf, test } from "vitest";
 import type { Boot } from "../kernel/behavior.ts";
 import { contextOf } from "./machine.ts";
-import type { Note, Notes } from "./notes.ts";
-import { program, type Started } from "./program.ts";
+import type { LogEvent, LogEvents } from "./notes.ts";
+import { listProtocol, type Started } from "./program.ts";
 
 interface Counter {
   readonly count: number;
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
 }
 
 interface Add {
   readonly amount: number;
 }
 
-const kit = program<Counter, { started: Note<{ at: number }>; large: Note<{ count: number }> }>()({
+const kit = listProtocol<
+  Counter,
+  { started: LogEvent<{ at: number }>; large: LogEvent<{ count: number }> }
+>()({
   guards: { positive: (_, { amount }: Add) => amount > 0 },
-  delays: { tick: ({ knobs }, luck, { monotonic }) => Number(knobs["pace"]) + luck + monotonic },
+  delays: {
+    tick: ({ parameters }, random, { monotonic }) =>
+      Number(parameters["pace"]) + random + monotonic,
+  },
 });
 
 const counter = (on = {}) =>
   kit.machine({
     id: "counter",
-    context: ({ input }) => ({ count: 0, knobs: input.settings.knobs }),
-    entry: kit.note("started", (_, { now }: Started) => ({ at: now })),
+    context: ({ input }) => ({ count: 0, parameters: input.settings.parameters }),
+    entry: kit.log("started", (_, { now }: Started) => ({ at: now })),
     after: { tick: { actions: kit.restart("tick") } },
     on: {
       Add: {
         guard: "positive",
         actions: [
-          kit.change(({ count }, { amount }: Add) => ({ count: count + amount })),
+          kit.assign(({ count }, { amount }: Add) => ({ count: count + amount })),
           kit.persist(({ count }) => ({ count })),
           kit.reply(({ count }) => (count > 9 ? { type: "Full" } : null)),
-          kit.note("large", ({ count }) => (count > 9 ? { count } : null)),
+          kit.log("large", ({ count }) => (count > 9 ? { count } : null)),
         ],
       },
       Wait: { actions: kit.restart("tick") },
@@ -42,20 +48,20 @@ const counter = (on = {}) =>
 
 test("what is written for one message does not type-check under another", () => {
   type Vote = { type: "Vote"; term: number };
-  const { machine, change } = program<{ term: number }, Notes, Vote | { type: "Ping" }>()({
+  const { machine, assign } = listProtocol<{ term: number }, LogEvents, Vote | { type: "Ping" }>()({
     guards: { newer: (own, { term }: Vote) => term > own.term },
     delays: {},
   });
   type On = NonNullable<Parameters<typeof machine>[0]["on"]>;
-  const adopt = { actions: change((_, { term }: Vote) => ({ term })) };
+  const adopt = { actions: assign((_, { term }: Vote) => ({ term })) };
   expectTypeOf(adopt).toExtend<On["Vote"]>();
   expectTypeOf(adopt).not.toExtend<On["Ping"]>();
   expectTypeOf({ guard: "newer" } as const).toExtend<On["Vote"]>();
   expectTypeOf({ guard: "newer" } as const).not.toExtend<On["Ping"]>();
 });
 
-const clocks = { now: 5_000, monotonic: 20, luck: 3 };
-const settingsAt = (pace: string) => ({ knobs: { pace }, rules: { careful: true } });
+const clocks = { now: 5_000, monotonic: 20, random: 3 };
+const settingsAt = (pace: string) => ({ parameters: { pace }, rules: { careful: true } });
 const boot: Boot = {
   id: "n1",
   peers: [],
@@ -84,7 +90,7 @@ test("actions and delays see clocks and chance at the start", () => {
   const params = counter()
     .boot(boot)
     .effects.map((effect) => effect.params);
-  expect(params).toContainEqual({ note: "started", about: { at: 5_000 } });
+  expect(params).toContainEqual({ name: "started", data: { at: 5_000 } });
   expect(params).toContainEqual(expect.objectContaining({ label: "tick", delay: 123 }));
 });
 
@@ -96,7 +102,7 @@ test("effects see the change before them, and a reply goes to the sender", () =>
   expect(deliver("Add", { amount: 10 }).effects).toEqual([
     ["persist", { count: 10 }],
     ["send", { to: "n2", message: { type: "Full" } }],
-    ["note", { note: "large", about: { count: 10 } }],
+    ["log", { name: "large", data: { count: 10 } }],
   ]);
 });
 
@@ -105,14 +111,14 @@ test("a reply or a note that comes out as null is left out", () => {
 });
 
 test("a restarted timer draws its delay again", () => {
-  expect(deliver("Wait", { luck: 9 }).effects).toEqual([
+  expect(deliver("Wait", { random: 9 }).effects).toEqual([
     ["restartTimer", { label: "tick", delay: 129 }],
   ]);
 });
 
 test("a node learns those settings that have a place in its memory", () => {
   const { memory } = deliver("settings", { settings: settingsAt("200") });
-  expect(memory).toEqual({ count: 0, knobs: { pace: "200" } });
+  expect(memory).toEqual({ count: 0, parameters: { pace: "200" } });
 });
 
 test("a paced timer restarts only when its knob has changed", () => {

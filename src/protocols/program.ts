@@ -6,12 +6,19 @@
  *     export const server = machine({ …, on: { Vote: { guard: "has no vote", actions: [change(f), send(g)] } } });
  */
 import { assign } from "xstate";
-import type { Boot, Command, EffectParams, Message, NodeId, Stimulus } from "../kernel/behavior.ts";
+import type {
+  Boot,
+  Command,
+  EffectParams,
+  Message,
+  NodeId,
+  NodeEvent,
+} from "../kernel/behavior.ts";
 import { setupMachine, withArgs, type Delays, type Guards } from "../sdk/protocol/setup.ts";
 import { effects } from "../statechart/stepper.ts";
 import type { Action } from "./chart.ts";
 import type { Received } from "./machine.ts";
-import type { AboutOf, Notes } from "./notes.ts";
+import type { LogDataOf, LogEvents } from "./notes.ts";
 
 /** A guard, a change or the parameters of an effect, for the message (or timer, or start) `E`. */
 type On<C, R, E = never> = (context: C, message: E) => R;
@@ -38,9 +45,9 @@ type Calls<C, M extends Message> = {
  * `In`: the messages that it receives, where their names alone do not tell.
  * Guards bear the names that learners see in the statechart. Delays are in local µs.
  */
-export function program<
+export function listProtocol<
   C extends object,
-  N extends Notes,
+  N extends LogEvents,
   M extends Message = Message,
   In extends Message = M,
 >() {
@@ -67,7 +74,7 @@ export function program<
       /** Builds the node's behavior from its chart. */
       machine,
       /** Changes what the node knows. */
-      change: <E>(f: On<C, Partial<C>, E>): Action<E> => assign(withArgs(f) as never),
+      assign: <E>(f: On<C, Partial<C>, E>): Action<E> => assign(withArgs(f) as never),
       /** Answers the sender of the message that the transition is about. Where there is no answer, nothing is sent. */
       reply: <E>(answer: On<C, M | null, E>): Action<E> =>
         calls.send((context, cause: E) => {
@@ -77,24 +84,24 @@ export function program<
       /** Lets a timer run again, as long as its delay says. */
       restart: restartTimer,
       /** Tells what has happened, in the words of the protocol's notes. */
-      note: <K extends keyof N & string, E>(
-        note: K,
-        about: On<C, AboutOf<N[K]> | null, E>,
+      log: <K extends keyof N & string, E>(
+        name: K,
+        data: On<C, LogDataOf<N[K]> | null, E>,
       ): Action<E> =>
-        calls.note((context, message: E) => {
-          const told = about(context, message) as Readonly<Record<string, unknown>> | null;
-          return told && { note, about: told };
+        calls.log((context, message: E) => {
+          const told = data(context, message) as Readonly<Record<string, unknown>> | null;
+          return told && { name, data: told };
         }),
     };
   };
 }
 
 /** What started a node, for what is done in that very step. */
-export interface Started extends Stimulus {
+export interface Started extends NodeEvent {
   readonly input: Boot;
 }
 
 /** What a hand asks of a client. */
-export interface ByHand extends Stimulus {
+export interface ManualRequest extends NodeEvent {
   readonly operation: Command;
 }

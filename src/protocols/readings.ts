@@ -1,44 +1,55 @@
 /** Readings and curves of meters, each in a line. What most of them are is the default. */
 import type { Axis, Series } from "../sdk/view/plot.ts";
-import type { Reading } from "../kernel/monitor.ts";
+import type { MetricValue } from "../kernel/monitor.ts";
 import { MILLISECOND, type Micros } from "../kernel/time.ts";
 
 /** How a reading looks otherwise than most. `tone`: whether it is good or bad, also by its value; `nodes`: of which it speaks. */
-interface Look extends Partial<Pick<Reading, "unit" | "nodes">> {
-  readonly tone?: Reading["tone"] | ((value: number) => Reading["tone"]);
+interface MetricStyle extends Partial<Pick<MetricValue, "unit" | "nodes">> {
+  readonly tone?: MetricValue["tone"] | ((value: number) => MetricValue["tone"]);
 }
 
 /** Bad from there on. */
-export const badAbove = (limit: number): Look => ({
+export const badAbove = (limit: number): MetricStyle => ({
   tone: (value) => (value > limit ? "bad" : "plain"),
 });
 
 /** A plain number; null: nothing measured yet. */
-export function reading(
+export function metricValue(
   id: string,
   label: string,
   value: number | null,
-  { tone = "plain", ...look }: Look = {},
-): Reading {
+  { tone = "plain", ...look }: MetricStyle = {},
+): MetricValue {
   const told = typeof tone === "string" ? tone : value === null ? "plain" : tone(value);
   return { id, label, value, unit: "", tone: told, ...look };
 }
 
 /** A span of simulated µs, shown in whole ms. */
-export function span(id: string, label: string, time: Micros | null, look?: Look): Reading {
+export function span(
+  id: string,
+  label: string,
+  time: Micros | null,
+  look?: MetricStyle,
+): MetricValue {
   const value = time === null ? null : Math.round(time / MILLISECOND);
-  return reading(id, label, value, { unit: "ms", ...look });
+  return metricValue(id, label, value, { unit: "ms", ...look });
 }
 
 /** How many of all, in whole percent; nothing while there are none. */
-export function share(id: string, label: string, part: number, all: number, look?: Look): Reading {
+export function share(
+  id: string,
+  label: string,
+  part: number,
+  all: number,
+  look?: MetricStyle,
+): MetricValue {
   const value = all === 0 ? null : Math.round((100 * part) / all);
-  return reading(id, label, value, { unit: "%", ...look });
+  return metricValue(id, label, value, { unit: "%", ...look });
 }
 
 /** A count of what should not happen: good while there is none of it. */
-export function mishaps(id: string, label: string, count: number): Reading {
-  return reading(id, label, count, { tone: count > 0 ? "bad" : "good" });
+export function errorCount(id: string, label: string, count: number): MetricValue {
+  return metricValue(id, label, count, { tone: count > 0 ? "bad" : "good" });
 }
 
 /** The value below which this share of the sorted values lies: the nearest rank; null of nothing. */

@@ -1,7 +1,7 @@
 /** How a server with a queue (`request-queue.ts`) and the requests before it show, no matter who sends them. */
 import type { Field, NodeView } from "../sdk/view/view.ts";
 import { plural } from "../text/plural.ts";
-import { inMemory, onDisk, type MessageLook, type MessageLooks, type Row } from "./look.ts";
+import { inMemory, onDisk, type MessageStyle, type MessageStyles, type Row } from "./look.ts";
 import { lengthOf, type QueueContext, type Request, type Response } from "./request-queue.ts";
 
 /** `c1.17` is short for the 17th request of c1. */
@@ -10,25 +10,25 @@ export function shortId(id: string): string {
 }
 
 /** Further attempts have another tone. */
-export const requestLooks: MessageLooks<Request | Response> = {
+export const requestStyles: MessageStyles<Request | Response> = {
   Request: {
     glyph: "triangle",
     tone: "client",
     label: ({ id }) => `Request ${shortId(id)}`,
-    means: "Request",
+    legend: "Request",
     varies: ({ attempt }) => (attempt > 1 ? { tone: "candidate" } : {}),
   },
   Response: {
     glyph: "circle",
     tone: "leader",
     label: ({ id }) => `Response ${shortId(id)}`,
-    means: "Response",
+    legend: "Response",
   },
 };
 
 /** The legend's line for further attempts. */
-export function furtherAttempt(means: string): MessageLook<Request> {
-  return { ...requestLooks.Request, tone: "candidate", means };
+export function furtherAttempt(means: string): MessageStyle<Request> {
+  return { ...requestStyles.Request, tone: "candidate", legend: means };
 }
 
 /** What hangs on any such server: how long its queue is, and at what share of its full speed it works. */

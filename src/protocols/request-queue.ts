@@ -5,13 +5,13 @@
  *
  * The lesson supplies the server's current speed ({@link Pace}), and may also bound the queue or change its order ({@link Discipline}).
  */
-import type { Behavior, NodeId, Stimulus } from "../kernel/behavior.ts";
-import { drawAgain, exponential, type Luck } from "../kernel/chance.ts";
+import type { Behavior, NodeId, NodeEvent } from "../kernel/behavior.ts";
+import { drawAgain, exponential, type RandomValue } from "../kernel/chance.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { ProtocolNode } from "../sdk/protocol/node.ts";
 import { protocol } from "../sdk/protocol/protocol.ts";
 import type { Received } from "./machine.ts";
-import type { Note } from "./notes.ts";
+import type { LogEvent } from "./notes.ts";
 import type { Started } from "./program.ts";
 
 export interface Request {
@@ -73,7 +73,7 @@ export interface QueueConfig {
 export interface QueueContext {
   readonly id: NodeId;
   readonly config: QueueConfig;
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
   /** Only under a {@link Discipline}. */
   readonly rules?: Readonly<Record<string, boolean>>;
   /** Who waits, the longest first. */
@@ -106,14 +106,14 @@ interface Done {
 }
 
 /** What it notes; the sentences are the protocol's. */
-type QueueNotes = Readonly<Record<"started-empty", Note<object>>>;
+type QueueLogEvents = Readonly<Record<"started-empty", LogEvent<object>>>;
 
 type QueueMessage = Response | Rejected | Alive | Reset;
-type QueueNode = ProtocolNode<QueueMessage, QueueNotes, QueueContext>;
+type QueueNode = ProtocolNode<QueueMessage, QueueLogEvents, QueueContext>;
 
 /** How long something takes whose time is exponentially distributed, in whole µs and at least one. */
-export function exponentialTime(luck: Luck, mean: Micros): Micros {
-  return Math.max(1, Math.round(mean * exponential(luck)));
+export function exponentialTime(random: RandomValue, mean: Micros): Micros {
+  return Math.max(1, Math.round(mean * exponential(random)));
 }
 
 /** How many requests are at the server: waiting or in service. */
@@ -133,7 +133,7 @@ export function queueNode(
   const disciplineOf = discipline ?? (() => UNBOUNDED);
 
   /** The queue without the requests that have waited for too long. */
-  function unexpired(server: QueueContext, { monotonic }: Stimulus): readonly Job[] {
+  function unexpired(server: QueueContext, { monotonic }: NodeEvent): readonly Job[] {
     const { maxWait } = disciplineOf(server);
     if (maxWait === Infinity) return server.queue;
     return server.queue.filter(({ queued }) => monotonic - queued! <= maxWait);
@@ -149,13 +149,18 @@ export function queueNode(
     node.assign({ served: served.with(worker, job) });
   }
 
-  const { machine, action } = protocol<QueueMessage, QueueNotes, QueueContext, Request | Probe>()({
+  const { machine, action } = protocol<
+    QueueMessage,
+    QueueLogEvents,
+    QueueContext,
+    Request | Probe
+  >()({
     initialContext({ id, config, settings }) {
       const own = config as QueueConfig;
       return {
         id,
         config: own,
-        knobs: settings.knobs,
+        parameters: settings.parameters,
         ...(discipline && { rules: settings.rules }),
         queue: [],
         served: Array.from({ length: own.workers }, () => null),
@@ -165,7 +170,7 @@ export function queueNode(
     durable: ["start"],
     guards: {
       "a worker is free": ({ served }) => served.includes(null),
-      "somebody waits": (server, done: Stimulus) => unexpired(server, done).length > 0,
+      "somebody waits": (server, done: NodeEvent) => unexpired(server, done).length > 0,
       "the queue is full": (server) => server.queue.length >= disciplineOf(server).limit,
       "others work": ({ served }, { worker }: Done) =>
         served.some((job, i) => job !== null && i !== worker),
@@ -210,7 +215,7 @@ export function queueNode(
     node.send(from, { type: "Response", id, attempt });
   });
 
-  const takeNext = action((node, done: Stimulus & Done) => {
+  const takeNext = action((node, done: NodeEvent & Done) => {
     const queue = unexpired(node.context, done);
     const next = disciplineOf(node.context).newestFirst ? -1 : 0;
     startService(node, done.worker, queue.at(next)!);

@@ -1,15 +1,15 @@
 /** What the clients of a key–value store think of asking, and what hands may ask of them. */
 import type { NodeId, Operation } from "../kernel/behavior.ts";
-import { drawAgain, happens, pick, type Luck } from "../kernel/chance.ts";
+import { drawAgain, happens, pick, type RandomValue } from "../kernel/chance.ts";
 import type { LinkConditions } from "../kernel/conditions.ts";
 import type { NodeSpec, OperationSpec } from "../kernel/scenario.ts";
-import type { Knob } from "../kernel/settings.ts";
+import type { Parameter } from "../kernel/settings.ts";
 import type { LabGuide, Traffic } from "../sdk/teaching/lab-guide.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** Reads and writes of these keys. */
 export interface DataWorkload {
-  readonly is: "data";
+  readonly type: "data";
   readonly keys: readonly string[];
   /** Share of reads, 0 to 1. */
   readonly reads: number;
@@ -18,12 +18,12 @@ export interface DataWorkload {
 /** The next read or write; `number` makes every written value another. */
 export function nextDataOperation(
   { keys, reads }: DataWorkload,
-  luck: Luck,
+  random: RandomValue,
   number: number,
   client: NodeId,
 ): Operation {
-  const key = pick(drawAgain(luck, 1), keys);
-  return happens(drawAgain(luck, 2), reads)
+  const key = pick(drawAgain(random, 1), keys);
+  return happens(drawAgain(random, 2), reads)
     ? { f: "read", key }
     : { f: "write", key, value: `${client}.${number}` };
 }
@@ -33,7 +33,7 @@ export const dataOperations: readonly OperationSpec[] = [
   { f: "read", label: "read", arguments: ["key"] },
 ];
 
-export const workloadKnob: Knob = {
+export const workloadParameter: Parameter = {
   id: "workload",
   label: "Automatic requests",
   help: "How often clients send requests on their own.",
@@ -45,9 +45,9 @@ export const workloadKnob: Knob = {
   ],
 };
 
-/** The lab's traffic slider for lessons that use {@link workloadKnob}. */
+/** The lab's traffic slider for lessons that use {@link workloadParameter}. */
 export const workloadTraffic: Traffic = {
-  knob: "workload",
+  parameter: "workload",
   values: ["off", "light", "on", "busy"],
 };
 
@@ -67,7 +67,7 @@ export function serviceLinks(
   return (from, to) => {
     if (from.kind === "client" && to.kind === "client") return null;
     const [low, high] = from.kind === "client" || to.kind === "client" ? clients : servers;
-    return { latency: { kind: "uniform", low, high } };
+    return { latency: { type: "uniform", low, high } };
   };
 }
 

@@ -11,16 +11,16 @@ export function nodesOf<C, D = Partial<C>>(kind: string) {
   const is = (node: NodeState | null): node is NodeState => node?.spec.kind === kind;
   const all = ({ nodes }: World): readonly NodeState[] => nodes.filter(is);
   /** What a node has in memory; null of another kind, and while it is down. */
-  const memoryOf = (node: NodeState | null): C | null => (is(node) ? contextOf<C>(node) : null);
+  const readContext = (node: NodeState | null): C | null => (is(node) ? contextOf<C>(node) : null);
   return {
     is,
     all,
-    memoryOf,
+    memoryOf: readContext,
     /** What the node of a step had in memory before it; null when it had none. */
     memoryBefore: ({ node, before }: StepView): C | null =>
       is(node) ? contextOf<C>({ state: before }) : null,
     /** What a node knows, also while it is down. */
-    knownTo: (node: NodeState): C | D => memoryOf(node) ?? (node.disk as D),
+    knownTo: (node: NodeState): C | D => readContext(node) ?? (node.disk as D),
     names: (world: World): readonly NodeId[] => all(world).map(({ spec }) => spec.id),
     /** The only node of its kind. */
     one: ({ nodes }: World): NodeState => nodes.find(is)!,
@@ -32,7 +32,7 @@ export function commonLatency(network: Network): Latency | null {
   const [first, ...others] = [...network.directions()].map(
     (way) => network.link(...way)!.conditions.latency,
   );
-  return first && others.every((each) => each === first) ? first : null;
+  return first && others.every((other) => other === first) ? first : null;
 }
 
 /** Collects the different values of each key, in the order in which they are added. A missing value counts as null. */

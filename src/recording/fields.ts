@@ -1,12 +1,12 @@
 /** Valibot schemas for the fields of untrusted recordings and traces. A `null` field is the same as a missing one. */
 import * as v from "valibot";
-import { LONGEST } from "../kernel/time.ts";
+import { MAX_TIME } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { RecordingError } from "./recording.ts";
 
 /** In characters. */
-export const LONGEST_TEXT = 2_000;
-export const LONGEST_WORD = 80;
+export const MAX_TEXT_LENGTH = 2_000;
+export const MAX_WORD_LENGTH = 80;
 const MAX_DEPTH = 8;
 
 export const INVALID_JSON = "invalid JSON; the file may be damaged or truncated";
@@ -41,10 +41,11 @@ function boundedString(maxLength: number) {
 }
 
 /** A string that defaults to "". */
-export const optionalText = (maxLength = LONGEST_TEXT) => v.nullish(boundedString(maxLength), "");
+export const optionalText = (maxLength = MAX_TEXT_LENGTH) =>
+  v.nullish(boundedString(maxLength), "");
 
 /** A string that can't be empty. */
-export const requiredText = (maxLength = LONGEST_WORD) =>
+export const requiredText = (maxLength = MAX_WORD_LENGTH) =>
   v.pipe(boundedString(maxLength), v.nonEmpty("is missing"));
 
 /** One of `choices`. The error calls the value `noun`. */
@@ -66,7 +67,7 @@ function integerUpTo(max: number, message: string) {
 export const count = integerUpTo(Number.MAX_SAFE_INTEGER, "must be a non-negative integer");
 
 /** A time or duration in µs. */
-export const micros = integerUpTo(LONGEST, "must be an integer number of µs, from 0 to one day");
+export const micros = integerUpTo(MAX_TIME, "must be an integer number of µs, from 0 to one day");
 
 /** Any JSON value that isn't nested too deeply. */
 export const anyValue = v.pipe(

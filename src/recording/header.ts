@@ -1,9 +1,9 @@
 import * as v from "valibot";
-import { printValue } from "../kernel/operation.ts";
+import { formatValue } from "../kernel/operation.ts";
 import {
   anyValue,
-  LONGEST_TEXT,
-  LONGEST_WORD,
+  MAX_TEXT_LENGTH,
+  MAX_WORD_LENGTH,
   micros,
   oneOf,
   optionalText,
@@ -14,7 +14,7 @@ import {
 import { RecordingError, ROLES, type Header } from "./recording.ts";
 
 /** The limit for nodes and clients combined. */
-export const MOST_NODES = 40;
+export const MAX_NODES = 40;
 const MAX_PAIRS = 60;
 const NAME = /^[\w.:@-]{1,40}$/;
 const NODES_MESSAGE = 'must be a list of names, such as ["n1", "n2"]';
@@ -22,11 +22,11 @@ const NODES_MESSAGE = 'must be a list of names, such as ["n1", "n2"]';
 const HEADER = v.object({
   version: v.literal(1, "must be 1, the only supported version"),
   nodes: v.pipe(v.array(anyValue, NODES_MESSAGE), v.nonEmpty(NODES_MESSAGE)),
-  clients: pairs(v.unknown(), MOST_NODES),
-  title: optionalText(2 * LONGEST_WORD),
+  clients: pairs(v.unknown(), MAX_NODES),
+  title: optionalText(2 * MAX_WORD_LENGTH),
   product: requiredText(),
-  release: optionalText(2 * LONGEST_WORD),
-  date: optionalText(LONGEST_WORD),
+  release: optionalText(2 * MAX_WORD_LENGTH),
+  date: optionalText(MAX_WORD_LENGTH),
   settings: pairs(v.unknown(), MAX_PAIRS),
   what: optionalText(),
   guess: optionalText(),
@@ -34,7 +34,7 @@ const HEADER = v.object({
   capture: optionalText(),
   thinned: optionalText(),
   roles: pairs(oneOf(ROLES, "role"), MAX_PAIRS),
-  model: optionalText(LONGEST_WORD),
+  model: optionalText(MAX_WORD_LENGTH),
   initial: v.optional(anyValue),
   time: v.nullish(oneOf(["µs", "order"], "time unit"), "µs"),
   duration: v.nullish(micros, 0),
@@ -63,8 +63,8 @@ export function readHeader(
     release: fields.release,
     date: fields.date,
     settings: fields.settings.map(([name, value]) => [
-      name.slice(0, LONGEST_WORD),
-      printValue(value).slice(0, LONGEST_TEXT),
+      name.slice(0, MAX_WORD_LENGTH),
+      formatValue(value).slice(0, MAX_TEXT_LENGTH),
     ]),
     what: fields.what,
     guess: fields.guess,
@@ -87,10 +87,10 @@ export function isName(name: unknown): name is string {
 }
 
 function checkNames(names: readonly unknown[], line: number): string[] {
-  if (names.length > MOST_NODES)
+  if (names.length > MAX_NODES)
     throw new RecordingError(
       line,
-      `there are ${names.length} nodes and clients; the limit is ${MOST_NODES}`,
+      `there are ${names.length} nodes and clients; the limit is ${MAX_NODES}`,
     );
   return names.map((name, i) => {
     if (!isName(name))

@@ -2,7 +2,7 @@
 import { readHistory, type ReadHistory } from "../judge/formats/read-history.ts";
 import { HistoryError } from "../judge/history-error.ts";
 import type { Fault } from "../judge/operation.ts";
-import type { Reading } from "../judge/reading.ts";
+import type { ParseOptions } from "../judge/reading.ts";
 import { disturbancesIn } from "./disturbances.ts";
 import { initialOf } from "./initial.ts";
 import { isRecordingFile } from "./kinds.ts";
@@ -10,7 +10,7 @@ import { readRecording } from "./read.ts";
 import { RecordingError, type Recording } from "./recording.ts";
 
 /** Reads a recording as a history, and any other text as `readHistory` does. @throws HistoryError */
-export function readHistoryOrRecording(text: string, reading: Reading = {}): ReadHistory {
+export function readHistoryOrRecording(text: string, reading: ParseOptions = {}): ReadHistory {
   if (!isRecordingFile(text)) return readHistory(text, reading);
   try {
     return historyOf(readRecording(text), reading);
@@ -19,7 +19,7 @@ export function readHistoryOrRecording(text: string, reading: Reading = {}): Rea
   }
 }
 
-function historyOf(recording: Recording, reading: Reading): ReadHistory {
+function historyOf(recording: Recording, reading: ParseOptions): ReadHistory {
   const { header, entries } = recording;
   const operations = entries.filter((entry) => entry.kind === "operation");
   if (operations.length === 0 || header.model === "none")
@@ -30,7 +30,7 @@ function historyOf(recording: Recording, reading: Reading): ReadHistory {
   // Netsplit's JSON with each operation on its own line, so that a proof quotes the recording's lines.
   const lines = Array.from({ length: Math.max(...operations.map(({ line }) => line)) }, () => "");
   lines[0] = initialOf(recording)
-    .map((each) => JSON.stringify({ client: null, ...each, called: 0, returned: 0, outcome: "ok" }))
+    .map((item) => JSON.stringify({ client: null, ...item, called: 0, returned: 0, outcome: "ok" }))
     .join(" ");
   for (const { line, client, operation, time, took, outcome, answer } of operations) {
     const returned = took === null ? null : time + took;

@@ -1,17 +1,17 @@
 import type { NodeId } from "../kernel/behavior.ts";
-import type { Place } from "../sdk/view/scenario-view.ts";
+import type { Position } from "../sdk/view/scenario-view.ts";
 import type { Header } from "./recording.ts";
 
 /** Between two clients of one side, as a share of the stage's height: room for a caption. */
 const GAP = 0.24;
 
 /** Servers on a ring, the first at the left; each client outside it, near the server that it asks. */
-export function layoutOf({ nodes, clients }: Header): Record<NodeId, Place> {
+export function layoutOf({ nodes, clients }: Header): Record<NodeId, Position> {
   const turnOf = (node: NodeId) => nodes.indexOf(node) / nodes.length;
   // An odd ring is stretched to the same width on both sides. In a narrow triangle a partition's line would cross a healthy link.
   const rightmost = Math.max(...nodes.map((node) => reachAt(turnOf(node))));
   const width = clients.size === 0 ? 0.76 : 0.5;
-  const placeAt = (turn: number): Place => ({
+  const placeAt = (turn: number): Position => ({
     x: nodes.length === 1 ? 0.5 : 0.5 + width * (reachAt(turn) / rightmost - 0.5),
     y: 0.5 - 0.36 * Math.sin(2 * Math.PI * turn),
   });
@@ -29,7 +29,7 @@ export function layoutOf({ nodes, clients }: Header): Record<NodeId, Place> {
     ...nodes.map((node) => [node, placeAt(turnOf(node))]),
     ...side(0.04, left),
     ...side(0.96, right),
-  ]) as Record<NodeId, Place>;
+  ]) as Record<NodeId, Position>;
 }
 
 /** How far to the right a place on a ring is, from 0 to 1. */

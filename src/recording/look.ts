@@ -1,8 +1,8 @@
 /** How a recording shows. It knows no protocol: modes and messages are drawn by their names. */
 import type { Message } from "../kernel/behavior.ts";
-import { describeOperation, printValue } from "../kernel/operation.ts";
-import { printDuration, type Micros } from "../kernel/time.ts";
-import type { Glyph, LegendEntry, NodeView, Presenter, Tone } from "../sdk/view/view.ts";
+import { describeOperation, formatValue } from "../kernel/operation.ts";
+import { formatDuration, type Micros } from "../kernel/time.ts";
+import type { Glyph, LegendEntry, NodeView, NodeRenderer, Tone } from "../sdk/view/view.ts";
 import { plural } from "../text/plural.ts";
 import type { Header, RecordedMessage, RecordedOperation, Recording, Role } from "./recording.ts";
 
@@ -39,7 +39,7 @@ export function askedOf({ operation, outcome, answer }: RecordedOperation, ended
   if (outcome !== "ok") return `${asked} ${outcome === "fail" ? "failed" : "?"}`;
   if (Array.isArray(answer))
     return `${asked}: ${plural(answer.length, "{n} element", "{n} elements")}`;
-  return answer === undefined ? `${asked} done` : `${asked} = ${printValue(answer).slice(0, 20)}`;
+  return answer === undefined ? `${asked} done` : `${asked} = ${formatValue(answer).slice(0, 20)}`;
 }
 
 const USUAL_ROLES: readonly (readonly [RegExp, Role])[] = [
@@ -59,21 +59,21 @@ function roleOf({ roles }: Header, mode: string): Role {
   return roles.get(mode) ?? USUAL_ROLES.find(([name]) => name.test(mode))?.[1] ?? "plain";
 }
 
-type NodeLook = Pick<NodeView, "tone" | "shape" | "crown">;
+type NodeStyle = Pick<NodeView, "tone" | "shape" | "isLeader">;
 
-function lookOf(header: Header, mode: string, isClient: boolean): NodeLook {
+function styleOf(header: Header, mode: string, isClient: boolean): NodeStyle {
   const role = roleOf(header, mode);
   return {
     tone: isClient && role === "plain" ? "client" : role,
     shape: isClient ? "rounded" : SHAPES[role],
-    ...(role === "leader" && { crown: true }),
+    ...(role === "leader" && { isLeader: true }),
   };
 }
 
-type MessageLook = { readonly glyph: Glyph; readonly tone: Tone };
+type MessageStyle = { readonly glyph: Glyph; readonly tone: Tone };
 
 /** For the most frequent types, in that order. */
-const MESSAGE_LOOKS: readonly MessageLook[] = [
+const MESSAGE_STYLES: readonly MessageStyle[] = [
   { glyph: "triangle", tone: "leader" },
   { glyph: "circle", tone: "follower" },
   { glyph: "square", tone: "candidate" },
@@ -81,44 +81,44 @@ const MESSAGE_LOOKS: readonly MessageLook[] = [
   { glyph: "star", tone: "leader" },
   { glyph: "bar", tone: "follower" },
 ];
-const OTHER: MessageLook = { glyph: "ring", tone: "plain" };
-const MOST_MODES = 6;
+const OTHER: MessageStyle = { glyph: "ring", tone: "plain" };
+const MAX_MODES = 6;
 
 /** A type without what varies from message to message: `App` of `App 1`. */
 const familyOf = (type: string): string => type.replace(/ \d.*/, "");
 
 /** The presenters of servers and clients, and the legend that goes with them. */
-export function looksOf({ header, entries }: Recording): {
-  readonly presenters: Readonly<Record<"server" | "client", Presenter>>;
+export function stylesOf({ header, entries }: Recording): {
+  readonly renderers: Readonly<Record<"server" | "client", NodeRenderer>>;
   readonly legend: readonly LegendEntry[];
 } {
   const types = byFrequency(
     entries.flatMap((entry) => (entry.kind === "message" ? familyOf(messageOf(entry).type) : [])),
   );
-  const looks = new Map(
-    types.slice(0, MESSAGE_LOOKS.length).map((type, i) => [type, MESSAGE_LOOKS[i]!]),
+  const styles = new Map(
+    types.slice(0, MESSAGE_STYLES.length).map((type, i) => [type, MESSAGE_STYLES[i]!]),
   );
   const modes = new Map<string, LegendEntry>();
   for (const entry of entries) {
     if (entry.kind !== "mode") continue;
-    const look = lookOf(header, entry.mode, header.clients.has(entry.node));
+    const style = styleOf(header, entry.mode, header.clients.has(entry.node));
     // Modes that look alike are told apart by the words under their nodes.
-    const key = `${look.tone} ${look.shape}`;
+    const key = `${style.tone} ${style.shape}`;
     if (!modes.has(key) && roleOf(header, entry.mode) !== "plain")
-      modes.set(key, { label: entry.mode, ...look });
+      modes.set(key, { label: entry.mode, ...style });
   }
   return {
-    presenters: {
-      server: presenterOf(header, looks, false),
-      client: presenterOf(header, looks, true),
+    renderers: {
+      server: rendererOf(header, styles, false),
+      client: rendererOf(header, styles, true),
     },
     legend: [
-      ...[...modes.values()].slice(0, MOST_MODES),
-      ...[...looks].map(([type, look]) => ({
+      ...[...modes.values()].slice(0, MAX_MODES),
+      ...[...styles].map(([type, style]) => ({
         label: type === BYTES ? "message, not decoded" : type,
-        ...look,
+        ...style,
       })),
-      ...(types.length > looks.size ? [{ label: "other", ...OTHER }] : []),
+      ...(types.length > styles.size ? [{ label: "other", ...OTHER }] : []),
     ],
   };
 }
@@ -129,20 +129,20 @@ function byFrequency(words: readonly string[]): string[] {
   return [...counts].sort((a, b) => b[1] - a[1]).map(([word]) => word);
 }
 
-function presenterOf(
+function rendererOf(
   header: Header,
-  looks: ReadonlyMap<string, MessageLook>,
+  styles: ReadonlyMap<string, MessageStyle>,
   isClient: boolean,
-): Presenter {
+): NodeRenderer {
   return {
-    tone: (mode) => lookOf(header, mode, isClient).tone,
+    tone: (mode) => styleOf(header, mode, isClient).tone,
     view(state) {
       const { mode, term, detail, asked = "" } = state as Shown;
       // A client's shape has no room for its mode.
       const caption = detail || (isClient && mode) || asked;
       return {
         role: mode === "" && isClient ? "client" : mode,
-        ...lookOf(header, mode, isClient),
+        ...styleOf(header, mode, isClient),
         ...(term !== null && { badge: { text: String(term), epoch: term, title: `term ${term}` } }),
         ...(caption !== "" && { caption }),
         fields: [],
@@ -153,24 +153,24 @@ function presenterOf(
     message(message) {
       const { type, bytes, term, took } = message as Captured;
       const name = bytes === null ? type : plural(bytes, "{n} byte", "{n} bytes");
-      const travelled =
-        took === null ? "it never arrived" : printDuration(took).replace("us", "µs");
+      const traveled =
+        took === null ? "it never arrived" : formatDuration(took).replace("us", "µs");
       return {
-        ...(looks.get(familyOf(type)) ?? OTHER),
+        ...(styles.get(familyOf(type)) ?? OTHER),
         label: term === null ? name : `${name}, term ${term}`,
-        fields: header.timed ? [{ name: "took", value: travelled }] : [],
+        fields: header.timed ? [{ name: "took", value: traveled }] : [],
       };
     },
     narrate(note, about, node) {
       if (note === "log") {
         const text = String(about["text"]);
         const sentence = `${node}: ${text}`;
-        return { label: text.slice(0, 60), simple: sentence, expert: sentence, weight: "turn" };
+        return { label: text.slice(0, 60), eli5: sentence, expert: sentence, weight: "turn" };
       }
       const { mode, term, detail } = about as Partial<Shown>;
       const label = `${mode}${term === null ? "" : `, term ${term}`}${detail ? ` (${detail})` : ""}`;
       const sentence = `${node} now reports: ${label}.`;
-      return { label, simple: sentence, expert: sentence, weight: "event" };
+      return { label, eli5: sentence, expert: sentence, weight: "event" };
     },
   };
 }

@@ -10,13 +10,13 @@
 import { operationsIn } from "../judge/run-operations.ts";
 import { elementsOf } from "../judge/models/set.ts";
 import { textOf } from "../judge/value.ts";
-import { printEvent } from "../sdk/view/run-text.ts";
+import { formatEvent } from "../sdk/view/run-text.ts";
 import { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript, ScriptError } from "../kernel/script.ts";
 import { checkClaims, tells, type CheckedClaim } from "../sdk/teaching/claims.ts";
 import { SECOND, type Micros } from "../kernel/time.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { numeral } from "../text/plural.ts";
 import type { Playable } from "./scenario.ts";
 import { readTwin, type Cell } from "./twin.ts";
@@ -34,7 +34,7 @@ export function checkTwin(
   const { duration } = recording.scenario.recorded.facts;
   const real = new Measured(new Run(recording.scenario, recording.script), duration);
   const simulated = new Measured(
-    new Run(lesson, parseScript(script, vocabularyOf(lesson))),
+    new Run(lesson, parseScript(script, scriptSchemaOf(lesson))),
     duration,
   );
   return [
@@ -53,7 +53,7 @@ class Measured {
     run.seek(until);
     this.lines = run
       .events(1, run.world.lastEvent)
-      .map((event) => ({ time: event.time, text: printEvent(event, run.scenario) }));
+      .map((event) => ({ time: event.time, text: formatEvent(event, run.scenario) }));
   }
 
   check({ text, measure, line }: Cell): CheckedClaim {

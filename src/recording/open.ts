@@ -8,7 +8,7 @@
  * and any other is its own file, which may end with such an `until`.
  */
 import { ScriptError } from "../kernel/script.ts";
-import { parseDuration, printDuration, type Micros } from "../kernel/time.ts";
+import { parseDuration, formatDuration, type Micros } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { isRecordingFile } from "./kinds.ts";
 import { readRecording } from "./read.ts";
@@ -17,7 +17,7 @@ import { playable, type Playable } from "./scenario.ts";
 import { differencesIn, readTwin } from "./twin.ts";
 
 /** The lessons' recordings and twins, each fetched when it is wanted, by its path: `/src/scenarios/cap/recordings/galera.jsonl`. */
-export type Shelf = Readonly<Record<string, () => Promise<string>>>;
+export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
 
 export interface OpenRecording extends Playable {
   /** The script of the simulation beside it; null where there is none. */
@@ -29,7 +29,7 @@ export interface OpenRecording extends Playable {
 const NAMED = /^\s*scenario ([\w-]+)\s+recording ([\w-]+)$/;
 
 /** @throws ScriptError */
-export async function openRecording(text: string, shelf: Shelf): Promise<OpenRecording> {
+export async function openRecording(text: string, shelf: RecordingLoaders): Promise<OpenRecording> {
   const { source, until } = parted(text);
   try {
     const { twin, ...opened } = isRecordingFile(source)
@@ -39,7 +39,7 @@ export async function openRecording(text: string, shelf: Shelf): Promise<OpenRec
       ...opened,
       script: { ...opened.script, ...(until !== null && { until }) },
       twin,
-      print: (time) => `${source}\n${time === undefined ? "" : `until ${printDuration(time)}\n`}`,
+      print: (time) => `${source}\n${time === undefined ? "" : `until ${formatDuration(time)}\n`}`,
     };
   } catch (error) {
     throw error instanceof RecordingError ? new ScriptError(error.line, error.what) : error;
@@ -53,7 +53,7 @@ function parted(text: string): { readonly source: string; readonly until: Micros
   return { source: until === null ? whole : whole.slice(0, last).trimEnd(), until };
 }
 
-async function fromShelf(source: string, shelf: Shelf) {
+async function fromShelf(source: string, shelf: RecordingLoaders) {
   const [, lesson, name] = NAMED.exec(source.slice(0, 500)) ?? [];
   if (lesson === undefined || name === undefined)
     throw new ScriptError(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { judge } from "../judge/check.ts";
+import { check } from "../judge/check.ts";
 import { historyIn } from "../judge/run-operations.ts";
-import { printEvent, standingIn } from "../sdk/view/run-text.ts";
+import { formatEvent, standingIn } from "../sdk/view/run-text.ts";
 import { Run } from "../kernel/run.ts";
 import { stateHash } from "../kernel/testing/state-hash.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
@@ -25,7 +25,7 @@ function eventsOf(run: Run<LessonScenario>) {
 describe("a recording plays", () => {
   it("with its own times, through a cut, and no further than its end", () => {
     const run = runOf();
-    const lines = eventsOf(run).map((event) => `${event.time} ${printEvent(event, run.scenario)}`);
+    const lines = eventsOf(run).map((event) => `${event.time} ${formatEvent(event, run.scenario)}`);
     expect(lines).toEqual(
       expect.arrayContaining([
         "0 n2 BECOMES leader",
@@ -48,7 +48,7 @@ describe("a recording plays", () => {
       event;
       event = events[event.cause - 1]
     )
-      chain.push(`${event.kind} ${event.node}`);
+      chain.push(`${event.type} ${event.node}`);
     expect(chain).toEqual(["deliver n3", "send n2", "deliver n2", "send n1", "call c1"]);
     expect(events.find(({ time }) => time === 2_083_549)?.cause).toBe(0);
   });
@@ -83,7 +83,7 @@ describe("a recording plays", () => {
   });
 
   it("and cannot be changed", async () => {
-    expect(() => runOf().act({ at: 0, what: { do: "crash", node: "n1" } })).toThrow(
+    expect(() => runOf().intervene({ at: 0, what: { type: "crash", node: "n1" } })).toThrow(
       "cannot be changed",
     );
     const script = "scenario cap\nrecording galera\nat 1s heal";
@@ -108,14 +108,14 @@ describe("the judge", () => {
       model: "register",
     });
     const { history, model } = readHistoryOrRecording(text);
-    const { answer, last } = judge(history, { model });
+    const { answer, last } = check(history, { model });
     expect([answer, history.operations[last!]?.line]).toEqual(["no", 13]);
     expect(history.faults).toMatchObject([{ time: { from: 2 * SECOND, to: 12 * SECOND } }]);
   });
 
   it("is told what a register held at first", () => {
     const lines = [{ ...read, value: 7 }];
-    expect(judge(readHistoryOrRecording(recordingText(lines, { initial: 7 })).history).answer).toBe(
+    expect(check(readHistoryOrRecording(recordingText(lines, { initial: 7 })).history).answer).toBe(
       "yes",
     );
     expect(historyIn(runOf(lines, { initial: 7 }))).toMatchObject([

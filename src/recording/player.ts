@@ -13,7 +13,7 @@ import type { Driver } from "../kernel/driver.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { DropReason, EventId } from "../kernel/trace.ts";
-import { freshNode, World, type Flight } from "../kernel/world.ts";
+import { freshNode, World, type InFlightMessage } from "../kernel/world.ts";
 import { askedOf, messageOf, UNKNOWN, type Shown } from "./look.ts";
 import type { RecordedMessage, RecordedMode, RecordedOperation } from "./recording.ts";
 import { firstAfter, isKept, type Cue, type Schedule } from "./schedule.ts";
@@ -29,7 +29,7 @@ export interface Events {
 export class Player implements Driver {
   /** Its `sequence` counts the cues that have been played. */
   world: World;
-  alarm = null;
+  breakReason = null;
   private readonly journal: Journal;
 
   constructor(
@@ -39,7 +39,7 @@ export class Player implements Driver {
     options: JournalOptions,
   ) {
     const nodes = scenario.nodes.map((spec, i) => ({ ...freshNode(spec, i, 0), state: UNKNOWN }));
-    this.world = new World(nodes, Network.of(scenario, 0), { knobs: {}, rules: {} });
+    this.world = new World(nodes, Network.of(scenario, 0), { parameters: {}, rules: {} });
     this.journal = new Journal(this, scenario, options, () => HOLDS);
   }
 
@@ -66,10 +66,10 @@ export class Player implements Driver {
     const to = Math.min(time, duration);
     if (to <= world.time) return;
     for (let i = firstAfter(moves, world.time); (moves[i]?.time ?? Infinity) <= to; i++) {
-      const { message, is } = moves[i]!;
-      const flight = world.flights.get(message);
-      if (flight && is === "sets out") world.flights.set(message, { ...flight, waits: null });
-      else world.flights.delete(message);
+      const { message, type } = moves[i]!;
+      const packet = world.packets.get(message);
+      if (packet && type === "sets out") world.packets.set(message, { ...packet, waits: null });
+      else world.packets.delete(message);
     }
     world.time = to;
   }
@@ -83,14 +83,15 @@ export class Player implements Driver {
     world.steps++;
     const event = emit("intervention", null, null, 0, 0, { what });
     world.network = world.network.after(what);
-    if (what.do === "crash" || what.do === "restart") {
-      const status = what.do === "crash" ? "crashed" : "up";
-      Object.assign(world.node(what.node), { status, state: UNKNOWN, mode: "" });
-      if (what.do === "restart") emit("restart", what.node, null, 0, event, { wiped: what.wiped });
+    if (what.type === "crash" || what.type === "restart") {
+      const status = what.type === "crash" ? "crashed" : "up";
+      Object.assign(world.node(what.node), { status, state: UNKNOWN, stateName: "" });
+      if (what.type === "restart")
+        emit("restart", what.node, null, 0, event, { wiped: what.wiped });
       else emit("crash", what.node, null, 0, event, null);
-    } else if (what.do === "pause" || what.do === "resume") {
-      world.node(what.node).status = what.do === "pause" ? "paused" : "up";
-      emit(what.do, what.node, null, 0, event, null);
+    } else if (what.type === "pause" || what.type === "resume") {
+      world.node(what.node).status = what.type === "pause" ? "paused" : "up";
+      emit(what.type, what.node, null, 0, event, null);
     }
     this.journal.conclude(null, undefined);
   }
@@ -115,8 +116,8 @@ export class Player implements Driver {
       case "mode":
         return this.enter(entry, cause, true);
       case "note": {
-        const note = { note: "log", about: { text: entry.text } };
-        began.set(entry.line, this.journal.emit("note", entry.node, null, 0, cause, note));
+        const note = { name: "log", data: { text: entry.text } };
+        began.set(entry.line, this.journal.emit("log", entry.node, null, 0, cause, note));
       }
     }
   }
@@ -134,8 +135,8 @@ export class Player implements Driver {
     world.lastMessage = id;
     const arrives = time + Math.max(took ?? 0, stretch);
     const kept = isKept(entry, this.schedule);
-    const flight: Flight = {
-      what: "flight",
+    const packet: InFlightMessage = {
+      type: "packet",
       time: arrives,
       sequence: id,
       id,
@@ -150,11 +151,11 @@ export class Player implements Driver {
       progress: 0,
       waits: kept ? "retransmission" : null,
     };
-    world.flights.set(id, flight);
+    world.packets.set(id, packet);
   }
 
   private arrive(entry: RecordedMessage, id: number, cause: EventId): void {
-    const { counters, flights } = this.world;
+    const { counters, packets } = this.world;
     const { from, to, line } = entry;
     const message = messageOf(entry);
     if (entry.took !== null) {
@@ -164,7 +165,7 @@ export class Player implements Driver {
     }
     const reason = this.lossOf(from, to);
     counters[reason === "crashed" ? "refused" : reason]++;
-    flights.delete(id);
+    packets.delete(id);
     this.journal.emit("drop", from, to, id, cause, { message, reason, at: 0.5 });
   }
 
@@ -195,7 +196,7 @@ export class Player implements Driver {
       call,
       began: time,
       ...(answer !== undefined && { value: answer }),
-      ...(error !== "" && { about: { reason: error } }),
+      ...(error !== "" && { data: { reason: error } }),
     });
   }
 
@@ -207,14 +208,17 @@ export class Player implements Driver {
     // Asking a node that is down only finds that it is down.
     if (node.status === "crashed") return;
     const shown: Shown = { mode, term, detail };
-    if (mode !== node.mode)
-      this.events.began.set(line, emit("mode", id, null, 0, cause, { from: node.mode, to: mode }));
+    if (mode !== node.stateName)
+      this.events.began.set(
+        line,
+        emit("stateName", id, null, 0, cause, { from: node.stateName, to: mode }),
+      );
     if (told)
       this.events.began.set(
         line,
-        emit("note", id, null, 0, cause, { note: "is", about: { ...shown } }),
+        emit("log", id, null, 0, cause, { name: "is", data: { ...shown } }),
       );
-    Object.assign(node, { state: shown, mode });
+    Object.assign(node, { state: shown, stateName: mode });
   }
 
   private indexOf(node: NodeId): number {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { LARGEST, MOST_LINES, readRecording } from "./read.ts";
+import { LARGEST, MAX_LINES, readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { recordingText, SMALL } from "./testing/small.ts";
 
@@ -29,8 +29,10 @@ describe("a recording", () => {
 
   it("has faults in the words of scripts, answers apart from arguments, and causes by their lines", () => {
     const { entries } = readRecording(recordingText(SMALL));
-    expect(entries[4]).toMatchObject({ what: { do: "partition", groups: [["n2"], ["n1", "n3"]] } });
-    expect(entries[10]).toMatchObject({ what: { do: "heal", link: null } });
+    expect(entries[4]).toMatchObject({
+      what: { type: "partition", groups: [["n2"], ["n1", "n3"]] },
+    });
+    expect(entries[10]).toMatchObject({ what: { type: "heal", link: null } });
     expect(entries[1]).toMatchObject({ operation: { f: "write", value: 1 }, answer: undefined });
     expect(entries[9]).toMatchObject({ operation: { f: "read", key: "x" }, answer: 1 });
     expect(entries.slice(1, 4).map(({ cause }) => cause)).toEqual([0, 3, 4]);
@@ -113,7 +115,7 @@ describe("the file format", () => {
         answer: false,
         error: "full",
       },
-      { kind: "intervention", time: 8, line: 7, cause: 0, what: { do: "crash", node: "n1" } },
+      { kind: "intervention", time: 8, line: 7, cause: 0, what: { type: "crash", node: "n1" } },
     ] satisfies typeof entries);
   });
 });
@@ -172,7 +174,7 @@ describe("a damaged or hostile recording is refused with its line", () => {
     const small = recordingText(SMALL);
     const deep = `{"time":1,"kind":"operation","client":"c1","f":"add","outcome":"unknown","value":${"[".repeat(1e5)}${"]".repeat(1e5)}}`;
     expect(refusal(" ".repeat(LARGEST + 1))).toMatch(/the limit is 5000000$/);
-    expect(refusal(`${small}${"\n".repeat(MOST_LINES)}.`)).toBe(
+    expect(refusal(`${small}${"\n".repeat(MAX_LINES)}.`)).toBe(
       "line 20001: too many lines; the limit is 20000",
     );
     expect(refusal(`${small}\n${deep}`)).toBe("line 13: “value” is nested more than 8 levels deep");

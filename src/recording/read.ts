@@ -3,15 +3,15 @@ import * as v from "valibot";
 import { QUERIES } from "../judge/operation.ts";
 import type { Intervention } from "../kernel/intervention.ts";
 import { parseActions, ScriptError } from "../kernel/script.ts";
-import { LONGEST, type Micros } from "../kernel/time.ts";
+import { MAX_TIME, type Micros } from "../kernel/time.ts";
 import { unknownWord } from "../kernel/words.ts";
 import {
   anyValue,
   count,
   INVALID_JSON,
   isObject,
-  LONGEST_TEXT,
-  LONGEST_WORD,
+  MAX_TEXT_LENGTH,
+  MAX_WORD_LENGTH,
   micros,
   oneOf,
   optionalText,
@@ -23,7 +23,7 @@ import { RecordingError, type Entry, type Header, type Recording } from "./recor
 
 /** In characters. */
 export const LARGEST = 5_000_000;
-export const MOST_LINES = 20_000;
+export const MAX_LINES = 20_000;
 const MAX_INTERVENTIONS = 1_000;
 
 /** The names of a message's elements, which are written as an array. */
@@ -47,18 +47,18 @@ function createSchemas(names: readonly string[]) {
     names,
     message: v.object({ from: node, to: node, type, took, term }),
     stateChange: v.object({ mode: requiredText(), term, detail: optionalText(), node }),
-    log: v.object({ text: requiredText(LONGEST_TEXT), node }),
+    log: v.object({ text: requiredText(MAX_TEXT_LENGTH), node }),
     operation: v.object({
       outcome: oneOf(["ok", "fail", "unknown"], "outcome"),
       took,
       f: requiredText(),
-      key: optionalText(LONGEST_WORD),
+      key: optionalText(MAX_WORD_LENGTH),
       value: v.optional(anyValue),
       client: node,
       result: v.optional(anyValue),
       error: optionalText(),
     }),
-    intervention: v.object({ what: requiredText(LONGEST_TEXT) }),
+    intervention: v.object({ what: requiredText(MAX_TEXT_LENGTH) }),
   };
 }
 
@@ -88,7 +88,7 @@ export function readRecording(text: string): Recording {
     const raw = parseJson(line, i + 1);
     const common = parseLine(COMMON, raw.json, raw.line);
     const entry = readEntry(raw, common.time, header, schemas);
-    if (endOf(entry) > LONGEST)
+    if (endOf(entry) > MAX_TIME)
       throw new RecordingError(raw.line, "this ends more than one day after the recording starts");
     return [{ entry, id: common.id, cause: common.cause }];
   });
@@ -111,9 +111,9 @@ function splitLines(text: string): string[] {
   const lines = text
     .replace(/^\uFEFF/, "")
     .trimEnd()
-    .split(/\r?\n/, MOST_LINES + 1);
-  if (lines.length > MOST_LINES)
-    throw new RecordingError(lines.length, `too many lines; the limit is ${MOST_LINES}`);
+    .split(/\r?\n/, MAX_LINES + 1);
+  if (lines.length > MAX_LINES)
+    throw new RecordingError(lines.length, `too many lines; the limit is ${MAX_LINES}`);
   return lines;
 }
 
@@ -214,7 +214,7 @@ function readFault(
   if (!FAULTS.includes(verb)) throw new RecordingError(line, unknownWord("fault", verb, FAULTS));
   if (/[;\n]/.test(text))
     throw new RecordingError(line, "an intervention must be a single script command");
-  if (verb === "heal" && names.includes(who)) return { do: "heal", link: null };
+  if (verb === "heal" && names.includes(who)) return { type: "heal", link: null };
   const others = nodes.filter((node) => node !== who).join(" ");
   const action = verb === "isolate" ? `partition ${who} ${rest.join(" ")} | ${others}` : text;
   try {

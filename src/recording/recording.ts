@@ -1,14 +1,14 @@
 /** What a real system did, as `docs/recordings.md` describes it. Times are µs since the recording began. */
 import type { NodeId, Operation, Outcome } from "../kernel/behavior.ts";
 import type { Intervention } from "../kernel/intervention.ts";
-import type { RecordingCard } from "../sdk/recorded.ts";
+import type { RecordingInfo } from "../sdk/recorded.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** How a mode is drawn. */
 export const ROLES = ["leader", "follower", "candidate", "plain"] as const;
 export type Role = (typeof ROLES)[number];
 
-export interface Header extends RecordingCard {
+export interface Header extends RecordingInfo {
   readonly nodes: readonly NodeId[];
   /** Each client with the nodes that it asks. */
   readonly clients: ReadonlyMap<NodeId, readonly NodeId[]>;

@@ -7,7 +7,7 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { disturbancesIn } from "./disturbances.ts";
 import { initialOf } from "./initial.ts";
 import { layoutOf } from "./layout.ts";
-import { looksOf, UNKNOWN, type Shown } from "./look.ts";
+import { stylesOf, UNKNOWN, type Shown } from "./look.ts";
 import { Player } from "./player.ts";
 import type { Recording } from "./recording.ts";
 import { scheduleOf } from "./schedule.ts";
@@ -64,7 +64,7 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
         : null,
     ...NOTHING_TO_DO,
     object: { initially: initialOf(recording) },
-    ...looksOf(recording),
+    ...stylesOf(recording),
     layout: layoutOf(header),
     pace: schedule.pace,
     recorded: {
@@ -80,14 +80,14 @@ export function playable(recording: Recording, inLesson?: InLesson): Playable {
     },
     player: (options) => new Player(scenario, schedule, events, options),
   };
-  return { scenario, script: { scenario: scenario.id, seed: 0, knobs: {}, rules: {}, steps } };
+  return { scenario, script: { scenario: scenario.id, seed: 0, parameters: {}, rules: {}, steps } };
 }
 
 const NOTHING_TO_DO = {
-  knobs: [],
+  parameters: [],
   rules: [],
   monitors: [],
-  meters: [],
+  metrics: [],
   operations: [],
   keys: [],
   timers: [],
@@ -111,7 +111,7 @@ function behaviorOf({ entries }: Recording): Behavior<Shown> {
   return {
     boot: () => ({ state: UNKNOWN, effects: [] }),
     react: (state) => ({ state, effects: [] }),
-    mode: ({ mode }) => mode,
+    stateName: ({ mode }) => mode,
     data: (state) => state,
     chart: () => ({
       states: [...modes].map((id) => ({ id, name: id, parent: null, initial: false })),

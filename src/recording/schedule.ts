@@ -22,7 +22,7 @@ export interface Cue {
 interface Move {
   readonly time: Micros;
   readonly message: number;
-  readonly is: "sets out" | "leaves";
+  readonly type: "sets out" | "leaves";
 }
 
 export interface Schedule {
@@ -71,9 +71,9 @@ export function scheduleOf({ header, entries, duration }: Recording): Schedule {
     if (entry.took === null) endsAt(Math.min(duration, time + Math.round(stretch / 2)));
     else {
       const leaves = time + Math.max(entry.took, stretch);
-      moves.push({ time: leaves, message: number, is: "leaves" });
+      moves.push({ time: leaves, message: number, type: "leaves" });
       if (isKept(entry, { stretch, cut }))
-        moves.push({ time: leaves - stretch, message: number, is: "sets out" });
+        moves.push({ time: leaves - stretch, message: number, type: "sets out" });
     }
   }
   cues.sort((a, b) => a.time - b.time || a.entry.line - b.entry.line);

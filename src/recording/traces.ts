@@ -1,7 +1,7 @@
 /** Other programs' traces, each turned into the text of a recording. */
-import { printDuration } from "../kernel/time.ts";
+import { formatDuration } from "../kernel/time.ts";
 import { isOtlp } from "./kinds.ts";
-import { checkSize, MOST_LINES, readRecording } from "./read.ts";
+import { checkSize, MAX_LINES, readRecording } from "./read.ts";
 import { RecordingError } from "./recording.ts";
 import { fromOtlp } from "./traces/otlp.ts";
 import { fromShiviz } from "./traces/shiviz.ts";
@@ -16,14 +16,14 @@ export function recordingOfTrace(text: string): string | null {
   checkSize(text);
   const lines = isOtlp(text) ? fromOtlp(text) : fromShiviz(text);
   if (lines === null) return null;
-  if (lines.length > MOST_LINES)
+  if (lines.length > MAX_LINES)
     throw new RecordingError(
       0,
-      `the file has ${lines.length} events and messages; the limit is ${MOST_LINES}`,
+      `the file has ${lines.length} events and messages; the limit is ${MAX_LINES}`,
     );
   const recording = lines.map((line) => JSON.stringify(line)).join("\n");
   try {
-    return `${recording}\nuntil ${printDuration(readRecording(recording).duration)}\n`;
+    return `${recording}\nuntil ${formatDuration(readRecording(recording).duration)}\n`;
   } catch (error) {
     // Its lines are not those of the reader's file.
     throw error instanceof RecordingError ? new RecordingError(0, error.what) : error;

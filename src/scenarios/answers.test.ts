@@ -21,8 +21,8 @@ function unclear(scenario: LessonScenario, seed: number) {
   const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
   while (run.time < END) run.advance(END);
   return run.events(1, run.trace.last).flatMap((event) => {
-    if (event.kind !== "return" || event.data.outcome === "ok") return [];
-    const { answered, reason } = event.data.about ?? {};
+    if (event.type !== "return" || event.data.outcome === "ok") return [];
+    const { answered, reason } = event.data.data ?? {};
     return typeof answered === "boolean" || reason === OWN_DECISION ? [] : [event.data];
   });
 }

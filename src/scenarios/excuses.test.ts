@@ -1,22 +1,22 @@
 /** A wiped disk or a wrong clock explains what it has broken, and nothing else. Each run here once had the wrong explanation. */
 import { expect, test } from "vitest";
-import type { Finding } from "../kernel/monitor.ts";
+import type { CheckResult } from "../kernel/monitor.ts";
 import { Run } from "../kernel/run.ts";
 import { parseScript } from "../kernel/script.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { scenario as cap } from "./cap/scenario.ts";
 import { scenario as lockLease } from "./lock-lease/scenario.ts";
 import { scenario as quorum } from "./quorum/scenario.ts";
 
-function finding(scenario: typeof cap, id: string, lines: string): Finding {
-  const script = parseScript(`scenario ${scenario.id}\n${lines}`, vocabularyOf(scenario));
+function result(scenario: typeof cap, id: string, lines: string): CheckResult {
+  const script = parseScript(`scenario ${scenario.id}\n${lines}`, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
   run.seek(script.until!);
-  return run.world.findings[run.scenario.monitors.findIndex((monitor) => monitor.id === id)]!;
+  return run.world.results[run.scenario.monitors.findIndex((monitor) => monitor.id === id)]!;
 }
 
 test("what these settings never promised needs no excuse", () => {
-  const stale = finding(
+  const stale = result(
     cap,
     "linearizable",
     `set mode AP
@@ -27,12 +27,12 @@ test("what these settings never promised needs no excuse", () => {
     at 3.1s client c2 read x via n3
     until 6s`,
   );
-  expect(stale).toMatchObject({ verdict: "violated", promised: false });
-  expect(stale.simple).not.toContain("disk");
+  expect(stale).toMatchObject({ verdict: "violated", guaranteed: false });
+  expect(stale.eli5).not.toContain("disk");
 });
 
 test("a first excuse does not hide what is broken later without one", () => {
-  const lost = finding(
+  const lost = result(
     lockLease,
     "lost-update",
     `seed 1
@@ -51,11 +51,11 @@ test("a first excuse does not hide what is broken later without one", () => {
     until 24s`,
   );
   expect(lost.verdict).toBe("violated");
-  expect(lost.simple).toContain("Alice");
+  expect(lost.eli5).toContain("Alice");
 });
 
 test("where two wrong clocks do it, both are named, and no third", () => {
-  const missed = finding(
+  const missed = result(
     quorum,
     "last-write",
     `seed 9
@@ -71,6 +71,6 @@ test("where two wrong clocks do it, both are named, and no third", () => {
     until 5s`,
   );
   expect(missed.verdict).toBe("unknown");
-  expect(missed.simple).toMatch(/n2’s clock .* n3’s clock/);
-  expect(missed.simple).not.toContain("n5");
+  expect(missed.eli5).toMatch(/n2’s clock .* n3’s clock/);
+  expect(missed.eli5).not.toContain("n5");
 });

@@ -1,6 +1,6 @@
 /** What clients were told with all rules on, judged as a history by itself: as `run --history` and then `check` do. */
 import { expect, test } from "vitest";
-import { judge } from "../judge/check.ts";
+import { check } from "../judge/check.ts";
 import { readHistory } from "../judge/formats/read-history.ts";
 import { fitModel } from "../judge/models/for-history.ts";
 import { modelNamed } from "../judge/models/index.ts";
@@ -58,7 +58,7 @@ function answerOf(
   const { history } = readHistory(JSON.stringify(historyIn(run)));
   const model = modelNamed(history.model!)!;
   fitModel(history, model);
-  return judge(history, { model }).answer;
+  return check(history, { model }).answer;
 }
 
 test.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] as const))(

@@ -5,7 +5,7 @@
  */
 import { expect, test } from "vitest";
 import { seedCount } from "../../build/test-tiers.ts";
-import { judge } from "../judge/check.ts";
+import { check } from "../judge/check.ts";
 import { historyOf } from "../judge/formats/client-operations.ts";
 import { operationsIn } from "../judge/run-operations.ts";
 import { register } from "../judge/models/register.ts";
@@ -27,49 +27,52 @@ const lessons = import.meta.glob<LessonScenario>(
 /** Knobs and rules that change at any moment. */
 function changes(scenario: LessonScenario, seed: number): TimedIntervention[] {
   let draws = 0;
-  const luck = () => drawAgain(mix(seed), draws++);
-  const knobs = scenario.knobs.filter((knob) => !knob.atStart && knob.id !== "workload");
+  const random = () => drawAgain(mix(seed), draws++);
+  const parameters = scenario.parameters.filter(
+    (parameter) => !parameter.atStart && parameter.id !== "workload",
+  );
   const steps: TimedIntervention[] = [];
-  for (let at = 0; at < END; at += between(luck(), 0, 5 * SECOND) + MILLISECOND) {
-    if (knobs.length > 0 && between(luck(), 0, 3) > 0) {
-      const knob = pick(luck(), knobs);
-      const { value } = pick(luck(), knob.values);
-      steps.push({ at, what: { do: "set", knob: knob.id, value } });
+  for (let at = 0; at < END; at += between(random(), 0, 5 * SECOND) + MILLISECOND) {
+    if (parameters.length > 0 && between(random(), 0, 3) > 0) {
+      const parameter = pick(random(), parameters);
+      const { value } = pick(random(), parameter.values);
+      steps.push({ at, what: { type: "set", parameter: parameter.id, value } });
     } else {
-      const rule = pick(luck(), scenario.rules);
-      steps.push({ at, what: { do: "rule", rule: rule.id, on: between(luck(), 0, 1) === 1 } });
+      const rule = pick(random(), scenario.rules);
+      steps.push({ at, what: { type: "rule", rule: rule.id, on: between(random(), 0, 1) === 1 } });
     }
   }
   return steps;
 }
 
-function troubled(scenario: LessonScenario, seed: number): Run {
+function faulty(scenario: LessonScenario, seed: number): Run {
   const steps = [...randomFaults(scenario, seed, END), ...changes(scenario, seed)].sort(
     (a, b) => a.at - b.at,
   );
   const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
   while (run.time < END)
-    if (run.advance(END)?.kind === "fault") throw new Error(`seed ${seed}: a machine threw`);
+    if (run.advance(END)?.type === "error") throw new Error(`seed ${seed}: a machine threw`);
   return run;
 }
 
 test.each(Object.entries(lessons))("%s: all judges of a run agree", (_, scenario) => {
   const seen = { yes: 0, no: 0, unknown: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const run = troubled(scenario, seed);
+    const run = faulty(scenario, seed);
     const place = (list: readonly { readonly id: string }[], id: string) =>
-      list.findIndex((each) => each.id === id);
-    const { verdict } = run.world.findings[place(run.scenario.monitors, "linearizable")]!;
+      list.findIndex((item) => item.id === id);
+    const { verdict } = run.world.results[place(run.scenario.monitors, "linearizable")]!;
     const operations = operationsIn(run.events(1, run.trace.last)).filter(
       ({ operation: { f } }) => f === "read" || f === "write",
     );
-    const { answer } = judge(historyOf(operations), { model: register });
+    const { answer } = check(historyOf(operations), { model: register });
     seen[answer]++;
     if (answer === "unknown" || verdict === "unknown") continue;
     expect(verdict, `seed ${seed}`).toBe(answer === "yes" ? "holds" : "violated");
-    const stale = place(run.scenario.meters, "stale");
-    const readings = run.scenario.meters[stale]?.read(run.world.meters[stale], run.world) ?? [];
-    for (const { value } of readings)
+    const stale = place(run.scenario.metrics, "stale");
+    const metricValues =
+      run.scenario.metrics[stale]?.read(run.world.metrics[stale], run.world) ?? [];
+    for (const { value } of metricValues)
       if (value !== null && value > 0)
         expect(answer, `seed ${seed}: ${value} stale reads`).toBe("no");
   }

@@ -16,7 +16,7 @@ test("a seek in slices, a fork in the forgotten past and the history are as in a
   expect(slices).toBeGreaterThan(10);
   expect(stateHash(short.world)).toBe(stateHash(whole.world));
   for (const run of [whole, short]) {
-    run.act({ at: 20 * SECOND, what: { do: "crash", node: "n1" } });
+    run.intervene({ at: 20 * SECOND, what: { type: "crash", node: "n1" } });
     run.seek(90 * SECOND);
     run.seek(80 * SECOND);
   }

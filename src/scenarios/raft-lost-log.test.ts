@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../kernel/run.ts";
 import { parseScript } from "../kernel/script.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { scenario as reads } from "./raft-reads/scenario.ts";
 import { scenario as replication } from "./raft-replication/scenario.ts";
 import { lastIndex } from "../structures/log.ts";
@@ -12,23 +12,23 @@ import { leaderOf, raftOf } from "../protocols/raft/world.ts";
 const WRITES = Array.from({ length: 9 }, (_, i) => `at ${3 + i / 5}s client c2 write y ${i}`);
 
 test.each([
-  { scenario: replication, trouble: [] },
-  { scenario: replication, trouble: ["duplication all 30%"] },
-  { scenario: replication, trouble: ["duplication all 100%", "latency all 20ms..900ms"] },
-  { scenario: replication, trouble: ["set snapshots 8", ...WRITES] },
-  { scenario: reads, trouble: [] },
-])("$scenario.id $trouble: it catches up, and no storm begins", ({ scenario, trouble }) => {
+  { scenario: replication, faults: [] },
+  { scenario: replication, faults: ["duplication all 30%"] },
+  { scenario: replication, faults: ["duplication all 100%", "latency all 20ms..900ms"] },
+  { scenario: replication, faults: ["set snapshots 8", ...WRITES] },
+  { scenario: reads, faults: [] },
+])("$scenario.id $trouble: it catches up, and no storm begins", ({ scenario, faults }) => {
   const play = (...wiped: readonly string[]) => {
     const text = [
       `scenario ${scenario.id}`,
       "set workload off",
-      ...trouble,
+      ...faults,
       "at 5s client c1 write x A",
       "at 7s crash n1",
       ...wiped,
       "until 20s",
     ].join("\n");
-    const script = parseScript(text, vocabularyOf(scenario));
+    const script = parseScript(text, scriptSchemaOf(scenario));
     const run = new Run(scenario, script);
     run.seek(script.until!);
     return run;

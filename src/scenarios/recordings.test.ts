@@ -1,7 +1,7 @@
 /** Every recording of a real system, with its twin. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { judge } from "../judge/check.ts";
+import { check } from "../judge/check.ts";
 import type { Script } from "../kernel/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
@@ -25,8 +25,8 @@ const DOCUMENT = readFileSync("docs/recordings.md", "utf8").replaceAll(/ +/g, " 
 /** When the network is first cut, when it heals and when a node crashes, to a tenth of a second. */
 function faultsOf({ steps }: Script): string[] {
   const told = steps
-    .filter(({ what }) => isCut(what) || what.do === "heal" || what.do === "crash")
-    .map(({ at, what }) => `${(at / SECOND).toFixed(1)} ${isCut(what) ? "cut" : what.do}`);
+    .filter(({ what }) => isCut(what) || what.type === "heal" || what.type === "crash")
+    .map(({ at, what }) => `${(at / SECOND).toFixed(1)} ${isCut(what) ? "cut" : what.type}`);
   return [...new Set(told)];
 }
 
@@ -66,7 +66,7 @@ describe.each(names)("%s", (name) => {
       ({ what, real, simulated }) => `| ${what} | ${real.text} | ${simulated.text} |`,
     );
     const read = readRecording(text).header.model === "" ? null : readHistoryOrRecording(text);
-    const verdict = read ? judge(read.history, { model: read.model }).answer : "–";
+    const verdict = read ? check(read.history, { model: read.model }).answer : "–";
     expect(DOCUMENT).toContain(
       `| \`${name.split("/").at(-1)}\` | ${verdict} ${table.join("\n| | ")}`,
     );

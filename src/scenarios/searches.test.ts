@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
-import { neutralAllowance } from "../search/allowance.ts";
-import { Charge } from "../search/charge.ts";
-import { Dice } from "../search/dice.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
+import { neutralFaultBudget } from "../search/allowance.ts";
+import { SearchTarget } from "../search/charge.ts";
+import { Rng } from "../search/dice.ts";
 import { foundRun } from "../search/found.ts";
 import { hintsFor } from "../search/hints.ts";
 import { differsUnder, withAllRules } from "../search/missing-rule.ts";
@@ -47,25 +47,25 @@ function find(scenario: LessonScenario, script: SearchRequest["script"], seed: n
 }
 
 /** Shrinks a bad run as if the search had chosen all its knobs, and tells which are left. Each shorter run must be a script that can be read back. */
-function knobsAfterShrinking(scenario: LessonScenario, rule: string, text: string) {
-  const { steps, ...start } = parseScript(text, vocabularyOf(scenario));
-  const charge = new Charge(scenario, without(scenario, rule), null);
-  const trial = { scenario, start, charge, fault: false, base: null, limit: 60_000_000 };
+function parametersAfterShrinking(scenario: LessonScenario, rule: string, text: string) {
+  const { steps, ...start } = parseScript(text, scriptSchemaOf(scenario));
+  const charge = new SearchTarget(scenario, without(scenario, rule), null);
+  const trial = { scenario, start, target: charge, fault: false, base: null, limit: 60_000_000 };
   const first = replay(trial, steps);
-  if (first.conviction === null) throw new Error("the run does not break a promise");
+  if (first.failure === null) throw new Error("the run does not break a promise");
   const shrinking = shrink(trial, first, {}, (better) =>
     expect(foundRun(scenario, better, 0)).not.toBe(null),
   );
   let step = shrinking.next();
   while (!step.done) step = shrinking.next();
-  return step.value.start.knobs;
+  return step.value.start.parameters;
 }
 
 describe("hints", () => {
   test("tell the settings and the kinds of fault of a rule's record", () => {
     const script = without(reads, "lease-bounds-drift");
     const [hint] = hintsFor(reads, { script, target: null });
-    expect(hint!.knobs).toEqual({ reads: "lease" });
+    expect(hint!.parameters).toEqual({ reads: "lease" });
     expect(hint!.steps.flatMap(({ moves }) => moves)).toEqual(
       expect.arrayContaining(["drift", "isolate"]),
     );
@@ -77,39 +77,38 @@ describe("hints", () => {
   });
 
   test("leave the learner's knobs alone, and are not given for another promise", () => {
-    const script = { ...without(reads, "lease-bounds-drift"), knobs: { reads: "log" } };
-    expect(hintsFor(reads, { script, target: null })[0]!.knobs).toEqual({ reads: "log" });
+    const script = { ...without(reads, "lease-bounds-drift"), parameters: { reads: "log" } };
+    expect(hintsFor(reads, { script, target: null })[0]!.parameters).toEqual({ reads: "log" });
     expect(hintsFor(reads, { script, target: "election-safety" })).toEqual([]);
   });
 
   test("lead to a run of the search's own, not to the recorded one", () => {
     const found = find(election, without(election, "durable-vote"), 4);
-    const seedOf = (text: string) => parseScript(text, vocabularyOf(election)).seed;
-    const record = election.convictions!.find(({ off }) => off === "durable-vote")!;
+    const seedOf = (text: string) => parseScript(text, scriptSchemaOf(election)).seed;
+    const record = election.counterexamples!.find(({ off }) => off === "durable-vote")!;
     expect(seedOf(found.script)).not.toBe(seedOf(record.script.join("\n")));
   });
 });
 
 test("a rule is missed where it would have acted, and nowhere else", () => {
   const script = without(election, "durable-vote");
-  const play = new Play(election, script, new Charge(election, script, null));
+  const play = new Play(election, script, new SearchTarget(election, script, null));
   play.begin();
   const whole = withAllRules(play.world.settings)!;
   const missed = new Set<string>();
   while (play.next(10_000_000))
-    if (play.reaction && differsUnder(play.reaction, whole))
-      missed.add(play.reaction.stimulus.type);
+    if (play.reaction && differsUnder(play.reaction, whole)) missed.add(play.reaction.event.type);
   expect(missed).toContain("RequestVote");
   expect(missed).not.toContain("AppendEntriesReply");
   expect(withAllRules(whole)).toBe(null);
 });
 
 test("a knob goes back only together with the requests that need it", () => {
-  const record = hashing.convictions!.find(({ off }) => off === "handoff")!;
-  const { seed } = parseScript(record.script.join("\n"), vocabularyOf(hashing));
-  const keys = hashing.knobs.find(({ id }) => id === "keys")!.values.at(-1)!.value;
+  const record = hashing.counterexamples!.find(({ off }) => off === "handoff")!;
+  const { seed } = parseScript(record.script.join("\n"), scriptSchemaOf(hashing));
+  const keys = hashing.parameters.find(({ id }) => id === "keys")!.values.at(-1)!.value;
   const text = `scenario ${hashing.id}\nseed ${seed}\nrule handoff off\nset keys ${keys}\nat 0s client c1 read k80`;
-  expect(knobsAfterShrinking(hashing, "handoff", text)).toEqual({ keys });
+  expect(parametersAfterShrinking(hashing, "handoff", text)).toEqual({ keys });
 });
 
 test("a knob that is not needed goes back, unless the lesson refuses the settings then", () => {
@@ -117,25 +116,26 @@ test("a knob that is not needed goes back, unless the lesson refuses the setting
   const text = `scenario ${clocks.id}\nrule ${rule} off\nset workload busy`;
   const strict: LessonScenario = {
     ...clocks,
-    validateSettings: ({ knobs }) => (knobs["workload"] === "busy" ? null : "too little work"),
+    validateSettings: ({ parameters }) =>
+      parameters["workload"] === "busy" ? null : "too little work",
   };
-  expect(knobsAfterShrinking(clocks, rule, text)).toEqual({});
-  expect(knobsAfterShrinking(strict, rule, text)).toEqual({ workload: "busy" });
+  expect(parametersAfterShrinking(clocks, rule, text)).toEqual({});
+  expect(parametersAfterShrinking(strict, rule, text)).toEqual({ workload: "busy" });
 });
 
 test("no move makes a partition with an empty side, also where there is only one server", () => {
   const script = emptyScript(oneServer.id, 1);
-  const play = new Play(oneServer, script, new Charge(oneServer, script, null));
+  const play = new Play(oneServer, script, new SearchTarget(oneServer, script, null));
   play.begin();
   const { scenario, world } = play;
   const holdings = () => new Signatures(scenario).holdings(world);
   const aims = { focus: null, fixed: {}, operations: [], holdings };
-  const allowance = { ...neutralAllowance(scenario), partitions: 1, drifts: 2 };
-  const sides = Array.from({ length: 50 }, (_, luck) => new Dice(luck))
-    .flatMap((dice) =>
-      MOVES.map((move) => new Moves(scenario, world, allowance, dice, aims).make(move)),
+  const allowance = { ...neutralFaultBudget(scenario), partitions: 1, drifts: 2 };
+  const sides = Array.from({ length: 50 }, (_, random) => new Rng(random))
+    .flatMap((rng) =>
+      MOVES.map((move) => new Moves(scenario, world, allowance, rng, aims).make(move)),
     )
     .flatMap((action) => [action?.what, action?.after?.what])
-    .flatMap((what) => (what?.do === "partition" ? what.groups : []));
+    .flatMap((what) => (what?.type === "partition" ? what.groups : []));
   expect(sides).not.toContainEqual([]);
 });

@@ -4,7 +4,7 @@ import { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 
 const lessons = Object.values(
   import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario", eager: true }),
@@ -14,7 +14,7 @@ test.each(lessons.map((scenario) => [scenario.id, scenario] as const))(
   "%s: what it writes afterwards is read",
   (id, scenario) => {
     const key = scenario.keys[0]!;
-    const client = vocabularyOf(scenario).clients[0]!;
+    const client = scriptSchemaOf(scenario).clients[0]!;
     const text = `scenario ${id}
       seed 1
       set workload off
@@ -25,12 +25,12 @@ test.each(lessons.map((scenario) => [scenario.id, scenario] as const))(
       at 11s client ${client} read ${key}
       at 14s client ${client} write ${key} 3
       at 17s client ${client} read ${key}`;
-    const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+    const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
     run.seek(20 * SECOND);
     const answers = run
       .events(1, run.trace.last)
       .flatMap((event) =>
-        event.kind === "return"
+        event.type === "return"
           ? [`${event.data.operation.f} ${event.data.outcome} ${String(event.data.value)}`]
           : [],
       );

@@ -10,7 +10,7 @@ import type { ScenarioView } from "./view/scenario-view.ts";
  */
 export interface LessonScenario
   extends Scenario, ScenarioView, ScenarioTeaching, ScenarioRecording {
-  readonly meters: ScenarioView["meters"];
+  readonly metrics: ScenarioView["metrics"];
   /** Like {@link Scenario.variant}, but may also change how the scenario is drawn and taught. */
   variant?(choices: Choices, seed: number): LessonVariant;
 }

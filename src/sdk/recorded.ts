@@ -3,7 +3,7 @@ import type { TimedIntervention } from "../kernel/intervention.ts";
 import type { Micros } from "../kernel/time.ts";
 
 /** What a recording says of itself. A text that it leaves out is empty. */
-export interface RecordingCard {
+export interface RecordingInfo {
   readonly title: string;
   readonly product: string;
   readonly release: string;
@@ -38,7 +38,7 @@ export interface Differences {
 }
 
 /** All that the page says of a recording. */
-export interface RecordingFacts extends RecordingCard {
+export interface RecordingFacts extends RecordingInfo {
   readonly duration: Micros;
   /** The stage shows every message for at least so long. */
   readonly stretch: Micros;

@@ -2,9 +2,9 @@ import type { Scenario } from "../kernel/scenario.ts";
 
 /**
  * What a search may do to a run: at most so many of each, in one run. Making good again (restart, resume, heal, repent) is free.
- * `null` in place of an allowance means {@link neutralAllowance}.
+ * `null` in place of an allowance means {@link neutralFaultBudget}.
  */
-export interface Allowance {
+export interface FaultBudget {
   /** Nodes taken down. */
   readonly crashes: number;
   /** Links cut, one direction or both. */
@@ -28,7 +28,7 @@ export interface Allowance {
 }
 
 /** The kinds of an allowance, in the order in which a form lists them. */
-export const ALLOWANCES: readonly (keyof Allowance)[] = [
+export const FAULT_BUDGETS: readonly (keyof FaultBudget)[] = [
   "crashes",
   "cuts",
   "partitions",
@@ -43,7 +43,7 @@ export const ALLOWANCES: readonly (keyof Allowance)[] = [
 ];
 
 /** Most of one kind that may be allowed. */
-export const MOST_ALLOWED = 99;
+export const MAX_ALLOWED = 99;
 
 /** A request that makes no sense, in one sentence; nothing was searched. */
 export class SearchError extends Error {
@@ -51,7 +51,7 @@ export class SearchError extends Error {
 }
 
 /** What the lesson's fault model suggests. */
-export function neutralAllowance(scenario: Scenario): Allowance {
+export function neutralFaultBudget(scenario: Scenario): FaultBudget {
   const { faults } = scenario;
   const atMost = (possible: boolean, count: number): number => (possible ? count : 0);
   return {
@@ -70,18 +70,18 @@ export function neutralAllowance(scenario: Scenario): Allowance {
 }
 
 /** Why an allowance is impossible in a lesson, in one sentence; null when it is possible. */
-export function refusal(allowance: Allowance, scenario: Scenario): string | null {
-  for (const kind of ALLOWANCES) {
+export function refusal(allowance: FaultBudget, scenario: Scenario): string | null {
+  for (const kind of FAULT_BUDGETS) {
     const count: unknown = allowance[kind];
-    if (!Number.isInteger(count) || (count as number) < 0 || (count as number) > MOST_ALLOWED)
-      return `${kind}: “${String(count)}” is no number of faults; write a whole number from 0 to ${MOST_ALLOWED}`;
+    if (!Number.isInteger(count) || (count as number) < 0 || (count as number) > MAX_ALLOWED)
+      return `${kind}: “${String(count)}” is no number of faults; write a whole number from 0 to ${MAX_ALLOWED}`;
     if ((count as number) > 0 && !possible(kind, scenario))
       return `${kind}: ${count as number} are allowed, but the fault model of ${scenario.id} has none; write 0`;
   }
   return null;
 }
 
-function possible(kind: keyof Allowance, scenario: Scenario): boolean {
+function possible(kind: keyof FaultBudget, scenario: Scenario): boolean {
   const { faults } = scenario;
   switch (kind) {
     case "crashes":

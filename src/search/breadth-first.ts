@@ -76,7 +76,7 @@ export function* breadthFirst<S, L>(
   };
 
   for (const state of system.initial()) {
-    const number = seen.add(printOf(system, state), -1);
+    const number = seen.add(fingerprintOf(system, state), -1);
     if (number < 0) continue;
     next.push({ number, state });
     const end = over(number, state);
@@ -96,7 +96,7 @@ export function* breadthFirst<S, L>(
       level[place++] = undefined as never;
       for (const successor of system.successors(state)) {
         generated++;
-        const number = seen.add(printOf(system, successor.state), parent);
+        const number = seen.add(fingerprintOf(system, successor.state), parent);
         if (number < 0) continue;
         next.push({ number, state: successor.state });
         const end = over(number, successor.state);
@@ -112,7 +112,7 @@ export function* breadthFirst<S, L>(
   return { ...progress(), complete: progress().frontier === 0, violation: null };
 }
 
-function printOf<S, L>(system: TransitionSystem<S, L>, state: S): number {
+function fingerprintOf<S, L>(system: TransitionSystem<S, L>, state: S): number {
   return system.fingerprint(system.canonical ? system.canonical(state) : state);
 }
 
@@ -127,7 +127,7 @@ function retrace<S, L>(
     );
   };
   const first = [...system.initial()].findIndex(
-    (state) => printOf(system, state) === fingerprints[0],
+    (state) => fingerprintOf(system, state) === fingerprints[0],
   );
   if (first < 0) return lost();
   const initial = [...system.initial()][first] as S;
@@ -136,7 +136,7 @@ function retrace<S, L>(
   for (const fingerprint of fingerprints.slice(1)) {
     let step: Successor<S, L> | null = null;
     for (const successor of system.successors(state)) {
-      if (printOf(system, successor.state) !== fingerprint) continue;
+      if (fingerprintOf(system, successor.state) !== fingerprint) continue;
       step = successor;
       break;
     }

@@ -1,9 +1,9 @@
 import type { Intervention } from "../kernel/intervention.ts";
-import { ALLOWANCES, type Allowance } from "./allowance.ts";
+import { FAULT_BUDGETS, type FaultBudget } from "./allowance.ts";
 
 /** What of an allowance an intervention uses up; null for what is free. */
-export function costOf(what: Intervention): keyof Allowance | null {
-  switch (what.do) {
+export function costOf(what: Intervention): keyof FaultBudget | null {
+  switch (what.type) {
     case "crash":
       return "crashes";
     case "pause":
@@ -36,10 +36,10 @@ export function costOf(what: Intervention): keyof Allowance | null {
 
 /** What is left of an allowance after some interventions. */
 export function leftOf(
-  allowance: Allowance,
+  allowance: FaultBudget,
   steps: readonly { readonly what: Intervention }[],
-): Allowance {
-  const left: { -readonly [K in keyof Allowance]: Allowance[K] } = { ...allowance };
+): FaultBudget {
+  const left: { -readonly [K in keyof FaultBudget]: FaultBudget[K] } = { ...allowance };
   for (const { what } of steps) {
     const kind = costOf(what);
     if (kind !== null) left[kind]--;
@@ -49,9 +49,9 @@ export function leftOf(
 
 /** Whether some interventions stay within an allowance. */
 export function within(
-  allowance: Allowance,
+  allowance: FaultBudget,
   steps: readonly { readonly what: Intervention }[],
 ): boolean {
   const left = leftOf(allowance, steps);
-  return ALLOWANCES.every((kind) => left[kind] >= 0);
+  return FAULT_BUDGETS.every((kind) => left[kind] >= 0);
 }

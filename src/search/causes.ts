@@ -5,12 +5,12 @@
 import type { Intervention, Script } from "../kernel/intervention.ts";
 import { Run } from "../kernel/run.ts";
 import type { Scenario } from "../kernel/scenario.ts";
-import { printScript } from "../kernel/script-text.ts";
+import { formatScript } from "../kernel/script-text.ts";
 
 export type Suspect =
-  | { readonly is: "rule"; readonly rule: string }
-  | { readonly is: "knob"; readonly knob: string; readonly value: string }
-  | { readonly is: "intervention"; readonly what: Intervention };
+  | { readonly type: "rule"; readonly rule: string }
+  | { readonly type: "parameter"; readonly parameter: string; readonly value: string }
+  | { readonly type: "intervention"; readonly what: Intervention };
 
 export interface Cause {
   readonly suspect: Suspect;
@@ -19,7 +19,7 @@ export interface Cause {
 }
 
 /** Of more interventions than this the latest are looked at: each costs a replay. */
-const MOST = 24;
+const MAX_INTERVENTIONS = 24;
 
 /**
  * The causes of a violation, the plainest first: rules that are off, settings, then what was done to the run.
@@ -32,7 +32,7 @@ export function* causesOf(
 ): Generator<Cause> {
   for (const { suspect, without } of suspectsIn(script))
     if (holdsIn(scenario, without, script.until, monitor))
-      yield { suspect, script: printScript(without) };
+      yield { suspect, script: formatScript(without) };
 }
 
 function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Script }> {
@@ -41,28 +41,37 @@ function* suspectsIn(script: Script): Generator<{ suspect: Suspect; without: Scr
   const turns = whole.steps.map(({ what }) => what);
   const off = [
     ...Object.keys(whole.rules).filter((rule) => whole.rules[rule] === false),
-    ...turns.flatMap((what) => (what.do === "rule" && !what.on ? [what.rule] : [])),
+    ...turns.flatMap((what) => (what.type === "rule" && !what.on ? [what.rule] : [])),
   ];
   for (const rule of new Set(off)) {
     const rules = Object.fromEntries(Object.entries(whole.rules).filter(([id]) => id !== rule));
-    const steps = whole.steps.filter(({ what }) => what.do !== "rule" || what.rule !== rule);
-    yield { suspect: { is: "rule", rule }, without: { ...whole, rules, steps } };
+    const steps = whole.steps.filter(({ what }) => what.type !== "rule" || what.rule !== rule);
+    yield { suspect: { type: "rule", rule }, without: { ...whole, rules, steps } };
   }
   const set = new Map([
-    ...Object.entries(whole.knobs),
-    ...turns.flatMap((what) => (what.do === "set" ? [[what.knob, what.value] as const] : [])),
+    ...Object.entries(whole.parameters),
+    ...turns.flatMap((what) =>
+      what.type === "set" ? [[what.parameter, what.value] as const] : [],
+    ),
   ]);
-  for (const [knob, value] of set) {
+  for (const [parameter, value] of set) {
     // Who asks is no flaw of the system.
-    if (knob === "workload") continue;
-    const knobs = Object.fromEntries(Object.entries(whole.knobs).filter(([id]) => id !== knob));
-    const steps = whole.steps.filter(({ what }) => what.do !== "set" || what.knob !== knob);
-    yield { suspect: { is: "knob", knob, value }, without: { ...whole, knobs, steps } };
+    if (parameter === "workload") continue;
+    const parameters = Object.fromEntries(
+      Object.entries(whole.parameters).filter(([id]) => id !== parameter),
+    );
+    const steps = whole.steps.filter(
+      ({ what }) => what.type !== "set" || what.parameter !== parameter,
+    );
+    yield {
+      suspect: { type: "parameter", parameter, value },
+      without: { ...whole, parameters, steps },
+    };
   }
-  const done = whole.steps.filter(({ what }) => what.do !== "rule" && what.do !== "set");
-  for (const step of done.slice(-MOST)) {
-    const steps = whole.steps.filter((each) => each !== step);
-    yield { suspect: { is: "intervention", what: step.what }, without: { ...whole, steps } };
+  const done = whole.steps.filter(({ what }) => what.type !== "rule" && what.type !== "set");
+  for (const step of done.slice(-MAX_INTERVENTIONS)) {
+    const steps = whole.steps.filter((candidate) => candidate !== step);
+    yield { suspect: { type: "intervention", what: step.what }, without: { ...whole, steps } };
   }
 }
 
@@ -72,7 +81,7 @@ function holdsIn(scenario: Scenario, script: Script, until: number, monitor: str
     const run = new Run(scenario, script);
     run.seek(until);
     const at = run.scenario.monitors.findIndex(({ id }) => id === monitor);
-    return run.world.findings[at]?.verdict === "holds";
+    return run.world.results[at]?.verdict === "holds";
   } catch {
     return false;
   }

@@ -9,8 +9,8 @@ import { scenarioAt } from "../kernel/variant.ts";
  * the target by name, or when the learner's own settings took the promise away: AP against linearizability. It does not when
  * only a knob that the search turned did so.
  */
-export class Charge {
-  private readonly knobs: Settings["knobs"];
+export class SearchTarget {
+  private readonly parameters: Settings["parameters"];
   private readonly rules: Settings["rules"];
 
   /** @param script its settings, at the start and in its steps, are the learner's own. */
@@ -24,36 +24,36 @@ export class Charge {
     private readonly only: string | null = null,
   ) {
     const defaults = startingSettings(scenario);
-    const knobs = new Set(Object.keys(script.knobs));
+    const parameters = new Set(Object.keys(script.parameters));
     const rules = new Set(Object.keys(script.rules));
     for (const { what } of script.steps) {
-      if (what.do === "set") knobs.add(what.knob);
-      if (what.do === "rule") rules.add(what.rule);
+      if (what.type === "set") parameters.add(what.parameter);
+      if (what.type === "rule") rules.add(what.rule);
     }
     const those = <T>(all: Readonly<Record<string, T>>, names: ReadonlySet<string>) =>
       Object.fromEntries(Object.entries(all).filter(([name]) => names.has(name)));
-    this.knobs = those(defaults.knobs, knobs);
+    this.parameters = those(defaults.parameters, parameters);
     this.rules = those(defaults.rules, rules);
   }
 
   /** The same charge, of one monitor. */
-  of(monitor: string): Charge {
-    return new Charge(this.scenario, this.script, this.target, this.except, monitor);
+  of(monitor: string): SearchTarget {
+    return new SearchTarget(this.scenario, this.script, this.target, this.except, monitor);
   }
 
   /** Whether a verdict that has just changed, under these settings, is what the search looks for. */
   counts({ data }: TraceEventOf<"verdict">, settings: Settings): boolean {
-    if (data.finding.verdict !== "violated") return false;
+    if (data.result.verdict !== "violated") return false;
     if (this.only !== null && data.monitor !== this.only) return false;
     if (this.except.includes(data.monitor)) return false;
     if (this.target !== null) return data.monitor === this.target;
-    if (data.promised) return true;
+    if (data.guaranteed) return true;
     const untouched = {
-      knobs: { ...settings.knobs, ...this.knobs },
+      parameters: { ...settings.parameters, ...this.parameters },
       rules: { ...settings.rules, ...this.rules },
     };
-    const { monitors } = scenarioAt(this.scenario, settings.knobs);
+    const { monitors } = scenarioAt(this.scenario, settings.parameters);
     const monitor = monitors.find(({ id }) => id === data.monitor);
-    return monitor?.promised?.(untouched) ?? true;
+    return monitor?.guaranteed?.(untouched) ?? true;
   }
 }

@@ -1,13 +1,13 @@
 import type { NodeId } from "../kernel/behavior.ts";
 import type { World } from "../kernel/world.ts";
-import type { Dice } from "./dice.ts";
+import type { Rng } from "./dice.ts";
 import type { Missed } from "./missing-rule.ts";
 import type { Start } from "./play.ts";
 import type { Step } from "../kernel/aim.ts";
-import type { Tension } from "./signature.ts";
+import type { RiskLevel } from "./signature.ts";
 
 /** A world worth starting from, and how it was reached. */
-export interface Seedling {
+export interface CorpusEntry {
   readonly start: Start;
   readonly steps: readonly Step[];
   /** Never played on itself. */
@@ -15,7 +15,7 @@ export interface Seedling {
   readonly signature: number;
   /** What the knobs are turned to. */
   readonly setting: string;
-  readonly tension: Tension;
+  readonly riskLevel: RiskLevel;
   readonly missed: Missed;
   /** Who did something telling last. */
   readonly focus: NodeId | null;
@@ -25,21 +25,21 @@ export interface Seedling {
 
 /** The worlds of one kind, at least one, and how many walks have started from them. */
 interface Kind {
-  readonly list: Seedling[];
+  readonly list: CorpusEntry[];
   picks: number;
 }
 
 /** Whether something may break soon in it. */
-export function isTense({ tension, missed }: Pick<Seedling, "tension" | "missed">): boolean {
-  return tension !== "calm" || missed === "now";
+export function isTense({ riskLevel, missed }: Pick<CorpusEntry, "riskLevel" | "missed">): boolean {
+  return riskLevel !== "calm" || missed === "now";
 }
 
 /** How many worlds are kept of each kind. */
-const MOST = 120;
+const MAX_ENTRIES = 120;
 /** One that fewer walks have started from than these has not had its chance. */
 const CHANCES = 4;
 /** How often walks start from each kind of world, in proportion: the product of these two. */
-const BY_TENSION: Readonly<Record<Tension, number>> = {
+const BY_RISK_LEVEL: Readonly<Record<RiskLevel, number>> = {
   calm: 1,
   tense: 3,
   rivals: 2,
@@ -71,53 +71,53 @@ export class Corpus {
   }
 
   /** Whether there was room for it. @param world copies the world, which is only asked for when there is room for it. */
-  keep(found: Omit<Seedling, "picks" | "world">, world: () => World, dice: Dice): boolean {
-    const name = `${found.tension} ${found.missed}`;
+  keep(found: Omit<CorpusEntry, "picks" | "world">, world: () => World, rng: Rng): boolean {
+    const name = `${found.riskLevel} ${found.missed}`;
     const kind = this.kinds.get(name) ?? { list: [], picks: 0 };
     this.kinds.set(name, kind);
     const { list } = kind;
-    const seedling = (): Seedling => ({ ...found, world: world(), picks: 0 });
-    if (list.length < MOST) {
-      list.push(seedling());
+    const corpusEntry = (): CorpusEntry => ({ ...found, world: world(), picks: 0 });
+    if (list.length < MAX_ENTRIES) {
+      list.push(corpusEntry());
       return true;
     }
-    const place = dice.best(MOST, 9, (i) => this.worn(list[i]!));
-    if (list[place]!.picks < CHANCES && !dice.chance(0.1)) return false;
+    const place = rng.best(MAX_ENTRIES, 9, (i) => this.worn(list[i]!));
+    if (list[place]!.picks < CHANCES && !rng.chance(0.1)) return false;
     kind.picks -= list[place]!.picks;
-    list[place] = seedling();
+    list[place] = corpusEntry();
     return true;
   }
 
   /** The least worn of a few; null while there is none. */
-  pick(dice: Dice): Seedling | null {
-    const kind = dice.weighted([...this.kinds.values()], weightOf);
+  pick(rng: Rng): CorpusEntry | null {
+    const kind = rng.weighted([...this.kinds.values()], weightOf);
     if (!kind) return null;
     const all = kind.list;
     // Under some settings a kind is common, under others rare: each setting has its share.
-    const setting = dice.pick([...new Set(all.map((each) => each.setting))]);
-    const list = all.filter((each) => each.setting === setting);
-    const best = list[dice.best(list.length, 4, (i) => -this.worn(list[i]!))]!;
+    const setting = rng.pick([...new Set(all.map((entry) => entry.setting))]);
+    const list = all.filter((entry) => entry.setting === setting);
+    const best = list[rng.best(list.length, 4, (i) => -this.worn(list[i]!))]!;
     best.picks++;
     kind.picks++;
     return best;
   }
 
   /** One whose settings are worth another run: something was alarming under them, or a rule was missed. Null while there is none. */
-  promising(dice: Dice): Seedling | null {
-    const some = dice.weighted([...this.kinds.values()], (kind) => {
-      const { missed, tension } = kind.list[0]!;
-      return missed === "now" || tension === "alarming" ? weightOf(kind) : 0;
+  promising(rng: Rng): CorpusEntry | null {
+    const some = rng.weighted([...this.kinds.values()], (kind) => {
+      const { missed, riskLevel } = kind.list[0]!;
+      return missed === "now" || riskLevel === "alarming" ? weightOf(kind) : 0;
     });
-    return some && dice.pick(some.list);
+    return some && rng.pick(some.list);
   }
 
-  private worn({ picks, signature }: Seedling): number {
+  private worn({ picks, signature }: CorpusEntry): number {
     return picks * 4 + Math.min(40, this.met.get(signature) ?? 0);
   }
 }
 
 /** A kind whose few worlds have been tried again and again counts for less. */
 function weightOf({ list, picks }: Kind): number {
-  const { tension, missed } = list[0]!;
-  return (BY_TENSION[tension] * BY_MISSED[missed]) / (1 + picks / list.length / (4 * CHANCES));
+  const { riskLevel, missed } = list[0]!;
+  return (BY_RISK_LEVEL[riskLevel] * BY_MISSED[missed]) / (1 + picks / list.length / (4 * CHANCES));
 }

@@ -1,13 +1,13 @@
-import { between, drawAgain, fraction, happens, pick, type Luck } from "../kernel/chance.ts";
+import { between, drawAgain, fraction, happens, pick, type RandomValue } from "../kernel/chance.ts";
 
 /** A walk's own chance: one draw after the other from one number, the same for the same number. */
-export class Dice {
+export class Rng {
   private draws = 0;
 
-  constructor(private readonly luck: Luck) {}
+  constructor(private readonly random: RandomValue) {}
 
-  draw(): Luck {
-    return drawAgain(this.luck, this.draws++);
+  draw(): RandomValue {
+    return drawAgain(this.random, this.draws++);
   }
 
   /** In [0, 1). */

@@ -1,10 +1,10 @@
 import type { Script } from "../kernel/intervention.ts";
 import { Run } from "../kernel/run.ts";
-import { printScript } from "../kernel/script-text.ts";
+import { formatScript } from "../kernel/script-text.ts";
 import { parseScript } from "../kernel/script.ts";
 import type { Scenario } from "../kernel/scenario.ts";
 import { scenarioAt } from "../kernel/variant.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { FAULT, type Found } from "./request.ts";
 import type { Shrunk } from "./shrink.ts";
 
@@ -20,32 +20,32 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
     until: run.at,
     steps: run.steps.map(({ at, what }) => ({ at, what })),
   };
-  const { conviction } = run;
-  const monitor = conviction.kind === "fault" ? FAULT : conviction.data.monitor;
-  const replayed = convictAgain(scenario, printScript(script), monitor);
+  const { failure } = run;
+  const monitor = failure.type === "error" ? FAULT : failure.data.monitor;
+  const replayed = reproduceAgain(scenario, formatScript(script), monitor);
   if (replayed === null) return null;
   const counts = {
-    script: printScript({ ...script, hash: replayed.hash() }),
+    script: formatScript({ ...script, hash: replayed.hash() }),
     at: run.at,
     interventions: run.steps.length - kept,
     events: verdictIn(replayed, monitor) ?? run.events,
   };
-  if (conviction.kind === "fault") {
-    const sentence = `${conviction.node ?? "A node"}’s program failed: ${conviction.data.error}`;
+  if (failure.type === "error") {
+    const sentence = `${failure.node ?? "A node"}’s program failed: ${failure.data.error}`;
     const title = "A program failed";
-    return { ...counts, monitor, promised: true, title, simple: sentence, expert: sentence };
+    return { ...counts, monitor, guaranteed: true, title, eli5: sentence, expert: sentence };
   }
-  const { finding, promised } = conviction.data;
-  const { title, simple } = scenarioAt(scenario, run.start.knobs, run.start.seed).monitors.find(
+  const { result, guaranteed } = failure.data;
+  const { title, eli5 } = scenarioAt(scenario, run.start.parameters, run.start.seed).monitors.find(
     ({ id }) => id === monitor,
   )!;
   return {
     ...counts,
     monitor,
-    promised,
+    guaranteed,
     title,
-    simple: finding.simple ?? simple,
-    expert: finding.expert ?? title,
+    eli5: result.eli5 ?? eli5,
+    expert: result.expert ?? title,
   };
 }
 
@@ -53,19 +53,19 @@ export function foundRun(scenario: Scenario, run: Shrunk, kept: number): Found |
 function verdictIn(run: Run, monitor: string): number | undefined {
   return run
     .events(run.trace.first, run.world.lastEvent)
-    .findLast(({ kind, data }) => kind === "verdict" && data.monitor === monitor)?.id;
+    .findLast(({ type, data }) => type === "verdict" && data.monitor === monitor)?.id;
 }
 
 /** Plays a script's text to its end; the run when it breaks that promise there, else null. */
-export function convictAgain(scenario: Scenario, text: string, monitor: string): Run | null {
-  const vocabulary = vocabularyOf(scenario);
-  const script = parseScript(text, vocabulary);
+export function reproduceAgain(scenario: Scenario, text: string, monitor: string): Run | null {
+  const schema = scriptSchemaOf(scenario);
+  const script = parseScript(text, schema);
   const run = new Run(scenario, script);
   run.seek(script.until ?? 0);
   if (monitor === FAULT) {
-    const thrown = run.events(1, run.world.lastEvent).some(({ kind }) => kind === "fault");
+    const thrown = run.events(1, run.world.lastEvent).some(({ type }) => type === "error");
     return thrown ? run : null;
   }
   const place = run.scenario.monitors.findIndex(({ id }) => id === monitor);
-  return run.world.findings[place]?.verdict === "violated" ? run : null;
+  return run.world.results[place]?.verdict === "violated" ? run : null;
 }

@@ -7,13 +7,13 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { canWork, startingSettings } from "../kernel/settings.ts";
 import type { Micros } from "../kernel/time.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import type { Move } from "./moves.ts";
 import type { SearchRequest } from "./request.ts";
 
 export interface Hint {
   /** The knobs at the start, the learner's own among them. */
-  readonly knobs: Script["knobs"];
+  readonly parameters: Script["parameters"];
   /** For each intervention, in their order: how long after the one before it came, in simulated µs, and the moves that do such a thing. */
   readonly steps: readonly { readonly gap: Micros; readonly moves: readonly Move[] }[];
   /** The kinds of operation that clients were asked for. */
@@ -22,7 +22,7 @@ export interface Hint {
   readonly wait: Micros;
 }
 
-const MOVES_FOR: Partial<Readonly<Record<Intervention["do"], readonly Move[]>>> = {
+const MOVES_FOR: Partial<Readonly<Record<Intervention["type"], readonly Move[]>>> = {
   crash: ["crash", "reboot"],
   pause: ["pause"],
   cut: ["cut", "cut one way"],
@@ -46,25 +46,25 @@ export function hintsFor(
   scenario: LessonScenario,
   { script, target }: Pick<SearchRequest, "script" | "target">,
 ): readonly Hint[] {
-  const records = (scenario.convictions ?? []).filter(
+  const records = (scenario.counterexamples ?? []).filter(
     ({ off, breaks }) => script.rules[off] === false && (target ?? breaks) === breaks,
   );
   return records.flatMap((record) => {
     const {
-      knobs: recorded,
+      parameters: recorded,
       steps,
       until = 0,
-    } = parseScript(record.script.join("\n"), vocabularyOf(scenario));
-    const knobs = { ...recorded, ...script.knobs };
-    const settings = startingSettings(scenario, { rules: script.rules, knobs });
+    } = parseScript(record.script.join("\n"), scriptSchemaOf(scenario));
+    const parameters = { ...recorded, ...script.parameters };
+    const settings = startingSettings(scenario, { rules: script.rules, parameters });
     if (!canWork(scenario, settings)) return [];
     return {
-      knobs,
+      parameters,
       steps: steps.flatMap(({ at, what }, i) => {
-        const moves = MOVES_FOR[what.do];
+        const moves = MOVES_FOR[what.type];
         return moves ? { gap: at - (steps[i - 1]?.at ?? 0), moves } : [];
       }),
-      operations: steps.flatMap(({ what }) => (what.do === "client" ? what.operation.f : [])),
+      operations: steps.flatMap(({ what }) => (what.type === "client" ? what.operation.f : [])),
       wait: until - (steps.at(-1)?.at ?? 0),
     };
   });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Cell } from "../sdk/view/view.ts";
-import { Dice } from "./dice.ts";
+import { Rng } from "./dice.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 
 const cell = (column: string, text: string, settled = true): Cell => ({
@@ -12,7 +12,9 @@ const cell = (column: string, text: string, settled = true): Cell => ({
 
 /** Every answer that a hundred throws give. */
 function answers(holdings: Holdings): string[] {
-  const all = Array.from({ length: 100 }, (_, luck) => someHolders(holdings, null, new Dice(luck)));
+  const all = Array.from({ length: 100 }, (_, random) =>
+    someHolders(holdings, null, new Rng(random)),
+  );
   return [...new Set(all.map((one) => (one ? `${one.column}: ${one.nodes.join()}` : "")))].sort();
 }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Cell } from "../sdk/view/view.ts";
-import type { Dice } from "./dice.ts";
+import type { Rng } from "./dice.ts";
 
 /** What each server holds, as the stage shows it. */
 export type Holdings = ReadonlyMap<NodeId, readonly Cell[]>;
@@ -15,7 +15,7 @@ export interface Holders {
  * The servers that hold one and the same thing which others lack: a value, a log's entry. A partition along that border keeps it from
  * spreading. Null when all hold the same. @param focus the node whose holdings are preferred.
  */
-export function someHolders(holdings: Holdings, focus: NodeId | null, dice: Dice): Holders | null {
+export function someHolders(holdings: Holdings, focus: NodeId | null, rng: Rng): Holders | null {
   const byCell = new Map<string, { nodes: NodeId[]; column: string | undefined }>();
   for (const [node, cells] of holdings) {
     for (const { column, epoch, text, value } of cells) {
@@ -30,5 +30,5 @@ export function someHolders(holdings: Holdings, focus: NodeId | null, dice: Dice
   const all = [...borders.values()].filter(({ nodes }) => nodes.length < holdings.size);
   if (all.length === 0) return null;
   const own = all.filter(({ nodes }) => focus !== null && nodes.includes(focus));
-  return dice.pick(own.length > 0 && dice.chance(0.75) ? own : all);
+  return rng.pick(own.length > 0 && rng.chance(0.75) ? own : all);
 }

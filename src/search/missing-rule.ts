@@ -2,7 +2,7 @@
 import type { Effect, Step } from "../kernel/behavior.ts";
 import type { Reaction } from "../kernel/engine.ts";
 import type { Settings } from "../kernel/settings.ts";
-import type { Dice } from "./dice.ts";
+import type { Rng } from "./dice.ts";
 import type { Play } from "./play.ts";
 
 /** Whether a rule that is off has been missed in a run: in its last step, or before. */
@@ -16,21 +16,21 @@ export function withAllRules(settings: Settings): Settings | null {
   return wholes.get(settings)!;
 }
 
-function switchedOn({ knobs, rules }: Settings): Settings | null {
+function switchedOn({ parameters, rules }: Settings): Settings | null {
   if (Object.values(rules).every((on) => on)) return null;
-  return { knobs, rules: Object.fromEntries(Object.keys(rules).map((id) => [id, true])) };
+  return { parameters, rules: Object.fromEntries(Object.keys(rules).map((id) => [id, true])) };
 }
 
 /** Whether the node would have sent, stored or noted other kinds of things under these settings. Programs are pure, so asking changes nothing. */
 export function differsUnder(
-  { behavior, before, stimulus, step }: Reaction,
+  { behavior, before, event, step }: Reaction,
   settings: Settings,
 ): boolean {
-  const { now, monotonic, luck } = stimulus;
-  const switched = { type: "settings", settings, now, monotonic, luck };
+  const { now, monotonic, random } = event;
+  const switched = { type: "settings", settings, now, monotonic, random };
   let other: Step<unknown>;
   try {
-    other = behavior.react(behavior.react(before, switched).state, stimulus);
+    other = behavior.react(behavior.react(before, switched).state, event);
   } catch {
     // The rule forbids the very state that the node is in.
     return true;
@@ -47,7 +47,7 @@ function kindOf({ type, params }: Effect): string {
     return Object.entries(params)
       .map(([key, value]) => (typeof value === "object" ? key : `${key} ${JSON.stringify(value)}`))
       .join();
-  return type === "note" ? params.note : type;
+  return type === "log" ? params.name : type;
 }
 
 /** On one occasion so many nodes are asked in any case. Of the later ones, about as many for each time that the rule was missed. */
@@ -58,14 +58,13 @@ export class MissingRules {
   private readonly answers = new Map<string, { asked: number; missed: number }>();
 
   /** Whether a rule was missed in a walk's last step. @param occasion what has just happened, in a word. */
-  isMissed({ reaction, world }: Play, occasion: string, dice: Dice): boolean {
+  isMissed({ reaction, world }: Play, occasion: string, rng: Rng): boolean {
     const whole = reaction && withAllRules(world.settings);
     if (!whole) return false;
-    const key = `${occasion} ${reaction.stimulus.type}`;
+    const key = `${occasion} ${reaction.event.type}`;
     let known = this.answers.get(key);
     if (!known) this.answers.set(key, (known = { asked: 0, missed: 0 }));
-    if (!dice.chance(Math.max(1 / 8, (ASKS * (known.missed + 1)) / (known.asked + 1))))
-      return false;
+    if (!rng.chance(Math.max(1 / 8, (ASKS * (known.missed + 1)) / (known.asked + 1)))) return false;
     known.asked++;
     const missed = differsUnder(reaction, whole);
     if (missed) known.missed++;

@@ -7,9 +7,9 @@ import type { Intervention } from "../kernel/intervention.ts";
 import type { OperationSpec, Scenario } from "../kernel/scenario.ts";
 import { applySetting, canWork } from "../kernel/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
-import type { Flight, NodeState, World } from "../kernel/world.ts";
-import type { Allowance } from "./allowance.ts";
-import type { Dice } from "./dice.ts";
+import type { InFlightMessage, NodeState, World } from "../kernel/world.ts";
+import type { FaultBudget } from "./allowance.ts";
+import type { Rng } from "./dice.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 
 /** The kinds of move; each walk has its own weights for them. */
@@ -52,7 +52,7 @@ export interface Action {
 }
 
 /** What a walk knows beyond the world. */
-export interface Aims {
+export interface MoveHints {
   /** The node that has just done something telling. */
   readonly focus: NodeId | null;
   /** Knobs that are the learner's own: no walk turns them. Null: none is, and what is promised may change, too. */
@@ -72,9 +72,9 @@ export class Moves {
   constructor(
     private readonly scenario: Scenario,
     private readonly world: World,
-    private readonly left: Allowance,
-    private readonly dice: Dice,
-    private readonly aims: Aims,
+    private readonly left: FaultBudget,
+    private readonly rng: Rng,
+    private readonly aims: MoveHints,
   ) {
     this.servers = world.nodes.filter((node) => node.spec.kind !== "client");
     this.others = world.nodes.filter((node) => node.spec.kind === "client");
@@ -148,18 +148,18 @@ export class Moves {
   private crash(): Action | null {
     const node = this.victim()?.spec.id;
     if (node === undefined) return null;
-    const what: Intervention = { do: "crash", node };
-    if (this.dice.chance(0.3)) return { what };
-    return { what, after: { delay: this.while(), what: { do: "restart", node, wiped: false } } };
+    const what: Intervention = { type: "crash", node };
+    if (this.rng.chance(0.3)) return { what };
+    return { what, after: { delay: this.while(), what: { type: "restart", node, wiped: false } } };
   }
 
   private reboot(): Action | null {
     const node = this.victim()?.spec.id;
     if (node === undefined) return null;
-    const delay = this.dice.between(1, 20) * MILLISECOND;
+    const delay = this.rng.between(1, 20) * MILLISECOND;
     return {
-      what: { do: "crash", node },
-      after: { delay, what: { do: "restart", node, wiped: false } },
+      what: { type: "crash", node },
+      after: { delay, what: { type: "restart", node, wiped: false } },
     };
   }
 
@@ -168,43 +168,45 @@ export class Moves {
     return node === undefined
       ? null
       : {
-          what: { do: "pause", node },
-          after: { delay: this.while(), what: { do: "resume", node } },
+          what: { type: "pause", node },
+          after: { delay: this.while(), what: { type: "resume", node } },
         };
   }
 
   /** An honest node turns traitor, often for good; no more at once than the fault model has. */
   private betray(): Action | null {
-    const { faults, treacheries = [] } = this.scenario;
+    const { faults, byzantineBehaviors = [] } = this.scenario;
     const honest = this.world.nodes.filter(({ traitor }) => traitor === null);
     const able = honest.filter(({ spec }) =>
-      treacheries.some(({ kinds }) => kinds.includes(spec.kind)),
+      byzantineBehaviors.some(({ kinds }) => kinds.includes(spec.kind)),
     );
     if (this.world.nodes.length - honest.length >= (faults.traitors ?? 0) || able.length === 0)
       return null;
     const { spec } = this.chosen(able);
-    const { id: as } = this.dice.pick(treacheries.filter(({ kinds }) => kinds.includes(spec.kind)));
-    const what: Intervention = { do: "traitor", node: spec.id, as };
-    if (this.dice.chance(0.7)) return { what };
-    const repents: Intervention = { do: "traitor", node: spec.id, as: null };
+    const { id: as } = this.rng.pick(
+      byzantineBehaviors.filter(({ kinds }) => kinds.includes(spec.kind)),
+    );
+    const what: Intervention = { type: "traitor", node: spec.id, as };
+    if (this.rng.chance(0.7)) return { what };
+    const repents: Intervention = { type: "traitor", node: spec.id, as: null };
     return { what, after: { delay: this.while(), what: repents } };
   }
 
   /** One clock goes wrong, as far as the fault model has it; often another one goes wrong the other way. */
   private drift(): Action | null {
-    const most = this.scenario.faults.drift * this.dice.pick([1, 1, 1, 0.5]);
-    const share = this.dice.chance(0.5) ? most : -most;
+    const most = this.scenario.faults.drift * this.rng.pick([1, 1, 1, 0.5]);
+    const share = this.rng.chance(0.5) ? most : -most;
     const one = this.chosen(this.servers);
     const what = drifting(one, share);
     const others = this.servers.filter((node) => node !== one);
-    if (this.left.drifts < 2 || others.length === 0 || this.dice.chance(0.4)) return { what };
-    return { what, too: [drifting(this.dice.pick(others), -share)] };
+    if (this.left.drifts < 2 || others.length === 0 || this.rng.chance(0.4)) return { what };
+    return { what, too: [drifting(this.rng.pick(others), -share)] };
   }
 
   /** One clock against all others: it runs as slow and they as fast as the fault model has it, or the other way round. */
   private skew(): Action | null {
     const most = this.scenario.faults.drift;
-    const share = this.dice.chance(0.5) ? most : -most;
+    const share = this.rng.chance(0.5) ? most : -most;
     const one = this.chosen(this.servers);
     const others = this.servers.filter((node) => node !== one);
     const action = {
@@ -212,8 +214,8 @@ export class Moves {
       too: others.map((node) => drifting(node, -share)),
     };
     // Clocks are trusted where nobody can be asked: often the one that differs is soon alone with its own.
-    if (this.left.partitions === 0 || others.length === 0 || this.dice.chance(0.4)) return action;
-    const delay = this.dice.between(100, 3_000) * MILLISECOND;
+    if (this.left.partitions === 0 || others.length === 0 || this.rng.chance(0.4)) return action;
+    const delay = this.rng.between(100, 3_000) * MILLISECOND;
     return {
       ...action,
       after: {
@@ -226,21 +228,21 @@ export class Moves {
   /** What no fault model has, and a hand on the page can do all the same. */
   private tamper(): Action {
     const node = this.chosen(this.servers).spec.id;
-    const link = this.dice.pick([null, "timers"] as const);
-    const offset = this.dice.pick([-60, -5, 5, 60]) * SECOND;
+    const link = this.rng.pick([null, "timers"] as const);
+    const offset = this.rng.pick([-60, -5, 5, 60]) * SECOND;
     const delay = this.while();
     const victim = this.left.crashes > 0 ? this.victim()?.spec.id : undefined;
-    return this.dice.pick<Action>([
-      { what: { do: "clock", node, offset } },
+    return this.rng.pick<Action>([
+      { what: { type: "clock", node, offset } },
       {
-        what: { do: "clock", node, offset },
-        after: { delay, what: { do: "clock", node, offset: 0 } },
+        what: { type: "clock", node, offset },
+        after: { delay, what: { type: "clock", node, offset: 0 } },
       },
-      ...(victim === undefined ? [] : [wiping(victim, this.dice.between(1, 20) * MILLISECOND)]),
-      { what: { do: "hold", link }, after: { delay, what: { do: "release", link } } },
+      ...(victim === undefined ? [] : [wiping(victim, this.rng.between(1, 20) * MILLISECOND)]),
+      { what: { type: "hold", link }, after: { delay, what: { type: "release", link } } },
       {
-        what: { do: "slow", node, by: this.dice.between(20, 400) * MILLISECOND },
-        after: { delay, what: { do: "slow", node, by: 0 } },
+        what: { type: "slow", node, by: this.rng.between(20, 400) * MILLISECOND },
+        after: { delay, what: { type: "slow", node, by: 0 } },
       },
     ]);
   }
@@ -249,33 +251,33 @@ export class Moves {
     const down = this.world.nodes.filter((node) => node.status === "crashed");
     return down.length === 0
       ? null
-      : { what: { do: "restart", node: this.dice.pick(down).spec.id, wiped: false } };
+      : { what: { type: "restart", node: this.rng.pick(down).spec.id, wiped: false } };
   }
 
   private resume(): Action | null {
     const paused = this.world.nodes.filter((node) => node.status === "paused");
     return paused.length === 0
       ? null
-      : { what: { do: "resume", node: this.dice.pick(paused).spec.id } };
+      : { what: { type: "resume", node: this.rng.pick(paused).spec.id } };
   }
 
   // ── Links ───────────────────────────────────────────────────────────────────────────────────────────────────
 
   private cut(both: boolean): Action | null {
-    const { network, nodes, flights } = this.world;
+    const { network, nodes, packets } = this.world;
     const open = [...network.directions()].filter(([a, b]) => !network.link(a, b)!.cut);
     if (open.length === 0) return null;
     const near = open.filter(([a, b]) => [a, b].some((i) => nodes[i]!.spec.id === this.aims.focus));
     const used = near.filter(([a, b]) =>
-      [...flights.values()].some((flight) => flight.from === a && flight.to === b),
+      [...packets.values()].some((packet) => packet.from === a && packet.to === b),
     );
-    const from = this.dice.pick([used, near, open].filter((list) => list.length > 0));
-    const [a, b] = this.dice.pick(from);
+    const from = this.rng.pick([used, near, open].filter((list) => list.length > 0));
+    const [a, b] = this.rng.pick(from);
     const link = { from: nodes[a]!.spec.id, to: nodes[b]!.spec.id, both };
-    const what: Intervention = { do: "cut", link };
-    return this.dice.chance(0.5)
+    const what: Intervention = { type: "cut", link };
+    return this.rng.chance(0.5)
       ? { what }
-      : { what, after: { delay: this.while(), what: { do: "heal", link } } };
+      : { what, after: { delay: this.while(), what: { type: "heal", link } } };
   }
 
   private isolate(): Action | null {
@@ -289,7 +291,7 @@ export class Moves {
     const first = this.chosen(this.servers).spec.id;
     const rest = this.servers.map((node) => node.spec.id).filter((id) => id !== first);
     if (rest.length < 2) return null;
-    const second = this.dice.pick(rest);
+    const second = this.rng.pick(rest);
     return this.partition([[first, second], rest.filter((id) => id !== second)]);
   }
 
@@ -302,7 +304,7 @@ export class Moves {
     if (ids.length < 2) return null;
     const { partition } = this.world.network;
     const one =
-      partition !== null && this.dice.chance(0.6)
+      partition !== null && this.rng.chance(0.6)
         ? this.shifted(ids, partition[0] ?? [])
         : this.some(ids);
     const other = ids.filter((id) => !one.includes(id));
@@ -311,12 +313,12 @@ export class Moves {
 
   /** Those that hold something on one side, sometimes with one more, and the rest on the other. Where all hold the same: any two sides. */
   private splitByData(): Action | null {
-    const { dice, aims } = this;
-    const holders = someHolders(aims.holdings(), aims.focus, dice);
+    const { rng, aims } = this;
+    const holders = someHolders(aims.holdings(), aims.focus, rng);
     if (holders === null) return this.split(0.75);
     const ids = this.servers.map(({ spec }) => spec.id);
     const rest = ids.filter((id) => !holders.nodes.includes(id));
-    const company = rest.length > 1 && dice.chance(0.3) ? dice.pick(rest) : null;
+    const company = rest.length > 1 && rng.chance(0.3) ? rng.pick(rest) : null;
     const one = ids.filter((id) => holders.nodes.includes(id) || id === company);
     this.key = this.scenario.keys.find((key) => key === holders.column) ?? null;
     return this.partition([one, rest.filter((id) => id !== company)]);
@@ -324,11 +326,11 @@ export class Moves {
 
   /** Some of the servers, but not all; often neither one alone nor all but one. */
   private some(ids: readonly NodeId[]): NodeId[] {
-    const least = ids.length > 3 && this.dice.chance(0.5) ? 2 : 1;
-    const count = this.dice.between(least, ids.length - least);
+    const least = ids.length > 3 && this.rng.chance(0.5) ? 2 : 1;
+    const count = this.rng.between(least, ids.length - least);
     const left = [...ids];
     return Array.from({ length: count }, () => {
-      const one = this.dice.pick(left);
+      const one = this.rng.pick(left);
       left.splice(left.indexOf(one), 1);
       return one;
     });
@@ -337,9 +339,9 @@ export class Moves {
   /** A side after one node or two have gone over: anybody but whom it is about. */
   private shifted(ids: readonly NodeId[], side: readonly NodeId[]): NodeId[] {
     const others = ids.filter((id) => id !== this.aims.focus);
-    const movers = this.dice.chance(0.7)
-      ? [this.dice.pick(others)]
-      : [this.dice.pick(others), this.dice.pick(others)];
+    const movers = this.rng.chance(0.7)
+      ? [this.rng.pick(others)]
+      : [this.rng.pick(others), this.rng.pick(others)];
     return ids.filter((id) => side.includes(id) !== movers.includes(id));
   }
 
@@ -350,46 +352,46 @@ export class Moves {
   private partition(groups: readonly (readonly NodeId[])[], asking = 0.75): Action {
     const sides = groups.map((group) => [...group]);
     for (const { spec } of this.others) {
-      const side = this.dice.between(0, sides.length);
+      const side = this.rng.between(0, sides.length);
       sides[side]?.push(spec.id);
     }
     const action = {
-      what: { do: "partition", groups: sides } satisfies Intervention,
-      too: this.dice.chance(asking) ? this.requests() : [],
+      what: { type: "partition", groups: sides } satisfies Intervention,
+      too: this.rng.chance(asking) ? this.requests() : [],
     };
-    if (this.dice.chance(0.6)) return action;
-    const delay = this.dice.chance(0.5) ? this.while() : this.dice.between(1, 8) * SECOND;
-    return { ...action, after: { delay, what: { do: "heal", link: null } } };
+    if (this.rng.chance(0.6)) return action;
+    const delay = this.rng.chance(0.5) ? this.while() : this.rng.between(1, 8) * SECOND;
+    return { ...action, after: { delay, what: { type: "heal", link: null } } };
   }
 
   private heal(): Action | null {
     const { network } = this.world;
     const broken = [...network.directions()].some(([a, b]) => network.link(a, b)!.cut);
-    return broken ? { what: { do: "heal", link: null } } : null;
+    return broken ? { what: { type: "heal", link: null } } : null;
   }
 
   // ── Messages and timers ─────────────────────────────────────────────────────────────────────────────────────
 
-  private flight(): Flight | null {
-    const waiting = [...this.world.flights.values()].filter(
-      (flight) => flight.fate === "arrives" && flight.waits === null,
+  private packet(): InFlightMessage | null {
+    const waiting = [...this.world.packets.values()].filter(
+      (packet) => packet.fate === "arrives" && packet.waits === null,
     );
     if (waiting.length === 0) return null;
     const { nodes } = this.world;
-    const near = waiting.filter((flight) =>
-      [flight.from, flight.to].some((i) => nodes[i]!.spec.id === this.aims.focus),
+    const near = waiting.filter((packet) =>
+      [packet.from, packet.to].some((i) => nodes[i]!.spec.id === this.aims.focus),
     );
-    return this.dice.pick(near.length > 0 && this.dice.chance(0.8) ? near : waiting);
+    return this.rng.pick(near.length > 0 && this.rng.chance(0.8) ? near : waiting);
   }
 
   private onMessage(kind: "drop" | "duplicate" | "deliver"): Action | null {
-    const flight = this.flight();
-    return flight && { what: { do: kind, message: flight.id } };
+    const packet = this.packet();
+    return packet && { what: { type: kind, message: packet.id } };
   }
 
   private delay(): Action | null {
-    const flight = this.flight();
-    return flight && { what: { do: "delay", message: flight.id, by: this.while() } };
+    const packet = this.packet();
+    return packet && { what: { type: "delay", message: packet.id, by: this.while() } };
   }
 
   private fire(): Action | null {
@@ -398,26 +400,26 @@ export class Moves {
     );
     if (running.length === 0) return null;
     const servers = running.filter((node) => node.spec.kind !== "client");
-    const some = servers.length > 0 && this.dice.chance(0.7) ? servers : running;
-    const node = this.dice.chance(0.3) ? this.chosen(some) : this.dice.pick(some);
-    const timer = this.dice.pick(node.timers).label;
-    return { what: { do: "fire", node: node.spec.id, timer } };
+    const some = servers.length > 0 && this.rng.chance(0.7) ? servers : running;
+    const node = this.rng.chance(0.3) ? this.chosen(some) : this.rng.pick(some);
+    const timer = this.rng.pick(node.timers).label;
+    return { what: { type: "fire", node: node.spec.id, timer } };
   }
 
   /** The same timer of two nodes of a kind: who would have been first is second. */
   private fireTwins(): Action | null {
     const up = this.servers.filter((node) => node.status === "up" && node.timers.length > 0);
     if (up.length < 2) return null;
-    const one = this.dice.pick(up);
-    const { label } = this.dice.pick(one.timers);
+    const one = this.rng.pick(up);
+    const { label } = this.rng.pick(one.timers);
     const others = up.filter(
       (node) => node !== one && node.timers.some((timer) => timer.label === label),
     );
     if (others.length === 0) return null;
-    const other = this.dice.pick(others);
+    const other = this.rng.pick(others);
     return {
-      what: { do: "fire", node: one.spec.id, timer: label },
-      too: [{ do: "fire", node: other.spec.id, timer: label }],
+      what: { type: "fire", node: one.spec.id, timer: label },
+      too: [{ type: "fire", node: other.spec.id, timer: label }],
     };
   }
 
@@ -427,12 +429,12 @@ export class Moves {
     const { nodes, settings } = this.world;
     // A switch reaches a paused node at once, as no message would: what it did then would be nobody's fault.
     if (nodes.some((node) => node.status === "paused")) return null;
-    const turns = this.scenario.knobs.flatMap(({ id, atStart, excludeFromSearch, values }) =>
+    const turns = this.scenario.parameters.flatMap(({ id, atStart, excludeFromSearch, values }) =>
       atStart || excludeFromSearch || (fixed !== null && Object.hasOwn(fixed, id))
         ? []
         : values
-            .filter(({ value }) => value !== settings.knobs[id])
-            .map(({ value }) => ({ do: "set" as const, knob: id, value })),
+            .filter(({ value }) => value !== settings.parameters[id])
+            .map(({ value }) => ({ type: "set" as const, parameter: id, value })),
     );
     const possible = turns.filter((turn) => {
       const after = applySetting(settings, turn);
@@ -441,11 +443,11 @@ export class Moves {
         fixed === null ||
         this.scenario.monitors.every(
           (monitor) =>
-            (monitor.promised?.(settings) ?? true) === (monitor.promised?.(after) ?? true),
+            (monitor.guaranteed?.(settings) ?? true) === (monitor.guaranteed?.(after) ?? true),
         )
       );
     });
-    return possible.length === 0 ? null : { what: this.dice.pick(possible) };
+    return possible.length === 0 ? null : { what: this.rng.pick(possible) };
   }
 
   // ── Clients ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -454,7 +456,7 @@ export class Moves {
   private request(): Action | null {
     const clients = this.others.filter((node) => node.status === "up");
     if (clients.length === 0 || this.scenario.operations.length === 0) return null;
-    if (this.dice.chance(0.5)) {
+    if (this.rng.chance(0.5)) {
       const [what, ...too] = this.requests();
       if (what) return { what, too };
     }
@@ -467,7 +469,7 @@ export class Moves {
     const clients = this.others.filter((node) => node.status === "up");
     const some = clients.slice(0, this.left.requests);
     const kind = this.operation();
-    const alike = this.dice.chance(0.7);
+    const alike = this.rng.chance(0.7);
     const values = this.values(some.length);
     return some.map((client, i) => this.asked(client, alike ? kind : this.operation(), values[i]!));
   }
@@ -476,53 +478,53 @@ export class Moves {
   private operation(): OperationSpec {
     const { operations } = this.scenario;
     const wanted = operations.filter(({ f }) => this.aims.operations.includes(f));
-    if (wanted.length > 0 && this.dice.chance(0.8)) return this.dice.pick(wanted);
+    if (wanted.length > 0 && this.rng.chance(0.8)) return this.rng.pick(wanted);
     const keyless = operations.filter((spec) => !spec.arguments.includes("key"));
-    return this.dice.pick(keyless.length > 0 && this.dice.chance(0.75) ? keyless : operations);
+    return this.rng.pick(keyless.length > 0 && this.rng.chance(0.75) ? keyless : operations);
   }
 
   private asked(client: NodeState, spec: OperationSpec, about: string): Intervention {
     const operation: { -readonly [K in keyof Operation]: Operation[K] } = { f: spec.f };
     const keyed = spec.arguments.includes("key");
-    if (keyed) operation.key = this.key ?? this.dice.pick(this.scenario.keys);
+    if (keyed) operation.key = this.key ?? this.rng.pick(this.scenario.keys);
     if (spec.arguments.includes("value"))
       operation.value = keyed ? `s${this.world.lastEvent}` : about;
-    return { do: "client", client: client.spec.id, operation };
+    return { type: "client", client: client.spec.id, operation };
   }
 
   /** Without a key a value speaks of servers: of one, each value of another, or of a set of them. */
   private values(count: number): string[] {
     const left = this.servers.map(({ spec }) => spec.id);
     return Array.from({ length: count }, () => {
-      if (left.length === 0 || this.dice.chance(0.15)) return this.setOfServers();
-      const one = this.dice.chance(0.3) ? this.chosen(this.servers).spec.id : this.dice.pick(left);
+      if (left.length === 0 || this.rng.chance(0.15)) return this.setOfServers();
+      const one = this.rng.chance(0.3) ? this.chosen(this.servers).spec.id : this.rng.pick(left);
       if (left.includes(one)) left.splice(left.indexOf(one), 1);
       return one;
     });
   }
 
   private setOfServers(): string {
-    const some = this.servers.filter(() => this.dice.chance(0.6));
+    const some = this.servers.filter(() => this.rng.chance(0.6));
     return (some.length > 0 ? some : this.servers).map((node) => node.spec.id).join("+");
   }
 
   /** Who has just done something telling, or who is in a mode that no other of its kind is in, or anybody. */
   private chosen(nodes: readonly NodeState[]): NodeState {
     const focus = nodes.find((node) => node.spec.id === this.aims.focus);
-    if (focus && this.dice.chance(0.75)) return focus;
+    if (focus && this.rng.chance(0.75)) return focus;
     const singular = nodes.filter(
       (node) => node.status === "up" && !this.world.nodes.some((other) => alike(node, other)),
     );
-    return this.dice.pick(singular.length > 0 && this.dice.chance(0.7) ? singular : nodes);
+    return this.rng.pick(singular.length > 0 && this.rng.chance(0.7) ? singular : nodes);
   }
 
   /** How long something lasts: a blink, a message's way, a timeout, or longer. */
   private while(): Micros {
-    return this.dice.pick([
-      this.dice.between(1, 50) * MILLISECOND,
-      this.dice.between(50, 500) * MILLISECOND,
-      this.dice.between(500, 3_000) * MILLISECOND,
-      this.dice.between(1, 8) * SECOND,
+    return this.rng.pick([
+      this.rng.between(1, 50) * MILLISECOND,
+      this.rng.between(50, 500) * MILLISECOND,
+      this.rng.between(500, 3_000) * MILLISECOND,
+      this.rng.between(1, 8) * SECOND,
     ]);
   }
 }
@@ -530,17 +532,17 @@ export class Moves {
 /** The node goes down and comes back without its disk. */
 function wiping(node: NodeId, delay: Micros): Action {
   return {
-    what: { do: "crash", node },
-    after: { delay, what: { do: "restart", node, wiped: true } },
+    what: { type: "crash", node },
+    after: { delay, what: { type: "restart", node, wiped: true } },
   };
 }
 
 /** The node's clock runs fast by this share, or slow where it is negative. */
 function drifting(node: NodeState, by: number): Intervention {
-  return { do: "drift", node: node.spec.id, rate: Math.round(1_000 * (1 + by)) * 1_000 };
+  return { type: "drift", node: node.spec.id, rate: Math.round(1_000 * (1 + by)) * 1_000 };
 }
 
 /** Whether another node of the same kind is in the same mode. */
 function alike(node: NodeState, other: NodeState): boolean {
-  return other !== node && other.spec.kind === node.spec.kind && other.mode === node.mode;
+  return other !== node && other.spec.kind === node.spec.kind && other.stateName === node.stateName;
 }

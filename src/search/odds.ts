@@ -2,7 +2,7 @@
  * How likely a walk is to do what. The numbers were found by trying: what counted was whether, and how soon, the search convicts each
  * lesson's rules unaided (see each lesson's `convictions.json`). Anyone who changes one searches for all of them again: `npm run convictions`.
  */
-export const ODDS = {
+export const PROBABILITIES = {
   /** The share of the work that goes to walks that follow a hint, where there is one. */
   followsHint: 0.8,
   /** A walk that follows a hint starts where another such walk was. */

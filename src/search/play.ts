@@ -7,21 +7,21 @@ import type { Micros } from "../kernel/time.ts";
 import type { TraceEvent, TraceEventOf } from "../kernel/trace.ts";
 import { scenarioAt } from "../kernel/variant.ts";
 import type { World } from "../kernel/world.ts";
-import type { Charge } from "./charge.ts";
+import type { SearchTarget } from "./charge.ts";
 
 /** How a run starts, short of its interventions. */
-export type Start = Pick<Script, "scenario" | "seed" | "knobs" | "rules" | "initially">;
+export type Start = Pick<Script, "scenario" | "seed" | "parameters" | "rules" | "initially">;
 
 /** How a script starts, under a seed and knobs that may be others. */
 export function startOf(
-  { scenario, seed, knobs, rules, initially }: Start,
-  other: Partial<Pick<Start, "seed" | "knobs">> = {},
+  { scenario, seed, parameters, rules, initially }: Start,
+  other: Partial<Pick<Start, "seed" | "parameters">> = {},
 ): Start {
-  return { scenario, seed, knobs, rules, ...(initially && { initially }), ...other };
+  return { scenario, seed, parameters, rules, ...(initially && { initially }), ...other };
 }
 
 /** Why a run is over: what was charged happened, or a machine threw. */
-export type Conviction = TraceEventOf<"verdict"> | TraceEventOf<"fault">;
+export type FailureEvent = TraceEventOf<"verdict"> | TraceEventOf<"error">;
 
 /** A run without a history: it plays on, remembers its interventions, and knows when it is convicted. */
 export class Play {
@@ -32,9 +32,9 @@ export class Play {
   /** The last reaction of a node in the last step; null when none reacted. */
   reaction: Reaction | null = null;
   /** The first verdict that counts. */
-  convicted: TraceEventOf<"verdict"> | null = null;
+  reproduced: TraceEventOf<"verdict"> | null = null;
   /** The first machine that threw. */
-  broken: TraceEventOf<"fault"> | null = null;
+  broken: TraceEventOf<"error"> | null = null;
   /** Queue entries and interventions played here. */
   played = 0;
   private readonly engine: Engine;
@@ -42,16 +42,16 @@ export class Play {
   constructor(
     scenario: LessonScenario,
     readonly start: Start,
-    private readonly charge: Charge,
+    private readonly target: SearchTarget,
   ) {
-    this.scenario = scenarioAt(scenario, start.knobs, start.seed);
+    this.scenario = scenarioAt(scenario, start.parameters, start.seed);
     const settings = startingSettings(scenario, start);
     const sink = (event: TraceEvent): void => {
       this.events.push(event);
-      if (event.kind === "verdict") {
-        if (this.convicted === null && this.charge.counts(event, this.world.settings))
-          this.convicted = event;
-      } else if (event.kind === "fault") this.broken ??= event;
+      if (event.type === "verdict") {
+        if (this.reproduced === null && this.target.counts(event, this.world.settings))
+          this.reproduced = event;
+      } else if (event.type === "error") this.broken ??= event;
     };
     this.engine = new Engine(this.scenario, start.seed, settings, { sink, metered: false });
     this.engine.onReaction = (reaction) => (this.reaction = reaction);
@@ -73,10 +73,10 @@ export class Play {
   /** From a moment of another play of the same start. The world is copied. */
   resume(world: World, steps: readonly Step[]): void {
     this.engine.world = world.copy();
-    this.engine.alarm = null;
+    this.engine.breakReason = null;
     this.steps = [...steps];
     this.events.length = 0;
-    this.convicted = null;
+    this.reproduced = null;
     this.broken = null;
   }
 

@@ -5,7 +5,7 @@
 import { fingerprint, mix } from "../kernel/chance.ts";
 
 /** 64 bits of structure, and the moments in it, in a fixed order. */
-export interface Print {
+export interface Fingerprint {
   readonly a: number;
   readonly b: number;
   readonly moments: readonly number[];
@@ -17,7 +17,7 @@ export type Renaming = ReadonlyMap<string, string>;
 export const SAME_NAMES: Renaming = new Map();
 
 /** @param from numbers of at least this much are moments. */
-export function printOf(value: unknown, names: Renaming, from: number): Print {
+export function fingerprintOf(value: unknown, names: Renaming, from: number): Fingerprint {
   const printer = new Printer(names, from);
   printer.walk(value);
   return { a: printer.a, b: printer.b, moments: printer.moments };
@@ -26,13 +26,13 @@ export function printOf(value: unknown, names: Renaming, from: number): Print {
 const texts = new Map<string, number>();
 
 /** Texts come again and again: types, keys, names. */
-function textPrint(text: string): number {
-  let print = texts.get(text);
-  if (print === undefined) {
-    print = fingerprint(text);
-    if (texts.size < 20_000) texts.set(text, print);
+function textFingerprint(text: string): number {
+  let hash = texts.get(text);
+  if (hash === undefined) {
+    hash = fingerprint(text);
+    if (texts.size < 20_000) texts.set(text, hash);
   }
-  return print;
+  return hash;
 }
 
 class Printer {
@@ -48,14 +48,14 @@ class Printer {
   walk(value: unknown): void {
     switch (typeof value) {
       case "string":
-        this.take(textPrint(this.names.get(value) ?? value));
+        this.take(textFingerprint(this.names.get(value) ?? value));
         return;
       case "number":
         if (Math.abs(value) >= this.from) {
           this.take(0x7f);
           this.moments.push(value);
         } else if (Number.isInteger(value)) this.take(mix(value + 0x5bd1));
-        else this.take(textPrint(String(value)));
+        else this.take(textFingerprint(String(value)));
         return;
       case "boolean":
         this.take(value ? 0x11 : 0x13);
@@ -95,7 +95,7 @@ class Printer {
       for (const key in record) {
         const inner = record[key];
         if (inner === undefined) continue;
-        this.take(textPrint(key));
+        this.take(textFingerprint(key));
         this.walk(inner);
       }
       this.take(0x2b);
@@ -114,7 +114,7 @@ class Printer {
       named.sort(([x], [y]) => (x as number) - (y as number));
     for (const [key, value] of named) {
       // A key has its new name already.
-      if (typeof key === "string") this.take(textPrint(key));
+      if (typeof key === "string") this.take(textFingerprint(key));
       else this.walk(key);
       this.walk(value);
     }

@@ -5,14 +5,14 @@ import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { applySetting, canWork } from "../kernel/settings.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
-import type { Charge } from "./charge.ts";
-import { Play, type Conviction, type Start } from "./play.ts";
+import type { SearchTarget } from "./charge.ts";
+import { Play, type FailureEvent, type Start } from "./play.ts";
 
 /** A convicted run, played again. */
 export interface Replayed {
   /** Its interventions as they were carried out: messages by the numbers that they have in this run. */
   readonly steps: readonly Step[];
-  readonly conviction: Conviction;
+  readonly failure: FailureEvent;
   readonly at: Micros;
   /** Trace events up to the conviction. */
   readonly events: number;
@@ -29,10 +29,10 @@ export interface Checkpoint {
 }
 
 /** Where a replay begins, and what is asked of it. */
-export interface Trial {
+export interface ReplayConfig {
   readonly scenario: LessonScenario;
   readonly start: Start;
-  readonly charge: Charge;
+  readonly target: SearchTarget;
   /** The machine's throwing is the crime, not a verdict. */
   readonly fault: boolean;
   /** A world that the first `steps` lead to; null: time zero. */
@@ -47,40 +47,40 @@ export interface Trial {
  * Null when nothing charged happens by the limit.
  */
 export function replay(
-  { scenario, start, charge, fault, base, limit }: Trial,
+  { scenario, start, target, fault, base, limit }: ReplayConfig,
   steps: readonly Step[],
-): Replayed | { readonly played: number; readonly conviction: null } {
-  const play = new Play(scenario, start, charge);
+): Replayed | { readonly played: number; readonly failure: null } {
+  const play = new Play(scenario, start, target);
   if (base) play.resume(base.world, base.steps);
   else play.begin();
-  const over = (): boolean => (fault ? play.broken : play.convicted) !== null;
+  const over = (): boolean => (fault ? play.broken : play.reproduced) !== null;
   const names = new Set(play.scenario.nodes.map(({ id }) => id));
   const checkpoints: Checkpoint[] = [];
   for (const step of steps) {
     // Under other knobs there may be fewer nodes, and fewer keys.
     if (!nodesIn(step.what).every((node) => names.has(node))) continue;
-    const key = step.what.do === "client" ? step.what.operation.key : undefined;
+    const key = step.what.type === "client" ? step.what.operation.key : undefined;
     if (key !== undefined && !play.scenario.keys.includes(key)) continue;
     while (!over() && play.next(step.at)) continue;
     if (over()) break;
     const what = aimed(play.world, step);
     if (
       !what ||
-      (what.do === "set" && !canWork(play.scenario, applySetting(play.world.settings, what)))
+      (what.type === "set" && !canWork(play.scenario, applySetting(play.world.settings, what)))
     )
       continue;
     checkpoints.push({ world: play.world.copy(), steps: play.steps.slice() });
     play.act(step.at, what);
   }
   while (!over() && play.next(limit)) continue;
-  const conviction = fault ? play.broken : play.convicted;
+  const failure = fault ? play.broken : play.reproduced;
   const { played } = play;
-  if (conviction === null || play.time > limit) return { played, conviction: null };
+  if (failure === null || play.time > limit) return { played, failure: null };
   return {
     steps: play.steps,
-    conviction,
+    failure,
     at: play.time,
-    events: conviction.id,
+    events: failure.id,
     checkpoints,
     played,
   };

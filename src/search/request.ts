@@ -1,7 +1,7 @@
 /** The sentences that a search and its caller exchange: plain data, so that they may cross to a worker. */
 import type { Script } from "../kernel/intervention.ts";
 import type { Micros } from "../kernel/time.ts";
-import type { Allowance } from "./allowance.ts";
+import type { FaultBudget } from "./allowance.ts";
 
 /** `both`: walks first; then, if nothing was found, everything within reach, the nearest first. */
 export type Method = "walks" | "exhaustive" | "both";
@@ -24,7 +24,7 @@ export interface SearchRequest {
   /** From this moment of the script, in simulated µs; 0: from the start, where each walk may have a seed of its own. */
   readonly from: Micros;
   /** What may be done; null: what the lesson's fault model suggests. */
-  readonly allowance: Allowance | null;
+  readonly allowance: FaultBudget | null;
   /** The promise (a monitor's id) to be broken; null: any that was made. */
   readonly target: string | null;
   /** Promises that are not looked for, because bad runs of them are known. Left out: none. */
@@ -65,10 +65,10 @@ export interface Found {
   readonly script: string;
   /** The broken promise (a monitor's id, or {@link FAULT}), and whether the system makes it under the settings of that moment. */
   readonly monitor: string;
-  readonly promised: boolean;
+  readonly guaranteed: boolean;
   /** The monitor's title, and its finding in a sentence to a child and to an expert. */
   readonly title: string;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   /** When it is broken, in simulated µs. */
   readonly at: Micros;

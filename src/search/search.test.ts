@@ -5,12 +5,12 @@ import { HOLDS, type Monitor } from "../kernel/monitor.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript } from "../kernel/script.ts";
 import { MILLISECOND } from "../kernel/time.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
-import { neutralAllowance, type Allowance } from "./allowance.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
+import { neutralFaultBudget, type FaultBudget } from "./allowance.ts";
 import { within } from "./budget.ts";
-import { Charge } from "./charge.ts";
-import { Dice } from "./dice.ts";
-import { convictAgain } from "./found.ts";
+import { SearchTarget } from "./charge.ts";
+import { Rng } from "./dice.ts";
+import { reproduceAgain } from "./found.ts";
 import { replay } from "./replay.ts";
 import type { Outcome, Report, SearchRequest } from "./request.ts";
 import { search } from "./search.ts";
@@ -18,7 +18,7 @@ import { shrink } from "./shrink.ts";
 import { planted } from "./testing/planted.ts";
 import { Walks } from "./walks.ts";
 
-const NOTHING: Allowance = {
+const NOTHING: FaultBudget = {
   crashes: 0,
   cuts: 0,
   partitions: 0,
@@ -75,20 +75,20 @@ function searched(
   }
 }
 
-const vocabulary = vocabularyOf(planted);
+const schema = scriptSchemaOf(planted);
 
 describe("planted bugs", () => {
   for (const method of ["walks", "exhaustive"] as const) {
     test.each(BUGS)(`${method}: %s off breaks %s`, (rule, monitor, fewest) => {
       const { found } = searched(request(off(rule), { method }));
-      expect(found).toMatchObject({ monitor, promised: true });
+      expect(found).toMatchObject({ monitor, guaranteed: true });
       // Shrinking ends where nothing it tries makes the run shorter; what exhaustion finds is a shortest one.
       expect(found!.interventions).toBeLessThanOrEqual(method === "walks" ? 6 : fewest);
       // The text alone convicts, and its hash is met.
-      const script = parseScript(found!.script, vocabulary);
+      const script = parseScript(found!.script, schema);
       expect(script.steps).toHaveLength(found!.interventions);
       expect(script.rules).toEqual({ [rule]: false });
-      expect(convictAgain(planted, found!.script, monitor)?.hash()).toBe(script.hash);
+      expect(reproduceAgain(planted, found!.script, monitor)?.hash()).toBe(script.hash);
     });
 
     test(`${method}: with all rules on nothing is found`, () => {
@@ -108,10 +108,10 @@ describe("planted bugs", () => {
 
 describe("traitors", () => {
   /** The sender may count wrong: what a receiver hears twice it takes twice, where it is allowed to. */
-  const treacherous: LessonScenario = {
+  const byzantine: LessonScenario = {
     ...planted,
     faults: { ...planted.faults, traitors: 1 },
-    treacheries: [
+    byzantineBehaviors: [
       {
         id: "repeats",
         label: "repeats",
@@ -124,15 +124,15 @@ describe("traitors", () => {
 
   test.each(["walks", "exhaustive"] as const)("%s: somebody is made one", (method) => {
     const allowance = { ...NOTHING, betrayals: 1 };
-    const { found } = searched(request(off("no-repeats"), { method, allowance }), treacherous);
+    const { found } = searched(request(off("no-repeats"), { method, allowance }), byzantine);
     expect(found).toMatchObject({ monitor: "nothing-twice", interventions: 1 });
     expect(found!.script).toContain("traitor s repeats");
-    expect(convictAgain(treacherous, found!.script, "nothing-twice")).not.toBe(null);
+    expect(reproduceAgain(byzantine, found!.script, "nothing-twice")).not.toBe(null);
   });
 
   test("nobody is, where none are allowed", () => {
     const none = request(off("no-repeats"), { allowance: NOTHING, runs: 100, states: 5_000 });
-    expect(searched(none, treacherous).found).toBe(null);
+    expect(searched(none, byzantine).found).toBe(null);
   });
 });
 
@@ -164,10 +164,16 @@ describe("the allowance", () => {
         (some, seed) => {
           const allowance = { ...NOTHING, ...some };
           const of = request(off(), { allowance, seed });
-          const walks = new Walks(planted, of, allowance, new Charge(planted, off(), null), null);
+          const walks = new Walks(
+            planted,
+            of,
+            allowance,
+            new SearchTarget(planted, off(), null),
+            null,
+          );
           for (let i = 0; i < 6; i++) walks.walk();
           for (let i = 0; i < 20; i++) {
-            const kept = walks.corpus.pick(new Dice(i));
+            const kept = walks.corpus.pick(new Rng(i));
             if (kept) expect(within(allowance, kept.steps)).toBe(true);
           }
         },
@@ -188,24 +194,27 @@ describe("the allowance", () => {
     const broken: Monitor<number> = {
       id: "broken",
       title: "",
-      simple: "",
+      eli5: "",
       source: "",
       start: () => 0,
       observe: (steps) => steps + 1,
-      judge: (steps) => (steps > 3 ? { verdict: "violated" } : HOLDS),
+      check: (steps) => (steps > 3 ? { verdict: "violated" } : HOLDS),
     };
     const grown: LessonScenario = {
       ...planted,
       nodes: of("1"),
-      knobs: [{ id: "many", label: "many", help: "", values, atStart: true }],
+      parameters: [{ id: "many", label: "many", help: "", values, atStart: true }],
       variant: ({ many = "1" }) => ({ nodes: of(many) }),
       monitors: [broken],
     };
-    const chosen = (knobs: Script["knobs"]) => {
-      const script = { ...off(), knobs };
-      const charge = new Charge(grown, script, null);
-      const walks = new Walks(grown, request(script), NOTHING, charge, null);
-      const starts = Array.from({ length: 40 }, () => walks.walk()!.start.knobs["many"] ?? "1");
+    const chosen = (parameters: Script["parameters"]) => {
+      const script = { ...off(), parameters };
+      const target = new SearchTarget(grown, script, null);
+      const walks = new Walks(grown, request(script), NOTHING, target, null);
+      const starts = Array.from(
+        { length: 40 },
+        () => walks.walk()!.start.parameters["many"] ?? "1",
+      );
       return [...new Set(starts)].toSorted();
     };
     expect(chosen({})).toEqual(["1", "2"]);
@@ -260,20 +269,20 @@ describe("determinism", () => {
 describe("from a moment on", () => {
   const begun = parseScript(
     "scenario planted\nseed 3\nrule on-disk off\nat 150ms crash r1\nat 900ms crash r2\n",
-    vocabulary,
+    schema,
   );
 
   test("what was done by then stays, what came later goes, the rest is the search's", () => {
     for (const method of ["walks", "exhaustive"] as const) {
       const { found } = searched(request(begun, { method, from: 200 * MILLISECOND }));
-      const script = parseScript(found!.script, vocabulary);
+      const script = parseScript(found!.script, schema);
       expect(script.seed).toBe(3);
       expect(script.steps[0]).toEqual(begun.steps[0]);
       // r1 had taken the first number before it went down.
-      expect(script.steps.slice(1)).toMatchObject([{ what: { do: "restart", node: "r1" } }]);
+      expect(script.steps.slice(1)).toMatchObject([{ what: { type: "restart", node: "r1" } }]);
       expect(script.steps[1]!.at).toBeGreaterThanOrEqual(200 * MILLISECOND);
       expect(found!.interventions).toBe(1);
-      expect(convictAgain(planted, found!.script, "nothing-forgotten")).not.toBe(null);
+      expect(reproduceAgain(planted, found!.script, "nothing-forgotten")).not.toBe(null);
     }
   });
 });
@@ -290,35 +299,35 @@ describe("stopped half-way", () => {
     }
     expect(last?.phase).toBe("shrinking");
     expect(last!.explored.runs).toBeGreaterThan(0);
-    expect(convictAgain(planted, last!.best!.script, "nothing-forgotten")).not.toBe(null);
+    expect(reproduceAgain(planted, last!.best!.script, "nothing-forgotten")).not.toBe(null);
   });
 });
 
 describe("shrinking", () => {
   test("keeps the verdict and the allowance, and never adds an intervention", () => {
-    const allowance = neutralAllowance(planted);
+    const allowance = neutralFaultBudget(planted);
     fc.assert(
       fc.property(fc.constantFrom(...BUGS), fc.nat(10_000), ([rule, monitor], seed) => {
         const script = off(rule);
-        const charge = new Charge(planted, script, null);
-        const walks = new Walks(planted, request(script, { seed }), allowance, charge, null);
+        const target = new SearchTarget(planted, script, null);
+        const walks = new Walks(planted, request(script, { seed }), allowance, target, null);
         let caught = null;
         for (let i = 0; i < 40 && caught === null; i++) caught = walks.walk();
-        fc.pre(caught !== null && caught.conviction.kind === "verdict");
-        const { start, steps, conviction } = caught;
+        fc.pre(caught !== null && caught.failure.type === "verdict");
+        const { start, steps, failure } = caught;
         const trial = {
           scenario: planted,
           start,
-          charge: charge.of(monitor),
+          target: target.of(monitor),
           fault: false,
           base: null,
-          limit: conviction.time,
+          limit: failure.time,
         };
         const first = replay(trial, steps);
-        if (first.conviction === null) throw new Error("what was found is not found again");
+        if (first.failure === null) throw new Error("what was found is not found again");
         let fewest = first.steps.length;
         const shrinking = shrink(trial, first, {}, (better) => {
-          expect(better.conviction).toMatchObject({ kind: "verdict", data: { monitor } });
+          expect(better.failure).toMatchObject({ type: "verdict", data: { monitor } });
           expect(better.steps.length).toBeLessThanOrEqual(fewest);
           expect(within(allowance, better.steps)).toBe(true);
           fewest = better.steps.length;
@@ -326,7 +335,7 @@ describe("shrinking", () => {
         let step = shrinking.next();
         while (!step.done) step = shrinking.next();
         const again = replay(trial, step.value.steps);
-        expect(again.conviction).toMatchObject({ data: { monitor } });
+        expect(again.failure).toMatchObject({ data: { monitor } });
         expect(again).toMatchObject({ at: step.value.at, events: step.value.events });
         expect(step.value.steps.length).toBeLessThanOrEqual(6);
       }),

@@ -1,11 +1,11 @@
 /** Finds a bad run: walks, then everything within reach; what is found is shrunk and verified from its text. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { LONGEST, SECOND } from "../kernel/time.ts";
+import { MAX_TIME, SECOND } from "../kernel/time.ts";
 import { scenarioAt } from "../kernel/variant.ts";
 import { unknownWord } from "../kernel/words.ts";
-import { neutralAllowance, refusal, SearchError, type Allowance } from "./allowance.ts";
+import { neutralFaultBudget, refusal, SearchError, type FaultBudget } from "./allowance.ts";
 import { breadthFirst, type Exploration, type Progress } from "./breadth-first.ts";
-import { Charge } from "./charge.ts";
+import { SearchTarget } from "./charge.ts";
 import { foundRun } from "./found.ts";
 import { Play, startOf } from "./play.ts";
 import { replay, type Checkpoint } from "./replay.ts";
@@ -42,16 +42,16 @@ const SHARE = 400_000;
 /** An exhaustive exploration looks no further than so much simulated time from where it starts. */
 const SPAN = 15 * SECOND;
 /** Whole worlds of the frontier are held in memory: more states than these are not explored unasked. */
-const MOST_STATES = 400_000;
+const MAX_STATES = 400_000;
 /** Verifying a run from its text costs a replay: while it is shrunk, that is done once in the work of so many. */
 const VERIFIES_EVERY = 32;
 
 class Searching {
   private readonly request: SearchRequest;
-  private readonly allowance: Allowance;
+  private readonly allowance: FaultBudget;
   /** The learner's own knobs. */
-  private readonly own: SearchRequest["script"]["knobs"];
-  private readonly charge: Charge;
+  private readonly own: SearchRequest["script"]["parameters"];
+  private readonly target: SearchTarget;
   private readonly base: Checkpoint | null;
   private readonly walks: Walks;
   private played = 0;
@@ -63,23 +63,23 @@ class Searching {
     private readonly scenario: LessonScenario,
     request: SearchRequest,
   ) {
-    const here = scenarioAt(scenario, request.script.knobs, request.script.seed);
-    this.allowance = request.allowance ?? neutralAllowance(here);
+    const here = scenarioAt(scenario, request.script.parameters, request.script.seed);
+    this.allowance = request.allowance ?? neutralFaultBudget(here);
     check(request, this.allowance, here);
     const steps = request.script.steps.filter((step) => step.at <= request.from);
     this.request = { ...request, script: { ...request.script, steps } };
-    this.own = request.hunting ? {} : request.script.knobs;
-    const own = { ...this.request.script, knobs: this.own };
-    this.charge = new Charge(scenario, own, request.target, request.except);
+    this.own = request.hunting ? {} : request.script.parameters;
+    const own = { ...this.request.script, parameters: this.own };
+    this.target = new SearchTarget(scenario, own, request.target, request.except);
     this.base = this.reach();
-    this.walks = new Walks(scenario, this.request, this.allowance, this.charge, this.base);
+    this.walks = new Walks(scenario, this.request, this.allowance, this.target, this.base);
   }
 
   /** The moment to start from; null for the start. */
   private reach(): Checkpoint | null {
     const { script, from } = this.request;
     if (from === 0 && script.steps.length === 0) return null;
-    const play = new Play(this.scenario, script, this.charge);
+    const play = new Play(this.scenario, script, this.target);
     play.begin();
     for (const { at, what } of script.steps) play.act(at, what);
     play.settle(from);
@@ -117,9 +117,9 @@ class Searching {
     const seed = this.base ? script.seed : script.seed + worker.index;
     const start = startOf(script, { seed });
     const kept = this.base?.steps.length ?? 0;
-    const limit = states ?? MOST_STATES;
+    const limit = states ?? MAX_STATES;
     for (let most = 1; ; most++) {
-      const play = new Play(this.scenario, start, this.charge);
+      const play = new Play(this.scenario, start, this.target);
       if (this.base) play.resume(this.base.world, this.base.steps);
       else play.begin();
       const system = new WorldSystem(play, this.allowance, kept, play.time + SPAN, most);
@@ -135,9 +135,9 @@ class Searching {
         if (work !== null && this.played > work) return null;
       }
       const { violation, complete } = step.value;
-      if (violation?.state.conviction) {
-        const { steps, conviction } = violation.state;
-        return { start, steps, conviction };
+      if (violation?.state.failure) {
+        const { steps, failure } = violation.state;
+        return { start, steps, failure };
       }
       this.complete = complete && !system.bounded;
       if (!complete || this.complete) return null;
@@ -155,7 +155,7 @@ class Searching {
       (work === null || this.walks.played < work)
     ) {
       const caught = this.walks.walk();
-      if (caught?.conviction.kind === "verdict") return caught;
+      if (caught?.failure.type === "verdict") return caught;
       // A program that throws is a bad run too, unless there is a broken promise to be shown.
       if (caught && faultsCount && fault === null) {
         fault = caught;
@@ -167,24 +167,24 @@ class Searching {
   }
 
   /** Shrinks what was caught; the best so far is always one that its own text convicts. */
-  private *makeShort({ start, steps, conviction }: Catch): Generator<Report, void> {
+  private *makeShort({ start, steps, failure }: Catch): Generator<Report, void> {
     const kept = this.base?.steps.length ?? 0;
-    const fault = conviction.kind === "fault";
+    const fault = failure.type === "error";
     const trial = {
       scenario: this.scenario,
       start,
-      charge: fault ? this.charge : this.charge.of(conviction.data.monitor),
+      target: fault ? this.target : this.target.of(failure.data.monitor),
       fault,
       base: this.base,
-      limit: conviction.time,
+      limit: failure.time,
     };
     const first = replay(trial, steps.slice(kept));
     this.played += first.played;
-    if (first.conviction === null)
+    if (first.failure === null)
       throw new Error("a run that was found is not found again: the lesson is not deterministic");
     let latest = { ...first, start };
     const shrinking = shrink(
-      { ...trial, limit: LONGEST },
+      { ...trial, limit: MAX_TIME },
       first,
       this.own,
       (better) => (latest = better),
@@ -220,7 +220,7 @@ class Searching {
   }
 }
 
-function check(request: SearchRequest, allowance: Allowance, scenario: LessonScenario): void {
+function check(request: SearchRequest, allowance: FaultBudget, scenario: LessonScenario): void {
   const why = refusal(allowance, scenario);
   if (why !== null) throw new SearchError(why);
   const monitors = scenario.monitors.map(({ id }) => id);
@@ -236,6 +236,6 @@ function check(request: SearchRequest, allowance: Allowance, scenario: LessonSce
   const { index, of } = request.worker;
   if (!Number.isInteger(index) || !Number.isInteger(of) || index < 0 || index >= of)
     throw new SearchError(`there is no worker ${index} of ${of}`);
-  if (!Number.isSafeInteger(request.from) || request.from < 0 || request.from > LONGEST)
+  if (!Number.isSafeInteger(request.from) || request.from < 0 || request.from > MAX_TIME)
     throw new SearchError(`from: “${request.from}” is no moment of a run`);
 }

@@ -8,7 +8,7 @@ import { canWork, startingSettings } from "../kernel/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
 import type { Start } from "./play.ts";
 import type { Step } from "../kernel/aim.ts";
-import { replay, type Replayed, type Trial } from "./replay.ts";
+import { replay, type Replayed, type ReplayConfig } from "./replay.ts";
 
 /** The run as far as it has been shrunk. */
 export interface Shrunk extends Replayed {
@@ -36,7 +36,7 @@ const GRAINS: readonly Micros[] = [
  * @param own the learner's knobs, which stay as they are.
  */
 export function* shrink(
-  trial: Trial,
+  trial: ReplayConfig,
   first: Replayed,
   own: Readonly<Record<string, string>>,
   better: (run: Shrunk) => void,
@@ -52,7 +52,7 @@ class Shrinker {
   private readonly tried = new Set<string>();
 
   constructor(
-    private readonly trial: Trial,
+    private readonly trial: ReplayConfig,
     first: Replayed,
     private readonly own: Readonly<Record<string, string>>,
     private readonly better: (run: Shrunk) => void,
@@ -86,7 +86,7 @@ class Shrinker {
     steps: readonly Step[],
     start: Start = this.best.start,
   ): Generator<number, boolean> {
-    const key = JSON.stringify([start.knobs, steps.map(({ at, what }) => [at, what])]);
+    const key = JSON.stringify([start.parameters, steps.map(({ at, what }) => [at, what])]);
     if (this.tried.has(key)) return false;
     this.tried.add(key);
     const limit = Math.min(this.trial.limit, this.best.at + SLACK);
@@ -94,7 +94,7 @@ class Shrinker {
     const base = this.best.checkpoints[shared] ?? this.trial.base;
     const run = replay({ ...this.trial, start, base, limit }, steps.slice(Math.max(0, shared)));
     yield run.played;
-    if (run.conviction === null) return false;
+    if (run.failure === null) return false;
     if (run.steps.length > this.best.steps.length) return false;
     const earlier = this.best.checkpoints.slice(0, Math.max(0, shared));
     this.best = { ...run, start, checkpoints: [...earlier, ...run.checkpoints] };
@@ -113,10 +113,10 @@ class Shrinker {
 
   /** Knobs that only the search turned go back where they can. */
   private *ownSettings(): Generator<number, void> {
-    for (const knob of Object.keys(this.best.start.knobs)) {
-      if (Object.hasOwn(this.own, knob)) continue;
-      const { [knob]: _, ...knobs } = this.best.start.knobs;
-      const start = { ...this.best.start, knobs };
+    for (const parameter of Object.keys(this.best.start.parameters)) {
+      if (Object.hasOwn(this.own, parameter)) continue;
+      const { [parameter]: _, ...parameters } = this.best.start.parameters;
+      const start = { ...this.best.start, parameters };
       const { scenario } = this.trial;
       if (canWork(scenario, startingSettings(scenario, start)))
         yield* this.attempt(this.steps, start);
@@ -173,7 +173,9 @@ class Shrinker {
         const step = this.steps[i];
         if (!step || step.at - by < floor) continue;
         const before = this.best;
-        const moved = this.steps.map((each, j) => (j < i ? each : { ...each, at: each.at - by }));
+        const moved = this.steps.map((other, j) =>
+          j < i ? other : { ...other, at: other.at - by },
+        );
         if ((yield* this.attempt(moved)) && this.best.events > before.events) this.back(before);
       }
     }
@@ -204,7 +206,7 @@ class Shrinker {
         if (done) break;
       }
       const step = this.steps[i];
-      if (step?.what.do !== "delay") continue;
+      if (step?.what.type !== "delay") continue;
       for (const grain of GRAINS) {
         const by = Math.max(grain, Math.round(step.what.by / grain) * grain);
         if (by === step.what.by) break;
@@ -218,23 +220,23 @@ class Shrinker {
 /** Whether the later intervention may undo or repeat the earlier one. */
 function belongTogether(earlier: Intervention, later: Intervention): boolean {
   if ("node" in earlier) return "node" in later && later.node === earlier.node;
-  if (later.do === "heal") return earlier.do === "cut" || earlier.do === "partition";
-  return later.do === earlier.do;
+  if (later.type === "heal") return earlier.type === "cut" || earlier.type === "partition";
+  return later.type === earlier.type;
 }
 
 /** What may stand in an intervention's place, the simplest first. */
 function* simplerThan(what: Intervention): Generator<Intervention> {
-  switch (what.do) {
+  switch (what.type) {
     case "cut":
       if (!what.link.both) return;
-      yield { do: "cut", link: { ...what.link, both: false } };
-      yield { do: "cut", link: { from: what.link.to, to: what.link.from, both: false } };
+      yield { type: "cut", link: { ...what.link, both: false } };
+      yield { type: "cut", link: { from: what.link.to, to: what.link.from, both: false } };
       return;
     case "partition":
       yield* smallerPartitions(what.groups);
       return;
     case "pause":
-      yield { do: "crash", node: what.node };
+      yield { type: "crash", node: what.node };
       return;
     case "heal":
       return;
@@ -249,14 +251,14 @@ function* smallerPartitions(groups: readonly (readonly NodeId[])[]): Generator<I
   if (!left || !right || more.length > 0) return;
   const link = (from: NodeId, to: NodeId): LinkRef => ({ from, to, both: true });
   if (left.length === 1 && right.length === 1) {
-    yield { do: "cut", link: link(left[0]!, right[0]!) };
+    yield { type: "cut", link: link(left[0]!, right[0]!) };
     return;
   }
   for (const [i, group] of groups.entries()) {
     for (const node of group) {
       if (group.length === 1) continue;
       yield {
-        do: "partition",
+        type: "partition",
         groups: groups.with(
           i,
           group.filter((other) => other !== node),

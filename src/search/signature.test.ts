@@ -3,14 +3,14 @@ import { describe, expect, test } from "vitest";
 import type { Behavior } from "../kernel/behavior.ts";
 import { emptyScript } from "../kernel/intervention.ts";
 import { bareLesson } from "../sdk/testing/bare-lesson.ts";
-import type { Cell, NodeView, Presenter } from "../sdk/view/view.ts";
-import { Charge } from "./charge.ts";
+import type { Cell, NodeView, NodeRenderer } from "../sdk/view/view.ts";
+import { SearchTarget } from "./charge.ts";
 import { Play } from "./play.ts";
-import { Signatures, type Tension } from "./signature.ts";
+import { Signatures, type RiskLevel } from "./signature.ts";
 
 /** A log in short: `1` an entry of term 1, `1!` one that is settled, `1C` one out of the ordinary. */
 interface Shown {
-  readonly crown?: boolean;
+  readonly isLeader?: boolean;
   readonly term: number;
   readonly log: string;
 }
@@ -18,7 +18,7 @@ interface Shown {
 const showing: Behavior<Shown> = {
   boot: ({ config }) => ({ state: config as Shown, effects: [] }),
   react: (state) => ({ state, effects: [] }),
-  mode: () => "showing",
+  stateName: () => "showing",
   data: (state) => state,
 };
 
@@ -35,14 +35,14 @@ function cellsOf(log: string): Cell[] {
     }));
 }
 
-const presenter: Presenter = {
+const renderer: NodeRenderer = {
   view: (state): NodeView => {
-    const { crown = false, term, log } = state as Shown;
+    const { isLeader = false, term, log } = state as Shown;
     return {
-      role: crown ? "leader" : "follower",
-      tone: crown ? "leader" : "follower",
+      role: isLeader ? "leader" : "follower",
+      tone: isLeader ? "leader" : "follower",
       shape: "circle",
-      crown,
+      isLeader,
       badge: { text: String(term), epoch: term, title: "" },
       fields: [],
       cells: cellsOf(log),
@@ -53,7 +53,7 @@ const presenter: Presenter = {
   narrate: () => null,
 };
 
-function tensionOf(...shown: readonly Shown[]): Tension {
+function riskLevelOf(...shown: readonly Shown[]): RiskLevel {
   const scenario = bareLesson({
     id: "shown",
     nodes: shown.map((config, i) => ({
@@ -62,19 +62,19 @@ function tensionOf(...shown: readonly Shown[]): Tension {
       behavior: showing,
       config,
     })),
-    presenters: { shown: presenter },
+    renderers: { shown: renderer },
   });
   const script = emptyScript("shown", 1);
-  const play = new Play(scenario, script, new Charge(scenario, script, null));
+  const play = new Play(scenario, script, new SearchTarget(scenario, script, null));
   play.begin();
-  return new Signatures(scenario).of(play.world).tension;
+  return new Signatures(scenario).of(play.world).riskLevel;
 }
 
 const follower = (term: number, log: string): Shown => ({ term, log });
-const leader = (term: number, log: string): Shown => ({ crown: true, term, log });
+const leader = (term: number, log: string): Shown => ({ isLeader: true, term, log });
 
 describe("tension", () => {
-  test.each<[Tension, string, readonly Shown[]]>([
+  test.each<[RiskLevel, string, readonly Shown[]]>([
     ["calm", "one leader and its copies", [leader(1, "1! 1"), follower(1, "1! 1")]],
     ["calm", "one change on its way", [leader(1, "1! 1C"), follower(1, "1!")]],
     ["rivals", "two leaders", [leader(2, "1! 2"), leader(1, "1! 1")]],
@@ -92,7 +92,7 @@ describe("tension", () => {
     ],
     ["tense", "an older entry stands where one is settled", [leader(2, "2!"), follower(1, "1")]],
     ["alarming", "a newer one does", [leader(1, "1!"), follower(2, "2")]],
-  ])("%s: %s", (tension, _, shown) => {
-    expect(tensionOf(...shown)).toBe(tension);
+  ])("%s: %s", (riskLevel, _, shown) => {
+    expect(riskLevelOf(...shown)).toBe(riskLevel);
   });
 });

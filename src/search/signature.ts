@@ -12,7 +12,7 @@ import type { Holdings } from "./holders.ts";
 interface Look {
   /** It leads or wants to. */
   readonly claims: boolean;
-  readonly crown: boolean;
+  readonly isLeader: boolean;
   readonly epoch: number | null;
   readonly cells: readonly Cell[];
   /** Those of them that say more than their epoch and are not settled: business out of the ordinary. */
@@ -20,14 +20,14 @@ interface Look {
 }
 
 /** How many ranks of epochs are told apart. */
-const MOST_RANKS = 2;
+const MAX_RANKS = 2;
 
 /** A situation as an onlooker sees it. */
-export interface Glance {
+export interface StateSummary {
   /** 32 bits. */
   readonly signature: number;
   /** Nothing is broken yet, but something may be soon. */
-  readonly tension: Tension;
+  readonly riskLevel: RiskLevel;
 }
 
 /**
@@ -35,14 +35,14 @@ export interface Glance {
  * wear the crown. `precarious`: something out of the ordinary is not settled, and who wears the crown has already put
  * something else on top of it or in its place. `alarming`: something newer stands in the place of what is settled.
  */
-export type Tension = "calm" | "tense" | "rivals" | "precarious" | "alarming";
+export type RiskLevel = "calm" | "tense" | "rivals" | "precarious" | "alarming";
 
 export class Signatures {
   private readonly looks = new WeakMap<object, Look>();
 
   constructor(private readonly scenario: LessonScenario) {}
 
-  of(world: World): Glance {
+  of(world: World): StateSummary {
     const nodes = world.nodes
       .filter(({ spec }) => spec.kind !== "client")
       .map((node) => ({ node, look: this.look(node) }));
@@ -53,7 +53,7 @@ export class Signatures {
       for (const cell of look.cells) if (cell.epoch !== undefined) epochs.add(cell.epoch);
     }
     const ranks = new Map([...epochs].sort((a, b) => b - a).map((epoch, rank) => [epoch, rank]));
-    const rankOf = (epoch: number): number => Math.min(MOST_RANKS, ranks.get(epoch) ?? 0);
+    const rankOf = (epoch: number): number => Math.min(MAX_RANKS, ranks.get(epoch) ?? 0);
     const texts = new Map<string, number>();
     const rows = servers.map(({ node, look: { epoch, cells } }) => {
       const cell = cells.at(-1);
@@ -62,14 +62,14 @@ export class Signatures {
       const kind = cell?.epoch === undefined ? texts.get(text) : cell.text.at(0);
       const last = `${cell?.epoch === undefined ? "" : rankOf(cell.epoch)}${kind}${cell?.settled}`;
       const pace = Math.sign(node.clock.rate - TRUE_RATE);
-      return `${node.status} ${node.mode} ${epoch === null ? "" : rankOf(epoch)} ${pace} ${last}`;
+      return `${node.status} ${node.stateName} ${epoch === null ? "" : rankOf(epoch)} ${pace} ${last}`;
     });
     rows.sort();
     const parted = world.network.partition === null ? "" : "|";
-    const knobs = Object.values(world.settings.knobs).join();
+    const parameters = Object.values(world.settings.parameters).join();
     return {
-      signature: fingerprint(`${knobs}${parted}${rows.join(";")}`),
-      tension: tensionOf(servers.map(({ look }) => look)),
+      signature: fingerprint(`${parameters}${parted}${rows.join(";")}`),
+      riskLevel: riskLevelOf(servers.map(({ look }) => look)),
     };
   }
 
@@ -80,35 +80,35 @@ export class Signatures {
   }
 
   private look(node: NodeState): Look {
-    const presenter = this.scenario.presenters[node.spec.kind];
+    const renderer = this.scenario.renderers[node.spec.kind];
     const key = node.status === "crashed" ? node.disk : (node.state as object);
     const known = this.looks.get(key);
     if (known) return known;
     const view =
       node.status === "crashed"
-        ? presenter?.down(node.disk)
-        : (presenter?.glance?.(node.state) ?? presenter?.view(node.state, { id: node.spec.id }));
-    const crown = view !== undefined && "crown" in view && view.crown === true;
+        ? renderer?.down(node.disk)
+        : (renderer?.glance?.(node.state) ?? renderer?.view(node.state, { id: node.spec.id }));
+    const isLeader = view !== undefined && "isLeader" in view && view.isLeader === true;
     const tone = view !== undefined && "tone" in view ? view.tone : "crashed";
-    const claims = crown || tone === "leader" || tone === "candidate";
+    const claims = isLeader || tone === "leader" || tone === "candidate";
     const cells = view?.cells ?? [];
     const pending = cells.filter(
       ({ text, epoch: of, settled }) => !settled && of !== undefined && text !== String(of),
     );
-    const look = { claims, crown, epoch: view?.badge?.epoch ?? null, cells, pending };
+    const look = { claims, isLeader, epoch: view?.badge?.epoch ?? null, cells, pending };
     this.looks.set(key, look);
     return look;
   }
 }
 
-function tensionOf(looks: readonly Look[]): Tension {
+function riskLevelOf(looks: readonly Look[]): RiskLevel {
   const settled = new Map<string, Cell>();
   for (const { cells } of looks)
     for (const cell of cells)
       if (cell.settled && cell.column !== undefined) settled.set(cell.column, cell);
-  const crowns = looks.filter(({ crown }) => crown).length;
+  const crowns = looks.filter(({ isLeader }) => isLeader).length;
   const claimed = looks.filter(({ claims }) => claims).map(({ epoch }) => epoch);
-  let tension: Tension = precarious(looks)
+  let riskLevel: RiskLevel = precarious(looks)
     ? "precarious"
     : crowns > 1
       ? "rivals"
@@ -120,17 +120,17 @@ function tensionOf(looks: readonly Look[]): Tension {
       const other = cell.column === undefined ? undefined : settled.get(cell.column);
       if (other === undefined || (cell.epoch === other.epoch && cell.text === other.text)) continue;
       if ((cell.epoch ?? 0) > (other.epoch ?? 0)) return "alarming";
-      if (tension === "calm") tension = "tense";
+      if (riskLevel === "calm") riskLevel = "tense";
     }
   }
-  return tension;
+  return riskLevel;
 }
 
 /** Two things out of the ordinary wait for one crown, or in the place of one it has something that nobody else has heard of. */
 function precarious(looks: readonly Look[]): boolean {
   return looks.some(
-    ({ crown, cells, pending }) =>
-      crown &&
+    ({ isLeader, cells, pending }) =>
+      isLeader &&
       (pending.length > 1 ||
         looks.some((other) =>
           other.pending.some((cell) => {

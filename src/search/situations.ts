@@ -2,13 +2,13 @@
 import { fingerprint, mix } from "../kernel/chance.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { Corpus, isTense } from "./corpus.ts";
-import type { Dice } from "./dice.ts";
+import type { Rng } from "./dice.ts";
 import type { Missed } from "./missing-rule.ts";
 import type { Play } from "./play.ts";
 import { Signatures } from "./signature.ts";
 
 /** A world that took more interventions is not started from: its scripts would be too long to tell. */
-const MOST_STEPS = 28;
+const MAX_STEPS = 28;
 /** An occasion always leads to a look while one look in so many finds something tense and new. */
 const WORTH = 2;
 
@@ -22,7 +22,7 @@ export class Situations {
   /** @param given how many interventions had been made before the search began. @param most how many more a kept world may have taken. */
   constructor(
     private readonly given: number,
-    private readonly most = MOST_STEPS,
+    private readonly most = MAX_STEPS,
   ) {}
 
   /**
@@ -31,16 +31,16 @@ export class Situations {
    *
    * @param occasion what has just happened, in a word.
    */
-  meet(play: Play, dice: Dice, occasion: string, missed: Missed): void {
-    if (play.convicted !== null || play.broken !== null) return;
+  meet(play: Play, rng: Rng, occasion: string, missed: Missed): void {
+    if (play.reproduced !== null || play.broken !== null) return;
     if (play.steps.length - this.given > this.most) return;
     const key = missed === "now" ? `${occasion}, rule missed` : occasion;
     let known = this.yields.get(key);
     if (!known) this.yields.set(key, (known = { looks: 0, kept: 0 }));
     const worth = missed === "now" ? 5 * WORTH : WORTH;
-    if (!dice.chance((worth * (known.kept + 1)) / (known.looks + 1))) return;
+    if (!rng.chance((worth * (known.kept + 1)) / (known.looks + 1))) return;
     known.looks++;
-    if (this.keep(play, dice, missed)) known.kept++;
+    if (this.keep(play, rng, missed)) known.kept++;
   }
 
   /** The onlooker of a scenario, who remembers the states that it has seen. */
@@ -50,17 +50,17 @@ export class Situations {
     return signatures;
   }
 
-  private keep(play: Play, dice: Dice, missed: Missed): boolean {
+  private keep(play: Play, rng: Rng, missed: Missed): boolean {
     const glance = this.signaturesOf(play.scenario).of(play.world);
-    const signature = mix(glance.signature ^ fingerprint(`${glance.tension} ${missed}`));
-    const { tension } = glance;
-    const tense = isTense({ tension, missed });
+    const signature = mix(glance.signature ^ fingerprint(`${glance.riskLevel} ${missed}`));
+    const { riskLevel } = glance;
+    const tense = isTense({ riskLevel, missed });
     // Tense situations are worth several worlds each: moments matter in them.
     if (this.corpus.meet(signature) > (missed === "now" ? 12 : tense ? 3 : 0)) return false;
     const focus = play.events.findLast((event) => event.node !== null)?.node ?? null;
     const { start, steps, world } = play;
-    const setting = Object.values(world.settings.knobs).join();
-    const found = { start, steps: steps.slice(), signature, setting, tension, missed, focus };
-    return this.corpus.keep(found, () => world.copy(), dice) && tense;
+    const setting = Object.values(world.settings.parameters).join();
+    const found = { start, steps: steps.slice(), signature, setting, riskLevel, missed, focus };
+    return this.corpus.keep(found, () => world.copy(), rng) && tense;
   }
 }

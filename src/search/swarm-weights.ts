@@ -1,10 +1,10 @@
 import type { Scenario } from "../kernel/scenario.ts";
 import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
 import type { TraceEvent } from "../kernel/trace.ts";
-import type { Dice } from "./dice.ts";
+import type { Rng } from "./dice.ts";
 import type { Hint } from "./hints.ts";
 import { MOVES, type Move } from "./moves.ts";
-import { ODDS } from "./odds.ts";
+import { PROBABILITIES } from "./odds.ts";
 
 /**
  * What a walk does how often, drawn anew for each: some moves often and others never, soon or late, after one kind of event or
@@ -16,7 +16,7 @@ export interface SwarmWeights {
   /** The kinds of operation that it mostly asks for; none: any. */
   readonly operations: readonly string[];
   /** How likely it is to act when an event of a kind happens, at most once an instant. */
-  readonly alert: Partial<Record<TraceEvent["kind"], number>>;
+  readonly alert: Partial<Record<TraceEvent["type"], number>>;
   /** How likely it is to act when a rule that is off has just been missed. */
   readonly onMissingRule: number;
   /** How long after an event it acts. */
@@ -34,7 +34,7 @@ export interface SwarmWeights {
   /** In the end it repairs everything, and watches for so long; null: it does not. */
   readonly afterRepair: Micros | null;
   /** How long it watches after its last move. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** Moves that it makes at fixed times after its start, in simulated µs; null: none. */
   readonly outline: readonly { readonly after: Micros; readonly move: Move }[] | null;
 }
@@ -64,24 +64,24 @@ const WILD_DRIFT = 0.2;
 export function weightsFor(
   scenario: Scenario,
   { hint, midway, tries }: { hint: Hint | null; midway: boolean; tries: boolean },
-  dice: Dice,
+  rng: Rng,
 ): SwarmWeights {
-  const any = drawSwarmWeights(dice, scenario);
-  const drawn = hint ? forHint(any, hint, dice) : any;
+  const any = drawSwarmWeights(rng, scenario);
+  const drawn = hint ? forHint(any, hint, rng) : any;
   if (!midway)
-    return hint && dice.chance(ODDS.followsOutline) ? forOutline(drawn, hint, dice) : drawn;
-  const later = forMidway(drawn, dice);
+    return hint && rng.chance(PROBABILITIES.followsOutline) ? forOutline(drawn, hint, rng) : drawn;
+  const later = forMidway(drawn, rng);
   if (!tries) return later;
   // A hint's wait is short already.
-  return forOneTry(hint ? later : { ...later, patience: Math.round(later.patience / 2) }, dice);
+  return forOneTry(hint ? later : { ...later, timeout: Math.round(later.timeout / 2) }, rng);
 }
 
 /** @param scenario how long it takes to be well again, how far its clocks may be off, and whether anything can be asked in it. */
-function drawSwarmWeights(dice: Dice, scenario: Scenario): SwarmWeights {
+function drawSwarmWeights(rng: Rng, scenario: Scenario): SwarmWeights {
   const { faults, recovery, operations } = scenario;
   const often = Object.fromEntries(MOVES.map((move) => [move, 0])) as Record<Move, number>;
-  for (let i = dice.pick([1, 2, 2, 3]); i > 0; i--) {
-    const family = dice.weighted(FAMILIES, ({ often: usual, moves }) => {
+  for (let i = rng.pick([1, 2, 2, 3]); i > 0; i--) {
+    const family = rng.weighted(FAMILIES, ({ often: usual, moves }) => {
       // What names no key concerns the service as a whole: there requests are half of the lesson.
       if (moves.includes("request")) {
         if (operations.length === 0) return 0;
@@ -90,77 +90,73 @@ function drawSwarmWeights(dice: Dice, scenario: Scenario): SwarmWeights {
       if (moves.includes("betray")) return (faults.traitors ?? 0) > 0 ? usual : 0;
       return moves.includes("skew") && faults.drift >= WILD_DRIFT ? 3 * usual : usual;
     });
-    for (const move of family?.moves ?? []) often[move] = dice.pick([0, 1, 1, 3]);
+    for (const move of family?.moves ?? []) often[move] = rng.pick([0, 1, 1, 3]);
   }
-  const zeal = dice.pick([0, 0.2, 0.6]);
+  const zeal = rng.pick([0, 0.2, 0.6]);
   for (const move of REPAIRS) often[move] = zeal;
   const alert: SwarmWeights["alert"] = {
-    mode: dice.pick([0, 0.3, 0.7]),
-    note: dice.pick([0, 0.1, 0.3, 0.6]),
-    persist: dice.pick([0, 0, 0.1, 0.3]),
-    call: dice.pick([0, 0.1, 0.4]),
-    return: dice.pick([0, 0.1, 0.4]),
-    send: dice.pick([0, 0, 0.02, 0.1]),
-    deliver: dice.pick([0, 0, 0.02, 0.1]),
-    restart: dice.pick([0, 0.5]),
+    stateName: rng.pick([0, 0.3, 0.7]),
+    log: rng.pick([0, 0.1, 0.3, 0.6]),
+    persist: rng.pick([0, 0, 0.1, 0.3]),
+    call: rng.pick([0, 0.1, 0.4]),
+    return: rng.pick([0, 0.1, 0.4]),
+    send: rng.pick([0, 0, 0.02, 0.1]),
+    deliver: rng.pick([0, 0, 0.02, 0.1]),
+    restart: rng.pick([0, 0.5]),
   };
   return {
     often,
     operations: [],
     alert,
-    onMissingRule: dice.pick([0, 0.3, 0.8]),
-    reaction: dice.pick([
+    onMissingRule: rng.pick([0, 0.3, 0.8]),
+    reaction: rng.pick([
       [0, 0],
       [0, 0],
       [0, 50 * MILLISECOND],
       [0, 300 * MILLISECOND],
     ] as const),
-    pace: dice.pick([
+    pace: rng.pick([
       null,
       100 * MILLISECOND,
       400 * MILLISECOND,
       1_000 * MILLISECOND,
       2_500 * MILLISECOND,
     ]),
-    calm: dice.pick([0, 0, 1, 3, 6]) * SECOND + dice.between(0, 1_000) * MILLISECOND,
+    calm: rng.pick([0, 0, 1, 3, 6]) * SECOND + rng.between(0, 1_000) * MILLISECOND,
     atOnce: false,
-    moves: dice.pick([2, 4, 6, 10, 16]),
-    burst: dice.pick([0, 0.2, 0.5]),
-    afterRepair: dice.chance(0.3) ? recovery : null,
-    patience: Math.round((recovery * dice.between(2, 6)) / 10),
+    moves: rng.pick([2, 4, 6, 10, 16]),
+    burst: rng.pick([0, 0.2, 0.5]),
+    afterRepair: rng.chance(0.3) ? recovery : null,
+    timeout: Math.round((recovery * rng.between(2, 6)) / 10),
     outline: null,
   };
 }
 
 /** For a walk that follows a hint: the kinds of move that have worked, not many more of them, and about as long a wait. */
-function forHint(
-  weights: SwarmWeights,
-  { steps, operations, wait }: Hint,
-  dice: Dice,
-): SwarmWeights {
+function forHint(weights: SwarmWeights, { steps, operations, wait }: Hint, rng: Rng): SwarmWeights {
   // A record is as short as can be. What made it likely may be missing, so some walks keep their own moves too.
-  const keeps = dice.chance(ODDS.keepsOwnMoves);
+  const keeps = rng.chance(PROBABILITIES.keepsOwnMoves);
   const often = { ...weights.often };
   for (const move of MOVES) if (!keeps && !REPAIRS.includes(move)) often[move] = 0;
-  for (const { moves } of steps) often[dice.pick(moves)] += dice.pick([1, 1, 3]);
-  const patience = Math.round((wait + SECOND / 4) * dice.pick([1, 1, 1.3, 1.3, 2]));
+  for (const { moves } of steps) often[rng.pick(moves)] += rng.pick([1, 1, 3]);
+  const timeout = Math.round((wait + SECOND / 4) * rng.pick([1, 1, 1.3, 1.3, 2]));
   return {
     ...weights,
     often,
     operations,
-    afterRepair: weights.afterRepair && patience,
+    afterRepair: weights.afterRepair && timeout,
     calm: Math.round(weights.calm / 2),
-    moves: steps.length * dice.pick([1, 2, 3]) + (keeps ? 2 : 0),
-    patience,
+    moves: steps.length * rng.pick([1, 2, 3]) + (keeps ? 2 : 0),
+    timeout,
   };
 }
 
 /** For a walk that makes a hint's kinds of move in their order and at about their distances, and no others. */
-function forOutline(weights: SwarmWeights, { steps }: Hint, dice: Dice): SwarmWeights {
+function forOutline(weights: SwarmWeights, { steps }: Hint, rng: Rng): SwarmWeights {
   let after = 0;
   const outline = steps.map(({ gap, moves }) => {
-    after += Math.round((gap * dice.between(50, 150)) / 100);
-    return { after, move: dice.pick(moves) };
+    after += Math.round((gap * rng.between(50, 150)) / 100);
+    return { after, move: rng.pick(moves) };
   });
   return {
     ...weights,
@@ -175,23 +171,23 @@ function forOutline(weights: SwarmWeights, { steps }: Hint, dice: Dice): SwarmWe
 }
 
 /** For a walk that tries one thing in a tense moment: it does little else, and repairs nothing. */
-function forOneTry(weights: SwarmWeights, dice: Dice): SwarmWeights {
-  const asks = dice.chance(ODDS.asksAfterwards);
+function forOneTry(weights: SwarmWeights, rng: Rng): SwarmWeights {
+  const asks = rng.chance(PROBABILITIES.asksAfterwards);
   return {
     ...weights,
     atOnce: true,
-    outline: asks ? [{ after: dice.between(50, 500) * MILLISECOND, move: "request" }] : null,
-    moves: dice.pick([1, 1, 2, 3]) + Number(asks),
-    pace: weights.pace && Math.min(weights.pace, weights.patience),
+    outline: asks ? [{ after: rng.between(50, 500) * MILLISECOND, move: "request" }] : null,
+    moves: rng.pick([1, 1, 2, 3]) + Number(asks),
+    pace: weights.pace && Math.min(weights.pace, weights.timeout),
     afterRepair: null,
   };
 }
 
 /** For a walk that starts midway: it waits less, often not at all. */
-function forMidway(weights: SwarmWeights, dice: Dice): SwarmWeights {
+function forMidway(weights: SwarmWeights, rng: Rng): SwarmWeights {
   return {
     ...weights,
-    calm: dice.chance(ODDS.skipsCalm) ? 0 : Math.round(weights.calm / 8),
-    atOnce: dice.chance(ODDS.actsAtOnce),
+    calm: rng.chance(PROBABILITIES.skipsCalm) ? 0 : Math.round(weights.calm / 8),
+    atOnce: rng.chance(PROBABILITIES.actsAtOnce),
   };
 }

@@ -4,19 +4,19 @@ import { rejectionReason } from "../kernel/rejection.ts";
 import { SECOND, type Micros } from "../kernel/time.ts";
 import type { TraceEvent } from "../kernel/trace.ts";
 import type { World } from "../kernel/world.ts";
-import type { Allowance } from "./allowance.ts";
+import type { FaultBudget } from "./allowance.ts";
 import { leftOf } from "./budget.ts";
-import type { Dice } from "./dice.ts";
+import type { Rng } from "./dice.ts";
 import type { Missed, MissingRules } from "./missing-rule.ts";
 import { MOVES, Moves, type Action, type Move } from "./moves.ts";
-import { ODDS } from "./odds.ts";
+import { PROBABILITIES } from "./odds.ts";
 import type { Play } from "./play.ts";
 import type { Step } from "../kernel/aim.ts";
 import type { Situations } from "./situations.ts";
 import type { SwarmWeights } from "./swarm-weights.ts";
 
 /** No walk goes on beyond so much simulated time after where the search starts. */
-const LONGEST_WALK = 60 * SECOND;
+const MAX_WALK_DURATION = 60 * SECOND;
 
 /** What all walks of a search share. */
 export interface Search {
@@ -25,7 +25,7 @@ export interface Search {
   /** How many interventions had been made before that. */
   readonly given: number;
   readonly hunting: boolean;
-  readonly allowance: Allowance;
+  readonly allowance: FaultBudget;
   /** Knobs that no walk turns; null: any may be turned, whatever that does to what is promised. */
   readonly fixed: Readonly<Record<string, unknown>> | null;
   readonly situations: Situations;
@@ -47,7 +47,7 @@ export class Walk {
     private readonly search: Search,
     private readonly play: Play,
     private readonly weights: SwarmWeights,
-    private readonly dice: Dice,
+    private readonly rng: Rng,
     /** Whether a rule that is off has been missed on the way here. */
     private missed: Exclude<Missed, "now">,
   ) {}
@@ -57,9 +57,9 @@ export class Walk {
    * once; null: as its weights have it.
    */
   run(focus: NodeId | null, first: Move | null): void {
-    const { play, weights, dice, search } = this;
+    const { play, weights, rng, search } = this;
     const begun = play.time;
-    const limit = search.from + LONGEST_WALK;
+    const limit = search.from + MAX_WALK_DURATION;
     const calm = begun + weights.calm;
     const agenda: Due[] = [];
     let moves = 0;
@@ -71,20 +71,20 @@ export class Walk {
     };
     const planNext = (after: Micros): void => {
       if (weights.pace !== null)
-        plan({ at: after + dice.between(1, 2 * weights.pace), what: null, focus: null });
+        plan({ at: after + rng.between(1, 2 * weights.pace), what: null, focus: null });
     };
     if (weights.atOnce) plan({ at: begun, what: null, focus, ...(first ? { kind: first } : {}) });
     else planNext(calm);
     // Clocks that go wrong do no harm by themselves: first they do, then the rest happens.
-    const clocks = dice.weighted(["drift", "skew"] as const, (move) => weights.often[move]);
+    const clocks = rng.weighted(["drift", "skew"] as const, (move) => weights.often[move]);
     for (const { after, move } of weights.outline ?? [])
       plan({ at: begun + after, what: null, focus: null, kind: move });
     if (clocks && weights.outline === null)
-      plan({ at: calm + dice.between(0, 3) * SECOND, what: null, focus: null, kind: clocks });
+      plan({ at: calm + rng.between(0, 3) * SECOND, what: null, focus: null, kind: clocks });
 
     for (const kind of search.hunting ? (["turn", "tamper"] as const) : []) {
-      if (dice.chance(ODDS.hunts))
-        plan({ at: calm + dice.between(0, weights.patience), what: null, focus: null, kind });
+      if (rng.chance(PROBABILITIES.hunts))
+        plan({ at: calm + rng.between(0, weights.timeout), what: null, focus: null, kind });
     }
 
     // Misfortunes rarely come singly: who was struck is often struck again.
@@ -93,20 +93,20 @@ export class Walk {
       play.act(at, action.what);
       lastStruck = "node" in action.what ? action.what.node : lastStruck;
       last = Math.max(last, at);
-      for (const too of action.too ?? []) if (play.convicted === null) play.act(at, too);
-      search.situations.meet(play, dice, action.what.do, this.missed);
+      for (const too of action.too ?? []) if (play.reproduced === null) play.act(at, too);
+      search.situations.meet(play, rng, action.what.type, this.missed);
       if (action.after) plan({ at: at + action.after.delay, what: action.after.what, focus: null });
     };
     const strike = (at: Micros, focus: NodeId | null, wanted?: Move): void => {
       const left = leftOf(search.allowance, play.steps.slice(search.given));
-      const struck = focus ?? (dice.chance(ODDS.strikesAgain) ? lastStruck : null);
-      const options = new Moves(play.scenario, play.world, left, dice, {
+      const struck = focus ?? (rng.chance(PROBABILITIES.strikesAgain) ? lastStruck : null);
+      const options = new Moves(play.scenario, play.world, left, rng, {
         focus: struck,
         fixed: search.fixed,
         operations: weights.operations,
         holdings: () => search.situations.signaturesOf(play.scenario).holdings(play.world),
       });
-      const kind = wanted ?? dice.weighted(MOVES, (move) => weights.often[move]);
+      const kind = wanted ?? rng.weighted(MOVES, (move) => weights.often[move]);
       const action = kind && options.make(kind);
       if (action) {
         moves++;
@@ -114,24 +114,25 @@ export class Walk {
       }
     };
 
-    while (play.convicted === null) {
-      const watch = mended ? weights.afterRepair! : weights.patience;
+    while (play.reproduced === null) {
+      const watch = mended ? weights.afterRepair! : weights.timeout;
       const end = Math.min(limit, last + watch);
       const due = agenda[0];
       if (play.next(due === undefined ? end : Math.min(due.at, end))) {
         const told = this.telling();
         if (told && play.time >= calm && moves < weights.moves)
-          plan({ at: play.time + dice.between(...weights.reaction), what: null, focus: told.node });
+          plan({ at: play.time + rng.between(...weights.reaction), what: null, focus: told.node });
         continue;
       }
       if (due === undefined || due.at > end) {
         if (weights.afterRepair === null || mended || end >= limit) break;
         mended = true;
         for (const what of repairs(play.world)) {
-          if (play.convicted === null) carryOut(end, { what });
+          if (play.reproduced === null) carryOut(end, { what });
         }
         // Some promises are about what comes when nobody asks for anything any more.
-        if (play.convicted === null && dice.chance(ODDS.turnsAtTheEnd)) strike(end, null, "turn");
+        if (play.reproduced === null && rng.chance(PROBABILITIES.turnsAtTheEnd))
+          strike(end, null, "turn");
         // What was planned beyond the end is not waited for, so that nothing disturbs the peace.
         agenda.length = 0;
         moves = weights.moves;
@@ -146,35 +147,35 @@ export class Walk {
       if (moves >= weights.moves) continue;
       if (due.focus === null && !due.kind) planNext(Math.max(calm, due.at));
       strike(due.at, due.focus, due.kind);
-      while (play.convicted === null && moves < weights.moves && dice.chance(weights.burst))
+      while (play.reproduced === null && moves < weights.moves && rng.chance(weights.burst))
         strike(due.at, due.focus);
     }
   }
 
   /** The event of the last step that calls for a move, if one does. New situations are kept on the way. */
   private telling(): TraceEvent | null {
-    const { play, weights, dice } = this;
+    const { play, weights, rng } = this;
     let told: TraceEvent | null = null;
     let occasion: string | null = null;
     for (const event of play.events) {
       occasion = occasionOf(event) ?? occasion;
-      const alert = weights.alert[event.kind];
-      if (alert !== undefined && alert > 0 && told === null && dice.chance(alert)) told = event;
+      const alert = weights.alert[event.type];
+      if (alert !== undefined && alert > 0 && told === null && rng.chance(alert)) told = event;
     }
     if (occasion === null) return told;
-    const misses = this.search.missingRules.isMissed(play, occasion, dice);
+    const misses = this.search.missingRules.isMissed(play, occasion, rng);
     if (misses) this.missed = "earlier";
-    this.search.situations.meet(play, dice, occasion, misses ? "now" : this.missed);
-    return misses && dice.chance(weights.onMissingRule) ? play.events[0]! : told;
+    this.search.situations.meet(play, rng, occasion, misses ? "now" : this.missed);
+    return misses && rng.chance(weights.onMissingRule) ? play.events[0]! : told;
   }
 }
 
 /** What an event has changed that may make a new situation, in a word; null for what is always going on. */
-function occasionOf({ kind, data }: TraceEvent): string | null {
-  if (kind === "mode") return data.to;
-  if (kind === "note") return data.note;
-  if (kind === "persist") return kind;
-  return kind === "return" ? data.outcome : null;
+function occasionOf({ type, data }: TraceEvent): string | null {
+  if (type === "stateName") return data.to;
+  if (type === "log") return data.name;
+  if (type === "persist") return type;
+  return type === "return" ? data.outcome : null;
 }
 
 /** What makes everything good again. */
@@ -184,9 +185,9 @@ function repairs(world: World): readonly Step["what"][] {
   return [
     ...world.nodes.flatMap((node): Step["what"][] => {
       const id = node.spec.id;
-      if (node.status === "crashed") return [{ do: "restart", node: id, wiped: false }];
-      return node.status === "paused" ? [{ do: "resume", node: id }] : [];
+      if (node.status === "crashed") return [{ type: "restart", node: id, wiped: false }];
+      return node.status === "paused" ? [{ type: "resume", node: id }] : [];
     }),
-    ...(cut ? [{ do: "heal", link: null } as const] : []),
+    ...(cut ? [{ type: "heal", link: null } as const] : []),
   ];
 }

@@ -1,16 +1,16 @@
 /** Seeded random walks through a lesson's runs: where each starts, and with which weights. They are guided to where few have been. */
 import { streamOf } from "../kernel/chance.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import type { Allowance } from "./allowance.ts";
-import type { Charge } from "./charge.ts";
-import { isTense, type Corpus, type Seedling } from "./corpus.ts";
-import { Dice } from "./dice.ts";
-import { drawKnobs } from "./draw-knobs.ts";
+import type { FaultBudget } from "./allowance.ts";
+import type { SearchTarget } from "./charge.ts";
+import { isTense, type Corpus, type CorpusEntry } from "./corpus.ts";
+import { Rng } from "./dice.ts";
+import { drawParameters } from "./draw-knobs.ts";
 import { hintsFor, type Hint } from "./hints.ts";
 import { MissingRules } from "./missing-rule.ts";
 import type { Move } from "./moves.ts";
-import { ODDS } from "./odds.ts";
-import { Play, startOf, type Conviction, type Start } from "./play.ts";
+import { PROBABILITIES } from "./odds.ts";
+import { Play, startOf, type FailureEvent, type Start } from "./play.ts";
 import type { Step } from "../kernel/aim.ts";
 import type { Checkpoint } from "./replay.ts";
 import type { SearchRequest } from "./request.ts";
@@ -22,7 +22,7 @@ import { Walk, type Search } from "./walk.ts";
 export interface Catch {
   readonly start: Start;
   readonly steps: readonly Step[];
-  readonly conviction: Conviction;
+  readonly failure: FailureEvent;
 }
 
 /** Hints that have led nowhere in so many steps get no more work than other walks. */
@@ -56,11 +56,11 @@ export class Walks {
   constructor(
     private readonly scenario: LessonScenario,
     private readonly request: SearchRequest,
-    allowance: Allowance,
-    private readonly charge: Charge,
+    allowance: FaultBudget,
+    private readonly target: SearchTarget,
     private readonly base: Checkpoint | null,
   ) {
-    const fixed = base ? base.world.settings.knobs : request.script.knobs;
+    const fixed = base ? base.world.settings.parameters : request.script.parameters;
     const { hunting = false } = request;
     const given = base?.steps.length ?? 0;
     this.search = {
@@ -95,49 +95,51 @@ export class Walks {
     const { seed, worker } = this.request;
     const number = worker.index + this.runs * worker.of;
     this.runs++;
-    const dice = new Dice(streamOf(seed, `walk ${number}`) >>> 0);
-    const share = this.played < TRUSTS_HINTS ? ODDS.followsHint : 1 / 2;
+    const rng = new Rng(streamOf(seed, `walk ${number}`) >>> 0);
+    const share = this.played < TRUSTS_HINTS ? PROBABILITIES.followsHint : 1 / 2;
     const follows = this.hinted.length > 0 && this.playedByHints <= share * this.played;
-    const { hint, search } = follows ? dice.pick(this.hinted) : { hint: null, search: this.search };
-    const from = dice.chance(hint ? ODDS.hintedStartsMidway : ODDS.startsMidway)
-      ? search.situations.corpus.pick(dice)
+    const { hint, search } = follows ? rng.pick(this.hinted) : { hint: null, search: this.search };
+    const from = rng.chance(hint ? PROBABILITIES.hintedStartsMidway : PROBABILITIES.startsMidway)
+      ? search.situations.corpus.pick(rng)
       : null;
-    const start = from?.start ?? this.freshStart(dice, hint);
-    const play = new Play(this.scenario, start, this.charge);
+    const start = from?.start ?? this.freshStart(rng, hint);
+    const play = new Play(this.scenario, start, this.target);
     if (from) play.resume(from.world, from.steps);
     else if (this.base) play.resume(this.base.world, this.base.steps);
     else play.begin();
     // Where something may break soon, one telling move at this very moment is the first thing to try.
     const first =
-      from && isTense(from) && dice.chance(ODDS.triesFirst)
-        ? dice.pick(firstMoves(from, hint, dice))
+      from && isTense(from) && rng.chance(PROBABILITIES.triesFirst)
+        ? rng.pick(firstMoves(from, hint, rng))
         : null;
     const weights = weightsFor(
       play.scenario,
       { hint, midway: from !== null, tries: first !== null },
-      dice,
+      rng,
     );
     const missed = from && from.missed !== "never" ? "earlier" : "never";
-    new Walk(search, play, weights, dice, missed).run(from?.focus ?? null, first);
+    new Walk(search, play, weights, rng, missed).run(from?.focus ?? null, first);
     this.played += play.played;
     if (hint) this.playedByHints += play.played;
-    const conviction = play.convicted ?? play.broken;
-    return conviction && { start, steps: play.steps, conviction };
+    const failure = play.reproduced ?? play.broken;
+    return failure && { start, steps: play.steps, failure };
   }
 
-  private freshStart(dice: Dice, hint: Hint | null): Start {
+  private freshStart(rng: Rng, hint: Hint | null): Start {
     const { script, hunting = false } = this.request;
     if (this.base) return startOf(script);
-    if (hunting) return startOf(script, { seed: dice.between(1, 9_999) });
-    if (hint) return startOf(script, { seed: dice.between(1, 9_999), knobs: hint.knobs });
-    const promising = dice.chance(ODDS.promisingSettings) ? this.corpus.promising(dice) : null;
-    const knobs = promising?.start.knobs ?? drawKnobs(this.scenario, script, dice);
-    return startOf(script, { seed: dice.between(1, 9_999), knobs });
+    if (hunting) return startOf(script, { seed: rng.between(1, 9_999) });
+    if (hint) return startOf(script, { seed: rng.between(1, 9_999), parameters: hint.parameters });
+    const promising = rng.chance(PROBABILITIES.promisingSettings)
+      ? this.corpus.promising(rng)
+      : null;
+    const parameters = promising?.start.parameters ?? drawParameters(this.scenario, script, rng);
+    return startOf(script, { seed: rng.between(1, 9_999), parameters });
   }
 }
 
-function firstMoves({ missed }: Seedling, hint: Hint | null, dice: Dice): readonly Move[] {
-  if (hint && hint.steps.length > 0 && dice.chance(ODDS.triesHintFirst))
-    return dice.pick(hint.steps).moves;
+function firstMoves({ missed }: CorpusEntry, hint: Hint | null, rng: Rng): readonly Move[] {
+  if (hint && hint.steps.length > 0 && rng.chance(PROBABILITIES.triesHintFirst))
+    return rng.pick(hint.steps).moves;
   return missed === "now" ? DECISIVE : FIRST;
 }

@@ -1,17 +1,17 @@
 import { describe, expect, test } from "vitest";
 import { emptyScript } from "../kernel/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { neutralAllowance, type Allowance } from "./allowance.ts";
+import { neutralFaultBudget, type FaultBudget } from "./allowance.ts";
 import { exploreAll } from "./breadth-first.ts";
-import { Charge } from "./charge.ts";
+import { SearchTarget } from "./charge.ts";
 import { Play } from "./play.ts";
-import { printOf, SAME_NAMES } from "./print.ts";
+import { fingerprintOf, SAME_NAMES } from "./print.ts";
 import { planted } from "./testing/planted.ts";
-import { WorldPrints } from "./world-print.ts";
+import { StateHasher } from "./world-print.ts";
 import { WorldSystem } from "./world-system.ts";
 
-const FEW: Allowance = {
-  ...neutralAllowance(planted),
+const FEW: FaultBudget = {
+  ...neutralFaultBudget(planted),
   cuts: 0,
   partitions: 0,
   pauses: 0,
@@ -24,7 +24,7 @@ const FEW: Allowance = {
 
 function explore(rules: Readonly<Record<string, boolean>>, symmetric: boolean, most = 2) {
   const script = { ...emptyScript("planted", 1), rules };
-  const play = new Play(planted, script, new Charge(planted, script, null));
+  const play = new Play(planted, script, new SearchTarget(planted, script, null));
   play.begin();
   return exploreAll(new WorldSystem(play, FEW, 0, 2_000_000, most, symmetric));
 }
@@ -44,18 +44,18 @@ describe("symmetry of interchangeable nodes", () => {
   test("who is named by a parameter is not interchangeable", () => {
     const play = (scenario: LessonScenario) => {
       const script = emptyScript("planted", 1);
-      const begun = new Play(scenario, script, new Charge(scenario, script, null));
+      const begun = new Play(scenario, script, new SearchTarget(scenario, script, null));
       begun.begin();
-      return new WorldPrints(scenario, begun.world);
+      return new StateHasher(scenario, begun.world);
     };
     expect(play(planted).symmetric).toBe(true);
-    const favourite: LessonScenario = {
+    const favorite: LessonScenario = {
       ...planted,
       nodes: planted.nodes.map((node) =>
         node.id === "s" ? { ...node, config: { order: ["r2", "r1", "r3"] } } : node,
       ),
     };
-    expect(play(favourite).symmetric).toBe(false);
+    expect(play(favorite).symmetric).toBe(false);
   });
 });
 
@@ -72,7 +72,7 @@ describe("exhaustive exploration of a lesson", () => {
 });
 
 describe("prints of data", () => {
-  const print = (value: unknown) => printOf(value, SAME_NAMES, 1_000);
+  const fingerprint = (value: unknown) => fingerprintOf(value, SAME_NAMES, 1_000);
 
   test("what differs in value differs in print, what does not does not", () => {
     const values: unknown[] = [
@@ -93,15 +93,15 @@ describe("prints of data", () => {
       new Set(["a"]),
       0.5,
     ];
-    const prints = values.map((value) => JSON.stringify(print(value)));
-    expect(new Set(prints).size).toBe(values.length);
-    expect(print({ a: [1, { b: 2 }] })).toEqual(print({ a: [1, { b: 2 }] }));
-    expect(print({ a: 1, b: undefined })).toEqual(print({ a: 1 }));
+    const fingerprints = values.map((value) => JSON.stringify(fingerprint(value)));
+    expect(new Set(fingerprints).size).toBe(values.length);
+    expect(fingerprint({ a: [1, { b: 2 }] })).toEqual(fingerprint({ a: [1, { b: 2 }] }));
+    expect(fingerprint({ a: 1, b: undefined })).toEqual(fingerprint({ a: 1 }));
   });
 
   test("moments are kept apart", () => {
-    const one = print({ heard: 5_000, term: 3 });
-    const other = print({ heard: 7_000, term: 3 });
+    const one = fingerprint({ heard: 5_000, term: 3 });
+    const other = fingerprint({ heard: 7_000, term: 3 });
     expect([one.a, one.b]).toEqual([other.a, other.b]);
     expect(one.moments).toEqual([5_000]);
     expect(other.moments).toEqual([7_000]);
@@ -112,8 +112,8 @@ describe("prints of data", () => {
       ["n1", "n2"],
       ["n2", "n1"],
     ]);
-    expect(printOf({ vote: "n1", next: { n1: 4, n2: 7 } }, swap, 1_000)).toEqual(
-      printOf({ vote: "n2", next: { n1: 7, n2: 4 } }, new Map([["n1", "n1"]]), 1_000),
+    expect(fingerprintOf({ vote: "n1", next: { n1: 4, n2: 7 } }, swap, 1_000)).toEqual(
+      fingerprintOf({ vote: "n2", next: { n1: 7, n2: 4 } }, new Map([["n1", "n1"]]), 1_000),
     );
   });
 });

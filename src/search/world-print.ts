@@ -20,7 +20,7 @@ import type { Network } from "../kernel/network.ts";
 import type { Scenario } from "../kernel/scenario.ts";
 import type { Micros } from "../kernel/time.ts";
 import type { NodeState, World } from "../kernel/world.ts";
-import { printOf, SAME_NAMES, type Print, type Renaming } from "./print.ts";
+import { fingerprintOf, SAME_NAMES, type Fingerprint, type Renaming } from "./print.ts";
 import { joined53 } from "./transition-system.ts";
 
 /** In nodes' memories numbers from here on are moments, in local µs. */
@@ -28,12 +28,12 @@ const LOCAL_MOMENT = 100_000;
 /** In monitors' memories numbers from here on are moments or numbers of events. */
 const STAMP = 64;
 /** More orders of nodes that look alike than these are not tried out. */
-const MOST_ORDERS = 24;
+const MAX_ORDERS = 24;
 
-export class WorldPrints {
+export class StateHasher {
   /** Groups of interchangeable nodes, by their indices. */
   private readonly groups: readonly (readonly number[])[];
-  private readonly prints = new WeakMap<object, Map<Renaming, Print>>();
+  private readonly fingerprints = new WeakMap<object, Map<Renaming, Fingerprint>>();
   private readonly cuts = new WeakMap<Network, readonly (readonly [number, number])[]>();
   /** One renaming for each order of the nodes. */
   private readonly renamings = new Map<string, Renaming>();
@@ -55,8 +55,8 @@ export class WorldPrints {
   of(world: World, more: string): number {
     let least = Number.POSITIVE_INFINITY;
     for (const order of this.orders(world)) {
-      const print = this.inOrder(world, order, more);
-      if (print < least) least = print;
+      const fingerprint = this.inOrder(world, order, more);
+      if (fingerprint < least) least = fingerprint;
     }
     return least;
   }
@@ -86,7 +86,7 @@ export class WorldPrints {
           return next;
         }),
       );
-      if (orders.length > MOST_ORDERS) return [identity];
+      if (orders.length > MAX_ORDERS) return [identity];
     }
     return orders;
   }
@@ -99,7 +99,7 @@ export class WorldPrints {
         .map((i) => [this.scenario.nodes[i]!.id, "*"]);
       return new Map(nobody);
     });
-    return this.nodePrint(world, node, anonymous);
+    return this.nodeFingerprint(world, node, anonymous);
   }
 
   private renaming(key: string, make: () => Renaming): Renaming {
@@ -125,57 +125,57 @@ export class WorldPrints {
       a = Math.imul(a ^ bits, 0x01000193);
       b = Math.imul(b ^ bits, 0x85ebca6b) ^ (b >>> 13);
     };
-    for (const node of order) take(this.nodePrint(world, world.nodes[node]!, names));
-    let travelling = 0;
-    for (const flight of world.flights.values()) {
-      if (flight.waits === "retransmission") continue;
-      const print = this.cached(flight.message, flight.message, names, Infinity);
-      const way = placeOf[flight.from]! * nodes.length + placeOf[flight.to]!;
-      const when = mix(flight.time - world.time) ^ mix(flight.arrives - world.time + 7);
-      const fate = flight.fate.length * 4 + (flight.waits?.length ?? 0);
-      travelling += mix(mix(print.a ^ mix(way + 1)) ^ mix(print.b ^ when) ^ mix(fate));
+    for (const node of order) take(this.nodeFingerprint(world, world.nodes[node]!, names));
+    let traveling = 0;
+    for (const packet of world.packets.values()) {
+      if (packet.waits === "retransmission") continue;
+      const fingerprint = this.cached(packet.message, packet.message, names, Infinity);
+      const way = placeOf[packet.from]! * nodes.length + placeOf[packet.to]!;
+      const when = mix(packet.time - world.time) ^ mix(packet.arrives - world.time + 7);
+      const fate = packet.fate.length * 4 + (packet.waits?.length ?? 0);
+      traveling += mix(mix(fingerprint.a ^ mix(way + 1)) ^ mix(fingerprint.b ^ when) ^ mix(fate));
     }
-    take(travelling | 0);
+    take(traveling | 0);
     let broken = 0;
     for (const [from, to] of this.cutsOf(world.network))
       broken += mix(placeOf[from]! * nodes.length + placeOf[to]! + 1);
     take(broken | 0);
     if (world.network.stalls || world.connections.size > 0)
-      take(this.stallsPrint(world, placeOf, names));
+      take(this.stallsFingerprint(world, placeOf, names));
     take(world.holdTimers ? 1 : 0);
     take(this.cached(world.settings, world.settings, SAME_NAMES, Infinity).a);
     for (const memory of world.memories) {
       if (typeof memory !== "object" || memory === null) continue;
-      const print = this.cached(memory, memory, names, STAMP);
-      take(print.a);
-      take(print.b);
-      for (const rank of ranks(print.moments)) take(rank);
+      const fingerprint = this.cached(memory, memory, names, STAMP);
+      take(fingerprint.a);
+      take(fingerprint.b);
+      for (const rank of ranks(fingerprint.moments)) take(rank);
     }
     for (let i = 0; i < more.length; i++) take(more.charCodeAt(i));
     return joined53(a, b);
   }
 
   /** Which directions are stalled, when their connections retransmit and give up, and in which order messages wait. */
-  private stallsPrint(world: World, placeOf: readonly number[], names: Renaming): number {
+  private stallsFingerprint(world: World, placeOf: readonly number[], names: Renaming): number {
     const { network, time } = world;
     const way = (from: number, to: number) => mix(placeOf[from]! * network.size + placeOf[to]! + 1);
     let sum = 0;
     for (const [from, to] of this.cutsOf(network))
       sum += mix(way(from, to) ^ (network.link(from, to)!.stall ?? 0));
-    for (const each of world.connections.values()) {
-      const { from, to, state, interval } = each;
-      const moments = [each.time, each.givesUp, Math.max(time, each.clear)];
-      let print = mix(way(from, to) ^ state.length) ^ interval;
-      for (const moment of moments) print = mix(print ^ mix(moment - time));
-      for (const { message, ...flight } of world.flights.values())
-        if (flight.waits === "retransmission" && flight.from === from && flight.to === to)
-          print = mix(print ^ this.cached(message, message, names, Infinity).a);
-      sum += print;
+    for (const connection of world.connections.values()) {
+      const { from, to, state, interval } = connection;
+      const moments = [connection.time, connection.givesUp, Math.max(time, connection.clear)];
+      let fingerprint = mix(way(from, to) ^ state.length) ^ interval;
+      for (const moment of moments) fingerprint = mix(fingerprint ^ mix(moment - time));
+      for (const { message, ...packet } of world.packets.values())
+        if (packet.waits === "retransmission" && packet.from === from && packet.to === to)
+          fingerprint = mix(fingerprint ^ this.cached(message, message, names, Infinity).a);
+      sum += fingerprint;
     }
     return sum | 0;
   }
 
-  private nodePrint(world: World, node: NodeState, names: Renaming): number {
+  private nodeFingerprint(world: World, node: NodeState, names: Renaming): number {
     const now = readClock(node.clock, world.time);
     let a = mix(node.status.length * 8 + node.slow);
     if (node.traitor !== null) a = mix(a ^ fingerprint(node.traitor));
@@ -195,7 +195,7 @@ export class WorldPrints {
     a = mix(a ^ mix(node.clock.rate) ^ mix(now - world.time));
     a = mix(a ^ mix(node.clock.set));
     for (const entry of node.backlog) {
-      const what = entry.what === "flight" ? entry.message : entry.event;
+      const what = entry.type === "packet" ? entry.message : entry.event;
       a = mix(a ^ this.cached(what, what, names, Infinity).a);
     }
     let timers = 0;
@@ -205,8 +205,8 @@ export class WorldPrints {
     }
     a = mix(a ^ timers);
     for (const { operation, op } of node.calls) {
-      const print = this.cached(operation, operation, names, Infinity);
-      a = mix(a ^ mix(op) ^ print.a);
+      const fingerprint = this.cached(operation, operation, names, Infinity);
+      a = mix(a ^ mix(op) ^ fingerprint.a);
     }
     return a;
   }
@@ -216,15 +216,15 @@ export class WorldPrints {
     value: object | (() => unknown),
     names: Renaming,
     from: number,
-  ): Print {
-    let known = this.prints.get(key);
-    if (!known) this.prints.set(key, (known = new Map()));
-    let print = known.get(names);
-    if (!print) {
-      print = printOf(typeof value === "function" ? value() : value, names, from);
-      known.set(names, print);
+  ): Fingerprint {
+    let known = this.fingerprints.get(key);
+    if (!known) this.fingerprints.set(key, (known = new Map()));
+    let fingerprint = known.get(names);
+    if (!fingerprint) {
+      fingerprint = fingerprintOf(typeof value === "function" ? value() : value, names, from);
+      known.set(names, fingerprint);
     }
-    return print;
+    return fingerprint;
   }
 
   private cutsOf(network: Network): readonly (readonly [number, number])[] {
@@ -301,7 +301,7 @@ function interchangeable(scenario: Scenario, world: World): readonly (readonly n
 function sameLinks(a: string, b: string): boolean {
   const sorted = (text: string): string =>
     (JSON.parse(text) as unknown[])
-      .map((each) => JSON.stringify(each))
+      .map((item) => JSON.stringify(item))
       .sort()
       .join();
   return sorted(a) === sorted(b);

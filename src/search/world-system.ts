@@ -14,15 +14,15 @@
  */
 import type { NodeId } from "../kernel/behavior.ts";
 import type { Intervention, LinkRef } from "../kernel/intervention.ts";
-import { printStep } from "../kernel/script-text.ts";
-import { MILLISECOND, printDuration, type Micros } from "../kernel/time.ts";
+import { formatStep } from "../kernel/script-text.ts";
+import { MILLISECOND, formatDuration, type Micros } from "../kernel/time.ts";
 import type { World } from "../kernel/world.ts";
-import { ALLOWANCES, type Allowance } from "./allowance.ts";
+import { FAULT_BUDGETS, type FaultBudget } from "./allowance.ts";
 import { leftOf } from "./budget.ts";
-import { Play, type Conviction } from "./play.ts";
+import { Play, type FailureEvent } from "./play.ts";
 import type { Step } from "../kernel/aim.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
-import { WorldPrints } from "./world-print.ts";
+import { StateHasher } from "./world-print.ts";
 
 /** How much later a message comes that is held back. */
 const HELD_BACK = 500 * MILLISECOND;
@@ -36,7 +36,7 @@ export interface Situation {
   readonly last: number;
   /** Messages with higher numbers were sent in the last step. */
   readonly mark: number;
-  readonly conviction: Conviction | null;
+  readonly failure: FailureEvent | null;
 }
 
 export class WorldSystem implements TransitionSystem<Situation> {
@@ -44,7 +44,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
   played = 0;
   /** An intervention within the allowance was left out only because a run had `most` of them. */
   bounded = false;
-  private readonly prints: WorldPrints;
+  private readonly fingerprints: StateHasher;
   private readonly first: Situation;
   private readonly drift: number;
 
@@ -56,7 +56,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
    */
   constructor(
     private readonly play: Play,
-    private readonly allowance: Allowance,
+    private readonly allowance: FaultBudget,
     private readonly kept: number,
     private readonly end: Micros,
     private readonly most: number,
@@ -67,9 +67,9 @@ export class WorldSystem implements TransitionSystem<Situation> {
       steps: play.steps,
       last: -1,
       mark: play.world.lastMessage,
-      conviction: null,
+      failure: null,
     };
-    this.prints = new WorldPrints(play.scenario, play.world, symmetric);
+    this.fingerprints = new StateHasher(play.scenario, play.world, symmetric);
     this.drift = play.scenario.faults.drift;
   }
 
@@ -77,28 +77,28 @@ export class WorldSystem implements TransitionSystem<Situation> {
     return [this.first];
   }
 
-  fingerprint({ world, steps, last, mark, conviction }: Situation): number {
+  fingerprint({ world, steps, last, mark, failure }: Situation): number {
     const left = leftOf(this.allowance, steps.slice(this.kept));
-    const budget = ALLOWANCES.map((kind) => left[kind]).join();
+    const budget = FAULT_BUDGETS.map((kind) => left[kind]).join();
     const fresh = world.lastMessage - mark;
-    return this.prints.of(
+    return this.fingerprints.of(
       world,
-      `${budget} ${steps.length} ${last < 0} ${fresh > 0} ${conviction !== null}`,
+      `${budget} ${steps.length} ${last < 0} ${fresh > 0} ${failure !== null}`,
     );
   }
 
-  violation({ conviction }: Situation): string | null {
-    if (conviction === null) return null;
-    return conviction.kind === "fault" ? conviction.data.error : conviction.data.monitor;
+  violation({ failure }: Situation): string | null {
+    if (failure === null) return null;
+    return failure.type === "error" ? failure.data.error : failure.data.monitor;
   }
 
   *successors(situation: Situation): Generator<Successor<Situation, string>> {
-    if (situation.conviction !== null) return;
+    if (situation.failure !== null) return;
     const { play } = this;
     play.resume(situation.world, situation.steps);
     if (play.next(this.end)) {
       this.played++;
-      yield { label: `until ${printDuration(play.time)}`, state: this.arrived(situation) };
+      yield { label: `until ${formatDuration(play.time)}`, state: this.arrived(situation) };
     }
     if (situation.steps.length - this.kept >= this.most) {
       this.bounded ||= !this.interventions(situation).next().done;
@@ -109,7 +109,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
       play.resume(situation.world, situation.steps);
       play.act(at, what);
       this.played++;
-      yield { label: printStep({ at, what }), state: this.arrived(situation) };
+      yield { label: formatStep({ at, what }), state: this.arrived(situation) };
     }
   }
 
@@ -117,21 +117,21 @@ export class WorldSystem implements TransitionSystem<Situation> {
     const { play } = this;
     const { world } = play;
     const actor = play.events.find(
-      ({ kind }) => kind === "deliver" || kind === "timer" || kind === "call" || kind === "restart",
+      ({ type }) => type === "deliver" || type === "timer" || type === "call" || type === "restart",
     );
     return {
       world,
       steps: play.steps,
       last: actor?.node ? world.node(actor.node).index : last,
       mark: before.lastMessage,
-      conviction: play.convicted ?? play.broken,
+      failure: play.reproduced ?? play.broken,
     };
   }
 
   private *interventions({ world, steps, last, mark }: Situation): Generator<Intervention> {
     const own = steps.slice(this.kept);
     const left = leftOf(this.allowance, own);
-    if (left.drifts > 0 && last < 0 && own.every(({ what }) => what.do === "drift"))
+    if (left.drifts > 0 && last < 0 && own.every(({ what }) => what.type === "drift"))
       yield* this.drifts(world, own);
     yield* this.messages(world, left, mark);
     if (left.fires > 0) yield* this.timers(world);
@@ -147,57 +147,57 @@ export class WorldSystem implements TransitionSystem<Situation> {
     for (const { spec, index } of world.nodes) {
       if (index <= from || spec.kind === "client") continue;
       for (const share of [this.drift, -this.drift])
-        yield { do: "drift", node: spec.id, rate: Math.round(1_000 * (1 + share)) * 1_000 };
+        yield { type: "drift", node: spec.id, rate: Math.round(1_000 * (1 + share)) * 1_000 };
     }
   }
 
-  private *messages(world: World, left: Allowance, mark: number): Generator<Intervention> {
-    for (const flight of world.flights.values()) {
-      if (flight.fate !== "arrives" || flight.waits !== null) continue;
-      if (left.delays > 0) yield { do: "deliver", message: flight.id };
-      if (flight.id <= mark) continue;
-      if (left.delays > 0) yield { do: "delay", message: flight.id, by: HELD_BACK };
-      if (left.drops > 0) yield { do: "drop", message: flight.id };
-      if (left.duplicates > 0) yield { do: "duplicate", message: flight.id };
+  private *messages(world: World, left: FaultBudget, mark: number): Generator<Intervention> {
+    for (const packet of world.packets.values()) {
+      if (packet.fate !== "arrives" || packet.waits !== null) continue;
+      if (left.delays > 0) yield { type: "deliver", message: packet.id };
+      if (packet.id <= mark) continue;
+      if (left.delays > 0) yield { type: "delay", message: packet.id, by: HELD_BACK };
+      if (left.drops > 0) yield { type: "drop", message: packet.id };
+      if (left.duplicates > 0) yield { type: "duplicate", message: packet.id };
     }
   }
 
   private *timers(world: World): Generator<Intervention> {
     for (const { spec, status, timers } of world.nodes) {
       if (status !== "up") continue;
-      for (const { label } of timers) yield { do: "fire", node: spec.id, timer: label };
+      for (const { label } of timers) yield { type: "fire", node: spec.id, timer: label };
     }
   }
 
-  private *nodes(world: World, left: Allowance, last: number): Generator<Intervention> {
+  private *nodes(world: World, left: FaultBudget, last: number): Generator<Intervention> {
     const { faults } = this.play.scenario;
     const unwell = world.nodes.filter(
       ({ spec, status }) => spec.kind !== "client" && status !== "up",
     ).length;
     for (const { spec, index, status } of world.nodes) {
       const node = spec.id;
-      if (status === "crashed") yield { do: "restart", node, wiped: false };
-      else if (status === "paused") yield { do: "resume", node };
+      if (status === "crashed") yield { type: "restart", node, wiped: false };
+      else if (status === "paused") yield { type: "resume", node };
       else if (spec.kind !== "client" && unwell < faults.down && (index === last || last < 0)) {
-        if (left.crashes > 0) yield { do: "crash", node };
-        if (left.pauses > 0) yield { do: "pause", node };
+        if (left.crashes > 0) yield { type: "crash", node };
+        if (left.pauses > 0) yield { type: "pause", node };
       }
     }
     if (left.betrayals > 0) yield* this.betrayals(world, last);
   }
 
   private *betrayals({ nodes }: World, last: number): Generator<Intervention> {
-    const { faults, treacheries = [] } = this.play.scenario;
+    const { faults, byzantineBehaviors = [] } = this.play.scenario;
     const traitors = nodes.filter(({ traitor }) => traitor !== null).length;
     if (traitors >= (faults.traitors ?? 0)) return;
     for (const { spec, index, traitor } of nodes) {
       if (traitor !== null || !(index === last || last < 0)) continue;
-      for (const { id, kinds } of treacheries)
-        if (kinds.includes(spec.kind)) yield { do: "traitor", node: spec.id, as: id };
+      for (const { id, kinds } of byzantineBehaviors)
+        if (kinds.includes(spec.kind)) yield { type: "traitor", node: spec.id, as: id };
     }
   }
 
-  private *links(world: World, left: Allowance, last: number): Generator<Intervention> {
+  private *links(world: World, left: FaultBudget, last: number): Generator<Intervention> {
     const { network, nodes } = world;
     const name = (index: number): NodeId => nodes[index]!.spec.id;
     let cut = false;
@@ -208,11 +208,11 @@ export class WorldSystem implements TransitionSystem<Situation> {
       }
       if (left.cuts === 0 || !(from === last || to === last || last < 0)) continue;
       const link = (both: boolean): LinkRef => ({ from: name(from), to: name(to), both });
-      yield { do: "cut", link: link(false) };
+      yield { type: "cut", link: link(false) };
       const back = network.link(to, from);
-      if (from < to && back && !back.cut) yield { do: "cut", link: link(true) };
+      if (from < to && back && !back.cut) yield { type: "cut", link: link(true) };
     }
-    if (cut) yield { do: "heal", link: null };
+    if (cut) yield { type: "heal", link: null };
     if (left.partitions === 0) return;
     for (const { spec, index } of nodes) {
       if (spec.kind === "client" || !(index === last || last < 0)) continue;
@@ -221,11 +221,11 @@ export class WorldSystem implements TransitionSystem<Situation> {
       const ids = (some: typeof others): NodeId[] => some.map((node) => node.spec.id);
       // Clients hear both sides, or are all on the other one, or one of them is on this one.
       const servers = ids(others.filter((node) => !clients.includes(node)));
-      if (servers.length > 0) yield { do: "partition", groups: [[spec.id], servers] };
-      if (clients.length > 0) yield { do: "partition", groups: [[spec.id], ids(others)] };
+      if (servers.length > 0) yield { type: "partition", groups: [[spec.id], servers] };
+      if (clients.length > 0) yield { type: "partition", groups: [[spec.id], ids(others)] };
       for (const client of clients) {
         const rest = ids(others.filter((node) => node !== client));
-        yield { do: "partition", groups: [[spec.id, client.spec.id], rest] };
+        yield { type: "partition", groups: [[spec.id, client.spec.id], rest] };
       }
     }
   }
@@ -245,7 +245,7 @@ export class WorldSystem implements TransitionSystem<Situation> {
         for (const value of values) {
           const operation = { f, ...(keyed ? { key: keys[0]! } : {}) };
           yield {
-            do: "client",
+            type: "client",
             client: spec.id,
             operation: value === undefined ? operation : { ...operation, value },
           };

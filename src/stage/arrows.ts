@@ -1,13 +1,13 @@
 /** Arrows between nodes that stay: who told whom. */
 import type { Arrow } from "../wire/frame.ts";
-import type { Brush } from "./brush.ts";
+import type { DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
 import type { Layout } from "./layout.ts";
 import { faint, isWayLit } from "./light.ts";
 import type { Scene } from "./scene.ts";
 
 export function drawArrows(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   { arrows, light }: Pick<Scene, "arrows" | "light">,
@@ -15,10 +15,10 @@ export function drawArrows(
   const isIn = ({ from, to }: Arrow): boolean => isWayLit(light, from, to);
   const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
   // Two opposite arrows run side by side, or they would look like one with two heads.
-  const draw = (arrow: Arrow, colours: Palette): void =>
+  const draw = (arrow: Arrow, colors: Palette): void =>
     drawArrow(
       ctx,
-      colours,
+      colors,
       layout,
       arrow,
       ways.has(`${arrow.to}>${arrow.from}`) ? layout.r * 0.25 : 0,
@@ -29,7 +29,7 @@ export function drawArrows(
 
 /** From edge to edge, with its head at the second, and `aside` pixels to its left. */
 function drawArrow(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   { from, to, tone }: Arrow,

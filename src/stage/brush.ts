@@ -2,11 +2,11 @@
 import type { Box } from "./geometry.ts";
 import type { Palette } from "./colours.ts";
 
-export type Brush = CanvasRenderingContext2D;
+export type DrawContext = CanvasRenderingContext2D;
 
 /** Adds a polygon with its first corner at an angle to the path. */
 export function polygon(
-  ctx: Brush,
+  ctx: DrawContext,
   x: number,
   y: number,
   r: number,
@@ -24,25 +24,25 @@ export function polygon(
 }
 
 /** Adds a full circle to the path as a contour of its own. */
-export function circle(ctx: Brush, x: number, y: number, r: number): void {
+export function circle(ctx: DrawContext, x: number, y: number, r: number): void {
   ctx.moveTo(x + r, y);
   ctx.arc(x, y, r, 0, 2 * Math.PI);
 }
 
 /** Diagonal lines over a box, for what is down or at risk; the caller has clipped to the shape. */
-export function hatch(ctx: Brush, box: Box, gap: number, colour: string, width: number): void {
+export function hatch(ctx: DrawContext, box: Box, gap: number, color: string, width: number): void {
   ctx.beginPath();
   for (let at = box.x - box.height; at < box.x + box.width; at += gap) {
     ctx.moveTo(at, box.y + box.height);
     ctx.lineTo(at + box.height, box.y);
   }
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = width;
   ctx.stroke();
 }
 
 /** A text shortened to a width. */
-export function shortened(ctx: Brush, text: string, width: number): string {
+export function shortened(ctx: DrawContext, text: string, width: number): string {
   if (ctx.measureText(text).width <= width) return text;
   let low = 0;
   let high = text.length;
@@ -55,8 +55,8 @@ export function shortened(ctx: Brush, text: string, width: number): string {
 }
 
 /** A word on a small plate, as names of messages and the word on a partition are set. Returns its box. */
-export function plate(
-  ctx: Brush,
+export function drawLabel(
+  ctx: DrawContext,
   palette: Palette,
   box: Box,
   text: string,

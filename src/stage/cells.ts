@@ -1,7 +1,7 @@
 /** The row of cells under a node: a log, a store's contents. */
 import type { NodeFrame } from "../wire/frame.ts";
-import { hatch, shortened, type Brush } from "./brush.ts";
-import { termColour, type Palette } from "./colours.ts";
+import { hatch, shortened, type DrawContext } from "./brush.ts";
+import { termColor, type Palette } from "./colours.ts";
 import type { Box } from "./geometry.ts";
 import type { Spot } from "./layout.ts";
 
@@ -19,7 +19,7 @@ interface PlacedCell extends Box {
 
 /** The cells that have room under a node, in a row; their font is set. */
 export function placeCells(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   spot: Spot,
   cells: readonly Cell[],
@@ -60,7 +60,7 @@ export function placeCells(
 
 /** Draws the row of cells and returns how much room it took. */
 export function drawCells(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   spot: Spot,
   cells: readonly Cell[],
@@ -83,25 +83,25 @@ export function drawCells(
   for (const one of placed) {
     drawCell(ctx, palette, one, round, one.cell, down);
     ctx.fillStyle =
-      one.cell.settled && !down ? termColour(palette, one.cell.epoch).ink : palette.ink;
+      one.cell.settled && !down ? termColor(palette, one.cell.epoch).ink : palette.ink;
     write(one.text, one.x + one.width / 2, height * 0.04);
   }
   return y + height - spot.y - spot.ring;
 }
 
 function drawCell(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   box: Box,
   round: number,
   cell: Cell,
   down: boolean,
 ): void {
-  const colour = termColour(palette, cell.epoch);
+  const color = termColor(palette, cell.epoch);
   ctx.beginPath();
   ctx.roundRect(box.x, box.y, box.width, box.height, round);
   // Settled: solid. At risk: an outline over a hatched ground. On the disk of a node that is down: faint.
-  ctx.fillStyle = cell.settled && !down ? colour.fill : colour.faint;
+  ctx.fillStyle = cell.settled && !down ? color.fill : color.faint;
   ctx.fill();
   if (!cell.settled) {
     ctx.save();
@@ -109,13 +109,13 @@ function drawCell(
     ctx.roundRect(box.x, box.y, box.width, box.height, round);
     ctx.clip();
     ctx.globalAlpha = 0.4;
-    hatch(ctx, box, Math.max(4, box.height * 0.3), colour.fill, 1);
+    hatch(ctx, box, Math.max(4, box.height * 0.3), color.fill, 1);
     ctx.restore();
   }
   if (!cell.settled || down) {
     ctx.beginPath();
     ctx.roundRect(box.x + 0.75, box.y + 0.75, box.width - 1.5, box.height - 1.5, round);
-    ctx.strokeStyle = colour.edge;
+    ctx.strokeStyle = color.edge;
     ctx.lineWidth = 1.5;
     if (!cell.settled) ctx.setLineDash([3, 2]);
     ctx.stroke();

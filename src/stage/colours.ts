@@ -1,9 +1,9 @@
 /** The look's tokens as colours that a canvas can paint with. */
 import { interpolateRgb, rgb } from "d3";
-import type { FlightFrame, NodeFrame } from "../wire/frame.ts";
+import type { PacketFrame, NodeFrame } from "../wire/frame.ts";
 
 export type Tone = NodeFrame["view"]["tone"];
-export type Glyph = FlightFrame["view"]["glyph"];
+export type Glyph = PacketFrame["view"]["glyph"];
 
 export interface Palette {
   readonly surface: string;
@@ -25,14 +25,14 @@ export interface Palette {
   readonly body: Readonly<Record<Tone, string>>;
   readonly hairline: string;
   readonly dot: string;
-  readonly terms: readonly TermColour[];
+  readonly terms: readonly TermColor[];
   /** A cell that belongs to no epoch. */
-  readonly neutral: TermColour;
+  readonly neutral: TermColor;
   readonly text: string;
   readonly mono: string;
 }
 
-export interface TermColour {
+export interface TermColor {
   readonly fill: string;
   /** What can be read on it. */
   readonly ink: string;
@@ -72,13 +72,13 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     Object.entries(TONES).map(([name, token]) => [name, read(token)]),
   ) as Record<Tone, string>;
   const body = Object.fromEntries(
-    Object.entries(tone).map(([name, colour]) => [
+    Object.entries(tone).map(([name, color]) => [
       name,
-      interpolateRgb(surface, colour)(dark ? 0.17 : 0.13),
+      interpolateRgb(surface, color)(dark ? 0.17 : 0.13),
     ]),
   ) as Record<Tone, string>;
   const inks = [read("--ink"), surface, "#ffffff", "#0b0e12"];
-  const colour = (fill: string, strength: number): TermColour => ({
+  const color = (fill: string, strength: number): TermColor => ({
     fill,
     ink: clearest(fill, inks),
     faint: interpolateRgb(surface, fill)(strength),
@@ -101,8 +101,8 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     body,
     hairline: interpolateRgb(line, ink3)(dark ? 0.28 : 0.3),
     dot: interpolateRgb(surface, ink3)(dark ? 0.2 : 0.24),
-    terms: Array.from({ length: 8 }, (_, i) => colour(read(`--term-${i + 1}`), 0.18)),
-    neutral: { ...colour(interpolateRgb(surface, ink3)(dark ? 0.42 : 0.3), 0.35), edge: ink3 },
+    terms: Array.from({ length: 8 }, (_, i) => color(read(`--term-${i + 1}`), 0.18)),
+    neutral: { ...color(interpolateRgb(surface, ink3)(dark ? 0.42 : 0.3), 0.35), edge: ink3 },
     text: family(element, "--font-text", "system-ui, sans-serif"),
     mono: family(element, "--font-mono", "ui-monospace, monospace"),
   };
@@ -115,7 +115,7 @@ function family(element: HTMLElement, token: string, otherwise: string): string 
 }
 
 /** The colour of a term, epoch or view. */
-export function termColour(palette: Palette, epoch: number | undefined): TermColour {
+export function termColor(palette: Palette, epoch: number | undefined): TermColor {
   if (epoch === undefined) return palette.neutral;
   return palette.terms[(((epoch - 1) % 8) + 8) % 8] ?? palette.neutral;
 }
@@ -133,8 +133,8 @@ export function clearest(ground: string, inks: readonly string[]): string {
   return best;
 }
 
-function luminance(colour: string): number {
-  const { r, g, b } = rgb(colour);
+function luminance(color: string): number {
+  const { r, g, b } = rgb(color);
   const part = (value: number): number => {
     const share = value / 255;
     return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;

@@ -52,21 +52,21 @@ describe("a crowd", () => {
   });
 
   it("has a way between any two, made when it is asked for, the first node first", () => {
-    const { courses, shown, states } = new Planner().of(scene(quiet), 1_010, 450);
-    expect(courses.listed).toEqual([]);
+    const { paths, shown, states } = new Planner().of(scene(quiet), 1_010, 450);
+    expect(paths.listed).toEqual([]);
     expect(shown).toEqual([]);
     expect(states.size).toBe(0);
-    expect(courses.get("n2-n900")?.pair).toMatchObject({ a: "n2", b: "n900", there: true });
-    expect(courses.get("n900-n2")).toBeUndefined();
-    expect(courses.get("n2-n2000")).toBeUndefined();
-    expect(courses.get("n2-n900")).toBe(courses.get("n2-n900"));
+    expect(paths.get("n2-n900")?.pair).toMatchObject({ a: "n2", b: "n900", there: true });
+    expect(paths.get("n900-n2")).toBeUndefined();
+    expect(paths.get("n2-n2000")).toBeUndefined();
+    expect(paths.get("n2-n900")).toBe(paths.get("n2-n900"));
   });
 
   it("has handles around the node that one is at, so that arrows find the next one", () => {
     const plan = new Planner().of(scene(quiet), 1_010, 450);
     const frames = new Map(nodes.map(({ id }) => [id, { id, view: { cells: [], role: "" } }]));
     const at = (id: string | null) => {
-      const pointed = id === null ? null : { is: "node", id };
+      const pointed = id === null ? null : { type: "node", id };
       return handlesOf(scene(quiet, { nodes: frames, pointed }), plan, []).map(({ mark }) => mark);
     };
     expect(at(null)).toContain("n1");

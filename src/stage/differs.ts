@@ -11,7 +11,7 @@ export function differs(a: Scene, b: Scene): boolean {
     a.outlines !== b.outlines ||
     a.arrows !== b.arrows ||
     a.network !== b.network ||
-    !sameList(a.fallen, b.fallen) ||
+    !sameList(a.dropped, b.dropped) ||
     a.tool !== b.tool ||
     a.overTcp !== b.overTcp ||
     a.playing !== b.playing ||
@@ -23,9 +23,9 @@ export function differs(a: Scene, b: Scene): boolean {
     a.insets?.bottom !== b.insets?.bottom ||
     !sameTarget(a.selected, b.selected) ||
     !sameTarget(a.pointed, b.pointed) ||
-    !sameList(a.accused, b.accused) ||
+    !sameList(a.highlighted, b.highlighted) ||
     !sameMap(a.nodes, b.nodes) ||
-    !sameMap(a.flights, b.flights)
+    !sameMap(a.packets, b.packets)
   );
 }
 

@@ -27,22 +27,22 @@ export function faultLines(groups: readonly (readonly string[])[], layout: Layou
 }
 
 function samplesOf(groups: readonly (readonly string[])[], layout: Layout): Sample[] {
-  const centres: Sample[] = [];
+  const centers: Sample[] = [];
   const below: Sample[] = [];
   groups.forEach((ids, group) => {
     for (const id of ids) {
       const spot = layout.spots.get(id);
       if (!spot) continue;
-      centres.push({ x: spot.x, y: spot.y, group });
+      centers.push({ x: spot.x, y: spot.y, group });
       // What hangs under a node belongs to it: the line goes around its cells too.
       if (!spot.client && !layout.crowd)
         below.push({ x: spot.x, y: spot.y + spot.ring * 1.35, group });
     }
   });
   const free = below.filter((one) =>
-    centres.every((centre) => centre.group === one.group || distance(centre, one) > layout.r * 1.8),
+    centers.every((center) => center.group === one.group || distance(center, one) > layout.r * 1.8),
   );
-  return [...centres, ...free];
+  return [...centers, ...free];
 }
 
 interface Field {

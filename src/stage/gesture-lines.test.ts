@@ -4,7 +4,7 @@ import type { Manifest } from "../wire/manifest.ts";
 import { aimAt } from "./aim.ts";
 import { cutOrHeal, partitionBy, underKnife } from "./gesture-lines.ts";
 import { layOut } from "./layout.ts";
-import { coursesOf, pairsOf, pointOn, statesOf } from "./pairs.ts";
+import { pathsOf, pairsOf, pointOn, statesOf } from "./pairs.ts";
 import type { Plan } from "./plan.ts";
 
 const places = { n1: [0.2, 0.25], n2: [0.2, 0.75], n3: [0.8, 0.25], n4: [0.8, 0.75] } as const;
@@ -17,7 +17,7 @@ const manifest = {
 function planOf(cut: NetworkFrame["cut"]): Plan {
   const layout = layOut(manifest.nodes, 1000, 500, false);
   const pairs = pairsOf(manifest);
-  const courses = coursesOf(pairs, layout);
+  const paths = pathsOf(pairs, layout);
   const network = {
     cut,
     held: [],
@@ -27,7 +27,7 @@ function planOf(cut: NetworkFrame["cut"]): Plan {
     conditions: [],
   };
   const states = statesOf(pairs, network);
-  return { layout, pairs, courses, states, fault: null, shown: courses.listed };
+  return { layout, pairs, paths, states, fault: null, shown: paths.listed };
 }
 
 const box = { x: 0, y: 0, width: 1000, height: 500 };
@@ -50,25 +50,24 @@ describe("a hand on a link", () => {
       [[there, back], "heal n1-n3"],
     ] as const) {
       const plan = planOf(cut);
-      const course = plan.courses.get("n1-n3")!;
-      const middle = pointOn(course, 0.5);
-      expect(cutOrHeal(aimAt(course, middle, false), plan.states.get("n1-n3"))).toBe(action);
+      const path = plan.paths.get("n1-n3")!;
+      const middle = pointOn(path, 0.5);
+      expect(cutOrHeal(aimAt(path, middle, false), plan.states.get("n1-n3"))).toBe(action);
     }
   });
 
   it("cuts one direction from the end that it is nearer to", () => {
     const plan = planOf([there]);
-    const course = plan.courses.get("n1-n3")!;
+    const path = plan.paths.get("n1-n3")!;
     const state = plan.states.get("n1-n3");
-    expect(cutOrHeal(aimAt(course, course.to, false), state)).toBe("cut n3>n1");
-    expect(cutOrHeal(aimAt(course, course.from, false), state)).toBe("heal n1>n3");
+    expect(cutOrHeal(aimAt(path, path.to, false), state)).toBe("cut n3>n1");
+    expect(cutOrHeal(aimAt(path, path.from, false), state)).toBe("heal n1>n3");
   });
 
   it("takes the outer thirds for one way and the middle for both, unless Shift says one way", () => {
     const plan = planOf([]);
-    const course = plan.courses.get("n1-n3")!;
-    const way = (t: number, oneWay = false): string =>
-      aimAt(course, pointOn(course, t), oneWay).way;
+    const path = plan.paths.get("n1-n3")!;
+    const way = (t: number, oneWay = false): string => aimAt(path, pointOn(path, t), oneWay).way;
     expect([0.2, 0.4, 0.6, 0.8].map((t) => way(t))).toEqual(["there", "both", "both", "back"]);
     expect([0.4, 0.6].map((t) => way(t, true))).toEqual(["there", "back"]);
   });

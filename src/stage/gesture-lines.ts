@@ -1,19 +1,19 @@
 /** What a hand on the stage asks for, in the words of a script. Pure. */
 import type { NetworkFrame } from "../wire/frame.ts";
-import type { Aim } from "./aim.ts";
+import type { CutTarget } from "./aim.ts";
 import type { Box, Point } from "./geometry.ts";
-import { isCut, MANY_LINKS, nameOf, type Course, type PairState } from "./pairs.ts";
+import { isCut, MANY_LINKS, nameOf, type LinkPath, type PairState } from "./pairs.ts";
 import type { Plan } from "./plan.ts";
 import { crossedBy, splitBy } from "./stroke.ts";
 
 /** Cuts or stalls what a knife aims at, a link or one direction of it, or heals it when it is cut. */
 export function cutOrHeal(
-  { course, way }: Aim,
+  { path, way }: CutTarget,
   state: PairState | undefined,
   overTcp = false,
 ): string {
   const cut = overTcp ? "stall" : "cut";
-  const { pair } = course;
+  const { pair } = path;
   if (way === "both") return `${isCut(pair, state) ? "heal" : cut} ${nameOf(pair)}`;
   const there = way === "there";
   const dead = (there ? state?.cutThere : state?.cutBack) ?? false;
@@ -21,8 +21,8 @@ export function cutOrHeal(
 }
 
 /** The whole links that a knife's stroke crosses; of very many only those that can be seen. */
-export function underKnife(stroke: readonly Point[], plan: Plan): Course[] {
-  const { listed } = plan.courses;
+export function underKnife(stroke: readonly Point[], plan: Plan): LinkPath[] {
+  const { listed } = plan.paths;
   const all = listed.length === 0 || listed.length > MANY_LINKS ? plan.shown : listed;
   return crossedBy(stroke, all).filter(({ pair }) => !isCut(pair, plan.states.get(pair.key)));
 }

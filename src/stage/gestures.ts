@@ -4,7 +4,7 @@ import { distance } from "./geometry.ts";
 import type { Target, Tool } from "./scene.ts";
 
 /** What gestures need to know about the canvas, and the callbacks that they report to. */
-export interface Hand {
+export interface GestureHost {
   tool(): Tool;
   /** Whether one finger scrolls the surrounding page instead of drawing. */
   scrolls(): boolean;
@@ -22,7 +22,7 @@ export interface Hand {
   /** A drag ended that neither drew a line nor moved a message. */
   missed(): void;
   /** Called on a press. Returns whether there is a message here that a drag would move. */
-  grip(at: Point, touch: boolean): boolean;
+  dragState(at: Point, touch: boolean): boolean;
   /** The message is being dragged. `copy` is true while the duplicate key is down. */
   drag(at: Point, copy: boolean): void;
   /** The message is released at this point, or put back if it's null. */
@@ -66,7 +66,7 @@ const isDrag = ({ reach, touch }: Press): boolean =>
   reach > DRAG_THRESHOLD[touch ? "touch" : "mouse"];
 
 /** Listens for gestures on the canvas's root element until `destroy` is called. */
-export function listen(surface: HTMLElement, hand: Hand): Gestures {
+export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
   let press: Press | null = null;
   let last: Point = { x: 0, y: 0 };
   let longPress: ReturnType<typeof setTimeout> | undefined;
@@ -90,7 +90,7 @@ export function listen(surface: HTMLElement, hand: Hand): Gestures {
     if (event.button !== 0 || (event.ctrlKey && /Mac/.test(navigator.userAgent))) return;
     const touch = event.pointerType !== "mouse";
     const [at, client] = [hand.place(event), clientPoint(event)];
-    const gripped = hand.grip(at, touch);
+    const gripped = hand.dragState(at, touch);
     const line = !gripped && hand.draws(at) ? [at] : null;
     press = { id: event.pointerId, touch, at, client, gripped, line, reach: 0 };
     if (gripped || line) surface.setPointerCapture(event.pointerId);
@@ -191,6 +191,6 @@ export function listen(surface: HTMLElement, hand: Hand): Gestures {
 
 function cursor(tool: Tool, target: Target | null): string {
   if (tool === "cut" || tool === "partition") return "crosshair";
-  if (target) return target.is === "message" ? "grab" : "pointer";
+  if (target) return target.type === "message" ? "grab" : "pointer";
   return tool === "direct" ? "crosshair" : "default";
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { FlightFrame, NetworkFrame } from "../wire/frame.ts";
+import type { PacketFrame, NetworkFrame } from "../wire/frame.ts";
 import type { Manifest } from "../wire/manifest.ts";
-import { gripOf, intentOf, type Intent } from "./grab.ts";
+import { dragStateOf, intentOf, type Intent } from "./grab.ts";
 import { layOut } from "./layout.ts";
-import { coursesOf, pairsOf, pointOn } from "./pairs.ts";
+import { pathsOf, pairsOf, pointOn } from "./pairs.ts";
 
 const manifest = {
   nodes: [
@@ -16,11 +16,11 @@ const manifest = {
   ],
 } as unknown as Manifest;
 const layout = layOut(manifest.nodes, 1000, 400, false);
-const course = coursesOf(pairsOf(manifest), layout).get("n1-n2")!;
+const path = pathsOf(pairsOf(manifest), layout).get("n1-n2")!;
 const usual = { latency: "100ms", loss: 0, duplication: 0, order: "any" } as const;
 
 /** Half-way, of a whole that takes 100 ms. */
-function flight(more: Partial<FlightFrame> = {}): FlightFrame {
+function packet(more: Partial<PacketFrame> = {}): PacketFrame {
   return {
     id: 17,
     from: "n1",
@@ -42,23 +42,23 @@ function dragged(
   to: number,
   off = 0,
   more: {
-    readonly flight?: Partial<FlightFrame>;
-    readonly others?: readonly FlightFrame[];
+    readonly packet?: Partial<PacketFrame>;
+    readonly others?: readonly PacketFrame[];
     readonly order?: "any" | "fifo";
     readonly copy?: boolean;
   } = {},
 ): Intent {
-  const taken = flight(more.flight);
-  const from = pointOn(course, 0.5);
-  const at = pointOn(course, to);
-  const grip = gripOf(taken, course, from, 50_000, layout);
+  const taken = packet(more.packet);
+  const from = pointOn(path, 0.5);
+  const at = pointOn(path, to);
+  const dragState = dragStateOf(taken, path, from, 50_000, layout);
   const network = {
     conditions: [{ from: "n1", to: "n2", ...usual, order: more.order ?? "any", usual: null }],
   } as unknown as NetworkFrame;
-  return intentOf(grip, { x: at.x, y: at.y + off }, more.copy ?? false, {
+  return intentOf(dragState, { x: at.x, y: at.y + off }, more.copy ?? false, {
     time: 50_000,
     layout,
-    flights: [taken, ...(more.others ?? [])],
+    packets: [taken, ...(more.others ?? [])],
     network,
   });
 }
@@ -78,21 +78,21 @@ describe("a message in the hand", () => {
   });
 
   it("is doubled where the stage says ×2, off its way", () => {
-    const grip = gripOf(flight(), course, pointOn(course, 0.5), 50_000, layout);
-    expect(dragged(0.5, grip.twice.y - pointOn(course, 0.5).y)).toMatchObject({
+    const dragState = dragStateOf(packet(), path, pointOn(path, 0.5), 50_000, layout);
+    expect(dragged(0.5, dragState.twice.y - pointOn(path, 0.5).y)).toMatchObject({
       does: "duplicate",
     });
   });
 
   it("says whom it overtakes, and who overtakes it", () => {
-    const ahead = flight({ id: 16, arrives: 80_000 });
+    const ahead = packet({ id: 16, arrives: 80_000 });
     expect(dragged(0.8, 0, { others: [ahead] }).label).toBe("30 ms sooner, before m16");
-    const behind = flight({ id: 18, arrives: 120_000 });
+    const behind = packet({ id: 18, arrives: 120_000 });
     expect(dragged(0.2, 0, { others: [behind] }).label).toBe("30 ms later, after m18");
   });
 
   it("overtakes nobody on a link that keeps order", () => {
-    const ahead = flight({ id: 16, arrives: 100_000 });
+    const ahead = packet({ id: 16, arrives: 100_000 });
     expect(dragged(0.8, 0, { others: [ahead], order: "fifo" }).label).toBe(
       "no sooner: this link keeps order",
     );
@@ -100,11 +100,11 @@ describe("a message in the hand", () => {
 
   it("goes on its way again when it waited", () => {
     const waits = { waits: "hand", since: 40_000, progress: 1 } as const;
-    const grip = gripOf(flight(waits), course, pointOn(course, 0.98), 50_000, layout);
-    const intent = intentOf(grip, pointOn(course, 0.38), false, {
+    const dragState = dragStateOf(packet(waits), path, pointOn(path, 0.98), 50_000, layout);
+    const intent = intentOf(dragState, pointOn(path, 0.38), false, {
       time: 50_000,
       layout,
-      flights: [],
+      packets: [],
       network: { conditions: [] } as unknown as NetworkFrame,
     });
     expect(intent).toMatchObject({ action: "move m17 40%", label: "arrives in 60 ms" });

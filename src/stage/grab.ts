@@ -1,14 +1,14 @@
 /** A hand that has taken hold of a message: where it would put it, and what that would do. Pure. */
-import type { FlightFrame, NetworkFrame } from "../wire/frame.ts";
+import type { PacketFrame, NetworkFrame } from "../wire/frame.ts";
 import { distance, type Point } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import { onLane, progressAt } from "./messages.ts";
-import { nearestOn, type Course } from "./pairs.ts";
+import { nearestOn, type LinkPath } from "./pairs.ts";
 
 /** A message in the hand. */
-export interface Grip {
-  readonly flight: FlightFrame;
-  readonly course: Course;
+export interface DragState {
+  readonly packet: PacketFrame;
+  readonly path: LinkPath;
   /** How far along its link it was when it was taken, 0 to 1, and where. */
   readonly progress: number;
   readonly place: Point;
@@ -37,92 +37,92 @@ const NEAR_TWICE = 24;
 /** A share of the way that is not worth a line in the script. */
 const STILL = 0.008;
 
-export function gripOf(
-  flight: FlightFrame,
-  course: Course,
+export function dragStateOf(
+  packet: PacketFrame,
+  path: LinkPath,
   from: Point,
   time: number,
   layout: Layout,
-): Grip {
-  const progress = progressAt(flight, time, null);
-  const { at: place } = onLane(course, flight.from, progress, lane(layout));
-  return { flight, course, progress, place, from, twice: twicePlace(place, course, layout) };
+): DragState {
+  const progress = progressAt(packet, time, null);
+  const { at: place } = onLane(path, packet.from, progress, lane(layout));
+  return { packet, path, progress, place, from, twice: twicePlace(place, path, layout) };
 }
 
 /** @param copy the hand holds the key that doubles. */
 export function intentOf(
-  grip: Grip,
+  dragState: DragState,
   at: Point,
   copy: boolean,
   around: {
     readonly time: number;
     readonly layout: Layout;
-    readonly flights: Iterable<FlightFrame>;
+    readonly packets: Iterable<PacketFrame>;
     readonly network: NetworkFrame;
   },
 ): Intent {
-  const { flight, course } = grip;
-  const { id } = flight;
+  const { packet, path } = dragState;
+  const { id } = packet;
   const { layout } = around;
-  const near = nearestOn(course, at);
-  const taken = nearestOn(course, grip.from);
-  const there = course.pair.a === flight.from;
-  const travelled = there ? near.t - taken.t : taken.t - near.t;
+  const near = nearestOn(path, at);
+  const taken = nearestOn(path, dragState.from);
+  const there = path.pair.a === packet.from;
+  const traveled = there ? near.t - taken.t : taken.t - near.t;
   const over = (node: string): boolean => {
     const spot = layout.spots.get(node);
     return spot !== undefined && distance(at, spot) <= spot.ring;
   };
-  const home = over(flight.from);
-  const arrived = over(flight.to);
-  const to = home ? 0 : arrived ? 1 : clamp(grip.progress + travelled);
-  const { at: place, heading } = onLane(course, flight.from, to, lane(layout));
+  const home = over(packet.from);
+  const arrived = over(packet.to);
+  const to = home ? 0 : arrived ? 1 : clamp(dragState.progress + traveled);
+  const { at: place, heading } = onLane(path, packet.from, to, lane(layout));
 
-  if (copy || distance(at, grip.twice) <= NEAR_TWICE)
+  if (copy || distance(at, dragState.twice) <= NEAR_TWICE)
     return { does: "duplicate", action: `duplicate m${id}`, label: "duplicate", at, heading };
   if (!home && !arrived && near.away > OFF)
     return { does: "drop", action: `drop m${id}`, label: "drop", at, heading };
   if (to >= 0.98) {
     const label =
-      flight.waits === "hand"
+      packet.waits === "hand"
         ? "deliver"
-        : ["deliver", said(around.time - flight.arrives)].join(", ");
+        : ["deliver", said(around.time - packet.arrives)].join(", ");
     return { does: "deliver", action: `deliver m${id}`, label, at: place, heading };
   }
   // Scripts write a share with whole percents: finer than a hand can drag.
   const share = Math.round(to * 100) / 100;
-  if (Math.abs(share - grip.progress) < STILL)
-    return { does: "nothing", action: null, label: flight.view.label, at: place, heading };
+  if (Math.abs(share - dragState.progress) < STILL)
+    return { does: "nothing", action: null, label: packet.view.label, at: place, heading };
   const action = `move m${id} ${Math.round(share * 100)}%`;
-  return { does: "move", action, label: moved(grip, share, around), at: place, heading };
+  return { does: "move", action, label: moved(dragState, share, around), at: place, heading };
 }
 
 /** What moving a message to a share of its way means for when it arrives, and whom it overtakes. */
 function moved(
-  { flight, progress }: Grip,
+  { packet, progress }: DragState,
   share: number,
-  { time, flights, network }: Parameters<typeof intentOf>[3],
+  { time, packets, network }: Parameters<typeof intentOf>[3],
 ): string {
-  const { from, to } = flight;
-  const left = 1 - flight.progress;
+  const { from, to } = packet;
+  const left = 1 - packet.progress;
   const whole =
-    flight.waits === null && left > 0
-      ? (flight.arrives - flight.since) / left
-      : flight.arrives - flight.sent;
+    packet.waits === null && left > 0
+      ? (packet.arrives - packet.since) / left
+      : packet.arrives - packet.sent;
   let arrives = time + (1 - share) * whole;
-  const others = [...flights].filter(
-    (other) => other !== flight && other.from === from && other.to === to && other.waits === null,
+  const others = [...packets].filter(
+    (other) => other !== packet && other.from === from && other.to === to && other.waits === null,
   );
   const order = network.conditions.find((one) => one.from === from && one.to === to)?.order;
   if (order === "fifo") {
-    const ahead = others.filter((other) => other.id < flight.id);
+    const ahead = others.filter((other) => other.id < packet.id);
     arrives = Math.max(arrives, ...ahead.map((other) => other.arrives));
   }
-  if (flight.waits !== null) return `arrives in ${duration(arrives - time)}`;
+  if (packet.waits !== null) return `arrives in ${duration(arrives - time)}`;
   const overtaken = others
-    .filter((other) => other.arrives < flight.arrives && other.arrives > arrives)
+    .filter((other) => other.arrives < packet.arrives && other.arrives > arrives)
     .sort((a, b) => a.arrives - b.arrives)[0];
   const overtaking = others
-    .filter((other) => other.arrives >= flight.arrives && other.arrives < arrives)
+    .filter((other) => other.arrives >= packet.arrives && other.arrives < arrives)
     .sort((a, b) => b.arrives - a.arrives)[0];
   const passes =
     order === "fifo"
@@ -132,7 +132,7 @@ function moved(
         : overtaking
           ? [`after m${overtaking.id}`]
           : [];
-  const by = arrives - flight.arrives;
+  const by = arrives - packet.arrives;
   if (share > progress && by >= 0) return "no sooner: this link keeps order";
   return [said(by), ...passes].join(", ");
 }
@@ -158,8 +158,8 @@ function clamp(share: number): number {
 }
 
 /** Beside the link, on the side with more room, and on the stage. */
-function twicePlace(place: Point, course: Course, layout: Layout): Point {
-  const { heading } = onLane(course, course.pair.a, nearestOn(course, place).t, 0);
+function twicePlace(place: Point, path: LinkPath, layout: Layout): Point {
+  const { heading } = onLane(path, path.pair.a, nearestOn(path, place).t, 0);
   const away = OFF + TWICE + 12;
   const choices = [1, -1].map((side) => ({
     x: place.x - heading.y * away * side,

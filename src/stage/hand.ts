@@ -1,39 +1,44 @@
 /** What a hand is about to do, drawn before it is done: a message where it would go, a knife where it would cut. */
-import type { Aim } from "./aim.ts";
-import { circle, plate, type Brush } from "./brush.ts";
+import type { CutTarget } from "./aim.ts";
+import { circle, drawLabel, type DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
-import { TWICE, type Grip, type Intent } from "./grab.ts";
+import { TWICE, type DragState, type Intent } from "./grab.ts";
 import { drawMessages, glyphSize, type Mark } from "./messages.ts";
 import type { Point } from "./geometry.ts";
 import { headingOn, pointOn } from "./pairs.ts";
 
 /** A message in the hand, and what would become of it. */
 export interface Grab {
-  readonly grip: Grip;
+  readonly dragState: DragState;
   readonly intent: Intent;
 }
 
-export function drawGrab(ctx: Brush, palette: Palette, r: number, { grip, intent }: Grab): void {
+export function drawGrab(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  { dragState, intent }: Grab,
+): void {
   const size = glyphSize(r, 0);
-  const { place, flight } = grip;
+  const { place, packet } = dragState;
   const { at, does } = intent;
-  const colour = does === "drop" ? palette.broken : palette.act;
+  const color = does === "drop" ? palette.broken : palette.act;
   ctx.beginPath();
   ctx.moveTo(place.x, place.y);
   ctx.lineTo(at.x, at.y);
   circle(ctx, place.x, place.y, size * 1.5);
   ctx.setLineDash([3, 4]);
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = 1.5;
   ctx.stroke();
   ctx.setLineDash([]);
-  drawTwice(ctx, palette, grip, does === "duplicate");
+  drawTwice(ctx, palette, dragState, does === "duplicate");
   const ghost = (x: number, y: number): Mark => ({
-    id: flight.id,
-    from: flight.from,
-    to: flight.to,
-    glyph: flight.view.glyph,
-    tone: flight.view.tone,
+    id: packet.id,
+    from: packet.from,
+    to: packet.to,
+    glyph: packet.view.glyph,
+    tone: packet.view.tone,
     label: "",
     x,
     y,
@@ -54,16 +59,16 @@ export function drawGrab(ctx: Brush, palette: Palette, r: number, { grip, intent
     ctx.moveTo(at.x + half, at.y - half);
     ctx.lineTo(at.x - half, at.y + half);
   } else circle(ctx, at.x, at.y, size * 1.9 + apart);
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = 2.2;
   ctx.stroke();
 }
 
 /** The place where a hand doubles what it holds. */
-function drawTwice(ctx: Brush, palette: Palette, { twice }: Grip, lit: boolean): void {
+function drawTwice(ctx: DrawContext, palette: Palette, { twice }: DragState, lit: boolean): void {
   const size = lit ? TWICE * 1.15 : TWICE;
   const box = { x: twice.x - size, y: twice.y - size, width: size * 2, height: size * 2 };
-  plate(ctx, palette, box, "×2", {
+  drawLabel(ctx, palette, box, "×2", {
     font: `700 ${size * 0.82}px ${palette.text}`,
     ink: palette.act,
     edge: palette.act,
@@ -72,24 +77,29 @@ function drawTwice(ctx: Brush, palette: Palette, { twice }: Grip, lit: boolean):
 }
 
 /** Where along the link the picture of a cut stands. */
-function placeOf(way: Aim["way"]): number {
+function placeOf(way: CutTarget["way"]): number {
   return { both: 0.5, there: 0.3, back: 0.7 }[way];
 }
 
-export function aimPoint({ course, way }: Aim): Point {
-  return pointOn(course, placeOf(way));
+export function aimPoint({ path, way }: CutTarget): Point {
+  return pointOn(path, placeOf(way));
 }
 
 /** Where a knife would cut: across the middle both ways, near an end the direction that sets out there. */
-export function drawAim(ctx: Brush, palette: Palette, r: number, { course, way }: Aim): void {
+export function drawAim(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  { path, way }: CutTarget,
+): void {
   const half = Math.max(7, r * 0.24);
   ctx.strokeStyle = palette.broken;
   ctx.fillStyle = palette.broken;
   ctx.lineWidth = Math.max(2.4, r * 0.075);
   ctx.lineCap = "round";
   if (way === "both") {
-    const p = pointOn(course, 0.5);
-    const h = headingOn(course, 0.5);
+    const p = pointOn(path, 0.5);
+    const h = headingOn(path, 0.5);
     ctx.beginPath();
     ctx.moveTo(p.x - h.y * half, p.y + h.x * half);
     ctx.lineTo(p.x + h.y * half, p.y - h.x * half);
@@ -98,8 +108,8 @@ export function drawAim(ctx: Brush, palette: Palette, r: number, { course, way }
     return;
   }
   const t = placeOf(way);
-  const p = pointOn(course, t);
-  const along = headingOn(course, t);
+  const p = pointOn(path, t);
+  const along = headingOn(path, t);
   const h = way === "there" ? along : { x: -along.x, y: -along.y };
   // An arrow that runs into a bar.
   const tip = { x: p.x + h.x * half * 0.9, y: p.y + h.y * half * 0.9 };
@@ -125,7 +135,7 @@ export function drawAim(ctx: Brush, palette: Palette, r: number, { course, way }
 }
 
 /** What the knife would do, in a few words. */
-export function aimText({ course: { pair }, way }: Aim, verb: string): string {
+export function aimText({ path: { pair }, way }: CutTarget, verb: string): string {
   if (way === "both") return `${verb} link`;
   const direction = way === "there" ? `${pair.a}→${pair.b}` : `${pair.b}→${pair.a}`;
   return `${verb} ${direction}`;

@@ -10,14 +10,14 @@ import { around } from "./layout.ts";
 import type { Mark } from "./messages.ts";
 import { roleOf } from "./nodes.ts";
 import {
-  distanceToCourse,
+  distanceToPath,
   headingOn,
   isCut,
   pointOn,
-  type Course,
+  type LinkPath,
   type PairState,
 } from "./pairs.ts";
-import { courseOfTarget, type Plan } from "./plan.ts";
+import { pathOfTarget, type Plan } from "./plan.ts";
 import type { Scene, Target } from "./scene.ts";
 import styles from "./stage.module.css";
 
@@ -45,11 +45,11 @@ const LEAST = 24;
 /** All handles of a scene, nodes first. */
 export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Handle[] {
   const handles: Handle[] = [];
-  for (const frame of plan.layout.crowd ? neighbours(scene, plan) : scene.nodes.values()) {
+  for (const frame of plan.layout.crowd ? neighbors(scene, plan) : scene.nodes.values()) {
     const spot = plan.layout.spots.get(frame.id);
     if (!spot) continue;
     const size = Math.max(LEAST, spot.ring * 2);
-    const target: Target = { is: "node", id: frame.id };
+    const target: Target = { type: "node", id: frame.id };
     handles.push({
       target,
       name: [nodeName(frame), ...holdings(frame), ...sideOf(frame.id, scene.network)].join(", "),
@@ -61,32 +61,32 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
       pressed: sameTarget(scene.selected, target),
     });
   }
-  const chosen = courseOfTarget(plan, scene.selected);
-  const focus = scene.selected?.is === "node" ? scene.selected.id : null;
-  const { listed } = plan.courses;
+  const chosen = pathOfTarget(plan, scene.selected);
+  const focus = scene.selected?.type === "node" ? scene.selected.id : null;
+  const { listed } = plan.paths;
   const few = listed.length <= MANY_PAIRS;
   // In a crowd none is listed: those that say something have their handles, and the one that is chosen.
   const links =
     listed.length > 0 ? listed : [...new Set([...plan.shown, ...(chosen ? [chosen] : [])])];
-  for (const course of links.slice(0, Math.max(listed.length, MANY_PAIRS))) {
-    const { pair } = course;
-    if (!few && pair.a !== focus && pair.b !== focus && course !== chosen) continue;
-    const place = clearOf(course, scene.playing ? [] : marks);
-    const heading = headingOn(course, place);
+  for (const path of links.slice(0, Math.max(listed.length, MANY_PAIRS))) {
+    const { pair } = path;
+    if (!few && pair.a !== focus && pair.b !== focus && path !== chosen) continue;
+    const place = clearOf(path, scene.playing ? [] : marks);
+    const heading = headingOn(path, place);
     handles.push({
-      target: { is: "link", from: pair.a, to: pair.b },
-      name: linkName(course, plan.states.get(pair.key)),
+      target: { type: "link", from: pair.a, to: pair.b },
+      name: linkName(path, plan.states.get(pair.key)),
       mark: pair.key,
-      at: pointOn(course, place),
-      width: Math.max(LEAST, Math.min(course.length * 0.3, 48)),
+      at: pointOn(path, place),
+      width: Math.max(LEAST, Math.min(path.length * 0.3, 48)),
       height: LEAST,
       angle: Math.atan2(heading.y, heading.x),
-      pressed: course === chosen,
+      pressed: path === chosen,
     });
   }
   if (scene.playing) return handles;
   for (const mark of marks.slice(0, MANY_MESSAGES)) {
-    const target: Target = { is: "message", id: mark.id };
+    const target: Target = { type: "message", id: mark.id };
     handles.push({
       target,
       name: messageName(mark),
@@ -105,24 +105,24 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
 const NEAR = 70;
 
 /** A thousand buttons would cost more than the picture: of a crowd those have one that stand around where one is. */
-function neighbours(scene: Scene, { layout }: Plan): NodeFrame[] {
-  const at = [scene.pointed, scene.selected].find((target) => target?.is === "node");
+function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
+  const at = [scene.pointed, scene.selected].find((target) => target?.type === "node");
   const [first] = layout.spots.keys();
-  const centre = layout.spots.get(at?.is === "node" ? at.id : (first ?? ""));
-  if (!centre) return [];
-  const ids = new Set(around(layout, centre, NEAR).map(({ id }) => id));
+  const center = layout.spots.get(at?.type === "node" ? at.id : (first ?? ""));
+  if (!center) return [];
+  const ids = new Set(around(layout, center, NEAR).map(({ id }) => id));
   return [...scene.nodes.values()].filter(({ id }) => ids.has(id));
 }
 
 /** A place on a link where no message's handle lies over it, as near to the link's own as there is. */
-function clearOf(course: Course, marks: readonly Mark[]): number {
-  const near = marks.filter((mark) => distanceToCourse(mark, course) < LEAST);
+function clearOf(path: LinkPath, marks: readonly Mark[]): number {
+  const near = marks.filter((mark) => distanceToPath(mark, path) < LEAST);
   const free = (t: number): boolean =>
-    near.every((mark) => distance(mark, pointOn(course, t)) > LEAST * 1.35);
+    near.every((mark) => distance(mark, pointOn(path, t)) > LEAST * 1.35);
   return (
     [0, 0.1, -0.1, 0.18, -0.18, 0.26, -0.26, 0.34, -0.34]
-      .map((by) => course.anchor + by)
-      .find((t) => t > 0.12 && t < 0.88 && free(t)) ?? course.anchor
+      .map((by) => path.anchor + by)
+      .find((t) => t > 0.12 && t < 0.88 && free(t)) ?? path.anchor
   );
 }
 
@@ -143,7 +143,7 @@ export function nodeName(frame: NodeFrame): string {
   if (frame.status === "paused") parts.push("paused");
   if (frame.slow > 0) parts.push("slow");
   if (frame.view.badge) parts.push(frame.view.badge.title);
-  if (frame.remark !== null) parts.push(`last answer ${frame.remark}`);
+  if (frame.annotation !== null) parts.push(`last answer ${frame.annotation}`);
   return parts.filter((part) => part !== "").join(", ");
 }
 
@@ -167,7 +167,7 @@ function sideOf(id: string, { partition }: Scene["network"]): readonly string[] 
 }
 
 /** `Link n1 to n2`; `Link n1 to n2, cut`; `Link n1 to n2, cut from n1 to n2 only`. */
-export function linkName({ pair }: Course, state: PairState | undefined): string {
+export function linkName({ pair }: LinkPath, state: PairState | undefined): string {
   const name = `Link ${pair.a} to ${pair.b}`;
   if (!state) return name;
   const parts = [name];
@@ -202,7 +202,7 @@ export class Handles {
   readonly layer = document.createElement("div");
   private readonly shown = new Map<string, Shown>();
   /** Of each sort, the handle that had the focus last. */
-  private readonly stops = new Map<Target["is"], string>();
+  private readonly stops = new Map<Target["type"], string>();
   /** The last button of each sort, in the order of {@link ORDER}: a further one goes behind it. */
   private readonly last = new Map<number, HTMLElement>();
   /** The one button that Tab reaches. */
@@ -232,7 +232,7 @@ export class Handles {
 
   update(handles: readonly Handle[]): void {
     const kept = new Set<string>();
-    let lost: Target["is"] | undefined;
+    let lost: Target["type"] | undefined;
     for (const handle of handles) {
       const key = keyOf(handle);
       kept.add(key);
@@ -242,16 +242,16 @@ export class Handles {
     }
     for (const [key, { button, handle }] of this.shown) {
       if (kept.has(key)) continue;
-      if (document.activeElement === button) lost = handle.target.is;
+      if (document.activeElement === button) lost = handle.target.type;
       this.removing = true;
-      this.forget(button, ORDER[handle.target.is]);
+      this.forget(button, ORDER[handle.target.type]);
       button.remove();
       this.removing = false;
       this.shown.delete(key);
-      if (this.stops.get(handle.target.is) === key) this.stops.delete(handle.target.is);
+      if (this.stops.get(handle.target.type) === key) this.stops.delete(handle.target.type);
     }
     for (const { handle } of this.shown.values())
-      if (!this.stops.has(handle.target.is)) this.stops.set(handle.target.is, keyOf(handle));
+      if (!this.stops.has(handle.target.type)) this.stops.set(handle.target.type, keyOf(handle));
     const first = this.shown.get(this.stops.get("node") ?? "");
     if (first && !this.tabStop?.parentNode) this.stop(first);
     // A message that lands under the keyboard's focus must not throw it back to the top of the page.
@@ -266,18 +266,18 @@ export class Handles {
   private add(key: string, handle: Handle): void {
     const button = document.createElement("button");
     button.type = "button";
-    button.className = `${styles["handle"]} ${handle.target.is === "link" ? "" : styles["round"]}`;
+    button.className = `${styles["handle"]} ${handle.target.type === "link" ? "" : styles["round"]}`;
     button.tabIndex = -1;
     button.dataset["key"] = key;
-    button.dataset[handle.target.is] = handle.mark;
-    button.dataset["order"] = String(ORDER[handle.target.is]);
+    button.dataset[handle.target.type] = handle.mark;
+    button.dataset["order"] = String(ORDER[handle.target.type]);
     place(button, handle);
     button.setAttribute("aria-label", handle.name);
     describe(button, handle);
     this.shown.set(key, { button, handle });
     // Nodes are read before links and messages, whenever they appear; links lie under nodes all the same.
-    const order = ORDER[handle.target.is];
-    button.style.zIndex = String(DEPTH[handle.target.is]);
+    const order = ORDER[handle.target.type];
+    button.style.zIndex = String(DEPTH[handle.target.type]);
     let before: HTMLElement | undefined;
     for (let sort = order; sort >= 0 && !before; sort--) before = this.last.get(sort);
     if (before) before.after(button);
@@ -299,13 +299,13 @@ export class Handles {
 
   /** Makes this handle the one that Tab reaches. */
   private stop({ handle, button }: Shown): void {
-    this.stops.set(handle.target.is, keyOf(handle));
+    this.stops.set(handle.target.type, keyOf(handle));
     if (this.tabStop) this.tabStop.tabIndex = -1;
     this.tabStop = button;
     button.tabIndex = 0;
   }
 
-  private switchSort(from: Target["is"], by: number): void {
+  private switchSort(from: Target["type"], by: number): void {
     const sorts = [...this.stops.keys()].toSorted((a, b) => ORDER[a] - ORDER[b]);
     const next = sorts.at((sorts.indexOf(from) + by) % sorts.length)!;
     this.shown.get(this.stops.get(next)!)?.button.focus();
@@ -319,7 +319,7 @@ export class Handles {
       const { left, top, width, height } = here.button.getBoundingClientRect();
       this.uses.menu(target, { x: left + width / 2, y: top + height / 2 });
     } else if (event.shiftKey && ARROWS[event.key]?.y)
-      this.switchSort(target.is, ARROWS[event.key]!.y);
+      this.switchSort(target.type, ARROWS[event.key]!.y);
     else if (!this.uses.key(target, event)) return this.walk(event, here);
     event.preventDefault();
     event.stopPropagation();
@@ -328,8 +328,8 @@ export class Handles {
   private walk(event: KeyboardEvent, here: Shown): void {
     const heading = ARROWS[event.key];
     if (!heading) return;
-    const sort = here.handle.target.is;
-    const same = [...this.shown.values()].filter(({ handle }) => handle.target.is === sort);
+    const sort = here.handle.target.type;
+    const same = [...this.shown.values()].filter(({ handle }) => handle.target.type === sort);
     const next = sort === "node" ? inDirection(here, same, heading) : inOrder(here, same, heading);
     // The page has uses for the arrows too; here they move among handles.
     event.preventDefault();
@@ -338,8 +338,8 @@ export class Handles {
   }
 }
 
-const ORDER: Readonly<Record<Target["is"], number>> = { node: 0, link: 1, message: 2, event: 3 };
-const DEPTH: Readonly<Record<Target["is"], number>> = { node: 2, link: 1, message: 3, event: 0 };
+const ORDER: Readonly<Record<Target["type"], number>> = { node: 0, link: 1, message: 2, event: 3 };
+const DEPTH: Readonly<Record<Target["type"], number>> = { node: 2, link: 1, message: 3, event: 0 };
 const ARROWS: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
   ArrowRight: { x: 1, y: 0 },
@@ -348,7 +348,7 @@ const ARROWS: Readonly<Record<string, Point>> = {
 };
 
 function keyOf({ target, mark }: Handle): string {
-  return `${target.is} ${mark}`;
+  return `${target.type} ${mark}`;
 }
 
 function inDirection(here: Shown, all: readonly Shown[], heading: Point): Shown | undefined {

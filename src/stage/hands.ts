@@ -1,13 +1,13 @@
 /** What a hand does on the stage, with each tool: cuts, partitions, and messages that are taken and moved. */
-import { isInReach, type FlightFrame } from "../wire/frame.ts";
-import { aimAt, sameAim, type Aim } from "./aim.ts";
+import { isInReach, type PacketFrame } from "../wire/frame.ts";
+import { aimAt, sameAim, type CutTarget } from "./aim.ts";
 import { cutOrHeal, partitionBy, underKnife } from "./gesture-lines.ts";
 import type { Box, Point } from "./geometry.ts";
-import { gripOf, intentOf, type Grip, type Intent } from "./grab.ts";
+import { dragStateOf, intentOf, type DragState, type Intent } from "./grab.ts";
 import { progressAt } from "./messages.ts";
 import { nameOf } from "./pairs.ts";
 import type { Moment, Stroke } from "./picture.ts";
-import { courseBetween, courseOfTarget, type Plan } from "./plan.ts";
+import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
 import type { Scene, StageHandlers, Target } from "./scene.ts";
 import { extensions } from "./stroke.ts";
 
@@ -46,31 +46,32 @@ const MESSAGE_KEYS: Readonly<Record<string, string>> = {
 
 export class Hands {
   private stroke: Stroke | null = null;
-  private grip: Grip | null = null;
+  private dragState: DragState | null = null;
   private intent: Intent | null = null;
-  private aim: Aim | null = null;
+  private aim: CutTarget | null = null;
   /** Lets the run continue after a held message is released. */
   private resume: (() => void) | null = null;
   /** Where the last key put a message, in per cent of its way, and how the message was then. */
-  private nudged: { readonly flight: FlightFrame; readonly to: number } | null = null;
+  private nudged: { readonly packet: PacketFrame; readonly to: number } | null = null;
 
   constructor(private readonly stage: Held) {}
 
   /** What of the hand is to be seen. */
   get shown(): Pick<Moment, "stroke" | "grab" | "aim"> {
-    const { stroke, grip, intent, aim } = this;
-    return { stroke, aim, grab: grip && intent ? { grip, intent } : null };
+    const { stroke, dragState, intent, aim } = this;
+    return { stroke, aim, grab: dragState && intent ? { dragState, intent } : null };
   }
 
   /** Another scene: what the hand held may be gone. */
   update(scene: Scene, before: Scene | null): void {
     if (before?.tool !== scene.tool) this.aim = null;
-    if (this.grip && scene.flights.get(this.grip.flight.id) !== this.grip.flight) this.letGo();
+    if (this.dragState && scene.packets.get(this.dragState.packet.id) !== this.dragState.packet)
+      this.letGo();
   }
 
   private letGo(): void {
     if (this.intent) this.stage.hint("");
-    this.grip = null;
+    this.dragState = null;
     this.intent = null;
     delete this.stage.root.dataset["hand"];
     this.stage.redraw();
@@ -78,8 +79,8 @@ export class Hands {
 
   hover(target: Target | null, at: Point | null): void {
     this.stage.point(target);
-    const course = this.stage.plan ? courseOfTarget(this.stage.plan, target) : undefined;
-    const aim = course && at && this.stage.scene?.tool === "cut" ? aimAt(course, at, false) : null;
+    const path = this.stage.plan ? pathOfTarget(this.stage.plan, target) : undefined;
+    const aim = path && at && this.stage.scene?.tool === "cut" ? aimAt(path, at, false) : null;
     if (sameAim(aim, this.aim)) return;
     this.aim = aim;
     this.stage.redraw();
@@ -89,11 +90,11 @@ export class Hands {
   clickTarget(at: Point, touch: boolean): Target | null {
     const { scene, plan } = this.stage;
     const target = this.stage.under(at, touch, scene?.tool === "cut");
-    if (scene?.tool !== "direct" || target?.is !== "message" || !plan) return target;
-    const flight = scene.flights.get(target.id);
-    if (flight?.waits === "hand") return target;
-    const pair = flight && courseBetween(plan, flight.from, flight.to)?.pair;
-    const link: Target | null = pair ? { is: "link", from: pair.a, to: pair.b } : null;
+    if (scene?.tool !== "direct" || target?.type !== "message" || !plan) return target;
+    const packet = scene.packets.get(target.id);
+    if (packet?.waits === "hand") return target;
+    const pair = packet && pathBetween(plan, packet.from, packet.to)?.pair;
+    const link: Target | null = pair ? { type: "link", from: pair.a, to: pair.b } : null;
     return this.stage.under(at, touch, true) ?? link;
   }
 
@@ -103,18 +104,18 @@ export class Hands {
     if (scene.tool === "partition")
       return this.stage.hint("Drag between nodes, or circle a group.");
     const target = this.clickTarget(at, touch);
-    const course = courseOfTarget(plan, target);
-    if (course && (scene.tool === "cut" || (scene.tool === "direct" && shift)))
-      this.cut(aimAt(course, at, shift));
+    const path = pathOfTarget(plan, target);
+    if (path && (scene.tool === "cut" || (scene.tool === "direct" && shift)))
+      this.cut(aimAt(path, at, shift));
     else this.act(target);
   }
 
   /** A node, link, or message button was activated by a keyboard or a screen reader. */
   activate(target: Target, shift: boolean): void {
     const { scene, plan } = this.stage;
-    const course = plan ? courseOfTarget(plan, target) : undefined;
-    if (course && (scene?.tool === "cut" || (scene?.tool === "direct" && shift)))
-      this.cut({ course, way: shift ? "there" : "both" });
+    const path = plan ? pathOfTarget(plan, target) : undefined;
+    if (path && (scene?.tool === "cut" || (scene?.tool === "direct" && shift)))
+      this.cut({ path, way: shift ? "there" : "both" });
     else this.act(target);
   }
 
@@ -126,11 +127,11 @@ export class Hands {
   }
 
   menu(at: Point, touch: boolean, client: Point): boolean {
-    const held: Target | null = this.grip && { is: "message", id: this.grip.flight.id };
+    const held: Target | null = this.dragState && { type: "message", id: this.dragState.packet.id };
     const target = held ?? this.stage.under(at, touch, touch);
     if (!target) return false;
     // The run stays paused, or the message would arrive while its menu is open.
-    if (target.is === "message" && !held) this.stage.handlers.hold();
+    if (target.type === "message" && !held) this.stage.handlers.hold();
     this.resume = null;
     this.stage.handlers.menu(target, client);
     return true;
@@ -141,7 +142,7 @@ export class Hands {
     if (tool !== "direct") return tool !== "point";
     // A large cluster leaves hardly any empty canvas to start from.
     const isPacked = this.stage.scene!.nodes.size > PACKED;
-    return isPacked || this.stage.under(at, false, true)?.is !== "node";
+    return isPacked || this.stage.under(at, false, true)?.type !== "node";
   }
 
   take(at: Point, touch: boolean): boolean {
@@ -150,34 +151,35 @@ export class Hands {
     this.stage.catchUp();
     // While messages are moving, a finger's wide reach would catch one at the start of most strokes.
     const target = this.stage.under(at, touch && !scene.playing);
-    if (target?.is !== "message") return false;
-    const flight = scene.flights.get(target.id);
-    const course = flight && courseBetween(plan, flight.from, flight.to);
-    if (!flight || !course || !isInReach(flight)) return false;
+    if (target?.type !== "message") return false;
+    const packet = scene.packets.get(target.id);
+    const path = packet && pathBetween(plan, packet.from, packet.to);
+    if (!packet || !path || !isInReach(packet)) return false;
     this.resume = this.stage.handlers.hold();
-    this.grip = gripOf(flight, course, at, scene.time, plan.layout);
+    this.dragState = dragStateOf(packet, path, at, scene.time, plan.layout);
     return true;
   }
 
   drag(at: Point, copy: boolean): void {
-    const { grip } = this;
+    const { dragState } = this;
     const { plan, scene } = this.stage;
-    if (!grip || !plan || !scene) return;
+    if (!dragState || !plan || !scene) return;
     if (!this.intent) {
       this.stage.hint(
         "Slide it along the link to delay it, pull it off to drop it, or drag it to ×2.",
       );
     }
-    this.intent = this.intended(grip, at, copy, plan, scene);
+    this.intent = this.intended(dragState, at, copy, plan, scene);
     // Tests read here what the hand would do: on the canvas it is only a picture.
     this.stage.root.dataset["hand"] = this.intent.action ?? "";
     this.stage.redraw();
   }
 
   release(at: Point | null, copy: boolean): void {
-    const { grip } = this;
+    const { dragState } = this;
     const { plan, scene } = this.stage;
-    const intent = grip && at && plan && scene && this.intended(grip, at, copy, plan, scene);
+    const intent =
+      dragState && at && plan && scene && this.intended(dragState, at, copy, plan, scene);
     this.letGo();
     if (intent && intent.action !== null) this.stage.handlers.act(intent.action);
     this.resume?.();
@@ -187,17 +189,17 @@ export class Hands {
   /** The keys of a message's handle: what a hand can do to it, without dragging. Whether the key means anything. */
   messageKey(target: Target, event: KeyboardEvent): boolean {
     const { scene } = this.stage;
-    const flight = target.is === "message" ? scene?.flights.get(target.id) : undefined;
-    if (!scene || !flight) return false;
-    const name = `m${flight.id}`;
+    const packet = target.type === "message" ? scene?.packets.get(target.id) : undefined;
+    if (!scene || !packet) return false;
+    const name = `m${packet.id}`;
     const by = event.shiftKey ? { ArrowLeft: -NUDGE, ArrowRight: NUDGE }[event.key] : undefined;
     if (by !== undefined) {
       // A key pressed again before the first press shows goes on from where that one leads.
       const { nudged } = this;
       const from =
-        nudged?.flight === flight ? nudged.to : progressAt(flight, scene.time, null) * 100;
+        nudged?.packet === packet ? nudged.to : progressAt(packet, scene.time, null) * 100;
       const to = Math.round(from + by * 100);
-      this.nudged = { flight, to };
+      this.nudged = { packet, to };
       this.stage.handlers.act(to >= 100 ? `deliver ${name}` : `move ${name} ${Math.max(0, to)}%`);
       return true;
     }
@@ -226,17 +228,23 @@ export class Hands {
     }
   }
 
-  private cut(aim: Aim): void {
+  private cut(aim: CutTarget): void {
     const { plan, scene, handlers } = this.stage;
-    handlers.act(cutOrHeal(aim, plan?.states.get(aim.course.pair.key), scene?.overTcp));
+    handlers.act(cutOrHeal(aim, plan?.states.get(aim.path.pair.key), scene?.overTcp));
   }
 
-  private intended(grip: Grip, at: Point, copy: boolean, plan: Plan, scene: Scene): Intent {
-    const { time, flights, network } = scene;
-    return intentOf(grip, at, copy, {
+  private intended(
+    dragState: DragState,
+    at: Point,
+    copy: boolean,
+    plan: Plan,
+    scene: Scene,
+  ): Intent {
+    const { time, packets, network } = scene;
+    return intentOf(dragState, at, copy, {
       time,
       layout: plan.layout,
-      flights: flights.values(),
+      packets: packets.values(),
       network,
     });
   }

@@ -3,30 +3,34 @@ import { quadtree } from "d3";
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
 import type { Layout, Spot } from "./layout.ts";
-import { distanceToCourse, type Course } from "./pairs.ts";
+import { distanceToPath, type LinkPath } from "./pairs.ts";
 import type { Target } from "./scene.ts";
 
 /** Something small that can be pointed at by its middle: a message, alive or dying. */
-export interface Speck extends Point {
+export interface HitPoint extends Point {
   readonly id: number;
 }
 
 /** A finger is thicker than a mouse. */
 export interface Reach {
-  readonly speck: number;
+  readonly hitPoint: number;
   readonly node: number;
   readonly link: number;
 }
 
-export const MOUSE: Reach = { speck: 11, node: 3, link: 8 };
-export const FINGER: Reach = { speck: 20, node: 10, link: 17 };
+export const MOUSE: Reach = { hitPoint: 11, node: 3, link: 8 };
+export const FINGER: Reach = { hitPoint: 20, node: 10, link: 17 };
 
 /** The message nearest to a point, no farther than the reach. */
-export function nearestSpeck(p: Point, specks: readonly Speck[], reach: number): Speck | undefined {
-  return quadtree<Speck>(
-    [...specks],
-    (speck) => speck.x,
-    (speck) => speck.y,
+export function nearestHitPoint(
+  p: Point,
+  hitPoints: readonly HitPoint[],
+  reach: number,
+): HitPoint | undefined {
+  return quadtree<HitPoint>(
+    [...hitPoints],
+    (hitPoint) => hitPoint.x,
+    (hitPoint) => hitPoint.y,
   ).find(p.x, p.y, reach);
 }
 
@@ -41,16 +45,16 @@ export function nearestNode(p: Point, layout: Layout, reach: number): Spot | und
   return best;
 }
 
-export function nearestCourse(
+export function nearestPath(
   p: Point,
-  courses: Iterable<Course>,
+  paths: Iterable<LinkPath>,
   reach: number,
-): Course | undefined {
-  let best: Course | undefined;
+): LinkPath | undefined {
+  let best: LinkPath | undefined;
   let least = reach;
-  for (const course of courses) {
-    const away = distanceToCourse(p, course);
-    if (away <= least) [best, least] = [course, away];
+  for (const path of paths) {
+    const away = distanceToPath(p, path);
+    if (away <= least) [best, least] = [path, away];
   }
   return best;
 }
@@ -60,24 +64,24 @@ export function hit(
   p: Point,
   things: {
     readonly layout: Layout;
-    readonly specks: readonly Speck[];
-    readonly courses: Iterable<Course>;
+    readonly hitPoints: readonly HitPoint[];
+    readonly paths: Iterable<LinkPath>;
   },
   reach: Reach,
 ): Target | null {
   const node = nearestNode(p, things.layout, reach.node);
-  if (node && distance(p, node) < node.r * 0.85) return { is: "node", id: node.id };
-  const speck = nearestSpeck(p, things.specks, reach.speck);
-  if (speck) return { is: "message", id: speck.id };
-  if (node) return { is: "node", id: node.id };
-  const course = nearestCourse(p, things.courses, reach.link);
-  return course ? { is: "link", from: course.pair.a, to: course.pair.b } : null;
+  if (node && distance(p, node) < node.r * 0.85) return { type: "node", id: node.id };
+  const hitPoint = nearestHitPoint(p, things.hitPoints, reach.hitPoint);
+  if (hitPoint) return { type: "message", id: hitPoint.id };
+  if (node) return { type: "node", id: node.id };
+  const path = nearestPath(p, things.paths, reach.link);
+  return path ? { type: "link", from: path.pair.a, to: path.pair.b } : null;
 }
 
 export function sameTarget(a: Target | null, b: Target | null): boolean {
   if (a === b) return true;
   if (a === null || b === null) return false;
-  if (a.is === "link" && b.is === "link") return a.from === b.from && a.to === b.to;
-  if (a.is === "link" || b.is === "link") return false;
-  return a.is === b.is && a.id === b.id;
+  if (a.type === "link" && b.type === "link") return a.from === b.from && a.to === b.to;
+  if (a.type === "link" || b.type === "link") return false;
+  return a.type === b.type && a.id === b.id;
 }

@@ -3,7 +3,7 @@ import type { NetworkFrame } from "../wire/frame.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import { linkName } from "./handles.ts";
 import { layOut, reach, remarkPlate } from "./layout.ts";
-import { coursesOf, distanceToCourse, nameOf, pairsOf, statesOf } from "./pairs.ts";
+import { pathsOf, distanceToPath, nameOf, pairsOf, statesOf } from "./pairs.ts";
 
 const ids = ["n1", "n2", "n3", "n4", "n5", "c1", "c2"];
 const around: Manifest["nodes"] = ids.map((id, i) => ({
@@ -83,19 +83,19 @@ describe("links", () => {
   it("swing around a node that stands in the way", () => {
     const manifest = row();
     const layout = layOut(manifest.nodes, 1000, 400, false);
-    const course = coursesOf(pairsOf(manifest), layout).get("n1-n3")!;
+    const path = pathsOf(pairsOf(manifest), layout).get("n1-n3")!;
     const middle = layout.spots.get("n2")!;
-    expect(course.bent).toBe(true);
-    expect(distanceToCourse(middle, course)).toBeGreaterThan(middle.ring);
+    expect(path.bent).toBe(true);
+    expect(distanceToPath(middle, path)).toBeGreaterThan(middle.ring);
   });
 
   it("say which directions are cut", () => {
     const manifest = row();
     const pairs = pairsOf(manifest);
-    const courses = coursesOf(pairs, layOut(manifest.nodes, 1000, 400, false));
-    const course = courses.get("n1-n2")!;
+    const paths = pathsOf(pairs, layOut(manifest.nodes, 1000, 400, false));
+    const path = paths.get("n1-n2")!;
     const name = (more: Partial<NetworkFrame>): string =>
-      linkName(course, statesOf(pairs, network(more)).get("n1-n2"));
+      linkName(path, statesOf(pairs, network(more)).get("n1-n2"));
     expect(name({})).toBe("Link n1 to n2");
     expect(name({ cut: [{ from: "n1", to: "n2" }] })).toBe("Link n1 to n2, cut from n1 to n2 only");
     expect(

@@ -3,7 +3,7 @@
  * the size, so that names can be read from a lecture hall's last row and still fit on a telephone.
  */
 import { quadtree, type Quadtree } from "d3";
-import { isCrowd, type Manifest } from "../wire/manifest.ts";
+import { isLargeCluster, type Manifest } from "../wire/manifest.ts";
 import type { Box, Point } from "./geometry.ts";
 import type { Insets } from "./scene.ts";
 
@@ -54,7 +54,7 @@ export function layOut(
   const area = { width, height, insets };
   const fill = !exact && (presenter || width < 560);
   // Margins grow with the size and leave less room between nodes: the largest size that still fits is searched for.
-  const crowd = isCrowd(cards);
+  const crowd = isLargeCluster(cards);
   const smallest = crowd ? SMALLEST_DISC : SMALLEST;
   let low = smallest;
   let high = Math.max(smallest, Math.min(wish, presenter ? Math.max(110, height * 0.1) : 74));
@@ -199,29 +199,29 @@ export function reach(spot: Spot, crowd = false): Box {
     return { x: spot.x - all, y: spot.y - all, width: all * 2, height: all * 2 };
   }
   const half = Math.max(spot.r * 2.9, 74);
-  const remark = remarkPlate(spot);
+  const annotation = remarkPlate(spot);
   // A pixel more, for the plate's edge.
-  const top = spot.ring + Math.max(spot.r * 0.6 + 10, remark.gap + remark.height + 1);
+  const top = spot.ring + Math.max(spot.r * 0.6 + 10, annotation.gap + annotation.height + 1);
   const bottom = spot.ring + Math.max(spot.r * 1.35, 40);
   return { x: spot.x - half, y: spot.y - top, width: half * 2, height: top + bottom };
 }
 
 /** What hangs on a node, as far as it takes room. */
-export interface Dress {
+export interface Decorations {
   readonly cells: number;
   readonly caption: boolean;
-  readonly crown: boolean;
+  readonly isLeader: boolean;
 }
 
 /** Where names of messages should not be put: the node, its crown, its cells and its caption. */
-export function solid(spot: Spot, dress: Dress): Box {
+export function solid(spot: Spot, dress: Decorations): Box {
   const { r, ring } = spot;
   const wide = Math.max(
     ring,
     dress.caption ? Math.max(r * 1.6, 40) : 0,
     Math.min(r * 1.8, dress.cells * Math.max(r * 0.27, 8)),
   );
-  const top = ring + (dress.crown ? r * 0.42 : 0);
+  const top = ring + (dress.isLeader ? r * 0.42 : 0);
   const under =
     (dress.cells > 0 ? Math.max(r * 0.68, 18) : 0) + (dress.caption ? Math.max(r * 0.45, 16) : 0);
   return { x: spot.x - wide, y: spot.y - top, width: wide * 2, height: top + ring + under };

@@ -43,8 +43,8 @@ export function faint(palette: Palette): Palette {
       : Array.isArray(value)
         ? (value.map(fade) as T)
         : (Object.fromEntries(Object.entries(value as object).map(([k, v]) => [k, fade(v)])) as T);
-  const { text, mono, surface: _, ...colours } = palette;
-  const faded: Palette = { ...fade(colours), surface, text, mono };
+  const { text, mono, surface: _, ...colors } = palette;
+  const faded: Palette = { ...fade(colors), surface, text, mono };
   made.set(palette, faded);
   return faded;
 }

@@ -1,36 +1,36 @@
 /** Links: hairlines while they are whole, and unmistakable when they are not. */
 import type { NetworkFrame } from "../wire/frame.ts";
-import { circle, plate, type Brush } from "./brush.ts";
+import { circle, drawLabel, type DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
 import type { Box, Point } from "./geometry.ts";
-import { headingOn, isCut, pointOn, type Course, type PairState } from "./pairs.ts";
+import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "./pairs.ts";
 
 /** Draws the links of the ground: batched by look, one path a look. */
 export function drawLinks(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   r: number,
-  courses: readonly Course[],
+  paths: readonly LinkPath[],
   states: ReadonlyMap<string, PairState>,
 ): void {
-  const plain: Course[] = [];
-  const altered: Course[] = [];
-  const clients: Course[] = [];
-  const parted: Course[] = [];
-  const dead: Course[] = [];
-  const stalled: Course[] = [];
-  const halves: { readonly course: Course; readonly state: PairState }[] = [];
-  for (const course of courses) {
-    const state = states.get(course.pair.key);
-    if (state?.stalled && isCut(course.pair, state)) stalled.push(course);
-    else if (state && isCut(course.pair, state)) (state.parted ? parted : dead).push(course);
-    else if (state && (state.cutThere || state.cutBack)) halves.push({ course, state });
-    else if (state && state.altered !== null) altered.push(course);
-    else (course.pair.client ? clients : plain).push(course);
+  const plain: LinkPath[] = [];
+  const altered: LinkPath[] = [];
+  const clients: LinkPath[] = [];
+  const parted: LinkPath[] = [];
+  const dead: LinkPath[] = [];
+  const stalled: LinkPath[] = [];
+  const halves: { readonly path: LinkPath; readonly state: PairState }[] = [];
+  for (const path of paths) {
+    const state = states.get(path.pair.key);
+    if (state?.stalled && isCut(path.pair, state)) stalled.push(path);
+    else if (state && isCut(path.pair, state)) (state.parted ? parted : dead).push(path);
+    else if (state && (state.cutThere || state.cutBack)) halves.push({ path, state });
+    else if (state && state.altered !== null) altered.push(path);
+    else (path.pair.client ? clients : plain).push(path);
   }
   const thin = Math.max(1, Math.min(2, r * 0.034));
   ctx.lineCap = "butt";
-  stroke(ctx, plain, palette.hairline, thin * (courses.length > 150 ? 0.6 : 1), []);
+  stroke(ctx, plain, palette.hairline, thin * (paths.length > 150 ? 0.6 : 1), []);
   stroke(ctx, altered, palette.unknown, thin * 1.3, [9, 3.5]);
   ctx.globalAlpha = clients.length > 8 ? 0.42 : 0.7;
   stroke(ctx, clients, palette.tone.client, thin, [4, 4]);
@@ -44,32 +44,32 @@ export function drawLinks(
   stroke(ctx, stalled, palette.unknown, thin * 1.4, [0.5, 5.5]);
   ctx.globalAlpha = 1;
   if (single.length <= 60)
-    for (const course of single) hourglass(ctx, palette, r, pointOn(course, course.anchor));
-  for (const course of [...plain, ...clients, ...altered]) drawDirection(ctx, palette, r, course);
-  for (const { course, state } of halves) drawHalf(ctx, palette, r, course, state);
+    for (const path of single) hourglass(ctx, palette, r, pointOn(path, path.anchor));
+  for (const path of [...plain, ...clients, ...altered]) drawDirection(ctx, palette, r, path);
+  for (const { path, state } of halves) drawHalf(ctx, palette, r, path, state);
   if (dead.length <= 60)
-    for (const course of dead)
-      scissors(ctx, palette, r, pointOn(course, course.anchor), headingOn(course, course.anchor));
-  for (const course of courses) {
-    const state = states.get(course.pair.key);
+    for (const path of dead)
+      scissors(ctx, palette, r, pointOn(path, path.anchor), headingOn(path, path.anchor));
+  for (const path of paths) {
+    const state = states.get(path.pair.key);
     if (!state) continue;
-    if (courses.length <= 120) drawGates(ctx, palette, r, course, state, courses.length > 16);
-    if (state.altered === null || isCut(course.pair, state)) continue;
-    drawAltered(ctx, palette, r, course, altered.length <= FEW_ALTERED ? state.altered : null);
+    if (paths.length <= 120) drawGates(ctx, palette, r, path, state, paths.length > 16);
+    if (state.altered === null || isCut(path.pair, state)) continue;
+    drawAltered(ctx, palette, r, path, altered.length <= FEW_ALTERED ? state.altered : null);
   }
 }
 
 function stroke(
-  ctx: Brush,
-  courses: readonly Course[],
-  colour: string,
+  ctx: DrawContext,
+  paths: readonly LinkPath[],
+  color: string,
   width: number,
   dash: number[],
 ): void {
-  if (courses.length === 0) return;
+  if (paths.length === 0) return;
   ctx.beginPath();
-  for (const course of courses) trace(ctx, course);
-  ctx.strokeStyle = colour;
+  for (const path of paths) trace(ctx, path);
+  ctx.strokeStyle = color;
   ctx.lineWidth = width;
   ctx.setLineDash(dash);
   ctx.stroke();
@@ -77,42 +77,48 @@ function stroke(
 }
 
 /** Adds a link's way to the path. */
-export function trace(ctx: Brush, course: Course): void {
-  ctx.moveTo(course.from.x, course.from.y);
-  if (course.bent) ctx.quadraticCurveTo(course.over.x, course.over.y, course.to.x, course.to.y);
-  else ctx.lineTo(course.to.x, course.to.y);
+export function trace(ctx: DrawContext, path: LinkPath): void {
+  ctx.moveTo(path.from.x, path.from.y);
+  if (path.bent) ctx.quadraticCurveTo(path.over.x, path.over.y, path.to.x, path.to.y);
+  else ctx.lineTo(path.to.x, path.to.y);
 }
 
 /** An arrow at the receiver of a link that leads one way only. */
-function drawDirection(ctx: Brush, palette: Palette, r: number, course: Course): void {
-  const { pair } = course;
+function drawDirection(ctx: DrawContext, palette: Palette, r: number, path: LinkPath): void {
+  const { pair } = path;
   if (pair.there === pair.back) return;
-  const tip = pointOn(course, pair.there ? 1 : 0);
-  const colour = pair.client ? palette.tone.client : palette.ink3;
-  arrow(ctx, tip, heading(course, 1, pair.there), Math.max(8, r * 0.24), colour, true);
+  const tip = pointOn(path, pair.there ? 1 : 0);
+  const color = pair.client ? palette.tone.client : palette.ink3;
+  arrow(ctx, tip, heading(path, 1, pair.there), Math.max(8, r * 0.24), color, true);
 }
 
 /** A point beside the way: to the right of who travels in the given direction. */
-function beside(course: Course, t: number, there: boolean, by: number): Point {
-  const p = pointOn(course, t);
-  const h = headingOn(course, t);
+function beside(path: LinkPath, t: number, there: boolean, by: number): Point {
+  const p = pointOn(path, t);
+  const h = headingOn(path, t);
   const side = there ? by : -by;
   return { x: p.x - h.y * side, y: p.y + h.x * side };
 }
 
 /** One direction lives, the other ends at a bar: each gets its own lane with an arrow. */
-function drawHalf(ctx: Brush, palette: Palette, r: number, course: Course, state: PairState): void {
+function drawHalf(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  path: LinkPath,
+  state: PairState,
+): void {
   const lane = Math.max(3, r * 0.11);
   const head = Math.max(5, r * 0.17);
-  const colour = state.stalled ? palette.unknown : palette.broken;
+  const color = state.stalled ? palette.unknown : palette.broken;
   for (const there of [true, false]) {
-    if (there ? !course.pair.there : !course.pair.back) continue;
+    if (there ? !path.pair.there : !path.pair.back) continue;
     const cut = there ? state.cutThere : state.cutBack;
     // Along the direction of travel: 0 at the sender.
-    const at = (t: number): Point => beside(course, there ? t : 1 - t, there, lane);
+    const at = (t: number): Point => beside(path, there ? t : 1 - t, there, lane);
     const sketch = (from: number, to: number): void => {
       ctx.beginPath();
-      const steps = course.bent ? 8 : 1;
+      const steps = path.bent ? 8 : 1;
       for (let i = 0; i <= steps; i++) {
         const p = at(from + ((to - from) * i) / steps);
         if (i === 0) ctx.moveTo(p.x, p.y);
@@ -125,15 +131,15 @@ function drawHalf(ctx: Brush, palette: Palette, r: number, course: Course, state
       ctx.strokeStyle = palette.ink3;
       ctx.lineWidth = Math.max(1.2, r * 0.038);
       ctx.stroke();
-      arrow(ctx, at(1), heading(course, 1, there), head, palette.ink3, true);
+      arrow(ctx, at(1), heading(path, 1, there), head, palette.ink3, true);
       continue;
     }
     const stop = 0.44;
     sketch(0, stop);
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = Math.max(1.8, r * 0.055);
     ctx.stroke();
-    const h = heading(course, stop, there);
+    const h = heading(path, stop, there);
     const bar = at(stop);
     const half = Math.max(5, r * 0.17);
     ctx.beginPath();
@@ -146,23 +152,23 @@ function drawHalf(ctx: Brush, palette: Palette, r: number, course: Course, state
     ctx.lineWidth = Math.max(1.4, r * 0.045);
     ctx.stroke();
     ctx.setLineDash([]);
-    arrow(ctx, at(1), heading(course, 1, there), head, colour, false);
+    arrow(ctx, at(1), heading(path, 1, there), head, color, false);
   }
-  if (state.stalled) hourglass(ctx, palette, r, pointOn(course, 0.5));
+  if (state.stalled) hourglass(ctx, palette, r, pointOn(path, 0.5));
   ctx.lineCap = "butt";
 }
 
-function heading(course: Course, t: number, there: boolean): Point {
-  const h = headingOn(course, there ? t : 1 - t);
+function heading(path: LinkPath, t: number, there: boolean): Point {
+  const h = headingOn(path, there ? t : 1 - t);
   return there ? h : { x: -h.x, y: -h.y };
 }
 
 function arrow(
-  ctx: Brush,
+  ctx: DrawContext,
   tip: Point,
   h: Point,
   size: number,
-  colour: string,
+  color: string,
   full: boolean,
 ): void {
   const wing = size * 0.55;
@@ -172,17 +178,17 @@ function arrow(
   ctx.lineTo(tip.x - h.x * size + h.y * wing, tip.y - h.y * size - h.x * wing);
   if (full) {
     ctx.closePath();
-    ctx.fillStyle = colour;
+    ctx.fillStyle = color;
     ctx.fill();
   } else {
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = Math.max(1.4, size * 0.22);
     ctx.stroke();
   }
 }
 
 /** Scissors on a plate that interrupts the link. */
-function scissors(ctx: Brush, palette: Palette, r: number, p: Point, h: Point): void {
+function scissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
   const size = Math.max(7, Math.min(14, r * 0.24));
   ctx.save();
   ctx.translate(p.x, p.y);
@@ -210,7 +216,7 @@ function scissors(ctx: Brush, palette: Palette, r: number, p: Point, h: Point): 
 }
 
 /** An hourglass on a plate that interrupts the link: what is sent waits. */
-function hourglass(ctx: Brush, palette: Palette, r: number, { x, y }: Point): void {
+function hourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: Point): void {
   const size = Math.max(7, Math.min(14, r * 0.24));
   ctx.beginPath();
   circle(ctx, x, y, size * 1.15);
@@ -233,23 +239,22 @@ function hourglass(ctx: Brush, palette: Palette, r: number, { x, y }: Point): vo
 
 /** A held direction ends at a gate before its receiver: two bars, or one where there are many. */
 function drawGates(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   r: number,
-  course: Course,
+  path: LinkPath,
   state: PairState,
   sparing: boolean,
 ): void {
   const half = Math.max(4, r * 0.15);
   for (const there of [true, false]) {
-    if (!(there ? state.heldThere && course.pair.there : state.heldBack && course.pair.back))
-      continue;
+    if (!(there ? state.heldThere && path.pair.there : state.heldBack && path.pair.back)) continue;
     const t = there ? 1 : 0;
-    const h = headingOn(course, t);
+    const h = headingOn(path, t);
     ctx.beginPath();
     for (const back of sparing ? [0] : [0, 4]) {
       const by = there ? -back : back;
-      const p = { x: pointOn(course, t).x + h.x * by, y: pointOn(course, t).y + h.y * by };
+      const p = { x: pointOn(path, t).x + h.x * by, y: pointOn(path, t).y + h.y * by };
       ctx.moveTo(p.x - h.y * half, p.y + h.x * half);
       ctx.lineTo(p.x + h.y * half, p.y - h.x * half);
     }
@@ -261,10 +266,10 @@ function drawGates(
 
 /** Where the words beside a changed link stand. */
 export function alteredPlate(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   r: number,
-  course: Course,
+  path: LinkPath,
   text: string,
 ): { readonly box: Box; readonly font: string } {
   const letters = Math.max(10, Math.min(15, r * 0.24));
@@ -272,7 +277,7 @@ export function alteredPlate(
   ctx.font = font;
   const width = Math.ceil(ctx.measureText(text).width + letters);
   const height = Math.ceil(letters * 1.7);
-  const p = pointOn(course, course.anchor);
+  const p = pointOn(path, path.anchor);
   return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
 }
 
@@ -281,17 +286,22 @@ export const FEW_ALTERED = 6;
 
 /** A small wave where hands have changed latency, loss or order, and what they made of it. */
 function drawAltered(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   r: number,
-  course: Course,
+  path: LinkPath,
   text: string | null,
 ): void {
-  const p = pointOn(course, course.anchor);
+  const p = pointOn(path, path.anchor);
   const size = Math.max(6, Math.min(11, r * 0.19));
   if (text !== null) {
-    const { box, font } = alteredPlate(ctx, palette, r, course, text);
-    plate(ctx, palette, box, text, { font, ink: palette.ink2, edge: palette.unknown, round: 5 });
+    const { box, font } = alteredPlate(ctx, palette, r, path, text);
+    drawLabel(ctx, palette, box, text, {
+      font,
+      ink: palette.ink2,
+      edge: palette.unknown,
+      round: 5,
+    });
   }
   ctx.beginPath();
   circle(ctx, p.x, p.y, size);

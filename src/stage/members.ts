@@ -1,12 +1,12 @@
 /** A node among so many that each is only a disc: what it is shows by colour and by being full or hollow. */
 import type { NodeFrame } from "../wire/frame.ts";
-import { circle, type Brush } from "./brush.ts";
+import { circle, type DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
 import type { Spot } from "./layout.ts";
 import { outline, roleOf, toneOf } from "./nodes.ts";
 
 export function drawMember(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   spot: Spot,
   frame: NodeFrame,
@@ -44,7 +44,7 @@ export function memberName(frame: NodeFrame): string {
   return role === "" ? frame.id : `${frame.id}, ${role}`;
 }
 
-function cross(ctx: Brush, x: number, y: number, half: number): void {
+function cross(ctx: DrawContext, x: number, y: number, half: number): void {
   ctx.beginPath();
   ctx.moveTo(x - half, y - half);
   ctx.lineTo(x + half, y + half);

@@ -1,9 +1,9 @@
 /** Messages on their way: where each one is, and how many are drawn in few strokes. */
-import type { FlightFrame } from "../wire/frame.ts";
-import { circle, plate, type Brush } from "./brush.ts";
+import type { PacketFrame } from "../wire/frame.ts";
+import { circle, drawLabel, type DrawContext } from "./brush.ts";
 import type { Glyph, Palette, Tone } from "./colours.ts";
 import { boxesOverlap, type Box, type Point } from "./geometry.ts";
-import { headingOn, pointOn, type Course, type Courses } from "./pairs.ts";
+import { headingOn, pointOn, type LinkPath, type LinkPaths } from "./pairs.ts";
 import { isStalled, placesAtSenders } from "./stalled.ts";
 
 /** A message's place on the stage. */
@@ -19,7 +19,7 @@ export interface Mark extends Point {
   readonly dy: number;
   /** How far it has come, in pixels: the trail is not longer. */
   readonly come: number;
-  readonly waits: FlightFrame["waits"];
+  readonly waits: PacketFrame["waits"];
   /** One of so many on its lane that they are drawn small and without names. */
   readonly inFlood?: true;
 }
@@ -28,52 +28,51 @@ export interface Mark extends Point {
 export const MANY_MESSAGES = 150;
 
 /** How far along its link a message is, 0 to 1. With `steps` it advances in so many jumps. */
-export function progressAt(flight: FlightFrame, time: number, steps: number | null): number {
-  if (isStalled(flight)) return 0;
-  const span = flight.arrives - flight.since;
-  const share = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - flight.since) / span));
-  const progress = flight.waits === null ? flight.progress + (1 - flight.progress) * share : 1;
+export function progressAt(packet: PacketFrame, time: number, steps: number | null): number {
+  if (isStalled(packet)) return 0;
+  const span = packet.arrives - packet.since;
+  const share = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - packet.since) / span));
+  const progress = packet.waits === null ? packet.progress + (1 - packet.progress) * share : 1;
   return steps === null || progress >= 1 ? progress : Math.floor(progress * steps) / steps;
 }
 
 /** A point on the lane of a direction: to the right of what travels it, so that two directions keep apart. */
 export function onLane(
-  course: Course,
+  path: LinkPath,
   from: string,
   progress: number,
   lane: number,
 ): { readonly at: Point; readonly heading: Point } {
-  const there = course.pair.a === from;
+  const there = path.pair.a === from;
   const t = there ? progress : 1 - progress;
-  const p = pointOn(course, t);
-  const h = headingOn(course, t);
+  const p = pointOn(path, t);
+  const h = headingOn(path, t);
   const heading = there ? h : { x: -h.x, y: -h.y };
   return { at: { x: p.x - heading.y * lane, y: p.y + heading.x * lane }, heading };
 }
 
 export function glyphSize(r: number, count: number): number {
   // Among discs a message is a speck.
-  if (r < 9) return SPECK;
+  if (r < 9) return HIT_POINT;
   const size = Math.max(4.5, Math.min(Math.max(15, r * 0.14), r * 0.19));
   return count > 400 ? Math.max(3, size * 0.6) : size;
 }
 
 /** The size of a message among the discs of a crowd. */
-const SPECK = 3.4;
+const HIT_POINT = 3.4;
 
 /** Which way each message goes, looked up once for as long as the layout stays. */
 const found = new WeakMap<
-  FlightFrame,
-  { readonly among: unknown; readonly course: Course | undefined }
+  PacketFrame,
+  { readonly among: unknown; readonly path: LinkPath | undefined }
 >();
 
-function courseOf(flight: FlightFrame, courses: Courses): Course | undefined {
-  const known = found.get(flight);
-  if (known?.among === courses) return known.course;
-  const course =
-    courses.get(`${flight.from}-${flight.to}`) ?? courses.get(`${flight.to}-${flight.from}`);
-  found.set(flight, { among: courses, course });
-  return course;
+function pathOf(packet: PacketFrame, paths: LinkPaths): LinkPath | undefined {
+  const known = found.get(packet);
+  if (known?.among === paths) return known.path;
+  const path = paths.get(`${packet.from}-${packet.to}`) ?? paths.get(`${packet.to}-${packet.from}`);
+  found.set(packet, { among: paths, path });
+  return path;
 }
 
 /** The room that a message takes in a queue, ring included, in sizes of its glyph. */
@@ -82,9 +81,9 @@ const QUEUED = 3.7;
 const MANY_WAITING = 80;
 
 /** The messages that wait, the first to come first. */
-function inQueue(flights: readonly FlightFrame[]): FlightFrame[] {
-  return flights
-    .filter((flight) => flight.waits !== null && !isStalled(flight))
+function inQueue(packets: readonly PacketFrame[]): PacketFrame[] {
+  return packets
+    .filter((packet) => packet.waits !== null && !isStalled(packet))
     .sort((a, b) => a.since - b.since || a.id - b.id);
 }
 
@@ -93,39 +92,39 @@ function inQueue(flights: readonly FlightFrame[]): FlightFrame[] {
  * rows beside the link when there is no more room on it. Queues of links that meet at a receiver keep clear of each other.
  */
 function queuesOf(
-  flights: readonly FlightFrame[],
-  courses: Courses,
+  packets: readonly PacketFrame[],
+  paths: LinkPaths,
   lane: number,
   r: number,
   size: number,
-): Map<FlightFrame, { readonly progress: number; readonly lane: number }> {
-  const waiting = inQueue(flights);
-  const places = new Map<FlightFrame, { readonly progress: number; readonly lane: number }>();
+): Map<PacketFrame, { readonly progress: number; readonly lane: number }> {
+  const waiting = inQueue(packets);
+  const places = new Map<PacketFrame, { readonly progress: number; readonly lane: number }>();
   const next = new Map<string, number>();
   const taken: Point[] = [];
   const room = size * QUEUED;
   const step = waiting.length > MANY_WAITING ? room : size * 0.6;
-  for (const flight of waiting) {
-    const course = courseOf(flight, courses);
-    if (!course) continue;
-    const direction = `${flight.from}>${flight.to}`;
-    const { heading } = onLane(course, flight.from, 1, lane);
+  for (const packet of waiting) {
+    const path = pathOf(packet, paths);
+    if (!path) continue;
+    const direction = `${packet.from}>${packet.to}`;
+    const { heading } = onLane(path, packet.from, 1, lane);
     // Who comes from below stops short of what hangs under the receiver.
     const first = size * 2 + (heading.y < -0.4 ? (r * 0.62) / -heading.y : 0);
-    const inRow = Math.max(1, Math.floor((course.length * 0.9 - first) / step) + 1);
+    const inRow = Math.max(1, Math.floor((path.length * 0.9 - first) / step) + 1);
     for (let at = next.get(direction) ?? 0; ; at++) {
       const along = first + (at % inRow) * step;
       const place = {
-        progress: Math.max(0.05, 1 - along / course.length),
+        progress: Math.max(0.05, 1 - along / path.length),
         lane: lane + Math.floor(at / inRow) * room,
       };
-      const p = onLane(course, flight.from, place.progress, place.lane).at;
+      const p = onLane(path, packet.from, place.progress, place.lane).at;
       const free =
         waiting.length > MANY_WAITING ||
         taken.every((other) => Math.hypot(p.x - other.x, p.y - other.y) >= room - 1);
       if (!free) continue;
       taken.push(p);
-      places.set(flight, place);
+      places.set(packet, place);
       next.set(direction, at + 1);
       break;
     }
@@ -135,42 +134,42 @@ function queuesOf(
 
 /** Places every message; those that wait queue up before their receiver, or before their sender. */
 export function marksOf(
-  flights: Iterable<FlightFrame>,
-  courses: Courses,
+  packets: Iterable<PacketFrame>,
+  paths: LinkPaths,
   time: number,
   r: number,
   size: number,
   steps: number | null,
 ): Mark[] {
   const marks: Mark[] = [];
-  const all = [...flights];
+  const all = [...packets];
   const usual = Math.max(2, r * 0.1);
-  const queues = queuesOf(all, courses, usual, r, size);
-  const kept = placesAtSenders(all, (flight) => courseOf(flight, courses)?.length ?? 0, size);
-  for (const flight of all) {
-    const course = courseOf(flight, courses);
-    if (!course || (isStalled(flight) && !kept.has(flight))) continue;
-    const { progress, lane } = queues.get(flight) ?? {
-      progress: kept.get(flight) ?? progressAt(flight, time, steps),
+  const queues = queuesOf(all, paths, usual, r, size);
+  const kept = placesAtSenders(all, (packet) => pathOf(packet, paths)?.length ?? 0, size);
+  for (const packet of all) {
+    const path = pathOf(packet, paths);
+    if (!path || (isStalled(packet) && !kept.has(packet))) continue;
+    const { progress, lane } = queues.get(packet) ?? {
+      progress: kept.get(packet) ?? progressAt(packet, time, steps),
       lane: usual,
     };
-    const { at, heading } = onLane(course, flight.from, progress, lane);
+    const { at, heading } = onLane(path, packet.from, progress, lane);
     marks.push({
-      id: flight.id,
-      from: flight.from,
-      to: flight.to,
-      glyph: flight.view.glyph,
-      tone: flight.view.tone,
-      label: flight.view.label,
+      id: packet.id,
+      from: packet.from,
+      to: packet.to,
+      glyph: packet.view.glyph,
+      tone: packet.view.tone,
+      label: packet.view.label,
       x: at.x,
       y: at.y,
       dx: heading.x,
       dy: heading.y,
-      come: progress * course.length,
-      waits: flight.waits,
+      come: progress * path.length,
+      waits: packet.waits,
     });
   }
-  return size > SPECK && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
+  return size > HIT_POINT && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
 }
 
 /** So many messages that travel on one lane would cover each other at full size. */
@@ -188,12 +187,12 @@ function withFloods(marks: readonly Mark[]): Mark[] {
 
 /** Draws all messages in one fill for each kind and tone. */
 export function drawMessages(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   marks: readonly Mark[],
   size: number,
 ): void {
-  if (marks.length <= MANY_MESSAGES && size > SPECK) drawTrails(ctx, palette, marks, size);
+  if (marks.length <= MANY_MESSAGES && size > HIT_POINT) drawTrails(ctx, palette, marks, size);
   const batches = new Map<string, Mark[]>();
   for (const mark of marks) {
     const key = `${mark.glyph} ${mark.tone} ${mark.inFlood}`;
@@ -204,7 +203,7 @@ export function drawMessages(
   for (const batch of batches.values()) {
     const first = batch[0];
     if (!first) continue;
-    const drawn = first.inFlood ? SPECK : size;
+    const drawn = first.inFlood ? HIT_POINT : size;
     ctx.beginPath();
     for (const mark of batch) glyph(ctx, mark, drawn);
     paint(ctx, palette, first, drawn);
@@ -213,18 +212,18 @@ export function drawMessages(
 }
 
 function paint(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   mark: Pick<Mark, "glyph" | "tone">,
   size: number,
 ): void {
-  const colour = palette.tone[mark.tone];
+  const color = palette.tone[mark.tone];
   if (mark.glyph === "ring" || mark.glyph === "cross") {
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = Math.max(1.4, size * 0.42);
     ctx.stroke();
   } else {
-    ctx.fillStyle = colour;
+    ctx.fillStyle = color;
     ctx.fill();
   }
 }
@@ -241,7 +240,7 @@ const OCTAGON = Array.from(
  * contour costs the browser more the longer the path already is.
  */
 export function glyph(
-  ctx: Brush,
+  ctx: DrawContext,
   mark: Pick<Mark, "glyph" | "x" | "y" | "dx" | "dy">,
   size: number,
 ): void {
@@ -302,7 +301,12 @@ export function glyph(
 }
 
 /** A trail thins out behind the glyph. A few flat steps look like a gradient and are batched by tone. */
-function drawTrails(ctx: Brush, palette: Palette, marks: readonly Mark[], size: number): void {
+function drawTrails(
+  ctx: DrawContext,
+  palette: Palette,
+  marks: readonly Mark[],
+  size: number,
+): void {
   const long = size * 5.2;
   const parts = 6;
   const tones = new Map<Tone, Mark[]>();
@@ -340,7 +344,7 @@ function drawTrails(ctx: Brush, palette: Palette, marks: readonly Mark[], size: 
 }
 
 /** Rings around messages that wait: whole for a hand, broken for a paused node. */
-function drawWaits(ctx: Brush, palette: Palette, marks: readonly Mark[], size: number): void {
+function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], size: number): void {
   for (const waits of ["hand", "node"] as const) {
     ctx.beginPath();
     let some = false;
@@ -377,7 +381,7 @@ export function fadeStep(ghost: Ghost): number {
 
 /** Lost messages: the glyph, and a cross where it went no further. */
 export function drawGhosts(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   ghosts: readonly Ghost[],
   size: number,
@@ -416,7 +420,12 @@ export function drawGhosts(
   ctx.globalAlpha = 1;
 }
 
-function drawTrailsAt(ctx: Brush, palette: Palette, ghosts: readonly Ghost[], size: number): void {
+function drawTrailsAt(
+  ctx: DrawContext,
+  palette: Palette,
+  ghosts: readonly Ghost[],
+  size: number,
+): void {
   const alpha = ctx.globalAlpha;
   if (alpha > 0.5)
     drawTrails(
@@ -432,7 +441,7 @@ function drawTrailsAt(ctx: Brush, palette: Palette, ghosts: readonly Ghost[], si
 export interface Tag extends Point {
   readonly text: string;
   /** It speaks of a row of messages around this point: it stands over or under the row if it can. */
-  readonly centred?: true;
+  readonly centered?: true;
   /** Said instead where the text has no room. */
   readonly shorter?: string;
   /** Pointed at or selected: it is shown even where it covers something. */
@@ -441,7 +450,7 @@ export interface Tag extends Point {
 
 /** Sets names beside messages; a name that would lie on something else is left out. */
 export function drawTags(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   tags: readonly Tag[],
   taken: Box[],
@@ -469,11 +478,11 @@ export function drawTags(
       [-width - away * 1.6, -height * 1.6 - away],
       [-width - away * 1.6, away + height * 0.6],
     ] as const;
-    const centred = [
+    const centered = [
       [-width / 2, -height - away * 1.6],
       [-width / 2, away * 1.6],
     ] as const;
-    const boxes = [...(tag.centred ? centred : []), ...places].map(([dx, dy]) => ({
+    const boxes = [...(tag.centered ? centered : []), ...places].map(([dx, dy]) => ({
       x: Math.round(tag.x + dx),
       y: Math.round(tag.y + dy),
       width,
@@ -495,7 +504,7 @@ export function drawTags(
       continue;
     }
     taken.push(box);
-    plate(ctx, palette, box, tag.text, {
+    drawLabel(ctx, palette, box, tag.text, {
       font,
       ink: palette.ink,
       edge: tag.must ? palette.act : palette.line,

@@ -10,7 +10,7 @@ import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
 import { Painter } from "./painter.ts";
 import type { Zoom } from "./picture.ts";
 import { headingOn, nearestOn, pointOn } from "./pairs.ts";
-import { courseOfTarget, Planner, type Plan } from "./plan.ts";
+import { pathOfTarget, Planner, type Plan } from "./plan.ts";
 import type { Scene, Stage, StageHandlers, Taps, Target } from "./scene.ts";
 import styles from "./stage.module.css";
 import { Tooltip, type Anchor } from "./tooltip.ts";
@@ -125,7 +125,7 @@ class MountedStage implements Stage, Held {
       click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
       stroke: (points) => hands.sketch(points),
       drawn: (points, shift) => hands.drawn(points, shift),
-      grip: (at, touch) => hands.take(at, touch),
+      dragState: (at, touch) => hands.take(at, touch),
       drag: (at, copy) => hands.drag(at, copy),
       release: (at, copy) => hands.release(at, copy),
       menu: (at, touch, client) => hands.menu(at, touch, client),
@@ -188,8 +188,8 @@ class MountedStage implements Stage, Held {
     const { plan } = this;
     if (!plan) return null;
     const reach = touch ? FINGER : MOUSE;
-    const specks = skipMessages ? [] : this.painter.specks;
-    return hit(at, { layout: plan.layout, specks, courses: plan.shown }, reach);
+    const hitPoints = skipMessages ? [] : this.painter.hitPoints;
+    return hit(at, { layout: plan.layout, hitPoints, paths: plan.shown }, reach);
   }
 
   point(target: Target | null): void {
@@ -206,7 +206,7 @@ class MountedStage implements Stage, Held {
   private click(at: Point, touch: boolean, shift: boolean): void {
     if (this.stop.signal.aborted) return;
     // A finger cannot point: it presses on what it asks about.
-    const onNode = this.under(at, false, true)?.is === "node";
+    const onNode = this.under(at, false, true)?.type === "node";
     if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
       this.hands.click(at, touch, shift);
   }
@@ -220,14 +220,14 @@ class MountedStage implements Stage, Held {
   /** The tooltip sits above a node, and beside the point of a link that's nearest to the pointer. */
   private anchorOf(target: Target | null, pointer: Point): Anchor | null {
     const { plan, zoom } = this;
-    const spot = target?.is === "node" ? plan?.layout.spots.get(target.id) : undefined;
+    const spot = target?.type === "node" ? plan?.layout.spots.get(target.id) : undefined;
     if (spot) return { at: this.toRoot(spot), gap: spot.ring * zoom.k + 4, direction: UP };
-    const course = plan && courseOfTarget(plan, target);
-    if (!course) return null;
-    const { t } = nearestOn(course, pointer);
-    const { x, y } = headingOn(course, t);
+    const path = plan && pathOfTarget(plan, target);
+    if (!path) return null;
+    const { t } = nearestOn(path, pointer);
+    const { x, y } = headingOn(path, t);
     const direction = x > 0 ? { x: y, y: -x } : { x: -y, y: x };
-    return { at: this.toRoot(pointOn(course, t)), gap: MOUSE.link + 2, direction };
+    return { at: this.toRoot(pointOn(path, t)), gap: MOUSE.link + 2, direction };
   }
 
   private toRoot({ x, y }: Point): Point {
@@ -311,10 +311,10 @@ class MountedStage implements Stage, Held {
     );
   }
 
-  private zoomTo({ k: byHand, x, y }: Zoom): void {
-    const k = byHand * this.magnified;
+  private zoomTo({ k: manual, x, y }: Zoom): void {
+    const k = manual * this.magnified;
     this.zoom = { k, x, y };
-    const isMoved = byHand !== 1 || x !== 0 || y !== 0;
+    const isMoved = manual !== 1 || x !== 0 || y !== 0;
     this.handles.layer.style.transform =
       isMoved || k !== 1 ? `translate(${x}px, ${y}px) scale(${k})` : "";
     this.resetView.hidden = !isMoved;

@@ -1,8 +1,8 @@
 /** A node at rest: body, name, role, badge, cells and caption. What moves on it (the timer) is drawn in `rings.ts`. */
 import type { NodeFrame } from "../wire/frame.ts";
-import { circle, hatch, plate, polygon, shortened, type Brush } from "./brush.ts";
+import { circle, hatch, drawLabel, polygon, shortened, type DrawContext } from "./brush.ts";
 import { drawCells, LEAST_WITH_CELLS } from "./cells.ts";
-import { termColour, type Palette, type Tone } from "./colours.ts";
+import { termColor, type Palette, type Tone } from "./colours.ts";
 import type { Box } from "./geometry.ts";
 import { remarkPlate, type Spot } from "./layout.ts";
 
@@ -21,7 +21,7 @@ export function roleOf(frame: NodeFrame): string {
 }
 
 export function drawNode(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   spot: Spot,
   frame: NodeFrame,
@@ -30,7 +30,7 @@ export function drawNode(
   const { view } = frame;
   const down = frame.status === "crashed";
   const tone = toneOf(frame);
-  const colour = palette.tone[tone];
+  const color = palette.tone[tone];
   const { x, y, r } = spot;
   if (accused) drawAccusation(ctx, palette, spot);
   if (ringed && !spot.client && r >= 9) {
@@ -62,14 +62,14 @@ export function drawNode(
     ctx.beginPath();
     outline(ctx, x, y, r, view.shape, spot.client);
   }
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = Math.max(1.4, r * (view.shape === "hexagon" ? 0.075 : 0.062));
   ctx.lineJoin = "round";
   if (view.shape === "dashed") ctx.setLineDash([r * 0.16, r * 0.115]);
   ctx.stroke();
   ctx.setLineDash([]);
 
-  if (view.crown === true && !down) drawCrown(ctx, palette, spot);
+  if (view.isLeader === true && !down) drawCrown(ctx, palette, spot);
   drawWords(ctx, palette, spot, frame);
   if (accused) drawMark(ctx, palette, spot);
   if (frame.status === "paused") drawPause(ctx, palette, spot);
@@ -82,18 +82,18 @@ export function drawNode(
       : 0;
   if (view.caption !== undefined && view.caption !== "" && r >= 15)
     drawCaption(ctx, palette, spot, view.caption, under);
-  if (frame.remark !== null && r >= 11) drawRemark(ctx, palette, spot, frame.remark);
+  if (frame.annotation !== null && r >= 11) drawAnnotation(ctx, palette, spot, frame.annotation);
 }
 
 /** An onlooker's word on a node's last answer, on a plate over its shoulder. */
-function drawRemark(ctx: Brush, palette: Palette, spot: Spot, word: string): void {
+function drawAnnotation(ctx: DrawContext, palette: Palette, spot: Spot, word: string): void {
   const { gap, height } = remarkPlate(spot);
   const size = height / 1.6;
   const font = `650 ${size}px ${palette.text}`;
   ctx.font = font;
   const width = ctx.measureText(word).width + size * 1.2;
   const box = { x: spot.x - width / 2, y: spot.y - spot.ring - height - gap, width, height };
-  plate(ctx, palette, box, word, {
+  drawLabel(ctx, palette, box, word, {
     font,
     ink: palette.broken,
     edge: palette.broken,
@@ -103,7 +103,7 @@ function drawRemark(ctx: Brush, palette: Palette, spot: Spot, word: string): voi
 
 /** Adds a role's outline to the path. */
 export function outline(
-  ctx: Brush,
+  ctx: DrawContext,
   x: number,
   y: number,
   r: number,
@@ -133,7 +133,7 @@ export function outline(
   }
 }
 
-function drawWords(ctx: Brush, palette: Palette, spot: Spot, frame: NodeFrame): void {
+function drawWords(ctx: DrawContext, palette: Palette, spot: Spot, frame: NodeFrame): void {
   const { x, y, r } = spot;
   const down = frame.status === "crashed";
   const role = roleOf(frame);
@@ -154,7 +154,7 @@ function drawWords(ctx: Brush, palette: Palette, spot: Spot, frame: NodeFrame): 
 
 /** Sets the font as large as wished, or as fits the width. */
 function fitted(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   weight: number,
   wish: number,
@@ -170,7 +170,7 @@ function fitted(
   return size;
 }
 
-function drawCrown(ctx: Brush, palette: Palette, spot: Spot): void {
+function drawCrown(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const half = spot.r * 0.27;
   const high = spot.r * 0.33;
   const y = spot.y - spot.ring - spot.r * 0.05;
@@ -194,7 +194,7 @@ export function badgeRadius(spot: Spot): number {
 }
 
 /** Where a badge stands; its font is set. */
-export function badgeBox(ctx: Brush, palette: Palette, spot: Spot, text: string): Box {
+export function badgeBox(ctx: DrawContext, palette: Palette, spot: Spot, text: string): Box {
   const high = badgeRadius(spot);
   ctx.font = `700 ${Math.max(10, high * 1.14)}px ${palette.text}`;
   const half = Math.max(high, ctx.measureText(text).width / 2 + high * 0.45);
@@ -206,24 +206,24 @@ export function badgeBox(ctx: Brush, palette: Palette, spot: Spot, text: string)
 }
 
 function drawBadge(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   spot: Spot,
   badge: NonNullable<NodeFrame["view"]["badge"]>,
   down: boolean,
 ): void {
-  const colour = badge.epoch === undefined ? palette.neutral : termColour(palette, badge.epoch);
+  const color = badge.epoch === undefined ? palette.neutral : termColor(palette, badge.epoch);
   const box = badgeBox(ctx, palette, spot, badge.text);
   ctx.beginPath();
   ctx.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
-  ctx.fillStyle = colour.fill;
+  ctx.fillStyle = color.fill;
   ctx.strokeStyle = palette.surface;
   ctx.lineWidth = Math.max(2, spot.r * 0.09);
   ctx.stroke();
   ctx.fill();
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
-  ctx.fillStyle = colour.ink;
+  ctx.fillStyle = color.ink;
   const y = box.y + box.height * 0.53;
   ctx.fillText(badge.text, box.x + box.width / 2, y);
   if (down) {
@@ -236,7 +236,7 @@ function drawBadge(
   }
 }
 
-function drawPause(ctx: Brush, palette: Palette, spot: Spot): void {
+function drawPause(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const r = Math.max(7.5, spot.r * 0.29);
   const x = spot.x - spot.ring * 0.72;
   const y = spot.y - spot.ring * 0.72;
@@ -253,7 +253,7 @@ function drawPause(ctx: Brush, palette: Palette, spot: Spot): void {
 }
 
 /** A slow node: an hourglass at its lower right. */
-function drawHourglass(ctx: Brush, palette: Palette, spot: Spot): void {
+function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const r = Math.max(7.5, spot.r * 0.29);
   const x = spot.x + spot.ring * 0.72;
   const y = spot.y + spot.ring * 0.72;
@@ -286,7 +286,7 @@ function drawHourglass(ctx: Brush, palette: Palette, spot: Spot): void {
 }
 
 /** A traitor's horns, so that colour does not say it alone. */
-function drawHorns(ctx: Brush, palette: Palette, spot: Spot): void {
+function drawHorns(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const { x, r, ring } = spot;
   const foot = spot.y - ring * 0.92;
   ctx.beginPath();
@@ -305,7 +305,7 @@ function drawHorns(ctx: Brush, palette: Palette, spot: Spot): void {
   ctx.fill();
 }
 
-function drawAccusation(ctx: Brush, palette: Palette, spot: Spot): void {
+function drawAccusation(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const r = spot.ring + Math.max(4, spot.r * 0.12);
   ctx.beginPath();
   circle(ctx, spot.x, spot.y, r);
@@ -317,7 +317,7 @@ function drawAccusation(ctx: Brush, palette: Palette, spot: Spot): void {
 }
 
 /** The mark says without colour what the accusing ring says. */
-function drawMark(ctx: Brush, palette: Palette, spot: Spot): void {
+function drawMark(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const r = spot.ring + Math.max(4, spot.r * 0.12);
   const mark = Math.max(7.5, spot.r * 0.27);
   const x = spot.x - r * 0.94;
@@ -334,7 +334,7 @@ function drawMark(ctx: Brush, palette: Palette, spot: Spot): void {
 }
 
 function drawCaption(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   spot: Spot,
   caption: string,

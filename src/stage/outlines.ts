@@ -1,7 +1,7 @@
 /** Groups of nodes outlined on the stage: who has confirmed a write, who has answered a read. */
 import { polygonHull } from "d3";
 import type { Outline } from "../wire/frame.ts";
-import type { Brush } from "./brush.ts";
+import type { DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
 import { boxesOverlap, type Box } from "./geometry.ts";
 import { solid, type Layout, type Spot } from "./layout.ts";
@@ -12,7 +12,7 @@ const LOWER = 0.36;
 const CORNERS = 40;
 
 export function drawOutlines(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   outlines: readonly Outline[],
@@ -20,16 +20,16 @@ export function drawOutlines(
   outlines.forEach((outline, i) => {
     const spots = outline.nodes.flatMap((id) => layout.spots.get(id) ?? []);
     if (spots.length === 0) return;
-    const colour = colourOf(palette, outline);
+    const color = colorOf(palette, outline);
     const edge = hull(spots, grownBy(i));
     ctx.beginPath();
     edge.forEach(([x, y], at) => (at === 0 ? ctx.moveTo(x, y) : ctx.lineTo(x, y)));
     ctx.closePath();
     ctx.globalAlpha = 0.11;
-    ctx.fillStyle = colour;
+    ctx.fillStyle = color;
     ctx.fill();
     ctx.globalAlpha = 1;
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = Math.max(2, layout.r * 0.07);
     ctx.lineJoin = "round";
     if (outline.incomplete) ctx.setLineDash([layout.r * 0.26, layout.r * 0.2]);
@@ -43,12 +43,12 @@ export function drawOutlines(
     ctx.strokeStyle = palette.surface;
     ctx.lineWidth = height * 0.3;
     ctx.strokeText(outline.label, x + width / 2, y + height);
-    ctx.fillStyle = colourOf(palette, outline);
+    ctx.fillStyle = colorOf(palette, outline);
     ctx.fillText(outline.label, x + width / 2, y + height);
   }
 }
 
-function colourOf(palette: Palette, { tone }: Outline): string {
+function colorOf(palette: Palette, { tone }: Outline): string {
   return tone === "write" ? palette.tone.leader : palette.act;
 }
 
@@ -58,7 +58,7 @@ interface Name extends Box {
 
 /** Where the outlines' names stand; their font is set. */
 export function namesOf(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   outlines: readonly Outline[],
@@ -81,7 +81,7 @@ export function namesOf(
 }
 
 /** A name keeps clear of nodes, not of all that hangs under them. */
-const BARE = { cells: 0, caption: false, crown: false };
+const BARE = { cells: 0, caption: false, isLeader: false };
 
 const sizeOf = ({ r }: Layout): number => Math.max(12, r * 0.36);
 /** A further outline around the same nodes stands outside the one before. */

@@ -3,7 +3,7 @@ import { timer, type Timer } from "d3";
 import { readPalette, type Palette } from "./colours.ts";
 import { differs } from "./differs.ts";
 import type { Point } from "./geometry.ts";
-import { Deaths, printOf } from "./ghosts.ts";
+import { DropAnimations, fingerprintOf } from "./ghosts.ts";
 import { glyphSize, marksOf, type Ghost, type Mark } from "./messages.ts";
 import { toneOf } from "./nodes.ts";
 import { Picture, type Moment, type Zoom } from "./picture.ts";
@@ -18,7 +18,7 @@ const AHEAD = 60;
 /** With reduced motion the picture advances in steps. */
 const STEPS = { messages: 6, pause: 200 };
 /** So many nodes turn at once in a crowd that not each can be pointed out. */
-const MOST_PULSES = 60;
+const MAX_PULSES = 60;
 /** A picture that was drawn coarsely is drawn sharp so long after it has stopped, in ms: the press that stopped it is answered first. */
 const SHARPENS = 250;
 
@@ -45,7 +45,7 @@ export class Painter {
   /** When the picture last moved, in wall ms. */
   private movedAt = -Infinity;
   private sharpenDue: ReturnType<typeof setTimeout> | undefined;
-  private readonly deaths = new Deaths();
+  private readonly deaths = new DropAnimations();
   /** What the last drawn frame shows. */
   private shown: Moment | null = null;
 
@@ -57,7 +57,7 @@ export class Painter {
   ) {}
 
   /** The messages, dying ones too, where the last drawn frame has them. */
-  get specks(): readonly Mark[] {
+  get hitPoints(): readonly Mark[] {
     return [...this.marks, ...this.ghosts.map((one) => one.mark)];
   }
 
@@ -69,7 +69,7 @@ export class Painter {
     if (!this.palette || before?.dark !== scene.dark)
       this.palette = readPalette(this.root, scene.dark);
     if (before) this.noticeTurns(before, scene);
-    this.deaths.notice(scene.fallen, this.updated);
+    this.deaths.notice(scene.dropped, this.updated);
     const changed = before === null || differs(before, scene);
     if (changed) this.dirty = true;
     return changed;
@@ -115,10 +115,10 @@ export class Painter {
   marksAt(time: number): Mark[] {
     const { scene, plan } = this;
     if (!scene || !plan) return [];
-    const { layout, courses } = plan;
+    const { layout, paths } = plan;
     const steps = scene.reducedMotion ? STEPS.messages : null;
-    const size = glyphSize(layout.r, scene.flights.size);
-    return marksOf(scene.flights.values(), courses, time, layout.r, size, steps);
+    const size = glyphSize(layout.r, scene.packets.size);
+    return marksOf(scene.packets.values(), paths, time, layout.r, size, steps);
   }
 
   /** The small sign at a place: a cell, a badge. */
@@ -130,9 +130,9 @@ export class Painter {
 
   async svg(): Promise<string> {
     const { Context } = await import("svgcanvas");
-    const brush = new Context(this.width, this.height);
-    if (this.shown) this.picture.paintWith(brush, this.shown);
-    return brush.getSerializedSvg();
+    const drawContext = new Context(this.width, this.height);
+    if (this.shown) this.picture.paintWith(drawContext, this.shown);
+    return drawContext.getSerializedSvg();
   }
 
   destroy(): void {
@@ -148,7 +148,7 @@ export class Painter {
     for (const [id, frame] of scene.nodes) {
       const was = before.nodes.get(id);
       if (was && was !== frame && shouldPulse(was, frame))
-        if (this.pulses.length < MOST_PULSES)
+        if (this.pulses.length < MAX_PULSES)
           this.pulses.push({ node: id, tone: toneOf(frame), began: this.updated });
     }
   }
@@ -165,7 +165,7 @@ export class Painter {
   private moves(): boolean {
     const { scene } = this;
     if (!scene) return false;
-    for (const flight of scene.flights.values()) if (flight.waits === null) return true;
+    for (const packet of scene.packets.values()) if (packet.waits === null) return true;
     // The time to a retransmission is counted down.
     if (scene.network.stalls?.stuck.length) return true;
     // A crowd's timers have no rings.
@@ -193,7 +193,7 @@ export class Painter {
       (moving && this.timeAt(now, scene) !== this.drawnTime) ||
       this.pulses.length > 0 ||
       this.drawnPulses > 0 ||
-      printOf(ghosts) !== this.drawnGhosts;
+      fingerprintOf(ghosts) !== this.drawnGhosts;
     const early = scene.reducedMotion && now - this.drawnAt < STEPS.pause;
     const pixels = this.canvas.width;
     if (this.dirty || (changed && !early)) this.draw(now);
@@ -250,7 +250,7 @@ export class Painter {
     this.drawnTime = time;
     this.drawnAt = now;
     this.drawnPulses = this.pulses.length;
-    this.drawnGhosts = printOf(this.ghosts);
+    this.drawnGhosts = fingerprintOf(this.ghosts);
     this.dirty = false;
   }
 }

@@ -20,7 +20,7 @@ export interface Pair {
  * The way between two nodes: a quadratic curve from the edge of a to the edge of b. It is straight unless a third node
  * stands in the way.
  */
-export interface Course {
+export interface LinkPath {
   readonly pair: Pair;
   readonly from: Point;
   readonly over: Point;
@@ -45,10 +45,10 @@ export interface PairState {
 }
 
 /** The ways of all links, by the pair's key. */
-export interface Courses {
-  get(key: string): Course | undefined;
+export interface LinkPaths {
+  get(key: string): LinkPath | undefined;
   /** All of them; none in a crowd, whose ways are made when they are asked for. */
-  readonly listed: readonly Course[];
+  readonly listed: readonly LinkPath[];
 }
 
 /** Beyond this many links only those that say something are drawn. */
@@ -93,20 +93,20 @@ export function pairsOf(manifest: Manifest, touched: readonly Ends[] = []): Pair
 }
 
 /** Ways for all pairs. Only stages with few links are looked through for nodes in the way. */
-export function coursesOf(pairs: readonly Pair[], layout: Layout): Courses {
-  const courses = spread(pairs, layout);
-  const byKey = new Map(courses.map((one) => [one.pair.key, one]));
-  return { get: (key) => byKey.get(key), listed: courses };
+export function pathsOf(pairs: readonly Pair[], layout: Layout): LinkPaths {
+  const paths = spread(pairs, layout);
+  const byKey = new Map(paths.map((one) => [one.pair.key, one]));
+  return { get: (key) => byKey.get(key), listed: paths };
 }
 
 /** How many ways of a crowd are remembered. */
 const REMEMBERED = 20_000;
 
 /** The ways of a crowd, where everyone is linked with everyone, the lesson's first node before the second. */
-export function crowdCourses(layout: Layout): Courses {
-  const made = new Map<string, Course>();
+export function crowdPaths(layout: Layout): LinkPaths {
+  const made = new Map<string, LinkPath>();
   const order = new Map([...layout.spots.keys()].map((id, i) => [id, i]));
-  const get = (key: string): Course | undefined => {
+  const get = (key: string): LinkPath | undefined => {
     const known = made.get(key);
     if (known) return known;
     const [a = "", b = ""] = key.split("-");
@@ -114,22 +114,22 @@ export function crowdCourses(layout: Layout): Courses {
     const to = layout.spots.get(b);
     if (!from || !to || order.get(a)! >= order.get(b)!) return undefined;
     const pair = { key, a, b, there: true, back: true, client: from.client || to.client };
-    const course = courseOf(pair, from, to, 0);
+    const path = pathOf(pair, from, to, 0);
     if (made.size >= REMEMBERED) made.clear();
-    made.set(key, course);
-    return course;
+    made.set(key, path);
+    return path;
   };
   return { get, listed: [] };
 }
 
-function spread(pairs: readonly Pair[], layout: Layout): readonly Course[] {
+function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
   const spots = [...layout.spots.values()];
   const few = pairs.length <= MANY_LINKS;
-  const straight: Course[] = [];
+  const straight: LinkPath[] = [];
   for (const pair of pairs) {
     const a = layout.spots.get(pair.a);
     const b = layout.spots.get(pair.b);
-    if (a && b) straight.push(courseOf(pair, a, b, few ? bend(a, b, spots) : 0));
+    if (a && b) straight.push(pathOf(pair, a, b, few ? bend(a, b, spots) : 0));
   }
   if (!few || straight.length > 120) return straight;
   return straight.map((one) => anchored(one, straight, spots));
@@ -138,7 +138,7 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly Course[] {
 /** Links end a little outside the timer ring. */
 const GAP = 4;
 
-function courseOf(pair: Pair, a: Spot, b: Spot, bulge: number): Course {
+function pathOf(pair: Pair, a: Spot, b: Spot, bulge: number): LinkPath {
   const length = Math.max(1, distance(a, b));
   const nx = -(b.y - a.y) / length;
   const ny = (b.x - a.x) / length;
@@ -201,7 +201,7 @@ function curve(a: Point, over: Point, b: Point, t: number): Point {
 }
 
 /** Chooses the stretch of a link that lies farthest from other links and nodes. */
-function anchored(one: Course, all: readonly Course[], spots: readonly Spot[]): Course {
+function anchored(one: LinkPath, all: readonly LinkPath[], spots: readonly Spot[]): LinkPath {
   let best = 0.5;
   let most = -1;
   for (const t of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74]) {
@@ -209,7 +209,7 @@ function anchored(one: Course, all: readonly Course[], spots: readonly Spot[]): 
     // The middle is where one looks first: another place must be clearly freer.
     let room = 26 - Math.abs(t - 0.5) * 12;
     for (const other of all) {
-      if (other !== one) room = Math.min(room, distanceToCourse(here, other));
+      if (other !== one) room = Math.min(room, distanceToPath(here, other));
     }
     for (const spot of spots) {
       if (spot.id === one.pair.a || spot.id === one.pair.b) continue;
@@ -221,13 +221,13 @@ function anchored(one: Course, all: readonly Course[], spots: readonly Spot[]): 
 }
 
 /** A point of the way, 0 at the edge of a, 1 at the edge of b. */
-export function pointOn(course: Course, t: number): Point {
-  return curve(course.from, course.over, course.to, t);
+export function pointOn(path: LinkPath, t: number): Point {
+  return curve(path.from, path.over, path.to, t);
 }
 
 /** The direction of the way from a to b at t, as a vector of length 1. */
-export function headingOn(course: Course, t: number): Point {
-  const { from, over, to } = course;
+export function headingOn(path: LinkPath, t: number): Point {
+  const { from, over, to } = path;
   const x = (1 - t) * (over.x - from.x) + t * (to.x - over.x);
   const y = (1 - t) * (over.y - from.y) + t * (to.y - over.y);
   const length = Math.hypot(x, y) || 1;
@@ -235,14 +235,14 @@ export function headingOn(course: Course, t: number): Point {
 }
 
 /** The way as a chain of points. */
-export function chainOf(course: Course): Point[] {
-  if (!course.bent) return [course.from, course.to];
-  return Array.from({ length: 11 }, (_, i) => pointOn(course, i / 10));
+export function chainOf(path: LinkPath): Point[] {
+  if (!path.bent) return [path.from, path.to];
+  return Array.from({ length: 11 }, (_, i) => pointOn(path, i / 10));
 }
 
-export function distanceToCourse(p: Point, course: Course): number {
-  if (!course.bent) return distanceToSegment(p, course.from, course.to);
-  const chain = chainOf(course);
+export function distanceToPath(p: Point, path: LinkPath): number {
+  if (!path.bent) return distanceToSegment(p, path.from, path.to);
+  const chain = chainOf(path);
   let least = Infinity;
   for (let i = 1; i < chain.length; i++) {
     const a = chain[i - 1];
@@ -253,8 +253,8 @@ export function distanceToCourse(p: Point, course: Course): number {
 }
 
 /** The place on the way that is nearest to a point: how far along, 0 at a and 1 at b, and how far away in pixels. */
-export function nearestOn(course: Course, p: Point): { readonly t: number; readonly away: number } {
-  const chain = chainOf(course);
+export function nearestOn(path: LinkPath, p: Point): { readonly t: number; readonly away: number } {
+  const chain = chainOf(path);
   let best = { t: 0, away: Infinity };
   for (let i = 1; i < chain.length; i++) {
     const a = chain[i - 1];

@@ -1,6 +1,6 @@
 /** The fault line of a partition: a soft band, a dashed middle, and the word. */
 import type { NetworkFrame } from "../wire/frame.ts";
-import { plate, type Brush } from "./brush.ts";
+import { drawLabel, type DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
 import { faultLines, roomiest } from "./fault.ts";
 import { distance, type Point } from "./geometry.ts";
@@ -20,13 +20,13 @@ export function faultOf(partition: NetworkFrame["partition"], layout: Layout): F
 }
 
 export function drawFault(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   fault: Fault,
   stalled: boolean,
 ): void {
-  const colour = stalled ? palette.unknown : palette.broken;
+  const color = stalled ? palette.unknown : palette.broken;
   const wide = Math.max(9, Math.min(22, layout.r * 0.42));
   ctx.beginPath();
   for (const points of fault.lines) trace(ctx, points);
@@ -35,7 +35,7 @@ export function drawFault(
   ctx.strokeStyle = stalled ? palette.unknownSoft : palette.brokenSoft;
   ctx.lineWidth = wide;
   ctx.stroke();
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = Math.max(1.5, layout.r * 0.042);
   ctx.setLineDash([wide * 0.55, wide * 0.4]);
   ctx.stroke();
@@ -49,15 +49,15 @@ export function drawFault(
   const height = size * 1.85;
   const x = Math.round(fault.word.x - width / 2);
   const y = Math.round(fault.word.y - height / 2);
-  plate(ctx, palette, { x, y, width, height }, word, {
+  drawLabel(ctx, palette, { x, y, width, height }, word, {
     font,
-    ink: colour,
-    edge: colour,
+    ink: color,
+    edge: color,
     round: height / 2,
   });
 }
 
-function trace(ctx: Brush, points: readonly Point[]): void {
+function trace(ctx: DrawContext, points: readonly Point[]): void {
   const first = points[0];
   const last = points.at(-1);
   if (!first || !last) return;

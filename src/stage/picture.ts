@@ -3,7 +3,7 @@
  * kept off screen; a drawn frame copies the ground and adds what moves. A node that changes repaints its own patch only.
  */
 import type { NodeFrame } from "../wire/frame.ts";
-import type { Brush } from "./brush.ts";
+import type { DrawContext } from "./brush.ts";
 import type { Palette } from "./colours.ts";
 import { boxesOverlap, type Box, type Point } from "./geometry.ts";
 import { around, reach, solid, type Layout, type Spot } from "./layout.ts";
@@ -19,16 +19,16 @@ import {
 } from "./messages.ts";
 import { drawMember, memberName } from "./members.ts";
 import { drawNode } from "./nodes.ts";
-import { MANY_LINKS, pointOn, type Course } from "./pairs.ts";
+import { MANY_LINKS, pointOn, type LinkPath } from "./pairs.ts";
 import { drawFault } from "./partition.ts";
-import type { Aim } from "./aim.ts";
+import type { CutTarget } from "./aim.ts";
 import { faint, isLit, isPairLit, isWayLit } from "./light.ts";
 import { drawArrows } from "./arrows.ts";
 import { drawOutlines, namesOf } from "./outlines.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
 import { TWICE } from "./grab.ts";
 import { aimPoint, aimText, drawAim, drawGrab, type Grab } from "./hand.ts";
-import { courseOfTarget, type Plan } from "./plan.ts";
+import { pathOfTarget, type Plan } from "./plan.ts";
 import { drawHalo, drawPulses, drawRings, type Pulse } from "./rings.ts";
 import type { Scene, Target } from "./scene.ts";
 import { isStalled, queueTags } from "./stalled.ts";
@@ -45,7 +45,7 @@ export interface Stroke {
   readonly tool: "cut" | "partition";
   readonly points: readonly Point[];
   /** The links it would cut. */
-  readonly cuts: readonly Course[];
+  readonly cuts: readonly LinkPath[];
   /** How it would go on to the border. */
   readonly onwards: readonly (readonly [Point, Point])[];
 }
@@ -65,13 +65,13 @@ export interface Moment {
   /** A message in the hand. */
   readonly grab: Grab | null;
   /** What the knife is over. */
-  readonly aim: Aim | null;
+  readonly aim: CutTarget | null;
   /** With reduced motion: rings and messages advance in so many steps. */
   readonly steps: number | null;
 }
 
 export class Picture {
-  readonly screen: Brush;
+  readonly screen: DrawContext;
   private readonly backdrop = layer();
   private readonly ground = layer();
   private scale = 1;
@@ -90,7 +90,7 @@ export class Picture {
   private draws = 0;
 
   constructor(private readonly canvas: HTMLCanvasElement) {
-    this.screen = brushOf(canvas);
+    this.screen = drawContextOf(canvas);
   }
 
   resize(width: number, height: number, scale: number): void {
@@ -128,18 +128,18 @@ export class Picture {
   }
 
   /** Paints all of a moment with another brush, one unit a CSS pixel, as for a picture to take away. */
-  paintWith(brush: Brush, moment: Moment): void {
+  paintWith(drawContext: DrawContext, moment: Moment): void {
     const { zoom } = this;
-    const toWorld = (): void => brush.setTransform(zoom.k, 0, 0, zoom.k, zoom.x, zoom.y);
-    brush.fillStyle = moment.palette.surface;
-    brush.fillRect(0, 0, this.width, this.height);
+    const toWorld = (): void => drawContext.setTransform(zoom.k, 0, 0, zoom.k, zoom.x, zoom.y);
+    drawContext.fillStyle = moment.palette.surface;
+    drawContext.fillRect(0, 0, this.width, this.height);
     toWorld();
-    this.drawBackdrop(brush, moment);
-    for (const frame of moment.scene.nodes.values()) drawNodeOf(brush, frame, moment);
-    drawMoment(brush, moment);
+    this.drawBackdrop(drawContext, moment);
+    for (const frame of moment.scene.nodes.values()) drawNodeOf(drawContext, frame, moment);
+    drawMoment(drawContext, moment);
   }
 
-  private toWorld(ctx: Brush): void {
+  private toWorld(ctx: DrawContext): void {
     const { scale, zoom } = this;
     ctx.setTransform(scale * zoom.k, 0, 0, scale * zoom.k, scale * zoom.x, scale * zoom.y);
   }
@@ -175,14 +175,14 @@ export class Picture {
         changed.push(frame.id);
       }
       for (const id of this.drawnNodes.keys()) if (!scene.nodes.has(id)) changed.push(id);
-      if (this.drawnAccused !== scene.accused)
-        for (const id of [...this.drawnAccused, ...scene.accused])
-          if (this.drawnAccused.includes(id) !== scene.accused.includes(id)) changed.push(id);
+      if (this.drawnAccused !== scene.highlighted)
+        for (const id of [...this.drawnAccused, ...scene.highlighted])
+          if (this.drawnAccused.includes(id) !== scene.highlighted.includes(id)) changed.push(id);
       for (const id of changed) this.repaint(id, moment);
       for (const id of this.drawnNodes.keys()) if (!scene.nodes.has(id)) this.drawnNodes.delete(id);
     }
     for (const frame of scene.nodes.values()) this.drawnNodes.set(frame.id, frame);
-    this.drawnAccused = scene.accused;
+    this.drawnAccused = scene.highlighted;
     this.drawnLight = scene.light;
     this.drawnOutlines = scene.outlines;
     this.drawnRings = scene.rings;
@@ -201,14 +201,14 @@ export class Picture {
     this.drawBackdrop(ctx, moment);
   }
 
-  private drawBackdrop(ctx: Brush, { plan, palette, scene }: Moment): void {
+  private drawBackdrop(ctx: DrawContext, { plan, palette, scene }: Moment): void {
     drawDots(ctx, palette, this.width, this.height);
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.fault) drawFault(ctx, palette, plan.layout, { ...plan.fault, word: null }, stalled);
     const { light, outlines } = scene;
     const lit = plan.shown.filter(({ pair }) => isPairLit(light, pair.a, pair.b));
     if (light !== null) {
-      const rest = plan.shown.filter((course) => !lit.includes(course));
+      const rest = plan.shown.filter((path) => !lit.includes(path));
       drawLinks(ctx, faint(palette), plan.layout.r, rest, plan.states);
     }
     drawLinks(ctx, palette, plan.layout.r, lit, plan.states);
@@ -266,7 +266,7 @@ function near(own: Spot, { plan, scene }: Moment): NodeFrame[] {
 
 /** Whether two frames of a node paint the same at rest: timers and clocks tick without a repaint. */
 function looksSame(a: NodeFrame, b: NodeFrame): boolean {
-  if (a.status !== b.status || a.remark !== b.remark) return false;
+  if (a.status !== b.status || a.annotation !== b.annotation) return false;
   if (a.slow > 0 !== b.slow > 0 || a.traitor !== b.traitor) return false;
   if (a.view === b.view) return true;
   const print = ({ view }: NodeFrame): string =>
@@ -274,7 +274,7 @@ function looksSame(a: NodeFrame, b: NodeFrame): boolean {
       view.role,
       view.tone,
       view.shape,
-      view.crown,
+      view.isLeader,
       view.badge,
       view.caption,
       view.cells.slice(-9),
@@ -283,12 +283,12 @@ function looksSame(a: NodeFrame, b: NodeFrame): boolean {
   return print(a) === print(b);
 }
 
-function layer(): { readonly canvas: HTMLCanvasElement; readonly ctx: Brush } {
+function layer(): { readonly canvas: HTMLCanvasElement; readonly ctx: DrawContext } {
   const canvas = document.createElement("canvas");
-  return { canvas, ctx: brushOf(canvas) };
+  return { canvas, ctx: drawContextOf(canvas) };
 }
 
-function brushOf(canvas: HTMLCanvasElement): Brush {
+function drawContextOf(canvas: HTMLCanvasElement): DrawContext {
   const ctx = canvas.getContext("2d", { alpha: false });
   if (!ctx) throw new Error("this browser cannot draw on a canvas");
   return ctx;
@@ -298,10 +298,10 @@ function isRinged({ rings }: Scene, node: string): boolean {
   return rings === "all" || rings.includes(node);
 }
 
-function drawNodeOf(ctx: Brush, frame: NodeFrame, { plan, palette, scene }: Moment): void {
+function drawNodeOf(ctx: DrawContext, frame: NodeFrame, { plan, palette, scene }: Moment): void {
   const spot = plan.layout.spots.get(frame.id);
   if (!spot) return;
-  const accused = scene.accused.length > 0 && scene.accused.includes(frame.id);
+  const accused = scene.highlighted.length > 0 && scene.highlighted.includes(frame.id);
   const own = isLit(scene.light, frame.id) ? palette : faint(palette);
   if (plan.layout.crowd) return drawMember(ctx, own, spot, frame, accused);
   drawNode(ctx, own, spot, frame, { accused, ringed: isRinged(scene, frame.id) });
@@ -309,17 +309,17 @@ function drawNodeOf(ctx: Brush, frame: NodeFrame, { plan, palette, scene }: Mome
 
 const DOTS = 24;
 
-function drawDots(ctx: Brush, palette: Palette, width: number, height: number): void {
+function drawDots(ctx: DrawContext, palette: Palette, width: number, height: number): void {
   ctx.fillStyle = palette.dot;
   for (let y = DOTS / 2; y < height; y += DOTS)
     for (let x = DOTS / 2; x < width; x += DOTS) ctx.fillRect(x - 0.6, y - 0.6, 1.2, 1.2);
 }
 
-function drawMoment(ctx: Brush, moment: Moment): void {
+function drawMoment(ctx: DrawContext, moment: Moment): void {
   const { scene, plan, palette, marks, ghosts } = moment;
   const { layout } = plan;
   const size = glyphSize(layout.r, marks.length);
-  if (scene.pointed?.is === "node") drawHiddenLinks(ctx, moment, scene.pointed.id);
+  if (scene.pointed?.type === "node") drawHiddenLinks(ctx, moment, scene.pointed.id);
   for (const target of [scene.pointed, scene.selected]) drawLitLink(ctx, moment, target);
   if (!layout.crowd) drawTimers(ctx, moment);
   drawPulses(ctx, palette, layout, moment.pulses, moment.now);
@@ -341,38 +341,38 @@ function drawMoment(ctx: Brush, moment: Moment): void {
   if (moment.stroke) drawStroke(ctx, palette, layout, moment.stroke);
 }
 
-function drawTimers(ctx: Brush, { scene, plan, palette, time, steps }: Moment): void {
+function drawTimers(ctx: DrawContext, { scene, plan, palette, time, steps }: Moment): void {
   const { light, playing } = scene;
   const nodes = new Map([...scene.nodes].filter(([id]) => isRinged(scene, id)));
   const groups =
     light === null
-      ? [{ colours: palette, nodes }]
+      ? [{ colors: palette, nodes }]
       : [true, false].map((so) => ({
-          colours: so ? palette : faint(palette),
+          colors: so ? palette : faint(palette),
           nodes: new Map([...nodes].filter(([id]) => isLit(light, id) === so)),
         }));
-  for (const { colours, nodes: own } of groups)
-    drawRings(ctx, colours, plan.layout, own, time, steps === null ? null : 12, playing);
+  for (const { colors, nodes: own } of groups)
+    drawRings(ctx, colors, plan.layout, own, time, steps === null ? null : 12, playing);
 }
 
 /** What names of messages should not cover. */
-function takenBy(ctx: Brush, moment: Moment, size: number): Box[] {
+function takenBy(ctx: DrawContext, moment: Moment, size: number): Box[] {
   const { scene, plan, marks, ghosts, grab, palette } = moment;
   const taken: Box[] = [];
   const { r } = plan.layout;
-  const altered = plan.shown.flatMap((course) => {
-    const text = plan.states.get(course.pair.key)?.altered ?? null;
-    return text === null ? [] : [{ course, text }];
+  const altered = plan.shown.flatMap((path) => {
+    const text = plan.states.get(path.pair.key)?.altered ?? null;
+    return text === null ? [] : [{ path, text }];
   });
-  for (const { course, text } of altered.length <= FEW_ALTERED ? altered : [])
-    taken.push(alteredPlate(ctx, palette, r, course, text).box);
+  for (const { path, text } of altered.length <= FEW_ALTERED ? altered : [])
+    taken.push(alteredPlate(ctx, palette, r, path, text).box);
   for (const spot of plan.layout.crowd ? [] : plan.layout.spots.values()) {
     const view = scene.nodes.get(spot.id)?.view;
     taken.push(
       solid(spot, {
         cells: view?.cells.length ?? 0,
         caption: (view?.caption ?? "") !== "",
-        crown: view?.crown === true,
+        isLeader: view?.isLeader === true,
       }),
     );
   }
@@ -386,7 +386,7 @@ function takenBy(ctx: Brush, moment: Moment, size: number): Box[] {
   if (plan.fault?.word) taken.push(square(plan.fault.word, plan.layout.r * 0.6));
   if (moment.aim) taken.push(square(aimPoint(moment.aim), Math.max(14, r * 0.5)));
   if (grab) {
-    taken.push(square(grab.grip.twice, TWICE));
+    taken.push(square(grab.dragState.twice, TWICE));
     taken.push(square(grab.intent.at, size * 2));
   }
   for (const mark of marks) taken.push(square(mark, size));
@@ -399,11 +399,15 @@ function takenBy(ctx: Brush, moment: Moment, size: number): Box[] {
   return taken;
 }
 
-function drawLitLink(ctx: Brush, { scene, plan, palette }: Moment, target: Target | null): void {
-  const course = courseOfTarget(plan, target);
-  if (!course) return;
+function drawLitLink(
+  ctx: DrawContext,
+  { scene, plan, palette }: Moment,
+  target: Target | null,
+): void {
+  const path = pathOfTarget(plan, target);
+  if (!path) return;
   ctx.beginPath();
-  trace(ctx, course);
+  trace(ctx, path);
   ctx.globalAlpha = target === scene.selected ? 0.9 : 0.6;
   ctx.strokeStyle = scene.tool === "cut" ? palette.broken : palette.act;
   ctx.lineWidth = Math.max(2, plan.layout.r * 0.06);
@@ -412,23 +416,23 @@ function drawLitLink(ctx: Brush, { scene, plan, palette }: Moment, target: Targe
 }
 
 /** Where links are too many to draw them all, a node that is pointed at shows its own. */
-function drawHiddenLinks(ctx: Brush, { plan, palette }: Moment, id: string): void {
-  if (plan.courses.listed.length <= MANY_LINKS) return;
+function drawHiddenLinks(ctx: DrawContext, { plan, palette }: Moment, id: string): void {
+  if (plan.paths.listed.length <= MANY_LINKS) return;
   ctx.beginPath();
-  for (const course of plan.courses.listed)
-    if (course.pair.a === id || course.pair.b === id) trace(ctx, course);
+  for (const path of plan.paths.listed)
+    if (path.pair.a === id || path.pair.b === id) trace(ctx, path);
   ctx.strokeStyle = palette.hairline;
   ctx.lineWidth = 1;
   ctx.stroke();
 }
 
 function drawLitNode(
-  ctx: Brush,
+  ctx: DrawContext,
   { scene, plan, palette }: Moment,
   target: Target | null,
   selected: boolean,
 ): void {
-  const spot = target?.is === "node" ? plan.layout.spots.get(target.id) : undefined;
+  const spot = target?.type === "node" ? plan.layout.spots.get(target.id) : undefined;
   if (!spot) return;
   drawHalo(ctx, spot, scene.nodes.get(spot.id));
   ctx.strokeStyle = selected ? palette.act : palette.ink3;
@@ -440,17 +444,17 @@ function drawLitNode(
 function tagsOf({ scene, plan, marks, ghosts, grab, aim, time }: Moment): Tag[] {
   if (grab) return [{ ...grab.intent.at, text: grab.intent.label, must: true }];
   if (aim) {
-    const line = cutOrHeal(aim, plan.states.get(aim.course.pair.key), scene.overTcp);
+    const line = cutOrHeal(aim, plan.states.get(aim.path.pair.key), scene.overTcp);
     return [{ ...aimPoint(aim), text: aimText(aim, line.split(" ")[0]!), must: true }];
   }
   const chosen = new Set<number>();
   for (const target of [scene.pointed, scene.selected])
-    if (target?.is === "message") chosen.add(target.id);
+    if (target?.type === "message") chosen.add(target.id);
   const readable = (!scene.playing || scene.speed <= 0.3) && marks.length <= 60;
   const isLitWay = ({ from, to }: Mark) => isWayLit(scene.light, from, to);
   const tags = plan.layout.crowd
     ? []
-    : queueTags(marks.filter(isLitWay), scene.flights.values(), scene.network, time);
+    : queueTags(marks.filter(isLitWay), scene.packets.values(), scene.network, time);
   for (const mark of marks) {
     const must = chosen.has(mark.id);
     if (must || (readable && !mark.inFlood && !isStalled(mark) && isLitWay(mark)))
@@ -469,14 +473,14 @@ function tagsOf({ scene, plan, marks, ghosts, grab, aim, time }: Moment): Tag[] 
   }
   for (const target of [scene.pointed, scene.selected]) {
     const disc =
-      plan.layout.crowd && target?.is === "node" ? scene.nodes.get(target.id) : undefined;
+      plan.layout.crowd && target?.type === "node" ? scene.nodes.get(target.id) : undefined;
     const spot = disc && plan.layout.spots.get(disc.id);
     if (spot) tags.push({ x: spot.x, y: spot.y, text: memberName(disc), must: true });
-    const course = courseOfTarget(plan, target);
-    if (!course) continue;
-    const text = conditionsText(scene.network, course.pair.a, course.pair.b);
+    const path = pathOfTarget(plan, target);
+    if (!path) continue;
+    const text = conditionsText(scene.network, path.pair.a, path.pair.b);
     if (text !== null && !tags.some((tag) => tag.text === text))
-      tags.push({ ...pointOn(course, course.anchor), text, must: true });
+      tags.push({ ...pointOn(path, path.anchor), text, must: true });
   }
   return tags;
 }
@@ -491,11 +495,11 @@ const DEATHS: Readonly<Record<string, string>> = {
   reset: "connection ended",
 };
 
-function drawStroke(ctx: Brush, palette: Palette, layout: Layout, stroke: Stroke): void {
+function drawStroke(ctx: DrawContext, palette: Palette, layout: Layout, stroke: Stroke): void {
   const [first, ...rest] = stroke.points;
   if (!first) return;
   ctx.beginPath();
-  for (const course of stroke.cuts) trace(ctx, course);
+  for (const path of stroke.cuts) trace(ctx, path);
   for (const [from, to] of stroke.onwards) {
     ctx.moveTo(from.x, from.y);
     ctx.lineTo(to.x, to.y);

@@ -2,15 +2,15 @@
 import type { Manifest } from "../wire/manifest.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
-  coursesOf,
-  crowdCourses,
+  pathsOf,
+  crowdPaths,
   isCut,
   MANY_LINKS,
   pairsOf,
   statesOf,
   touchedIn,
-  type Course,
-  type Courses,
+  type LinkPath,
+  type LinkPaths,
   type Pair,
   type PairState,
 } from "./pairs.ts";
@@ -21,11 +21,11 @@ export interface Plan {
   readonly layout: Layout;
   /** The links; in a crowd those that hands have touched. */
   readonly pairs: readonly Pair[];
-  readonly courses: Courses;
+  readonly paths: LinkPaths;
   readonly states: ReadonlyMap<string, PairState>;
   readonly fault: Fault | null;
   /** The links that are drawn and can be pointed at. */
-  readonly shown: readonly Course[];
+  readonly shown: readonly LinkPath[];
 }
 
 interface Kept {
@@ -47,7 +47,7 @@ export class Planner {
   of(scene: Scene, width: number, height: number): Plan {
     const { manifest, presenter, network } = scene;
     const partition = JSON.stringify(network.partition);
-    const focus = scene.selected?.is === "node" ? scene.selected.id : null;
+    const focus = scene.selected?.type === "node" ? scene.selected.id : null;
     const insets = `${scene.insets?.top ?? 0} ${scene.insets?.bottom ?? 0}`;
     const before = this.kept;
     const old = this.plan;
@@ -71,11 +71,7 @@ export class Planner {
       sameShape && (!crowd || sameNetwork)
         ? old.pairs
         : pairsOf(manifest, crowd ? touchedIn(network) : []);
-    const courses = sameShape
-      ? old.courses
-      : crowd
-        ? crowdCourses(layout)
-        : coursesOf(pairs, layout);
+    const paths = sameShape ? old.paths : crowd ? crowdPaths(layout) : pathsOf(pairs, layout);
     const states = sameNetwork ? old.states : statesOf(pairs, network);
     const fault =
       sameShape && before.partition === partition ? old.fault : faultOf(network.partition, layout);
@@ -83,21 +79,21 @@ export class Planner {
       sameNetwork && (crowd || pairs.length <= MANY_LINKS || before.focus === focus)
         ? old.shown
         : shownOf(
-            crowd ? pairs.flatMap(({ key }) => courses.get(key) ?? []) : courses.listed,
+            crowd ? pairs.flatMap(({ key }) => paths.get(key) ?? []) : paths.listed,
             states,
             focus,
           );
-    this.plan = { layout, pairs, courses, states, fault, shown };
+    this.plan = { layout, pairs, paths, states, fault, shown };
     return this.plan;
   }
 }
 
 /** All links while they are few; else those that say something and those of the selected node. */
 function shownOf(
-  all: readonly Course[],
+  all: readonly LinkPath[],
   states: ReadonlyMap<string, PairState>,
   focus: string | null,
-): readonly Course[] {
+): readonly LinkPath[] {
   if (all.length <= MANY_LINKS) return all;
   return all.filter(({ pair }) => {
     if (pair.a === focus || pair.b === focus) return true;
@@ -110,11 +106,11 @@ function shownOf(
 }
 
 /** The course of a link, whichever way it is named. */
-export function courseOfTarget(plan: Plan, target: Target | null): Course | undefined {
-  if (target?.is !== "link") return undefined;
-  return courseBetween(plan, target.from, target.to);
+export function pathOfTarget(plan: Plan, target: Target | null): LinkPath | undefined {
+  if (target?.type !== "link") return undefined;
+  return pathBetween(plan, target.from, target.to);
 }
 
-export function courseBetween(plan: Plan, a: string, b: string): Course | undefined {
-  return plan.courses.get(`${a}-${b}`) ?? plan.courses.get(`${b}-${a}`);
+export function pathBetween(plan: Plan, a: string, b: string): LinkPath | undefined {
+  return plan.paths.get(`${a}-${b}`) ?? plan.paths.get(`${b}-${a}`);
 }

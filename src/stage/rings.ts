@@ -1,7 +1,7 @@
 /** Timer rings and the pulse of a node whose role or term changed: all that moves on a node. */
 import { easeCubicOut } from "d3";
 import type { NodeFrame, TimerFrame } from "../wire/frame.ts";
-import { circle, type Brush } from "./brush.ts";
+import { circle, type DrawContext } from "./brush.ts";
 import type { Palette, Tone } from "./colours.ts";
 import type { Layout, Spot } from "./layout.ts";
 import { badgeRadius, toneOf } from "./nodes.ts";
@@ -32,14 +32,14 @@ function badgeGap(spot: Spot): number {
 }
 
 /** Adds a piece of a ring to the path; angles are counted clockwise from the top. */
-function arc(ctx: Brush, { x, y, ring }: Spot, from: number, to: number): void {
+function arc(ctx: DrawContext, { x, y, ring }: Spot, from: number, to: number): void {
   if (to <= from) return;
   ctx.moveTo(x + ring * Math.sin(from), y - ring * Math.cos(from));
   ctx.arc(x, y, ring, from - Math.PI / 2, to - Math.PI / 2);
 }
 
 export function drawRings(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   nodes: ReadonlyMap<string, NodeFrame>,
@@ -87,7 +87,7 @@ export function drawRings(
 }
 
 /** A thin ring around a node that is pointed at or selected, open where badges lie. */
-export function drawHalo(ctx: Brush, spot: Spot, frame: NodeFrame | undefined): void {
+export function drawHalo(ctx: DrawContext, spot: Spot, frame: NodeFrame | undefined): void {
   const ring = spot.ring + Math.max(4, spot.r * 0.11);
   const around = { ...spot, ring };
   const gap = (badgeRadius(spot) + spot.r * 0.1) / ring;
@@ -109,7 +109,7 @@ export interface Pulse {
 export const PULSE = 620;
 
 export function drawPulses(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   pulses: readonly Pulse[],

@@ -1,4 +1,4 @@
-import type { Caption, FlightFrame, NetworkFrame, NodeFrame } from "../wire/frame.ts";
+import type { Caption, PacketFrame, NetworkFrame, NodeFrame } from "../wire/frame.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import type { Arrow, Outline } from "../wire/frame.ts";
 import type { Point } from "./geometry.ts";
@@ -6,10 +6,10 @@ import type { Lit } from "./light.ts";
 
 /** What can be pointed at and chosen, on the stage or in any other view. */
 export type Target =
-  | { readonly is: "node"; readonly id: string }
-  | { readonly is: "link"; readonly from: string; readonly to: string }
-  | { readonly is: "message"; readonly id: number }
-  | { readonly is: "event"; readonly id: number };
+  | { readonly type: "node"; readonly id: string }
+  | { readonly type: "link"; readonly from: string; readonly to: string }
+  | { readonly type: "message"; readonly id: number }
+  | { readonly type: "event"; readonly id: number };
 
 /**
  * What the pointer does on the canvas. With `direct`, a click acts on a node or a link and a stroke partitions the network. With
@@ -18,9 +18,9 @@ export type Target =
 export type Tool = "direct" | "point" | "cut" | "partition";
 
 /** A message that was lost, shown dying where it was lost for a short wall time. */
-export interface Fallen {
-  readonly flight: Pick<FlightFrame, "id" | "from" | "to"> & {
-    readonly view: Pick<FlightFrame["view"], "glyph" | "tone" | "label">;
+export interface DroppedMessage {
+  readonly packet: Pick<PacketFrame, "id" | "from" | "to"> & {
+    readonly view: Pick<PacketFrame["view"], "glyph" | "tone" | "label">;
   };
   /** Null: it stays in sight, and its label says why it was lost. */
   readonly reason: string | null;
@@ -40,14 +40,14 @@ export interface Scene {
   /** Simulated µs. */
   readonly time: number;
   readonly nodes: ReadonlyMap<string, NodeFrame>;
-  readonly flights: ReadonlyMap<number, FlightFrame>;
-  readonly fallen: readonly Fallen[];
+  readonly packets: ReadonlyMap<number, PacketFrame>;
+  readonly dropped: readonly DroppedMessage[];
   readonly network: NetworkFrame;
   readonly caption: Caption | null;
   readonly selected: Target | null;
   readonly pointed: Target | null;
   /** Nodes that a violation names. */
-  readonly accused: readonly string[];
+  readonly highlighted: readonly string[];
   readonly tool: Tool;
   /** The canvas sits in someone else's page, which one finger must still be able to scroll. */
   readonly embedded?: boolean;

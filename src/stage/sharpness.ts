@@ -3,7 +3,7 @@ const SHARPEST = 3;
 /** What a slow device draws with while the picture moves. Nobody sees the difference in motion, and it takes a third of the work. */
 const COARSE = 1.5;
 /** A device is slow when most of so many frames in a row have come later than `LATE` wall ms after the one before. */
-const JUDGED = 12;
+const CHECKED = 12;
 const LATE = 25;
 /** A longer gap is a rest, not a slow frame. */
 const REST = 500;
@@ -21,8 +21,8 @@ export class Sharpness {
     this.last = now;
     if (this.slow || gap > REST) return;
     if (gap > LATE) this.late++;
-    if (++this.frames < JUDGED) return;
-    this.slow = this.late > JUDGED / 2;
+    if (++this.frames < CHECKED) return;
+    this.slow = this.late > CHECKED / 2;
     this.frames = this.late = 0;
   }
 

@@ -1,6 +1,6 @@
 /** The small signs at a node, its badge and its cells: what the one under the pointer means. */
 import type { NodeFrame } from "../wire/frame.ts";
-import type { Brush } from "./brush.ts";
+import type { DrawContext } from "./brush.ts";
 import { LEAST_WITH_CELLS, placeCells } from "./cells.ts";
 import type { Palette } from "./colours.ts";
 import type { Box, Point } from "./geometry.ts";
@@ -16,7 +16,7 @@ const BESIDE = 2;
 
 export function signAt(
   at: Point,
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   nodes: ReadonlyMap<string, NodeFrame>,
@@ -24,13 +24,19 @@ export function signAt(
   if (layout.crowd) return null;
   for (const spot of layout.spots.values()) {
     const frame = nodes.get(spot.id);
-    const sign = frame && signsOf(ctx, palette, spot, frame).find((each) => isIn(each, at));
+    const sign =
+      frame && signsOf(ctx, palette, spot, frame).find((candidate) => isIn(candidate, at));
     if (sign) return sign;
   }
   return null;
 }
 
-function signsOf(ctx: Brush, palette: Palette, spot: Spot, { view }: NodeFrame): readonly Sign[] {
+function signsOf(
+  ctx: DrawContext,
+  palette: Palette,
+  spot: Spot,
+  { view }: NodeFrame,
+): readonly Sign[] {
   const cells = spot.r < LEAST_WITH_CELLS ? [] : placeCells(ctx, palette, spot, view.cells);
   return [
     ...(view.badge

@@ -2,11 +2,11 @@
  * The uniform cubic B-spline through a row of control points (de Boor 1978): smooth, and never outside their hull. Written out,
  * because a library's would bring all of its other curves into the first load.
  */
-import type { Brush } from "./brush.ts";
+import type { DrawContext } from "./brush.ts";
 import type { Point } from "./geometry.ts";
 
 /** As much of a brush as a curve needs. */
-type Pen = Pick<Brush, "moveTo" | "lineTo" | "bezierCurveTo">;
+type Pen = Pick<DrawContext, "moveTo" | "lineTo" | "bezierCurveTo">;
 
 /** Adds the curve to the path: from the first point to the last, or with `loop` round and round again. */
 export function spline(pen: Pen, points: readonly Point[], loop: boolean): void {

@@ -1,6 +1,6 @@
 /** Messages that wait at their sender on a stalled link: where they stand, and what is said of them. Pure. */
 import { plural } from "../text/plural.ts";
-import type { FlightFrame, NetworkFrame } from "../wire/frame.ts";
+import type { PacketFrame, NetworkFrame } from "../wire/frame.ts";
 import type { Mark, Tag } from "./messages.ts";
 
 /** The oldest stands so far along its link, short of the sign in the middle. */
@@ -14,37 +14,37 @@ const ROOM = 2.3;
  * @param lengthOf of a message's link, in pixels.
  */
 export function placesAtSenders(
-  flights: readonly FlightFrame[],
-  lengthOf: (flight: FlightFrame) => number,
+  packets: readonly PacketFrame[],
+  lengthOf: (packet: PacketFrame) => number,
   size: number,
-): Map<FlightFrame, number> {
-  const places = new Map<FlightFrame, number>();
+): Map<PacketFrame, number> {
+  const places = new Map<PacketFrame, number>();
   const ahead = new Map<string, number>();
-  for (const flight of flights.filter(isStalled).sort((a, b) => a.id - b.id)) {
-    const direction = `${flight.from}>${flight.to}`;
+  for (const packet of packets.filter(isStalled).sort((a, b) => a.id - b.id)) {
+    const direction = `${packet.from}>${packet.to}`;
     const count = ahead.get(direction) ?? 0;
     ahead.set(direction, count + 1);
-    const length = lengthOf(flight);
+    const length = lengthOf(packet);
     const along = FRONT * length - count * size * ROOM;
-    if (count === 0 || along >= size) places.set(flight, count === 0 ? FRONT : along / length);
+    if (count === 0 || along >= size) places.set(packet, count === 0 ? FRONT : along / length);
   }
   return places;
 }
 
-export function isStalled({ waits }: Pick<FlightFrame, "waits">): boolean {
+export function isStalled({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === "retransmission";
 }
 
 /** One tag for each queue, at its middle: `n1: 3 wait, retry in 0.8 s`. @param time simulated µs. */
 export function queueTags(
   marks: readonly Mark[],
-  flights: Iterable<FlightFrame>,
+  packets: Iterable<PacketFrame>,
   { stalls }: NetworkFrame,
   time: number,
 ): Tag[] {
   const stalled = marks.filter(isStalled);
   if (stalled.length === 0) return [];
-  const waiting = [...flights].filter(isStalled);
+  const waiting = [...packets].filter(isStalled);
   return stalled.flatMap((front) => {
     const here = ({ from, to }: Pick<Mark, "from" | "to">) =>
       from === front.from && to === front.to;
@@ -58,6 +58,6 @@ export function queueTags(
     const text = next
       ? `${front.from}: ${who}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
       : who;
-    return [{ x, y, text, shorter: who, centred: true, must: false }];
+    return [{ x, y, text, shorter: who, centered: true, must: false }];
   });
 }

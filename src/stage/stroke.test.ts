@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Manifest } from "../wire/manifest.ts";
 import type { Point } from "./geometry.ts";
 import { layOut } from "./layout.ts";
-import { coursesOf, pairsOf } from "./pairs.ts";
+import { pathsOf, pairsOf } from "./pairs.ts";
 import { crossedBy, extensions, isLasso, splitBy } from "./stroke.ts";
 
 const box = { x: 0, y: 0, width: 1000, height: 400 };
@@ -87,7 +87,7 @@ describe("a knife", () => {
       ["n1", "n2", "n3"].filter((to) => to !== from).map((to) => ({ from, to })),
     ),
   } as unknown as Manifest;
-  const courses = coursesOf(pairsOf(manifest), layOut(manifest.nodes, 1000, 400, false)).listed;
+  const paths = pathsOf(pairsOf(manifest), layOut(manifest.nodes, 1000, 400, false)).listed;
 
   it("cuts the links that it crosses and no others", () => {
     const stroke = [
@@ -95,7 +95,7 @@ describe("a knife", () => {
       { x: 510, y: 200 },
       { x: 500, y: 400 },
     ];
-    expect(crossedBy(stroke, courses).map((one) => one.pair.key)).toEqual(["n1-n3", "n2-n3"]);
+    expect(crossedBy(stroke, paths).map((one) => one.pair.key)).toEqual(["n1-n3", "n2-n3"]);
   });
 
   it("misses when it passes beside", () => {
@@ -105,7 +105,7 @@ describe("a knife", () => {
           { x: 950, y: 0 },
           { x: 950, y: 400 },
         ],
-        courses,
+        paths,
       ),
     ).toEqual([]);
   });

@@ -1,17 +1,17 @@
 /** What a line drawn by hand means: a knife across links, or a partition of the nodes. Pure. */
 import { crossings, distance, insidePolygon, lengthOf, type Box, type Point } from "./geometry.ts";
-import { chainOf, type Course } from "./pairs.ts";
+import { chainOf, type LinkPath } from "./pairs.ts";
 
 /** The links that a knife's stroke crosses. */
-export function crossedBy(stroke: readonly Point[], courses: Iterable<Course>): Course[] {
-  const crossed: Course[] = [];
-  for (const course of courses) {
-    const chain = chainOf(course);
+export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): LinkPath[] {
+  const crossed: LinkPath[] = [];
+  for (const path of paths) {
+    const chain = chainOf(path);
     for (let i = 1; i < chain.length; i++) {
       const a = chain[i - 1];
       const b = chain[i];
       if (a && b && crossings(a, b, stroke) > 0) {
-        crossed.push(course);
+        crossed.push(path);
         break;
       }
     }

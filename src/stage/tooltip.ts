@@ -58,7 +58,7 @@ export class Tooltip {
     clearTimeout(this.#timer);
     const away = this.#distanceTo(pointer);
     const isSame = sameTarget(target, this.#target);
-    if (away === 0 || (isSame && (target?.is === "node" || away < MAX_DISTANCE))) return;
+    if (away === 0 || (isSame && (target?.type === "node" || away < MAX_DISTANCE))) return;
     if (away > MAX_DISTANCE) this.hide();
     this.#timer = setTimeout(() => this.#show(target, anchor), REST);
   }

@@ -7,7 +7,7 @@ import type { Boot } from "../kernel/behavior.ts";
 import { compile } from "./compile.ts";
 import { checkedByXState } from "./testing/oracle.ts";
 
-const CLOCKS = { now: 0, monotonic: 0, luck: 0 };
+const CLOCKS = { now: 0, monotonic: 0, random: 0 };
 const CHILDREN: Readonly<Record<string, readonly string[]>> = {
   root: ["a", "b", "c"],
   a: ["a1", "a2"],
@@ -23,8 +23,8 @@ interface Args {
 }
 
 const note = (what: string) => ({
-  type: "note",
-  params: ({ context, event }: Args) => ({ note: `${what} ${context.count} ${event.type}` }),
+  type: "log",
+  params: ({ context, event }: Args) => ({ name: `${what} ${context.count} ${event.type}` }),
 });
 const count = assign(({ context }) => ({ count: context["count"] + 1 }));
 const countToOdd = assign(({ context }) => ({ count: (context["count"] + 1) | 1 }));
@@ -37,14 +37,14 @@ interface Shape {
 const NESTED: Shape = { targets: () => STATES, reenters: (id) => id !== "root" };
 /** The root's children are regions, and no transition leaves its own. */
 const PARALLEL: Shape = {
-  targets: (id) => STATES.filter((each) => each.length > 1 && each[0] === id[0]),
+  targets: (id) => STATES.filter((candidate) => candidate.length > 1 && candidate[0] === id[0]),
   reenters: (id) => id !== "root" && id.length > 1,
 };
 
 const transitions = (shape: Shape, id: string, actions: readonly unknown[]) =>
   fc.array(
     fc.record({
-      target: fc.constantFrom(undefined, ...shape.targets(id).map((each) => `#${each}`)),
+      target: fc.constantFrom(undefined, ...shape.targets(id).map((target) => `#${target}`)),
       reenter: shape.reenters(id) ? fc.boolean() : fc.constant(false),
       // An odd count enables nothing, so eventless transitions, which make it odd, come to an end.
       guard: fc

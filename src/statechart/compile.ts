@@ -15,7 +15,7 @@ import {
   valueOf,
   type Microstep,
 } from "./microsteps.ts";
-import { effects, modeOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
+import { effects, stateNameOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
 
 /** A step in the making. Guards and actions get it in place of XState's `{ context, event }`. */
 interface Frame {
@@ -39,7 +39,7 @@ interface Transition {
 /** An atomic state, or one of each region, with all transitions that can be taken in it: its own first, then its ancestors'. */
 interface Leaf {
   readonly value: StateValue;
-  readonly mode: string;
+  readonly stateName: string;
   readonly on: Map<string, Transition[]>;
   readonly always: Transition[];
 }
@@ -68,7 +68,7 @@ class Compiled implements Snapshot {
 }
 
 /** Parallel regions multiply their states. A chart with more combinations than these is left to XState. */
-const MOST_LEAVES = 200;
+const MAX_LEAVES = 200;
 
 /** Null when the chart uses what is not covered, such as final states. Its steps throw what guards and actions throw. */
 export function compile(machine: AnyStateMachine): Stepper | null {
@@ -92,7 +92,7 @@ export function compile(machine: AnyStateMachine): Stepper | null {
       takeFirst(frame.leaf.on.get(event.type), frame);
       return settle(frame, state);
     },
-    mode: (state: Compiled) => state.leaf.mode,
+    stateName: (state: Compiled) => state.leaf.stateName,
   };
 }
 
@@ -134,9 +134,9 @@ function compileChart(machine: AnyStateMachine): Transition {
     const key = states.map(({ order }) => order).join();
     const known = leaves.get(key);
     if (known) return known;
-    if (leaves.size >= MOST_LEAVES) throw new NotCovered();
+    if (leaves.size >= MAX_LEAVES) throw new NotCovered();
     const value = valueOf(states);
-    const leaf: Leaf = { value, mode: modeOf(value), on: new Map(), always: [] };
+    const leaf: Leaf = { value, stateName: stateNameOf(value), on: new Map(), always: [] };
     leaves.set(key, leaf);
     const { on, always } = microstepsFrom(machine.root, states);
     for (const [type, candidates] of on) leaf.on.set(type, candidates.map(transitionOf));

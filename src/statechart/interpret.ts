@@ -6,7 +6,7 @@
  */
 import { createActor, type AnyMachineSnapshot, type AnyStateMachine } from "xstate";
 import type { Boot, Effect, EffectParams, Step } from "../kernel/behavior.ts";
-import { effects, modeOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
+import { effects, stateNameOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
 
 type Scope = Parameters<AnyStateMachine["transition"]>[2];
 type Raised = Pick<EffectParams["setTimer"], "event"> & Partial<EffectParams["setTimer"]>;
@@ -59,10 +59,10 @@ export function interpret(machine: AnyStateMachine): Stepper {
       collected = [];
       return finish(machine.getInitialSnapshot(scope, input));
     },
-    react(state, stimulus) {
+    react(state, event) {
       collected = [];
-      return finish(machine.transition(state as AnyMachineSnapshot, stimulus, scope!));
+      return finish(machine.transition(state as AnyMachineSnapshot, event, scope!));
     },
-    mode: (state) => modeOf(state.value),
+    stateName: (state) => stateNameOf(state.value),
   };
 }

@@ -28,12 +28,12 @@ interface Part {
 }
 
 /** The choices of parallel regions multiply: a chart with more regions than these is left to XState. */
-const MOST_REGIONS = 4;
+const MAX_REGIONS = 4;
 
 /** The microstep that starts a chart. @throws NotCovered */
 export function firstMicrostep(root: AnyStateNode): Microstep {
   const targets = (root.type === "parallel" ? Object.values(root.states) : [root]).map(initialLeaf);
-  if (targets.length === 0 || targets.length > MOST_REGIONS) throw new NotCovered();
+  if (targets.length === 0 || targets.length > MAX_REGIONS) throw new NotCovered();
   const entered = new Set(targets.flatMap((target) => upFrom(target).toReversed()));
   return { guards: [], actions: [...entered].flatMap(({ entry }) => entry), targets };
 }
@@ -96,7 +96,7 @@ function together(before: readonly AnyStateNode[], parts: readonly Part[]): Micr
   const entries = parts.flatMap((part) => part.entries).sort(byDocument);
   const moves = parts.some(({ target }) => !before.includes(target));
   return {
-    guards: parts.map(({ definition }) => definition?.guard).filter((each) => each !== undefined),
+    guards: parts.map(({ definition }) => definition?.guard).filter((item) => item !== undefined),
     actions: [
       ...exits.toReversed().flatMap(({ exit }) => exit),
       ...parts.flatMap(({ definition }) => definition?.actions ?? []),

@@ -18,7 +18,7 @@ export interface ActionFrame<C = object> {
 }
 
 /** Runs a statechart one step at a time. A step that changes nothing gives back the very same snapshot. */
-export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "mode">;
+export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "stateName">;
 
 /**
  * The kernel's effects as XState actions: `{ type: "send", params: ({ context }) => ({ to, message }) }`. Where `params` come
@@ -35,7 +35,7 @@ export const effects = {
   persist: (_: unknown, _params: EffectParams["persist"] | null) => {},
   call: (_: unknown, _params: EffectParams["call"]) => {},
   return: (_: unknown, _params: EffectParams["return"]) => {},
-  note: (_: unknown, _params: EffectParams["note"] | null) => {},
+  log: (_: unknown, _params: EffectParams["log"] | null) => {},
 };
 
 /** How XState's names for the events of `after` transitions begin. */
@@ -47,7 +47,7 @@ export function timerLabel(id: string): string {
 }
 
 /** `follower`, `up.follower`; the regions of a parallel state joined by `+`. */
-export function modeOf(value: StateValue): string {
+export function stateNameOf(value: StateValue): string {
   if (typeof value === "string") return value;
   return Object.entries(value)
     .map(([name, inner]) =>
@@ -55,7 +55,7 @@ export function modeOf(value: StateValue): string {
         ? name
         : typeof inner === "object" && Object.keys(inner).length === 0
           ? name
-          : `${name}.${modeOf(inner)}`,
+          : `${name}.${stateNameOf(inner)}`,
     )
     .join("+");
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { FlightFrame, NodeFrame } from "../wire/frame.ts";
+import type { PacketFrame, NodeFrame } from "../wire/frame.ts";
 import type { Manifest } from "../wire/manifest.ts";
-import { actsOn } from "./acts.ts";
+import { actionsFor } from "./acts.ts";
 import { deliverablesOf } from "./deliverables.ts";
 import { emptyRun, type Run } from "./run.ts";
 import { makeWell } from "./scripts.ts";
@@ -15,7 +15,7 @@ const manifest = {
     { from: "n1", to: "n2" },
     { from: "n2", to: "n1" },
   ],
-  treacheries: [],
+  byzantineBehaviors: [],
   chances: [],
 } as unknown as Manifest;
 
@@ -31,8 +31,8 @@ function node(id: string, more: Partial<NodeFrame> = {}): NodeFrame {
   } as NodeFrame;
 }
 
-function flight(id: number, more: Partial<FlightFrame> = {}): FlightFrame {
-  return { id, from: "n1", to: "n2", arrives: 1_000, waits: null, ...more } as FlightFrame;
+function packet(id: number, more: Partial<PacketFrame> = {}): PacketFrame {
+  return { id, from: "n1", to: "n2", arrives: 1_000, waits: null, ...more } as PacketFrame;
 }
 
 function run(more: Partial<Run> = {}, network: Partial<Run["network"]> = {}): Run {
@@ -45,12 +45,13 @@ function run(more: Partial<Run> = {}, network: Partial<Run["network"]> = {}): Ru
   };
 }
 const nodes = (...all: NodeFrame[]) => new Map(all.map((one) => [one.id, one]));
-const flights = (...all: FlightFrame[]) => new Map(all.map((one) => [one.id, one]));
-const lines = (...args: Parameters<typeof actsOn>) => actsOn(...args).map((act) => act.line);
+const packets = (...all: PacketFrame[]) => new Map(all.map((one) => [one.id, one]));
+const lines = (...args: Parameters<typeof actionsFor>) =>
+  actionsFor(...args).map((act) => act.line);
 
 describe("what hands can do", () => {
   test("to a node that is up, paused and down", () => {
-    const n1 = { is: "node", id: "n1" } as const;
+    const n1 = { type: "node", id: "n1" } as const;
     expect(lines(n1, run(), manifest)).toEqual([
       "crash n1",
       "pause n1",
@@ -71,19 +72,19 @@ describe("what hands can do", () => {
 
   test("to a possible traitor only", () => {
     const card = { id: "lies", label: "lies", help: "", kinds: ["server"] };
-    const open = { ...manifest, treacheries: [card] };
-    const n1 = { is: "node", id: "n1" } as const;
+    const open = { ...manifest, byzantineBehaviors: [card] };
+    const n1 = { type: "node", id: "n1" } as const;
     expect(lines(n1, run(), open)).toContain("traitor n1 lies");
     // A menu stands by itself: the label says what “lies” makes of it.
-    expect(actsOn(n1, run(), open).map(({ label }) => label)).toContain("Make Byzantine: lies");
+    expect(actionsFor(n1, run(), open).map(({ label }) => label)).toContain("Make Byzantine: lies");
     const lying = run({ nodes: nodes(node("n1", { traitor: "lies" })) });
     expect(lines(n1, lying, open)).toContain("traitor n1 honest");
-    const others = { ...manifest, treacheries: [{ ...card, kinds: ["client"] }] };
+    const others = { ...manifest, byzantineBehaviors: [{ ...card, kinds: ["client"] }] };
     expect(lines(n1, run(), others).join()).not.toContain("traitor");
   });
 
   test("to a link, each way and both", () => {
-    const link = { is: "link", from: "n1", to: "n2" } as const;
+    const link = { type: "link", from: "n1", to: "n2" } as const;
     const half = run({}, { cut: [{ from: "n2", to: "n1" }] });
     expect(lines(link, half, manifest)).toEqual([
       "cut n1-n2",
@@ -95,11 +96,11 @@ describe("what hands can do", () => {
   });
 
   test("to a message: overtaking only whom there is, and only where order is free", () => {
-    const all = flights(flight(1, { arrives: 800 }), flight(2, { arrives: 900 }), flight(3));
-    const target = { is: "message", id: 3 } as const;
-    expect(lines(target, run({ flights: all }), manifest)).toContain("delay m3 -101us");
+    const all = packets(packet(1, { arrives: 800 }), packet(2, { arrives: 900 }), packet(3));
+    const target = { type: "message", id: 3 } as const;
+    expect(lines(target, run({ packets: all }), manifest)).toContain("delay m3 -101us");
     const kept = run(
-      { flights: all },
+      { packets: all },
       {
         conditions: [
           {
@@ -116,13 +117,13 @@ describe("what hands can do", () => {
       },
     );
     expect(lines(target, kept, manifest).join()).not.toContain("delay");
-    expect(lines({ is: "message", id: 9 }, run(), manifest)).toEqual([]);
+    expect(lines({ type: "message", id: 9 }, run(), manifest)).toEqual([]);
   });
 });
 
 test("held things stand in the order in which they would come, those of one node where asked", () => {
   const held = run(
-    { flights: flights(flight(1), flight(2, { arrives: 300, from: "n2", to: "n1" })) },
+    { packets: packets(packet(1), packet(2, { arrives: 300, from: "n2", to: "n1" })) },
     { holdAll: true, holdTimers: true },
   );
   expect(deliverablesOf(held, null).map((one) => one.key)).toEqual([
@@ -131,13 +132,13 @@ test("held things stand in the order in which they would come, those of one node
     "n2 alarm",
     "m1",
   ]);
-  const door = run({ flights: flights(flight(1, { waits: "node" })) }, { holdAll: true });
+  const door = run({ packets: packets(packet(1, { waits: "node" })) }, { holdAll: true });
   expect(deliverablesOf(door, null)).toEqual([]);
   const one = run(
-    { flights: flights(flight(1), flight(2, { from: "n2", to: "n1" })) },
+    { packets: packets(packet(1), packet(2, { from: "n2", to: "n1" })) },
     { held: [{ from: "n1", to: "n2" }] },
   );
-  expect(deliverablesOf(one, null).map((each) => each.key)).toEqual(["m1"]);
+  expect(deliverablesOf(one, null).map((deliverable) => deliverable.key)).toEqual(["m1"]);
 });
 
 test("all is made well with the lines that are needed, and no others", () => {

@@ -1,13 +1,13 @@
 /** What hands can do to one thing, in the order of a menu. Inspector, menu and palette offer the same. Pure. */
-import { isInReach, type FlightFrame } from "../wire/frame.ts";
+import { isInReach, type PacketFrame } from "../wire/frame.ts";
 import { linked, type Manifest } from "../wire/manifest.ts";
 import type { Run } from "./run.ts";
 import { isCut, overTcpIf, partitionLine, resetLines } from "./scripts.ts";
 import type { Target } from "./target.ts";
 import { timerName } from "../text/timer-name.ts";
 
-export interface Act {
-  readonly kind:
+export interface MenuAction {
+  readonly type:
     | "crash"
     | "restart"
     | "wipe"
@@ -44,43 +44,43 @@ export const HOLD = "Held messages wait at the end of the link until you deliver
 /** How slow a node becomes by one press, in ms. */
 const SLOW = 50;
 
-export function actsOn(target: Target, run: Run, manifest: Manifest): readonly Act[] {
+export function actionsFor(target: Target, run: Run, manifest: Manifest): readonly MenuAction[] {
   if (manifest.recording) return [];
-  switch (target.is) {
+  switch (target.type) {
     case "node":
-      return nodeActs(target.id, run, manifest);
+      return nodeActions(target.id, run, manifest);
     case "link":
-      return linkActs(target.from, target.to, run, manifest);
+      return linkActions(target.from, target.to, run, manifest);
     case "message": {
-      const flight = run.flights.get(target.id);
-      return flight ? messageActs(flight, run) : [];
+      const packet = run.packets.get(target.id);
+      return packet ? messageActions(packet, run) : [];
     }
     case "event":
       return [];
   }
 }
 
-function nodeActs(id: string, run: Run, manifest: Manifest): readonly Act[] {
+function nodeActions(id: string, run: Run, manifest: Manifest): readonly MenuAction[] {
   const node = run.nodes.get(id);
   if (!node) return [];
   const others = manifest.nodes.map((card) => card.id).filter((other) => other !== id);
   const alone = partitionLine([[id], others]);
-  const isolate: Act[] = alone
+  const isolate: MenuAction[] = alone
     ? [
         {
-          kind: "isolate",
+          type: "isolate",
           label: "Isolate",
           line: alone,
           help: "Cuts all of this node’s links",
         },
-        ...stallActs(manifest, [["Isolate (TCP mode)", overTcpIf(true, alone)]]),
+        ...stallActions(manifest, [["Isolate (TCP mode)", overTcpIf(true, alone)]]),
       ]
     : [];
   if (node.status === "crashed") {
     return [
-      { kind: "restart", label: "Restart", line: `restart ${id}` },
+      { type: "restart", label: "Restart", line: `restart ${id}` },
       {
-        kind: "wipe",
+        type: "wipe",
         label: "Wipe disk and restart",
         line: `restart ${id} wiped`,
         help: "Restarts the node with no saved state",
@@ -89,69 +89,80 @@ function nodeActs(id: string, run: Run, manifest: Manifest): readonly Act[] {
     ];
   }
   return [
-    { kind: "crash", label: "Crash", line: `crash ${id}` },
+    { type: "crash", label: "Crash", line: `crash ${id}` },
     node.status === "up"
       ? {
-          kind: "pause",
+          type: "pause",
           label: "Pause",
           line: `pause ${id}`,
           help: "Freezes the node but keeps its state, like a long garbage collection pause",
         }
-      : { kind: "resume", label: "Resume", line: `resume ${id}` },
+      : { type: "resume", label: "Resume", line: `resume ${id}` },
     node.slow === 0
       ? {
-          kind: "slow",
+          type: "slow",
           label: "Slow down",
           line: `slow ${id} ${SLOW}ms`,
           help: `The node takes ${SLOW} ms to process each message or timer`,
         }
-      : { kind: "slow", label: "Restore speed", line: `slow ${id} 0ms` },
+      : { type: "slow", label: "Restore speed", line: `slow ${id} 0ms` },
     ...isolate,
-    ...treacheryActs(id, node.traitor, manifest),
-    ...(node.status === "up" ? node.timers : []).map(({ label }): Act => {
-      return { kind: "fire", label: `Fire ${timerName(label)}`, line: `fire ${id} ${label}` };
+    ...byzantineActions(id, node.traitor, manifest),
+    ...(node.status === "up" ? node.timers : []).map(({ label }): MenuAction => {
+      return { type: "fire", label: `Fire ${timerName(label)}`, line: `fire ${id} ${label}` };
     }),
     ...(node.status === "up" ? node.timers : []).flatMap(({ label }) =>
       (manifest.receivers?.[label] ?? [])
         .filter((to) => to !== id)
-        .map((to): Act => ({
-          kind: "send",
+        .map((to): MenuAction => ({
+          type: "send",
           label: `Send to ${to}`,
           line: `fire ${id} ${label} to ${to}`,
         })),
     ),
-    ...(node.status === "up" ? chancesOf(id, manifest) : []).map(({ timer, action }): Act => {
-      const label = action.charAt(0).toUpperCase() + action.slice(1);
-      return { kind: "fire", label, line: `fire ${id} ${timer}` };
-    }),
+    ...(node.status === "up" ? chancesOf(id, manifest) : []).map(
+      ({ timer, action }): MenuAction => {
+        const label = action.charAt(0).toUpperCase() + action.slice(1);
+        return { type: "fire", label, line: `fire ${id} ${timer}` };
+      },
+    ),
   ];
 }
 
 /** Stalls by their labels and lines, where the lesson offers them. */
-function stallActs({ stalls }: Manifest, all: readonly (readonly [string, string])[]): Act[] {
-  return stalls ? all.map(([label, line]) => ({ kind: "stall", label, line, help: STALL })) : [];
+function stallActions(
+  { stalls }: Manifest,
+  all: readonly (readonly [string, string])[],
+): MenuAction[] {
+  return stalls ? all.map(([label, line]) => ({ type: "stall", label, line, help: STALL })) : [];
 }
 
 function chancesOf(id: string, { nodes, chances }: Manifest): Manifest["chances"] {
   const kind = nodes.find((card) => card.id === id)?.kind;
-  return chances.filter((each) => each.kind === kind);
+  return chances.filter((chance) => chance.kind === kind);
 }
 
-function treacheryActs(id: string, traitor: string | null, manifest: Manifest): readonly Act[] {
+function byzantineActions(
+  id: string,
+  traitor: string | null,
+  manifest: Manifest,
+): readonly MenuAction[] {
   const kind = manifest.nodes.find((card) => card.id === id)?.kind ?? "";
-  const open = manifest.treacheries.filter((each) => each.kinds.includes(kind));
+  const open = manifest.byzantineBehaviors.filter((byzantineBehavior) =>
+    byzantineBehavior.kinds.includes(kind),
+  );
   const acts = open
-    .filter((each) => each.id !== traitor)
-    .map((each): Act => {
-      const line = `traitor ${id} ${each.id}`;
-      return { kind: "traitor", label: `Make Byzantine: ${each.label}`, line, help: each.help };
+    .filter((info) => info.id !== traitor)
+    .map((info): MenuAction => {
+      const line = `traitor ${id} ${info.id}`;
+      return { type: "traitor", label: `Make Byzantine: ${info.label}`, line, help: info.help };
     });
   return traitor === null
     ? acts
-    : [{ kind: "traitor", label: "Make honest", line: `traitor ${id} honest` }, ...acts];
+    : [{ type: "traitor", label: "Make honest", line: `traitor ${id} honest` }, ...acts];
 }
 
-function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly Act[] {
+function linkActions(a: string, b: string, run: Run, manifest: Manifest): readonly MenuAction[] {
   const exists = (from: string, to: string): boolean => linked(manifest, from, to);
   const ways = (
     [
@@ -162,24 +173,24 @@ function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly 
   const both = ways.length === 2;
   const whole = ways.every(([from, to]) => isCut(run, from, to));
   const name = both ? `${a}-${b}` : ways.map(([from, to]) => `${from}>${to}`).join("");
-  const acts: Act[] = [
+  const acts: MenuAction[] = [
     whole
-      ? { kind: "heal", label: "Heal link", line: `heal ${name}` }
-      : { kind: "cut", label: "Cut link", line: `cut ${name}` },
+      ? { type: "heal", label: "Heal link", line: `heal ${name}` }
+      : { type: "cut", label: "Cut link", line: `cut ${name}` },
   ];
   for (const [from, to] of both ? ways : []) {
     const cut = isCut(run, from, to);
     const kind = cut ? "heal" : "cut";
     acts.push({
-      kind,
+      type: kind,
       label: cut ? `Heal ${from} → ${to}` : `Cut ${from} → ${to}`,
       line: `${kind} ${from}>${to}`,
     });
   }
   const open = both ? ways.filter(([from, to]) => !isCut(run, from, to)) : [];
   acts.push(
-    ...stallActs(manifest, whole ? [] : [["Stall link", `stall ${name}`]]),
-    ...stallActs(
+    ...stallActions(manifest, whole ? [] : [["Stall link", `stall ${name}`]]),
+    ...stallActions(
       manifest,
       open.map(([from, to]) => [`Stall ${from} → ${to}`, `stall ${from}>${to}`]),
     ),
@@ -188,20 +199,20 @@ function linkActs(a: string, b: string, run: Run, manifest: Manifest): readonly 
     const held = isHeld(run, from, to);
     const kind = held ? "release" : "hold";
     acts.push({
-      kind,
+      type: kind,
       label: held ? `Release ${from} → ${to}` : `Hold ${from} → ${to}`,
       line: `${kind} ${from}>${to}`,
       help: HOLD,
     });
   }
   const reset = resetOf(run, a, b);
-  if (reset !== null) acts.push({ kind: "reset", label: "Reset to default", line: reset });
+  if (reset !== null) acts.push({ type: "reset", label: "Reset to default", line: reset });
   return acts;
 }
 
 /** Whether what comes this way waits for a hand. */
 export function isHeld({ network }: Run, from: string, to: string): boolean {
-  return network.holdAll || network.held.some((each) => each.from === from && each.to === to);
+  return network.holdAll || network.held.some((item) => item.from === from && item.to === to);
 }
 
 /** The lines that make both directions between two nodes as the lesson has them; null where they are so. */
@@ -212,29 +223,29 @@ export function resetOf(run: Run, a: string, b: string): string | null {
   return lines.length === 0 ? null : lines.join("; ");
 }
 
-function messageActs(flight: FlightFrame, run: Run): readonly Act[] {
-  const { id } = flight;
-  if (!isInReach(flight)) return [];
-  const overtake = overtakeLine(flight, run);
+function messageActions(packet: PacketFrame, run: Run): readonly MenuAction[] {
+  const { id } = packet;
+  if (!isInReach(packet)) return [];
+  const overtake = overtakeLine(packet, run);
   return [
-    { kind: "deliver", label: "Deliver now", line: `deliver m${id}` },
-    { kind: "drop", label: "Drop", line: `drop m${id}` },
-    { kind: "duplicate", label: "Duplicate", line: `duplicate m${id}` },
-    ...(overtake === null ? [] : [{ kind: "overtake" as const, label: "Reorder", ...overtake }]),
-    { kind: "back", label: "Move back to sender", line: `move m${id} 0%` },
+    { type: "deliver", label: "Deliver now", line: `deliver m${id}` },
+    { type: "drop", label: "Drop", line: `drop m${id}` },
+    { type: "duplicate", label: "Duplicate", line: `duplicate m${id}` },
+    ...(overtake === null ? [] : [{ type: "overtake" as const, label: "Reorder", ...overtake }]),
+    { type: "back", label: "Move back to sender", line: `move m${id} 0%` },
   ];
 }
 
 /** The line that lets a message arrive just before the one ahead of it; null where none is, or the link keeps order. */
 function overtakeLine(
-  { id, from, to, arrives, waits }: FlightFrame,
-  { flights, network }: Run,
+  { id, from, to, arrives, waits }: PacketFrame,
+  { packets, network }: Run,
 ): { readonly line: string; readonly help: string } | null {
   const fifo = network.conditions.some(
     (one) => one.from === from && one.to === to && one.order === "fifo",
   );
   if (waits !== null || fifo) return null;
-  const ahead = [...flights.values()]
+  const ahead = [...packets.values()]
     .filter(
       (other) =>
         other.from === from && other.to === to && other.waits === null && other.arrives < arrives,

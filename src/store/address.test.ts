@@ -60,11 +60,11 @@ describe("addresses", () => {
   });
 
   test("of a lesson in scenes lead to a beat, or to its laboratory", () => {
-    const scenes = { is: "scenes", lesson: "quorum" } as const;
+    const scenes = { type: "scenes", lesson: "quorum" } as const;
     expect(placeOf(readAddress(linkTo("quorum", null)))).toEqual({ ...scenes, at: null });
     expect(placeOf(readAddress(linkToScene("quorum", "2.1")))).toEqual({ ...scenes, at: "2.1" });
     for (const hash of [linkToLaboratory("quorum"), linkTo("quorum", "xyz"), "#/quorum?seed=2"])
-      expect(placeOf(readAddress(hash))).toEqual({ is: "lesson" });
+      expect(placeOf(readAddress(hash))).toEqual({ type: "lesson" });
     expect(wayToScenes("quorum", null)).toBe("#/quorum");
     const left = { ...scenes, at: "2.1" };
     expect(wayToScenes("quorum", left)).toBe("#/quorum?scene=2.1");
@@ -74,17 +74,17 @@ describe("addresses", () => {
 
   test("of tours and challenges that are gone lead to the lesson's scenes", () => {
     for (const hash of ["#/quorum?tour=1", "#/quorum?run=xyz&challenge=merge"])
-      expect(placeOf(readAddress(hash))).toEqual({ is: "scenes", lesson: "quorum", at: null });
+      expect(placeOf(readAddress(hash))).toEqual({ type: "scenes", lesson: "quorum", at: null });
   });
 
   test("lead to a page beside the laboratory", () => {
     const place = (hash: string) => placeOf(readAddress(hash));
-    for (const hash of ["", "#/", "#"]) expect(place(hash)).toEqual({ is: "home" });
-    expect(place("#/check")).toEqual({ is: "check" });
-    expect(place("#/glossary")).toEqual({ is: "glossary", term: null });
-    expect(place(linkToTerm("majority"))).toEqual({ is: "glossary", term: "majority" });
-    expect(place(linkToSheet("cap"))).toEqual({ is: "sheet", lesson: "cap" });
-    const reference = { is: "reference", lesson: "cap" };
+    for (const hash of ["", "#/", "#"]) expect(place(hash)).toEqual({ type: "home" });
+    expect(place("#/check")).toEqual({ type: "check" });
+    expect(place("#/glossary")).toEqual({ type: "glossary", term: null });
+    expect(place(linkToTerm("majority"))).toEqual({ type: "glossary", term: "majority" });
+    expect(place(linkToSheet("cap"))).toEqual({ type: "sheet", lesson: "cap" });
+    const reference = { type: "reference", lesson: "cap" };
     expect(place(linkToReference("cap"))).toEqual({ ...reference, section: null });
     expect(place(linkToReference("cap", "the-model"))).toEqual({
       ...reference,
@@ -98,6 +98,6 @@ describe("addresses", () => {
       "#/?embed=1",
       "#/cap/x",
     ])
-      expect(place(hash), hash).toEqual({ is: "lesson" });
+      expect(place(hash), hash).toEqual({ type: "lesson" });
   });
 });

@@ -16,32 +16,32 @@ const LAB_SUFFIX = /\/lab(oratory)?$/;
 const RECORDINGS = "recordings";
 
 /** What of the page an address shows. */
-export type Place =
+export type Route =
   /** The laboratory, with the lesson that is open. */
-  | { readonly is: "lesson" }
+  | { readonly type: "lesson" }
   /** A lesson's scenes. `at`: where one comes in, as `2.3`; null for the beginning. */
-  | { readonly is: "scenes"; readonly lesson: string; readonly at: string | null }
-  | { readonly is: "home" }
-  | { readonly is: "check" }
-  | { readonly is: "glossary"; readonly term: string | null }
-  | { readonly is: "sheet"; readonly lesson: string }
-  | { readonly is: "reference"; readonly lesson: string; readonly section: string | null };
+  | { readonly type: "scenes"; readonly lesson: string; readonly at: string | null }
+  | { readonly type: "home" }
+  | { readonly type: "check" }
+  | { readonly type: "glossary"; readonly term: string | null }
+  | { readonly type: "sheet"; readonly lesson: string }
+  | { readonly type: "reference"; readonly lesson: string; readonly section: string | null };
 
 /** The place that an address names. Frames of other pages show lessons only. */
-export function placeOf(address: Address): Place {
+export function placeOf(address: Address): Route {
   const { lesson, run, seed, embed, laboratory } = address;
-  if (embed || laboratory || address.recording !== null) return { is: "lesson" };
-  if (lesson === null) return { is: run === null && seed === null ? "home" : "lesson" };
-  if (lesson === CHECK) return { is: "check" };
+  if (embed || laboratory || address.recording !== null) return { type: "lesson" };
+  if (lesson === null) return { type: run === null && seed === null ? "home" : "lesson" };
+  if (lesson === CHECK) return { type: "check" };
   const [first = "", second = null, ...more] = lesson.split("/");
-  if (first === GLOSSARY && more.length === 0) return { is: "glossary", term: second };
-  if (second === SHEET && more.length === 0) return { is: "sheet", lesson: first };
+  if (first === GLOSSARY && more.length === 0) return { type: "glossary", term: second };
+  if (second === SHEET && more.length === 0) return { type: "sheet", lesson: first };
   if (second === REFERENCE && more.length < 2)
-    return { is: "reference", lesson: first, section: more[0] ?? null };
+    return { type: "reference", lesson: first, section: more[0] ?? null };
   // A link with a run is about that run.
   if (run === null && seed === null && scenesOf(lesson))
-    return { is: "scenes", lesson, at: address.scene };
-  return { is: "lesson" };
+    return { type: "scenes", lesson, at: address.scene };
+  return { type: "lesson" };
 }
 
 /** What stands behind the `#` of the page's address: `#/raft-election?run=…`. */
@@ -126,7 +126,7 @@ export function linkToScene(lesson: string, at: string | null): string {
 /** The way from the laboratory to the beat that was left, or else to the scenes of its lesson; null where it has none. */
 export function wayToScenes(
   lesson: string | null,
-  left: Extract<Place, { is: "scenes" }> | null,
+  left: Extract<Route, { type: "scenes" }> | null,
 ): string | null {
   if (left) return linkToScene(left.lesson, left.at);
   return lesson !== null && scenesOf(lesson) ? linkToScene(lesson, null) : null;

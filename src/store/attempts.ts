@@ -1,19 +1,19 @@
-import type { Standing } from "../wire/frame.ts";
+import type { AttemptStatus } from "../wire/frame.ts";
 import type { Follow } from "../wire/sentences.ts";
-import type { Refusal } from "./refusal.ts";
+import type { Rejection } from "./refusal.ts";
 import type { Simulation } from "./simulation.ts";
 
 /** Has the worker grade the run as an attempt at an exercise or a challenge. */
 export interface Attempts {
   /** Starts grading, or stops it if `what` is null. Returns null, or the reason why the worker refused. */
-  follow(what: Follow | null): Promise<Refusal | null>;
+  follow(what: Follow | null): Promise<Rejection | null>;
   /** Calls `callback` whenever the attempt's status changes. */
-  onFollowed(callback: (standing: Standing) => void): void;
+  onFollowed(callback: (standing: AttemptStatus) => void): void;
 }
 
 export function createAttempts(simulation: Simulation): Attempts {
   return {
-    follow: (what) => simulation.attempt({ do: "follow", what }),
+    follow: (what) => simulation.attempt({ type: "follow", what }),
     onFollowed(callback) {
       simulation.followers.add(callback);
     },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { createStore } from "zustand/vanilla";
-import type { Standing } from "../wire/frame.ts";
+import type { AttemptStatus } from "../wire/frame.ts";
 import type { SearchRecord } from "../wire/manifest.ts";
 import type { Follow } from "../wire/sentences.ts";
 import { Challenges, type ChallengeDependencies } from "./challenges.ts";
@@ -23,16 +23,16 @@ class Bench {
   readonly done: Done[] = [];
   playing = false;
   /** Tells the page how the attempt stands. */
-  sendStanding: (standing: Standing) => void = () => expect.unreachable();
+  sendStanding: (standing: AttemptStatus) => void = () => expect.unreachable();
   readonly page = createStore<Record<string, unknown>>(() => ({
     lesson: "nowhere",
-    place: { is: "lesson" },
+    place: { type: "lesson" },
     manifest: { records },
     opened: 1,
     attempt: null,
   }));
   readonly attempts = {
-    onFollowed: (callback: (standing: Standing) => void): void => {
+    onFollowed: (callback: (standing: AttemptStatus) => void): void => {
       this.sendStanding = callback;
     },
     follow: async (what: Follow | null): Promise<null> => {
@@ -59,7 +59,7 @@ class Bench {
   });
 }
 
-const follows: Follow = { is: "record", rule: "quorum" };
+const follows: Follow = { type: "record", rule: "quorum" };
 
 describe("a challenge", () => {
   test("begins as the record does, and shows the record on demand", async () => {
@@ -75,8 +75,8 @@ describe("a challenge", () => {
 
   test("counts as done only where its run is an attempt at it; a star is for as few actions as the search's", async () => {
     const bench = new Bench();
-    const standing = (unfit: string | null, actions: number): Standing => ({
-      is: "record",
+    const standing = (unfit: string | null, actions: number): AttemptStatus => ({
+      type: "record",
       unfit,
       actions,
       forbidden: null,
@@ -97,14 +97,14 @@ describe("a challenge", () => {
 
   test("is not opened by a link where the promise breaks by itself", async () => {
     const bench = new Bench();
-    await bench.challenges.judge("retry");
+    await bench.challenges.checker("retry");
     expect(bench.page.getState()["attempt"]).toBeNull();
   });
 
   test("goes on in another run of its lesson, and ends with another lesson or in the scenes", async () => {
-    for (const elsewhere of [{ lesson: "other" }, { place: { is: "scenes" } }]) {
+    for (const elsewhere of [{ lesson: "other" }, { place: { type: "scenes" } }]) {
       const bench = new Bench();
-      await bench.challenges.judge("quorum");
+      await bench.challenges.checker("quorum");
       bench.page.setState({ opened: 9 });
       expect(bench.followed).toEqual([follows, follows]);
       bench.page.setState(elsewhere);

@@ -3,7 +3,7 @@
  * search has needed. The worker judges; here stands how far the attempt has come.
  */
 import type { StoreApi } from "zustand/vanilla";
-import type { Standing } from "../wire/frame.ts";
+import type { AttemptStatus } from "../wire/frame.ts";
 import type { SearchRecord } from "../wire/manifest.ts";
 import { linkToAttempt } from "./address.ts";
 import type { Attempts } from "./attempts.ts";
@@ -16,7 +16,7 @@ import type { NavigationSlice } from "./slices/navigation.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
 import type { PanelActions } from "./slices/panels.ts";
 import type { SessionSlice } from "./slices/session.ts";
-import type { Transport } from "./transport.ts";
+import type { PlaybackControls } from "./transport.ts";
 
 /** The parts of the lab that challenges use. */
 export interface ChallengeDependencies {
@@ -26,7 +26,7 @@ export interface ChallengeDependencies {
   readonly opening: Pick<Opening, "open">;
   readonly panels: Pick<PanelActions, "showStage">;
   readonly queries: Pick<Queries, "link">;
-  readonly transport: Pick<Transport, "play">;
+  readonly transport: Pick<PlaybackControls, "play">;
 }
 
 /** What a challenge is called among a learner's achievements. */
@@ -44,7 +44,8 @@ export class Challenges {
     lab.attempts.onFollowed((standing) => this.#update(standing));
     lab.page.subscribe(({ attempt, opened, lesson, place }, before) => {
       if (!attempt || this.#opening) return;
-      if (place.is === "scenes" || lesson !== attempt.lesson) lab.page.setState({ attempt: null });
+      if (place.type === "scenes" || lesson !== attempt.lesson)
+        lab.page.setState({ attempt: null });
       else if (opened !== before.opened) void this.#follow(attempt.rule);
     });
   }
@@ -58,7 +59,7 @@ export class Challenges {
   }
 
   /** Takes the run that is open for an attempt, and has it judged as it was played. A promise that breaks by itself is no challenge. */
-  async judge(rule: string): Promise<void> {
+  async checker(rule: string): Promise<void> {
     if (this.#recordOf(rule)?.actions.length) await this.#take(rule, 0);
   }
 
@@ -111,12 +112,12 @@ export class Challenges {
   }
 
   async #follow(rule: string): Promise<void> {
-    await this.lab.attempts.follow({ is: "record", rule });
+    await this.lab.attempts.follow({ type: "record", rule });
   }
 
-  #update(standing: Standing): void {
+  #update(standing: AttemptStatus): void {
     const { attempt, manifest } = this.lab.page.getState();
-    if (!attempt || standing.is !== "record") return;
+    if (!attempt || standing.type !== "record") return;
     this.lab.page.setState({ attempt: { ...attempt, standing } });
     if (!standing.met || standing.met.actions === 0 || standing.unfit !== null) return;
     const { lesson, rule } = attempt;

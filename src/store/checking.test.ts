@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import type { JudgeReply, JudgeRequest, Understood } from "../wire/judging.ts";
+import type { CheckerReply, CheckerRequest, Understood } from "../wire/judging.ts";
 import { HistoryCheck } from "./checking.ts";
 import type { WorkerLike } from "./port.ts";
 
@@ -18,7 +18,7 @@ describe("checking a history", () => {
   afterEach(() => void vi.useRealTimers());
 
   function setUp() {
-    const asked: JudgeRequest[] = [];
+    const asked: CheckerRequest[] = [];
     const workers: WorkerLike[] = [];
     let ended = 0;
     const check = new HistoryCheck(() => {
@@ -26,13 +26,13 @@ describe("checking a history", () => {
         onmessage: null,
         onerror: null,
         onmessageerror: null,
-        postMessage: (message) => void asked.push(message as JudgeRequest),
+        postMessage: (message) => void asked.push(message as CheckerRequest),
         terminate: () => void (ended += 1),
       };
       workers.push(worker);
       return worker;
     });
-    const emit = (reply: JudgeReply): void =>
+    const emit = (reply: CheckerReply): void =>
       workers.at(-1)?.onmessage?.({ data: reply } as MessageEvent);
     return { check, asked, emit, now: () => check.state.getState(), ended: () => ended };
   }
@@ -42,8 +42,8 @@ describe("checking a history", () => {
     check.write("a");
     check.write("ab");
     vi.advanceTimersByTime(250);
-    expect(asked).toEqual([{ do: "read", text: "ab", reading: {} }]);
-    emit({ is: "read", ...UNDERSTOOD });
+    expect(asked).toEqual([{ type: "read", text: "ab", reading: {} }]);
+    emit({ type: "read", ...UNDERSTOOD });
     expect(now()).toMatchObject({ busy: null, understood: { format: "Jepsen log" } });
   });
 
@@ -51,7 +51,7 @@ describe("checking a history", () => {
     const { check, emit, now } = setUp();
     check.write("dear diary");
     vi.advanceTimersByTime(250);
-    emit({ is: "refused", line: 1, sentence: "this is no history" });
+    emit({ type: "refused", line: 1, sentence: "this is no history" });
     expect(now()).toMatchObject({
       text: "dear diary",
       busy: null,
@@ -63,16 +63,16 @@ describe("checking a history", () => {
     const { check, asked, emit, now, ended } = setUp();
     check.write("a");
     vi.advanceTimersByTime(250);
-    emit({ is: "read", ...UNDERSTOOD });
+    emit({ type: "read", ...UNDERSTOOD });
     check.check();
-    emit({ is: "progress", placed: 1, of: 3 });
+    emit({ type: "progress", placed: 1, of: 3 });
     expect(now()).toMatchObject({ busy: "judging", progress: { placed: 1, of: 3 } });
     const before = ended();
     check.stop();
     expect(ended()).toBe(before + 1);
     expect(now()).toMatchObject({ busy: null, stopped: true, result: null });
     check.check();
-    expect(asked.at(-1)).toMatchObject({ do: "check", text: "a" });
+    expect(asked.at(-1)).toMatchObject({ type: "check", text: "a" });
   });
 
   test("a file that is too large is not read, and what was there stays", async () => {

@@ -1,14 +1,14 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type {
   Consistency,
-  JudgeReply,
-  Reading,
-  Refusal,
+  CheckerReply,
+  ParseOptions,
+  Rejection,
   Result,
-  Standpoint,
+  LatticeResult,
   Understood,
 } from "../wire/judging.ts";
-import { Judge } from "./judging.ts";
+import { Checker } from "./judging.ts";
 import type { WorkerLike } from "./port.ts";
 
 /** Larger files are not read, in bytes. */
@@ -26,16 +26,16 @@ export interface Checking {
   /** What the text was taken for; null when it is none, or while it is being read. */
   readonly understood: Understood | null;
   /** What was chosen by hand. */
-  readonly reading: Reading;
+  readonly reading: ParseOptions;
   /** Null for the usual one. */
   readonly question: Consistency | null;
-  readonly refusal: Refusal | null;
+  readonly refusal: Rejection | null;
   /** `comparing`: the verdict is there, all else that can be asked is being asked. */
   readonly busy: "reading" | "judging" | "comparing" | null;
   /** How many operations were placed at most, of how many. */
   readonly progress: { readonly placed: number; readonly of: number } | null;
   readonly result: Result | null;
-  readonly lattice: readonly Standpoint[] | null;
+  readonly lattice: readonly LatticeResult[] | null;
   /** Whether the judging was ended by hand. */
   readonly stopped: boolean;
 }
@@ -61,11 +61,11 @@ const EMPTY: Checking = {
 /** The page on which histories from elsewhere are judged. Nothing of them leaves it. */
 export class HistoryCheck {
   readonly state: StoreApi<Checking> = createStore<Checking>(() => EMPTY);
-  readonly #judge: Judge;
+  readonly #checker: Checker;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(makeJudge: () => WorkerLike) {
-    this.#judge = new Judge(makeJudge);
+  constructor(makeChecker: () => WorkerLike) {
+    this.#checker = new Checker(makeChecker);
   }
 
   /** Another text: typed, pasted or an example. It is read when the hand rests. */
@@ -96,7 +96,7 @@ export class HistoryCheck {
   }
 
   /** Reads the same text in another way. An initial value may be half typed: it is read with the next check. */
-  choose(choice: Reading): void {
+  choose(choice: ParseOptions): void {
     const { reading, question, busy } = this.state.getState();
     this.#forget();
     this.state.setState({
@@ -108,7 +108,7 @@ export class HistoryCheck {
   }
 
   /** Asks the same question again, reading the text as the verdict suggests. */
-  follow(suggested: Reading): void {
+  follow(suggested: ParseOptions): void {
     this.state.setState(({ reading }) => ({ reading: { ...reading, ...suggested } }));
     this.check();
   }
@@ -122,7 +122,7 @@ export class HistoryCheck {
     this.#forget();
     const { text, reading, question } = this.state.getState();
     this.state.setState({ ...UNJUDGED, busy: "judging" });
-    this.#judge.ask({ do: "check", text, reading, consistency: question }, (reply) =>
+    this.#checker.ask({ type: "check", text, reading, consistency: question }, (reply) =>
       this.#receive(reply),
     );
   }
@@ -143,17 +143,17 @@ export class HistoryCheck {
   #forget(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    this.#judge.stop();
+    this.#checker.stop();
   }
 
   #read(): void {
     const { text, reading } = this.state.getState();
     this.state.setState({ busy: "reading" });
-    this.#judge.ask({ do: "read", text, reading }, (reply) => this.#receive(reply));
+    this.#checker.ask({ type: "read", text, reading }, (reply) => this.#receive(reply));
   }
 
-  #receive(reply: JudgeReply): void {
-    switch (reply.is) {
+  #receive(reply: CheckerReply): void {
+    switch (reply.type) {
       case "read":
         return this.state.setState({ understood: reply, refusal: null, busy: null });
       case "progress":

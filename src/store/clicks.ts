@@ -23,8 +23,8 @@ export function clickAction(
   manifest: Manifest,
   overTcp: boolean,
 ): ClickAction | null {
-  if (target.is === "node") return nodeAction(target.id, run, manifest);
-  if (target.is !== "link") return null;
+  if (target.type === "node") return nodeAction(target.id, run, manifest);
+  if (target.type !== "link") return null;
   const { from, to } = target;
   const directions = [[from, to] as const, [to, from] as const].filter(([a, b]) =>
     linked(manifest, a, b),

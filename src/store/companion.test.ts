@@ -10,7 +10,7 @@ function slowToOpen() {
   let time = 0;
   let open: (() => void) | null = null;
   const frame = (): Frame =>
-    ({ time, nodes: [], flights: [], landed: [], whole: true, counters: {} }) as unknown as Frame;
+    ({ time, nodes: [], packets: [], landed: [], whole: true, counters: {} }) as unknown as Frame;
   const worker: WorkerLike = {
     onmessage: null,
     onerror: null,
@@ -20,11 +20,11 @@ function slowToOpen() {
       const request = message as Numbered<Request>;
       const answer = (reply: Reply): void =>
         worker.onmessage?.({ data: { ...reply, request: request.request } } as MessageEvent);
-      if (request.do === "open") {
+      if (request.type === "open") {
         open = () => {
           time = 0;
           answer({
-            is: "opened",
+            type: "opened",
             start: "",
             manifest: {} as Manifest,
             frame: frame(),
@@ -34,9 +34,9 @@ function slowToOpen() {
             notice: null,
           });
         };
-      } else if (request.do === "seek" || request.do === "advance") {
+      } else if (request.type === "seek" || request.type === "advance") {
         time = request.to;
-        queueMicrotask(() => answer({ is: "frame", frame: frame(), notice: null }));
+        queueMicrotask(() => answer({ type: "frame", frame: frame(), notice: null }));
       }
     },
   };

@@ -39,8 +39,8 @@ export class Companion {
   /** Opens a script with changes at a simulated time in µs. Returns null, or why it cannot be opened. */
   async open(script: string, changes: ScriptChanges, at: number): Promise<string | null> {
     this.#clock = at;
-    const reply = await this.#port.ask({ do: "open", script, changes });
-    if (reply.is !== "opened") return refusalIn(reply)?.why ?? "the run could not be opened";
+    const reply = await this.#port.ask({ type: "open", script, changes });
+    if (reply.type !== "opened") return refusalIn(reply)?.why ?? "the run could not be opened";
     // Meanwhile the clock may have gone elsewhere.
     await this.follow(this.#clock);
     return null;
@@ -73,13 +73,13 @@ export class Companion {
     const { time } = this.live.getState();
     if (to === time) return;
     const near = to > time && to - time < 2_000_000;
-    const request: Request = near ? { do: "advance", to } : { do: "seek", to };
+    const request: Request = near ? { type: "advance", to } : { type: "seek", to };
     let before = time;
     for (;;) {
       const reply = await this.#port.ask(request);
       const now = this.live.getState().time;
-      const stopped = reply.is === "frame" && reply.frame.alarm !== null;
-      if (reply.is !== "frame" || now >= to || (now === before && !stopped)) return;
+      const stopped = reply.type === "frame" && reply.frame.breakReason !== null;
+      if (reply.type !== "frame" || now >= to || (now === before && !stopped)) return;
       before = now;
       // Meanwhile the clock has gone elsewhere.
       if (this.#asked !== null && this.#asked < to) return;
@@ -87,10 +87,10 @@ export class Companion {
   }
 
   #receive(reply: Reply): void {
-    if (reply.is !== "opened" && reply.is !== "frame") return;
+    if (reply.type !== "opened" && reply.type !== "frame") return;
     // Before the frame: a stage draws nothing without it, and a paused run sends no further one.
-    if (reply.is === "opened") this.manifest = reply.manifest;
-    const before = reply.is === "opened" ? emptyRun() : this.live.getState();
+    if (reply.type === "opened") this.manifest = reply.manifest;
+    const before = reply.type === "opened" ? emptyRun() : this.live.getState();
     this.live.setState(fold(before, reply.frame, this.now()), true);
     this.#show();
   }

@@ -21,7 +21,7 @@ interface Side {
   readonly makeWorker: () => WorkerLike;
   /** Wall ms. */
   readonly now: () => number;
-  readonly laneScript: (id: number) => Promise<string>;
+  readonly branchScript: (id: number) => Promise<string>;
   readonly toast: (text: string, tone: "wrong") => void;
 }
 
@@ -102,35 +102,35 @@ class Comparison {
   }
 
   /** The lane whose script the second run plays. */
-  #lane(run: Run): number | undefined {
+  #branch(run: Run): number | undefined {
     const { beside } = this;
-    return "lane" in beside
-      ? run.lanes.find((lane) => lane.id === beside.lane)?.id
-      : run.lanes.find((lane) => lane.current)?.id;
+    return "branch" in beside
+      ? run.branches.find((branch) => branch.id === beside.branch)?.id
+      : run.branches.find((branch) => branch.current)?.id;
   }
 
   /** All that the second run's script depends on. */
   #stepsOf(run: Run): string {
-    const lane = run.lanes.find((each) => each.id === this.#lane(run));
+    const branch = run.branches.find((candidate) => candidate.id === this.#branch(run));
     const { opened, seed } = this.side.page.getState();
     return JSON.stringify([
       opened,
       seed,
-      lane?.id,
-      lane?.interventions.map(({ at, text }) => [at, text]),
+      branch?.id,
+      branch?.interventions.map(({ at, text }) => [at, text]),
     ]);
   }
 
   async #refresh(): Promise<void> {
     const run = this.side.live.getState();
-    const lane = this.#lane(run);
-    if (lane === undefined) return this.#end();
+    const branch = this.#branch(run);
+    if (branch === undefined) return this.#end();
     this.#steps = this.#stepsOf(run);
     try {
       const { beside } = this;
       const script = await ("packed" in beside
         ? unpack(beside.packed)
-        : this.side.laneScript(lane));
+        : this.side.branchScript(branch));
       if (this.#over) return;
       const changes = "changes" in beside ? beside.changes : {};
       const why = await this.companion.open(script, changes, this.side.live.getState().time);

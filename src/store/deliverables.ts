@@ -1,17 +1,17 @@
 /** Everything that waits for a hand, or will when it arrives: messages on held links, and held timers. Pure. */
-import { isInReach, type FlightFrame, type TimerFrame } from "../wire/frame.ts";
+import { isInReach, type PacketFrame, type TimerFrame } from "../wire/frame.ts";
 import { isHeld } from "./acts.ts";
 import type { Run } from "./run.ts";
 
 export type Deliverable =
   | {
-      readonly is: "message";
+      readonly type: "message";
       readonly key: string;
       readonly at: number;
-      readonly flight: FlightFrame;
+      readonly packet: PacketFrame;
     }
   | {
-      readonly is: "timer";
+      readonly type: "timer";
       readonly key: string;
       readonly at: number;
       readonly node: string;
@@ -26,17 +26,17 @@ export function isAnythingHeld({ network }: Run): boolean {
 /** In the order in which they would come by themselves. @param about only those that this node has a part in. */
 export function deliverablesOf(run: Run, about: string | null): readonly Deliverable[] {
   const found: Deliverable[] = [];
-  for (const flight of run.flights.values()) {
-    const { id, from, to, arrives } = flight;
-    if (!isInReach(flight) || !isHeld(run, from, to)) continue;
+  for (const packet of run.packets.values()) {
+    const { id, from, to, arrives } = packet;
+    if (!isInReach(packet) || !isHeld(run, from, to)) continue;
     if (about !== null && from !== about && to !== about) continue;
-    found.push({ is: "message", key: `m${id}`, at: arrives, flight });
+    found.push({ type: "message", key: `m${id}`, at: arrives, packet });
   }
   for (const node of run.network.holdTimers ? run.nodes.values() : []) {
     if (node.status !== "up" || (about !== null && node.id !== about)) continue;
     for (const timer of node.timers) {
       const key = `${node.id} ${timer.label}`;
-      found.push({ is: "timer", key, at: timer.due, node: node.id, timer });
+      found.push({ type: "timer", key, at: timer.due, node: node.id, timer });
     }
   }
   return found.sort((a, b) => a.at - b.at || (a.key < b.key ? -1 : 1));

@@ -5,7 +5,7 @@ import type { Target } from "./target.ts";
 
 /** Whether a row of the trace is what is meant, or about it. */
 export function isAbout(row: TraceRow, target: Target | null): boolean {
-  switch (target?.is) {
+  switch (target?.type) {
     case "event":
       return row.id === target.id;
     case "message":
@@ -25,15 +25,15 @@ export function isAbout(row: TraceRow, target: Target | null): boolean {
 
 /** What an event shows as on the stage: its message while that is on its way, else the node where it happened. */
 export function onStage(run: Run, target: Target | null): Target | null {
-  if (target?.is !== "event") return target;
+  if (target?.type !== "event") return target;
   const row = run.rows.find(target.id);
   if (!row) return null;
-  if (row.message > 0 && run.flights.has(row.message)) return { is: "message", id: row.message };
-  return row.node === null ? null : { is: "node", id: row.node };
+  if (row.message > 0 && run.packets.has(row.message)) return { type: "message", id: row.message };
+  return row.node === null ? null : { type: "node", id: row.node };
 }
 
 /** The node that is meant: itself, or where an event happened. */
 export function nodeOf(run: Run, target: Target | null): string | null {
-  if (target?.is === "node") return target.id;
-  return target?.is === "event" ? (run.rows.find(target.id)?.node ?? null) : null;
+  if (target?.type === "node") return target.id;
+  return target?.type === "event" ? (run.rows.find(target.id)?.node ?? null) : null;
 }

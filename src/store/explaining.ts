@@ -16,10 +16,10 @@ export async function explainBreak(
         event.preventDefault?.();
         reject(new Error("Couldn’t analyze this run."));
       };
-      worker.postMessage({ do: "explain", script: text, monitor });
+      worker.postMessage({ type: "explain", script: text, monitor });
     });
-    if (reply.is === "explained") return reply.why;
-    throw new Error(reply.is === "refused" ? reply.why : "Couldn’t analyze this run.");
+    if (reply.type === "explained") return reply.why;
+    throw new Error(reply.type === "refused" ? reply.why : "Couldn’t analyze this run.");
   } finally {
     worker.terminate();
   }

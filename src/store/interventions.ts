@@ -1,9 +1,9 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { Manifest } from "../wire/manifest.ts";
-import type { TroubleLevel } from "../wire/sentences.ts";
+import type { ChaosLevel } from "../wire/sentences.ts";
 import type { Opening } from "./opening.ts";
 import type { Queries } from "./queries.ts";
-import { asSentence, refusalIn, withoutLine, type Refusal } from "./refusal.ts";
+import { asSentence, refusalIn, withoutLine, type Rejection } from "./refusal.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { ExplanationActions } from "./slices/explanations.ts";
@@ -29,7 +29,7 @@ export function createInterventions(
    * Opens a run in the place of the present one. What was done there stays with the run before, to which the browser's
    * way back leads.
    */
-  const startNewRun = async (script: string, name: string): Promise<Refusal | null> => {
+  const startNewRun = async (script: string, name: string): Promise<Rejection | null> => {
     const { replacedRuns } = page.getState();
     const [before, current] = await Promise.all([link().catch(() => undefined), record()]);
     const refusal = await open({ script, before });
@@ -44,16 +44,16 @@ export function createInterventions(
   const startWith = (
     manifest: Manifest,
     chosen: Readonly<Record<string, string>>,
-  ): Promise<Refusal | null> => {
+  ): Promise<Rejection | null> => {
     const { settings } = simulation.live.getState();
-    const knobs = { ...settings.knobs, ...chosen };
+    const parameters = { ...settings.parameters, ...chosen };
     const { seed } = page.getState();
-    const names = manifest.knobs
+    const names = manifest.parameters
       .filter(({ id }) => id in chosen)
       .map(({ id, label, values }) => {
         return `${label}: ${values.find(({ value }) => value === chosen[id])?.label ?? chosen[id]}`;
       });
-    const script = freshScript(manifest.scenario, seed, manifest, { ...settings, knobs });
+    const script = freshScript(manifest.scenario, seed, manifest, { ...settings, parameters });
     return startNewRun(script, names.join(", "));
   };
 
@@ -61,13 +61,15 @@ export function createInterventions(
    * Does what the lines say, at the playhead. Lines that choose what a run consists of begin a new one. Returns null, or
    * why nothing was done.
    */
-  const act = async (text: string): Promise<Refusal | null> => {
-    const reply = await simulation.request({ do: "act", text });
+  const act = async (text: string): Promise<Rejection | null> => {
+    const reply = await simulation.request({ type: "act", text });
     const { manifest } = page.getState();
-    return reply.is === "restart" && manifest ? startWith(manifest, reply.knobs) : refusalIn(reply);
+    return reply.type === "restart" && manifest
+      ? startWith(manifest, reply.parameters)
+      : refusalIn(reply);
   };
 
-  const succeeded = (refusal: Refusal | null): boolean => {
+  const succeeded = (refusal: Rejection | null): boolean => {
     if (refusal) toast(asSentence(refusal), "wrong");
     return refusal === null;
   };
@@ -76,9 +78,9 @@ export function createInterventions(
   const tryTo = async (text: string): Promise<boolean> => succeeded(await act(text));
 
   /** Sets the level of chaos mode. The faults that it injects are recorded in the script like the user's own. */
-  const setTrouble = async (level: TroubleLevel): Promise<void> => {
-    page.setState({ trouble: level });
-    succeeded(await simulation.attempt({ do: "trouble", level }));
+  const setChaosLevel = async (level: ChaosLevel): Promise<void> => {
+    page.setState({ chaosLevel: level });
+    succeeded(await simulation.attempt({ type: "chaos", level }));
   };
 
   /** Returns to the run that the current one replaced. */
@@ -93,7 +95,7 @@ export function createInterventions(
   return {
     act,
     tryTo,
-    setTrouble,
+    setChaosLevel,
 
     /** Heals every link, and restarts or resumes every node that's down. */
     async healAll(): Promise<void> {
@@ -104,14 +106,14 @@ export function createInterventions(
 
     /** Turns chaos mode off, or else undoes the last intervention, or else returns to the run that this one replaced. */
     async undo(): Promise<void> {
-      const { trouble, replacedRuns } = page.getState();
+      const { chaosLevel, replacedRuns } = page.getState();
       const { undo } = simulation.live.getState().undo;
       // Chaos mode goes first, or it would inject an undone fault again.
-      if (trouble > 0) {
-        await setTrouble(0);
+      if (chaosLevel > 0) {
+        await setChaosLevel(0);
         toast("Chaos mode is off.");
       } else if (undo !== null) {
-        if (succeeded(await simulation.attempt({ do: "undo" }))) toast(`Undone: ${undo}`);
+        if (succeeded(await simulation.attempt({ type: "undo" }))) toast(`Undone: ${undo}`);
       } else if (replacedRuns.length > 0) await restoreReplacedRun();
       else toast("Nothing to undo.");
     },
@@ -119,14 +121,14 @@ export function createInterventions(
     async redo(): Promise<void> {
       const { redo } = simulation.live.getState().undo;
       if (redo === null) toast("Nothing to redo.");
-      else if (succeeded(await simulation.attempt({ do: "redo" }))) toast(`Redone: ${redo}`);
+      else if (succeeded(await simulation.attempt({ type: "redo" }))) toast(`Redone: ${redo}`);
     },
 
     async preset(id: string): Promise<void> {
       const { manifest, seed } = page.getState();
-      const preset = manifest?.presets.find((each) => each.id === id);
+      const preset = manifest?.presets.find((candidate) => candidate.id === id);
       if (!manifest || !preset?.opens) {
-        succeeded(await simulation.attempt({ do: "preset", id }));
+        succeeded(await simulation.attempt({ type: "preset", id }));
         return;
       }
       // A seed among the preset's own lines counts instead of the present one.

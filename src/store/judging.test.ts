@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { createStore } from "zustand/vanilla";
-import type { JudgeReply, JudgeRequest } from "../wire/judging.ts";
-import { Judge, RunJudge } from "./judging.ts";
+import type { CheckerReply, CheckerRequest } from "../wire/judging.ts";
+import { Checker, RunChecker } from "./judging.ts";
 import { firstPage } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import { emptyRun } from "./run.ts";
@@ -12,37 +12,37 @@ class Bench implements WorkerLike {
   onerror: WorkerLike["onerror"] = null;
   onmessageerror: WorkerLike["onmessageerror"] = null;
   over = false;
-  readonly asked: JudgeRequest[] = [];
+  readonly asked: CheckerRequest[] = [];
 
   postMessage(message: unknown): void {
-    this.asked.push(message as JudgeRequest);
+    this.asked.push(message as CheckerRequest);
   }
 
   terminate(): void {
     this.over = true;
   }
 
-  emit(reply: JudgeReply): void {
+  emit(reply: CheckerReply): void {
     this.onmessage?.({ data: reply } as MessageEvent);
   }
 }
 
-const READ: JudgeRequest = { do: "read", text: "", reading: {} };
-const REFUSED: JudgeReply = { is: "refused", line: 3, sentence: "no" };
+const READ: CheckerRequest = { type: "read", text: "", reading: {} };
+const REFUSED: CheckerReply = { type: "refused", line: 3, sentence: "no" };
 
 describe("the line to a judge", () => {
   test("a judge that has answered is asked again; one that is busy is given up", () => {
     const benches: Bench[] = [];
-    const judge = new Judge(() => {
+    const checker = new Checker(() => {
       benches.push(new Bench());
       return benches.at(-1)!;
     });
-    const heard: JudgeReply[] = [];
-    judge.ask(READ, (reply) => heard.push(reply));
+    const heard: CheckerReply[] = [];
+    checker.ask(READ, (reply) => heard.push(reply));
     benches[0]!.emit(REFUSED);
-    judge.ask(READ, (reply) => heard.push(reply));
+    checker.ask(READ, (reply) => heard.push(reply));
     expect(benches).toHaveLength(1);
-    judge.ask(READ, (reply) => heard.push(reply));
+    checker.ask(READ, (reply) => heard.push(reply));
     expect(benches).toHaveLength(2);
     expect(benches[0]!.over).toBe(true);
     benches[0]!.emit(REFUSED);
@@ -51,10 +51,10 @@ describe("the line to a judge", () => {
 
   test("one that was stopped is heard no more", () => {
     const bench = new Bench();
-    const judge = new Judge(() => bench);
-    const heard: JudgeReply[] = [];
-    judge.ask(READ, (reply) => heard.push(reply));
-    judge.stop();
+    const checker = new Checker(() => bench);
+    const heard: CheckerReply[] = [];
+    checker.ask(READ, (reply) => heard.push(reply));
+    checker.stop();
     bench.emit(REFUSED);
     expect(bench.over).toBe(true);
     expect(heard).toEqual([]);
@@ -62,11 +62,11 @@ describe("the line to a judge", () => {
 
   test("one that breaks says so in a sentence", () => {
     const bench = new Bench();
-    const heard: JudgeReply[] = [];
-    new Judge(() => bench).ask(READ, (reply) => heard.push(reply));
+    const heard: CheckerReply[] = [];
+    new Checker(() => bench).ask(READ, (reply) => heard.push(reply));
     bench.onerror?.({ message: "out of memory" } as ErrorEvent);
     expect(heard).toEqual([
-      { is: "refused", line: 0, sentence: "The checker stopped working (out of memory)." },
+      { type: "refused", line: 0, sentence: "The checker stopped working (out of memory)." },
     ]);
   });
 });
@@ -83,18 +83,18 @@ describe("the judge of a run", () => {
       live,
       transport: { playing: false },
       queries: { history: () => Promise.resolve([]) },
-      makeJudge: () => bench,
+      makeChecker: () => bench,
     };
     const settled = async (): Promise<void> => void (await vi.advanceTimersByTimeAsync(0));
     return {
-      ...{ lab, bench, judge: new RunJudge(lab), settled },
+      ...{ lab, bench, checker: new RunChecker(lab), settled },
       returns: async (count: number): Promise<void> => {
         live.setState({ counters: { returns: count } });
         await settled();
       },
       reply: (completed: number): void =>
         bench.emit({
-          is: "standing",
+          type: "standing",
           completed,
           lattice: [],
           excerpt: { operations: [], of: 0 },
@@ -109,8 +109,8 @@ describe("the judge of a run", () => {
   });
 
   test("a run that stands still is judged at once, and only when something has completed", async () => {
-    const { bench, judge, returns, reply, settled } = setUp();
-    judge.watch();
+    const { bench, checker, returns, reply, settled } = setUp();
+    checker.watch();
     await settled();
     reply(0);
     expect(bench.asked).toHaveLength(1);
@@ -119,13 +119,13 @@ describe("the judge of a run", () => {
     await returns(1);
     reply(1);
     expect(bench.asked).toHaveLength(2);
-    expect(judge.judged.getState().standing?.completed).toBe(1);
+    expect(checker.checked.getState().standing?.completed).toBe(1);
   });
 
   test("a run that plays is judged now and then, in the end as it is then", async () => {
-    const { lab, bench, judge, returns, reply, settled } = setUp();
+    const { lab, bench, checker, returns, reply, settled } = setUp();
     lab.transport.playing = true;
-    judge.watch();
+    checker.watch();
     await settled();
     reply(0);
     await returns(1);
@@ -141,12 +141,12 @@ describe("the judge of a run", () => {
   });
 
   test("leaving ends the judging, and coming back begins it anew", async () => {
-    const { bench, judge, settled } = setUp();
-    const leave = judge.watch();
+    const { bench, checker, settled } = setUp();
+    const leave = checker.watch();
     await settled();
     leave();
     expect(bench.over).toBe(true);
-    judge.watch();
+    checker.watch();
     await settled();
     expect(bench.asked).toHaveLength(2);
   });

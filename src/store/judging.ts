@@ -1,20 +1,20 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { JudgeReply, JudgeRequest, Standing } from "../wire/judging.ts";
+import type { CheckerReply, CheckerRequest, HistoryStatus } from "../wire/judging.ts";
 import type { WorkerLike } from "./port.ts";
 import type { Queries } from "./queries.ts";
 import type { Run } from "./run.ts";
 import type { SessionSlice } from "./slices/session.ts";
-import type { Transport } from "./transport.ts";
+import type { PlaybackControls } from "./transport.ts";
 
 /** A line to a judge's worker, which is made when it is first needed. */
-export class Judge {
+export class Checker {
   #worker: WorkerLike | null = null;
-  #onReply: ((reply: JudgeReply) => void) | null = null;
+  #onReply: ((reply: CheckerReply) => void) | null = null;
 
   constructor(private readonly makeWorker: () => WorkerLike) {}
 
   /** Asks; what it was still busy with is given up. `onReply` gets every reply to this request, and to no other. */
-  ask(request: JudgeRequest, onReply: (reply: JudgeReply) => void): void {
+  ask(request: CheckerRequest, onReply: (reply: CheckerReply) => void): void {
     if (this.#onReply !== null) this.stop();
     this.#worker ??= this.#connect();
     this.#onReply = onReply;
@@ -30,17 +30,17 @@ export class Judge {
 
   #connect(): WorkerLike {
     const worker = this.makeWorker();
-    const receive = (reply: JudgeReply): void => {
+    const receive = (reply: CheckerReply): void => {
       if (this.#worker !== worker) return;
       const onReply = this.#onReply;
-      if (LAST.has(reply.is)) this.#onReply = null;
+      if (LAST.has(reply.type)) this.#onReply = null;
       onReply?.(reply);
     };
     const breakDown = (why: string): void => {
-      receive({ is: "refused", line: 0, sentence: `The checker stopped working (${why}).` });
+      receive({ type: "refused", line: 0, sentence: `The checker stopped working (${why}).` });
       if (this.#worker === worker) this.stop();
     };
-    worker.onmessage = ({ data }) => receive(data as JudgeReply);
+    worker.onmessage = ({ data }) => receive(data as CheckerReply);
     worker.onerror = (event) => {
       event.preventDefault?.();
       breakDown(event.message || "it could not be loaded");
@@ -51,36 +51,36 @@ export class Judge {
 }
 
 /** After one of these there are no more replies to a request. */
-const LAST: ReadonlySet<JudgeReply["is"]> = new Set(["standing", "read", "lattice", "refused"]);
+const LAST: ReadonlySet<CheckerReply["type"]> = new Set(["standing", "read", "lattice", "refused"]);
 
 /** What is known of the run's history. */
-export interface Judged {
+export interface Checked {
   /** Null before anything has been judged. */
-  readonly standing: Standing | null;
+  readonly standing: HistoryStatus | null;
   /** Why there is no judgement; null while there may be one. */
   readonly failed: string | null;
 }
 
 /** What judging a run needs of the laboratory. */
-interface Judging {
+interface CheckerHost {
   readonly page: StoreApi<SessionSlice>;
   readonly live: StoreApi<Run>;
-  readonly transport: Pick<Transport, "playing">;
+  readonly transport: Pick<PlaybackControls, "playing">;
   readonly queries: Pick<Queries, "history">;
-  makeJudge(): WorkerLike;
+  makeChecker(): WorkerLike;
 }
 
 /** While the run plays it is judged so often at most, in wall ms. */
 const PAUSE = 500;
-const NOTHING: Judged = { standing: null, failed: null };
+const NOTHING: Checked = { standing: null, failed: null };
 
 /**
  * Judges the run's history as its operations complete, as long as somebody watches: at once when it stands still, now
  * and then while it plays, and never more than one history at a time.
  */
-export class RunJudge {
-  readonly judged: StoreApi<Judged> = createStore<Judged>(() => NOTHING);
-  readonly #judge: Judge;
+export class RunChecker {
+  readonly checked: StoreApi<Checked> = createStore<Checked>(() => NOTHING);
+  readonly #checker: Checker;
   #watchers = 0;
   #quit: (() => void) | null = null;
   /** What has been judged, or is being judged. */
@@ -88,8 +88,8 @@ export class RunJudge {
   #busy = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(private readonly lab: Judging) {
-    this.#judge = new Judge(() => lab.makeJudge());
+  constructor(private readonly lab: CheckerHost) {
+    this.#checker = new Checker(() => lab.makeChecker());
   }
 
   /** Somebody looks at what is judged. Answers what ends that. */
@@ -114,7 +114,7 @@ export class RunJudge {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
     if (!this.#busy) return;
-    this.#judge.stop();
+    this.#checker.stop();
     this.#busy = false;
     this.#asked = "";
   }
@@ -132,10 +132,10 @@ export class RunJudge {
     const operations = await this.lab.queries.history().catch((error: Error) => error);
     // Nobody has watched meanwhile, or somebody again: what follows is theirs.
     if (!this.#busy || this.#asked !== key) return;
-    const receive = (reply: JudgeReply): void => {
-      if (reply.is === "standing") this.judged.setState({ standing: reply, failed: null });
-      else if (reply.is === "refused")
-        this.judged.setState({ standing: null, failed: reply.sentence });
+    const receive = (reply: CheckerReply): void => {
+      if (reply.type === "standing") this.checked.setState({ standing: reply, failed: null });
+      else if (reply.type === "refused")
+        this.checked.setState({ standing: null, failed: reply.sentence });
       this.#busy = false;
       if (!this.lab.transport.playing) return this.#heed();
       this.#timer = setTimeout(() => {
@@ -145,14 +145,14 @@ export class RunJudge {
     };
     const model = this.lab.page.getState().manifest?.recording?.model;
     if (operations instanceof Error)
-      receive({ is: "refused", line: 0, sentence: operations.message });
-    else this.#judge.ask({ do: "lattice", operations, ...(model && { model }) }, receive);
+      receive({ type: "refused", line: 0, sentence: operations.message });
+    else this.#checker.ask({ type: "lattice", operations, ...(model && { model }) }, receive);
   }
 
   /** The same for as long as the same operations have returned: which run, which of its futures, how many returns. */
   #key(): string {
-    const { lanes, counters } = this.lab.live.getState();
-    const lane = lanes.find((each) => each.current)?.id ?? 0;
-    return [this.lab.page.getState().opened, lane, counters["returns"] ?? 0].join(" ");
+    const { branches, counters } = this.lab.live.getState();
+    const branch = branches.find((candidate) => candidate.current)?.id ?? 0;
+    return [this.lab.page.getState().opened, branch, counters["returns"] ?? 0].join(" ");
   }
 }

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { createAttempts, type Attempts } from "./attempts.ts";
 import { createComparisonActions, type ComparisonActions } from "./comparison.ts";
 import { createInterventions, type Interventions } from "./interventions.ts";
-import { createLanes, type Lanes } from "./lanes.ts";
+import { createBranches, type Branches } from "./lanes.ts";
 import { createOpening, type Opening } from "./opening.ts";
 import { firstPage, type Page } from "./page.ts";
 import type { Playback } from "./playback.ts";
@@ -19,13 +19,13 @@ import { createPanelActions, type PanelActions } from "./slices/panels.ts";
 import { createSelectionActions, type SelectionActions } from "./slices/selection.ts";
 import { createToolActions, type ToolActions } from "./slices/tools.ts";
 import { Taps } from "./taps.ts";
-import { createTransport, type Transport } from "./transport.ts";
+import { createTransport, type PlaybackControls } from "./transport.ts";
 
 /** What the page brings along from the browser. */
-export interface Surroundings {
+export interface Environment {
   readonly makeWorker: () => WorkerLike;
   /** Makes a worker that judges histories. */
-  readonly makeJudge: () => WorkerLike;
+  readonly makeChecker: () => WorkerLike;
   /** Makes a worker that looks for bad runs. */
   readonly makeSearcher: () => WorkerLike;
   /** How many things the machine can do at once. */
@@ -63,7 +63,7 @@ export interface Lab {
   readonly comparison: ComparisonActions;
   readonly explanations: ExplanationActions;
   readonly interventions: Interventions;
-  readonly lanes: Lanes;
+  readonly branches: Branches;
   readonly notifications: NotificationActions;
   readonly opening: Opening;
   readonly overlays: OverlayActions;
@@ -71,20 +71,20 @@ export interface Lab {
   readonly queries: Queries;
   readonly selection: SelectionActions;
   readonly tools: ToolActions;
-  readonly transport: Transport;
+  readonly transport: PlaybackControls;
 
   /** The stage's picture, while there is one. */
   readonly picture: Picture | null;
   /** Makes a stage's picture available. Returns what ends that. */
   offerPicture(picture: Picture): () => void;
-  makeJudge(): WorkerLike;
+  makeChecker(): WorkerLike;
   /** A second laboratory, with a run of its own that no address names. */
   another(): Lab;
   /** What it takes to look for bad runs: so many workers, and what makes one. */
   readonly searchers: { readonly cores: number; make(): WorkerLike };
 }
 
-export function createLab(around: Surroundings): Lab {
+export function createLab(around: Environment): Lab {
   const page = createStore<Page>(() => firstPage(around.dark, around.reducedMotion));
   const taps = new Taps((callback) => around.display.request(callback));
   const simulation = new Simulation(page, around.makeWorker, around.now, taps);
@@ -100,7 +100,7 @@ export function createLab(around: Surroundings): Lab {
     page,
     transport,
     showAddress: around.showAddress,
-    judgeAttempt: async (rule) => (await import("./challenges.ts")).challengesOf(lab).judge(rule),
+    checkAttempt: async (rule) => (await import("./challenges.ts")).challengesOf(lab).checker(rule),
   });
   const interventions = createInterventions(
     simulation,
@@ -115,7 +115,7 @@ export function createLab(around: Surroundings): Lab {
     live,
     makeWorker: around.makeWorker,
     now: around.now,
-    laneScript: queries.laneScript,
+    branchScript: queries.branchScript,
     toast: (text, tone) => notifications.toast(text, tone),
   });
   let picture: Picture | null = null;
@@ -130,7 +130,7 @@ export function createLab(around: Surroundings): Lab {
     end: () => transport.end,
     waits: () => taps.answering,
     async advance(to) {
-      await simulation.request({ do: "advance", to });
+      await simulation.request({ type: "advance", to });
       transport.arrive();
       if (hasEnded()) transport.pause();
     },
@@ -152,7 +152,7 @@ export function createLab(around: Surroundings): Lab {
     comparison,
     explanations,
     interventions,
-    lanes: createLanes(simulation, notifications, transport),
+    branches: createBranches(simulation, notifications, transport),
     notifications,
     opening,
     overlays: createOverlayActions(page),
@@ -170,7 +170,7 @@ export function createLab(around: Surroundings): Lab {
         if (picture === offered) picture = null;
       };
     },
-    makeJudge: around.makeJudge,
+    makeChecker: around.makeChecker,
     another: () => createLab({ ...around, showAddress: () => undefined }),
     searchers: { cores: around.cores, make: around.makeSearcher },
   };

@@ -1,16 +1,16 @@
 import { asSentence } from "./refusal.ts";
 import type { Simulation } from "./simulation.ts";
-import type { Transport } from "./transport.ts";
+import type { PlaybackControls } from "./transport.ts";
 import type { Request } from "../wire/sentences.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
 
-export type Lanes = ReturnType<typeof createLanes>;
+export type Branches = ReturnType<typeof createBranches>;
 
 /** Switches between, names, and deletes the branches of a run. */
-export function createLanes(
+export function createBranches(
   simulation: Simulation,
   { toast }: Pick<NotificationActions, "toast">,
-  { pause }: Pick<Transport, "pause">,
+  { pause }: Pick<PlaybackControls, "pause">,
 ) {
   const attempt = async (request: Request): Promise<void> => {
     const refusal = await simulation.attempt(request);
@@ -18,18 +18,18 @@ export function createLanes(
   };
 
   return {
-    async switchLane(id: number): Promise<void> {
+    async switchBranch(id: number): Promise<void> {
       pause();
-      await simulation.request({ do: "lane", id });
+      await simulation.request({ type: "branch", id });
     },
 
     /** Gives a lane a name; null or an empty one takes it away. */
-    nameLane(id: number, name: string | null): Promise<void> {
-      return attempt({ do: "name-lane", id, name });
+    nameBranch(id: number, name: string | null): Promise<void> {
+      return attempt({ type: "name-lane", id, name });
     },
 
-    dropLane(id: number): Promise<void> {
-      return attempt({ do: "drop-lane", id });
+    dropBranch(id: number): Promise<void> {
+      return attempt({ type: "drop-lane", id });
     },
   };
 }

@@ -1,5 +1,5 @@
 /** What a lecturer prepares, alike for a lesson's scenes and for a run in the laboratory: captions, and the link to it all. */
-import { MOST_CAPTIONS } from "./presentation.ts";
+import { MAX_CAPTIONS } from "./presentation.ts";
 import type { Queries } from "./queries.ts";
 import { readingOf, type ReadingDependencies } from "./reading.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
@@ -11,7 +11,7 @@ interface LectureDependencies extends ReadingDependencies {
   readonly queries: Pick<Queries, "link">;
 }
 
-const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().place.is === "scenes";
+const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().place.type === "scenes";
 
 /**
  * The hash of what is on the screen. A link for the class leaves out how it is presented.
@@ -24,8 +24,8 @@ export async function linkToScreen(
 ): Promise<string> {
   const reading = readingOf(lab);
   // What was done by hand in a turn is a run of its own.
-  const byHand = audience === "class" && reading.state.getState().turn !== null;
-  return inScenes(lab) && !byHand ? reading.link(audience) : lab.queries.link(audience);
+  const manual = audience === "class" && reading.state.getState().turn !== null;
+  return inScenes(lab) && !manual ? reading.link(audience) : lab.queries.link(audience);
 }
 
 /** The lecturer's own caption at the present beat or moment; null at a lesson's end. An empty text takes it away. */
@@ -40,9 +40,9 @@ export function ownCaption(
   return {
     text,
     set(next) {
-      if (Object.keys(others).length >= MOST_CAPTIONS)
+      if (Object.keys(others).length >= MAX_CAPTIONS)
         return lab.notifications.toast(
-          `A link can hold at most ${MOST_CAPTIONS} captions. Remove one first.`,
+          `A link can hold at most ${MAX_CAPTIONS} captions. Remove one first.`,
           "wrong",
         );
       const changed: Captions = next.trim() === "" ? others : { ...others, [at]: next.trim() };

@@ -17,17 +17,17 @@ const manifestOf = (servers: number): Manifest => ({
     place: { x: 0.5, y: 0.5 },
   })),
   links: [],
-  knobs: [
+  parameters: [
     { id: "servers", label: "Servers", help: "", atStart: true, values: values("5", "3") },
     { id: "start", label: "Start", help: "", atStart: true, values: values("empty", "figure-7") },
     { id: "workload", label: "Workload", help: "", values: values("on", "off") },
   ],
-  rules: [{ id: "pre-vote", label: "pre-vote", simple: "", expert: "", source: "" }],
+  rules: [{ id: "pre-vote", label: "pre-vote", eli5: "", expert: "", source: "" }],
   operations: [],
   keys: [],
   verbs: [],
   timers: [],
-  treacheries: [],
+  byzantineBehaviors: [],
   chances: [],
   legend: [],
   presets: [
@@ -35,7 +35,7 @@ const manifestOf = (servers: number): Manifest => ({
     { id: "lucky", label: "Lucky", help: "", opens: ["seed 99"] },
     { id: "split-vote", label: "Split vote", help: "" },
   ],
-  promises: [],
+  invariants: [],
   charts: {},
   plots: false,
   pace: 1,
@@ -69,19 +69,21 @@ class Bench implements WorkerLike {
 
   /** What has been opened. */
   get opened(): string[] {
-    return this.asked.flatMap((each) => (each.do === "open" ? [each.script.trim()] : []));
+    return this.asked.flatMap((request) =>
+      request.type === "open" ? [request.script.trim()] : [],
+    );
   }
 
   #answer(request: Request): Reply {
-    switch (request.do) {
+    switch (request.type) {
       case "open": {
         if (request.script.includes("set servers 11"))
-          return { is: "refused", why: "there is no value “11”", line: 3 };
+          return { type: "refused", why: "there is no value “11”", line: 3 };
         this.#script = request.script;
         this.#steps = [];
         const servers = Number(/^set servers (\d+)/m.exec(request.script)?.[1] ?? 5);
         return {
-          is: "opened",
+          type: "opened",
           start: "",
           manifest: manifestOf(servers),
           frame: this.#frame(),
@@ -92,15 +94,15 @@ class Bench implements WorkerLike {
         };
       }
       case "act": {
-        const [, knob, value] = /^set (servers|start) (\S+)$/.exec(request.text) ?? [];
-        if (knob && value) return { is: "restart", knobs: { [knob]: value } };
+        const [, parameter, value] = /^set (servers|start) (\S+)$/.exec(request.text) ?? [];
+        if (parameter && value) return { type: "restart", parameters: { [parameter]: value } };
         this.#steps.push(`at 1s ${request.text}`);
-        return { is: "frame", frame: this.#frame(), notice: null };
+        return { type: "frame", frame: this.#frame(), notice: null };
       }
       case "record":
-        return { is: "recording", text: [this.#script.trim(), ...this.#steps].join("\n") };
+        return { type: "recording", text: [this.#script.trim(), ...this.#steps].join("\n") };
       default:
-        return { is: "frame", frame: this.#frame(), notice: null };
+        return { type: "frame", frame: this.#frame(), notice: null };
     }
   }
 
@@ -117,16 +119,16 @@ class Bench implements WorkerLike {
       end: 0,
       hash: "",
       nodes: [],
-      flights: [],
+      packets: [],
       landed: [],
       network: null,
-      settings: { knobs: Object.fromEntries(set), rules: Object.fromEntries(off) },
-      readings: null,
+      settings: { parameters: Object.fromEntries(set), rules: Object.fromEntries(off) },
+      metricValues: null,
       figures: null,
       verdicts: null,
       caption: null,
       rows: null,
-      lanes: [
+      branches: [
         {
           id: 1,
           label: "",
@@ -135,11 +137,11 @@ class Bench implements WorkerLike {
           from: 0,
           end: 0,
           current: true,
-          interventions: this.#steps.map((text) => ({ at: 0, text, do: "", event: null })),
+          interventions: this.#steps.map((text) => ({ at: 0, text, type: "", event: null })),
         },
       ],
       undo: { undo: null, redo: null },
-      alarm: null,
+      breakReason: null,
       counters: {},
     };
   }
@@ -159,7 +161,7 @@ describe("a knob that is chosen before the start", () => {
     const { lab } = bench;
     await lab.interventions.act("rule pre-vote off");
     await lab.interventions.act("crash n5");
-    lab.selection.select({ is: "node", id: "n5" });
+    lab.selection.select({ type: "node", id: "n5" });
     expect(await lab.interventions.act("set servers 3")).toBeNull();
     expect(bench.opened.at(-1)).toBe(
       "scenario raft-election\nseed 7\nset servers 3\nrule pre-vote off",
@@ -183,9 +185,9 @@ describe("a knob that is chosen before the start", () => {
 
   test("what is selected stays where it still stands", async () => {
     const { lab } = await opened();
-    lab.selection.select({ is: "node", id: "n2" });
+    lab.selection.select({ type: "node", id: "n2" });
     await lab.interventions.act("set start figure-7");
-    expect(lab.page.getState().selected).toEqual({ is: "node", id: "n2" });
+    expect(lab.page.getState().selected).toEqual({ type: "node", id: "n2" });
   });
 
   test("a refused choice leaves what is open as it is, and says why without a line number", async () => {
@@ -202,7 +204,7 @@ describe("a knob that is chosen before the start", () => {
     const bench = await opened();
     for (const line of ["set workload off", "crash n1; set workload on"]) {
       await bench.lab.interventions.act(line);
-      expect(bench.asked.at(-1)).toMatchObject({ do: "act", text: line });
+      expect(bench.asked.at(-1)).toMatchObject({ type: "act", text: line });
     }
     expect(bench.opened).toHaveLength(1);
   });
@@ -226,7 +228,7 @@ describe("a run that the lesson sets up", () => {
   test("a trouble acts on the run as ever", async () => {
     const bench = await opened();
     await bench.lab.interventions.preset("split-vote");
-    expect(bench.asked.at(-1)).toMatchObject({ do: "preset", id: "split-vote" });
+    expect(bench.asked.at(-1)).toMatchObject({ type: "preset", id: "split-vote" });
     expect(bench.opened).toHaveLength(1);
   });
 });

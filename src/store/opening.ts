@@ -5,7 +5,7 @@ import { linkTo, linkToLaboratory, placeOf, readAddress, type Address } from "./
 import { BESIDE_TWIN } from "./comparison.ts";
 import { fitsLink, LinkError, pack, unpack } from "./link.ts";
 import { readPresentation } from "./presentation.ts";
-import { asSentence, refusalIn, withLine, type Refusal } from "./refusal.ts";
+import { asSentence, refusalIn, withLine, type Rejection } from "./refusal.ts";
 import { freshScript } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
@@ -23,7 +23,7 @@ import type { SessionSlice } from "./slices/session.ts";
 import type { ToolsSlice } from "./slices/tools.ts";
 import type { TransportSlice } from "./slices/transport.ts";
 import { nearestSpeed } from "./speed.ts";
-import type { Transport } from "./transport.ts";
+import type { PlaybackControls } from "./transport.ts";
 
 /** What can be opened. */
 export type Openable =
@@ -55,7 +55,7 @@ export interface Opening {
   /** The address of what is open, from its `#` on. */
   readonly address: string;
   /** Opens something. Returns null, or why it was refused; a refused lesson or link also leaves a notice on the page. */
-  open(what: Openable): Promise<Refusal | null>;
+  open(what: Openable): Promise<Rejection | null>;
   /** The address follows a reader from beat to beat; the browser's way back leads out of the lesson. */
   replaceAddress(hash: string): void;
 }
@@ -76,13 +76,13 @@ type State = AppearanceSlice &
   ToolsSlice &
   TransportSlice;
 
-interface Surroundings {
+interface Environment {
   readonly simulation: Simulation;
   readonly page: StoreApi<State>;
-  readonly transport: Pick<Transport, "play" | "pause" | "seek">;
+  readonly transport: Pick<PlaybackControls, "play" | "pause" | "seek">;
   readonly showAddress: (hash: string, before?: string) => void;
   /** Judges the open run as an attempt to break a promise without this rule. */
-  readonly judgeAttempt: (rule: string) => Promise<void>;
+  readonly checkAttempt: (rule: string) => Promise<void>;
 }
 
 /** The lesson that opens when none is asked for. */
@@ -94,26 +94,26 @@ export function createOpening({
   page,
   transport: { play, pause, seek },
   showAddress,
-  judgeAttempt,
-}: Surroundings): Opening {
+  checkAttempt,
+}: Environment): Opening {
   /** The address opened last, as the router writes it. */
   let address: string | null = null;
   /** Counts what is opened: the answer to an earlier request comes too late to matter. */
   let latest = 0;
 
-  async function openAddress(hash: string): Promise<Refusal | null> {
+  async function openAddress(hash: string): Promise<Rejection | null> {
     const target = readAddress(hash);
     const place = placeOf(target);
     const routed = asRouted(hash);
     const before = page.getState();
     const { present, level, compared, captions } = readPresentation(hash);
-    if (place.is === "scenes") {
-      if (routed === address && before.place.is === "scenes") return null;
+    if (place.type === "scenes") {
+      if (routed === address && before.place.type === "scenes") return null;
       // Its scenes open their runs by themselves.
       pause();
       address = routed;
       const { lesson } = place;
-      const presenter = present || (before.presenter && before.place.is === "scenes");
+      const presenter = present || (before.presenter && before.place.type === "scenes");
       page.setState({
         place,
         lesson,
@@ -125,10 +125,10 @@ export function createOpening({
       });
       return null;
     }
-    if (place.is !== "lesson") pause();
+    if (place.type !== "lesson") pause();
     if (JSON.stringify(place) !== JSON.stringify(before.place))
       page.setState({ place, overlay: null, presenter: false });
-    if (place.is !== "lesson") return openBehind();
+    if (place.type !== "lesson") return openBehind();
     if (routed === address) return null;
     address = routed;
     page.setState({ embed: target.embed ? { theme: target.theme ?? "auto" } : null });
@@ -137,7 +137,7 @@ export function createOpening({
     const refusal = await openTarget(target);
     if (address !== routed) return refusal;
     // The pace of the last beat is too slow for a whole run, and an exercise's tool stays behind.
-    if (before.place.is === "scenes") page.setState({ speed: ownSpeed(), tool: "point" });
+    if (before.place.type === "scenes") page.setState({ speed: ownSpeed(), tool: "point" });
     const twinned = target.recording !== null && page.getState().manifest?.recording?.differences;
     if (!refusal && !target.embed)
       page.setState({
@@ -156,9 +156,9 @@ export function createOpening({
   }
 
   /** Opens the lesson that a page beside the laboratory is about: its own, where it has one; the first one where none is open yet. */
-  async function openBehind(): Promise<Refusal | null> {
+  async function openBehind(): Promise<Rejection | null> {
     const { place, lesson, manifest } = page.getState();
-    const first = place.is === "home" && lesson === null ? FIRST : lesson;
+    const first = place.type === "home" && lesson === null ? FIRST : lesson;
     const wanted = "lesson" in place ? place.lesson : first;
     // A lesson's pages tell of its simulation, not of a recording.
     const isOpen = wanted === lesson && !("lesson" in place && manifest?.recording);
@@ -177,7 +177,7 @@ export function createOpening({
     if (run === null) return openLesson(named, seed ?? 1);
     try {
       const refusal = await openShared(named, await unpack(run));
-      if (without !== null && !embed) await judgeAttempt(without);
+      if (without !== null && !embed) await checkAttempt(without);
       return refusal;
     } catch (error) {
       await openLesson(named, seed ?? 1);
@@ -192,7 +192,7 @@ export function createOpening({
     lesson: string,
     script: string,
     opened?: () => void,
-  ): Promise<Refusal | null> {
+  ): Promise<Rejection | null> {
     const refusal = await load(lesson, script, opened);
     if (!refusal) return null;
     await openLesson(lessonOf(lesson) ? lesson : FIRST);
@@ -206,7 +206,7 @@ export function createOpening({
     seed = 1,
     script = freshScript(lesson, seed, null, null),
     withTraffic = false,
-  ): Promise<Refusal | null> {
+  ): Promise<Rejection | null> {
     const refusal = await load(lesson, script, playIfSeen, withTraffic);
     if (refusal) {
       const why = withLine(refusal);
@@ -217,24 +217,27 @@ export function createOpening({
   }
 
   /** Opens a lab with traffic running, on a scene's run or else from the lesson's start. */
-  function openLab(lesson: string, script?: string): Promise<Refusal | null> {
+  function openLab(lesson: string, script?: string): Promise<Rejection | null> {
     return openLesson(lesson, 1, script, true);
   }
 
   /** Leaves the scenes for the lab, which continues the scene's run from the playhead without the rest of the scene's script. */
-  async function continueInLab(): Promise<Refusal | null> {
+  async function continueInLab(): Promise<Rejection | null> {
     const { lesson, manifest, staged } = page.getState();
     // While a scene is still loading, the open run belongs to something else.
     const own = (staged && manifest?.scenario) ?? lesson!;
     const hash = linkToLaboratory(own);
-    const left = { is: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
+    const left = { type: "scenes", lesson: lesson!, at: readAddress(address ?? "").scene } as const;
     const turn = ++latest;
     address = asRouted(hash);
     page.setState({ ...laboratoryOf(own), left, presenter: false, selected: null, tool: "point" });
     showAddress(hash);
-    const reply = await simulation.request({ do: "record" });
+    const reply = await simulation.request({ type: "record" });
     if (turn !== latest) return null;
-    const refusal = await openLab(own, staged && reply.is === "recording" ? reply.text : undefined);
+    const refusal = await openLab(
+      own,
+      staged && reply.type === "recording" ? reply.text : undefined,
+    );
     if (address === asRouted(hash)) page.setState({ left, speed: ownSpeed(), overTcp: false });
     return refusal;
   }
@@ -245,7 +248,7 @@ export function createOpening({
 
   function playIfSeen(): void {
     const { place, reducedMotion } = page.getState();
-    if (place.is === "lesson" && !reducedMotion) play();
+    if (place.type === "lesson" && !reducedMotion) play();
   }
 
   /** Shows that a lesson is being loaded, and loads it. @param opened is called unless something else was opened since. */
@@ -254,7 +257,7 @@ export function createOpening({
     script: string,
     opened?: () => void,
     withTraffic = false,
-  ): Promise<Refusal | null> {
+  ): Promise<Rejection | null> {
     const turn = ++latest;
     simulation.playback.send({ type: "OPEN" });
     page.setState({
@@ -263,12 +266,12 @@ export function createOpening({
       notice: null,
       why: null,
       menu: null,
-      trouble: 0,
+      chaosLevel: 0,
     });
     if (page.getState().manifest?.scenario !== lesson)
       page.setState({ manifest: null, selected: null, pointed: null, tool: "point" });
     const refusal = await simulation.attempt({
-      do: "open",
+      type: "open",
       script,
       ...(withTraffic && { withTraffic }),
     });
@@ -284,28 +287,28 @@ export function createOpening({
     before,
     quiet,
     plays = false,
-  }: OpenableScript): Promise<Refusal | null> {
+  }: OpenableScript): Promise<Rejection | null> {
     const { playing } = simulation;
     const turn = ++latest;
     if (page.getState().manifest === null) simulation.playback.send({ type: "OPEN" });
     else pause();
     const reply = await simulation.request({
-      do: "open",
+      type: "open",
       script,
       ...(from && { from }),
       ...(changes && { changes }),
     });
-    if (reply.is !== "opened") {
+    if (reply.type !== "opened") {
       const refusal = refusalIn(reply) ?? { why: "the script could not be opened", line: 0 };
       simulation.playback.send({ type: "REFUSED", why: asSentence(refusal) });
       if (playing && turn === latest) play();
       return refusal;
     }
-    page.setState({ trouble: 0 });
+    page.setState({ chaosLevel: 0 });
     if (quiet) return null;
     if (turn !== latest) return null;
     const { embed, place, reducedMotion, presenter } = page.getState();
-    if (embed === null && place.is === "scenes")
+    if (embed === null && place.type === "scenes")
       page.setState(laboratoryOf(reply.manifest.scenario));
     // Playback starts before the link is compressed, so that a late start can't override the user's pause or seek.
     // A presentation waits for the first click.
@@ -345,7 +348,7 @@ export function createOpening({
 
 /** The page in the laboratory of a lesson: that of the run, also where another lesson's scenes play it. */
 function laboratoryOf(lesson: string): Pick<State, "place" | "lesson" | "card"> {
-  return { place: { is: "lesson" }, lesson, card: lessonOf(lesson) };
+  return { place: { type: "lesson" }, lesson, card: lessonOf(lesson) };
 }
 
 /** A hash as the router writes it. */

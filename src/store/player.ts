@@ -25,7 +25,7 @@ export interface Player {
 }
 
 /** A frame that came late may not make the run leap: longest wall ms played at once. */
-const LONGEST_STEP = 50;
+const MAX_STEP_DURATION = 50;
 /** With reduced motion the run advances in steps of this many wall ms. */
 const CALM_STEP = 250;
 
@@ -41,7 +41,7 @@ export function createPlayer(input: PlayerInput): Player {
   const draw = (wall: number): void => {
     handle = input.display.request(draw);
     before ??= wall;
-    const step = input.reducedMotion() ? CALM_STEP : LONGEST_STEP;
+    const step = input.reducedMotion() ? CALM_STEP : MAX_STEP_DURATION;
     const passed = wall - before;
     if (waiting || input.waits()) return;
     if (passed <= 0 || (input.reducedMotion() && passed < step)) return;

@@ -36,7 +36,7 @@ export function openPort(
   const waiting = new Map<number, (reply: Reply) => void>();
 
   const refuseAll = (why: string): void => {
-    for (const answer of waiting.values()) answer({ is: "refused", why, line: 0 });
+    for (const answer of waiting.values()) answer({ type: "refused", why, line: 0 });
     waiting.clear();
   };
 
@@ -52,7 +52,7 @@ export function openPort(
   worker.onmessage = (event) => {
     if (broken) return;
     const reply = event.data as Numbered<Reply> | Progress;
-    if (reply.is === "progress") return onProgress?.(reply);
+    if (reply.type === "progress") return onProgress?.(reply);
     receive(reply);
     const answer = waiting.get(reply.request);
     waiting.delete(reply.request);
@@ -68,7 +68,7 @@ export function openPort(
     ask(request) {
       if (broken) {
         const why = "The simulation has stopped working.";
-        return Promise.resolve({ is: "refused", why, line: 0 });
+        return Promise.resolve({ type: "refused", why, line: 0 });
       }
       last += 1;
       const numbered: Numbered<Request> = { ...request, request: last };
@@ -79,7 +79,7 @@ export function openPort(
     },
     stop() {
       if (waiting.size > 0)
-        worker.postMessage({ do: "stop", request: last } satisfies Numbered<Stop>);
+        worker.postMessage({ type: "stop", request: last } satisfies Numbered<Stop>);
     },
     get outstanding() {
       return waiting.size;

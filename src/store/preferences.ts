@@ -4,7 +4,7 @@ const PREFIX = "netsplit.";
 export function remembered<T extends string>(name: string, known: readonly T[], otherwise: T): T {
   try {
     const value = localStorage.getItem(PREFIX + name);
-    return known.find((each) => each === value) ?? otherwise;
+    return known.find((item) => item === value) ?? otherwise;
   } catch {
     return otherwise;
   }

@@ -2,14 +2,14 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readAddress } from "./address.ts";
 import type { Beside } from "./slices/comparison.ts";
-import { LONGEST_CAPTION, MOST_CAPTIONS } from "./presentation.ts";
+import { MAX_CAPTION_LENGTH, MAX_CAPTIONS } from "./presentation.ts";
 import { LEVELS } from "../wire/level.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 
 test("a link carries a presentation, whatever its captions say", () => {
   const text = fc.string({ minLength: 1 });
   const beside = fc.constantFrom<Beside>(
-    { changes: { knobs: { share: "51%" } } },
+    { changes: { parameters: { share: "51%" } } },
     { changes: { rules: { "pre-vote": false } } },
     { changes: { seed: 8 } },
     { changes: { scenario: "raft-reads" } },
@@ -35,5 +35,5 @@ test("what a stranger's link carries is bounded, and is never a line of script",
   const many = Array.from({ length: 500 }, (_, i) => `caption.${i}=${"x".repeat(999)}`);
   const read = readPresentation(`#/cap?level=x&beside=set:mode:AP%0Auntil+9s&${many.join("&")}`);
   expect(read).toMatchObject({ level: null, compared: null });
-  expect(Object.values(read.captions).join("")).toHaveLength(MOST_CAPTIONS * LONGEST_CAPTION);
+  expect(Object.values(read.captions).join("")).toHaveLength(MAX_CAPTIONS * MAX_CAPTION_LENGTH);
 });

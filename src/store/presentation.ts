@@ -17,24 +17,26 @@ export interface Presentation {
 }
 
 /** In characters: what fits on two lines of a wall. */
-export const LONGEST_CAPTION = 140;
-export const MOST_CAPTIONS = 60;
-const LONGEST_LABEL = 80;
+export const MAX_CAPTION_LENGTH = 140;
+export const MAX_CAPTIONS = 60;
+const MAX_LABEL_LENGTH = 80;
 
 export function readPresentation(hash: string): Presentation {
   const words = new URLSearchParams(/\?.*/s.exec(hash)?.[0]);
-  const label = (name: string): string => words.get(name)?.slice(0, LONGEST_LABEL) || name;
+  const label = (name: string): string => words.get(name)?.slice(0, MAX_LABEL_LENGTH) || name;
   const beside = readBeside(words.get("beside") ?? "");
   const captions = [...words].flatMap(([name, text]) => {
     const at = /^caption\.(\d[\d.]{0,15})$/.exec(name)?.[1];
-    return at === undefined || text === "" ? [] : [[at, text.slice(0, LONGEST_CAPTION)] as const];
+    return at === undefined || text === ""
+      ? []
+      : [[at, text.slice(0, MAX_CAPTION_LENGTH)] as const];
   });
   return {
     present: words.get("present") === "1",
     level: LEVELS.find((level) => level === words.get("level")) ?? null,
     playList: words.get("playlist") === "1",
     compared: beside && { beside, left: label("left"), right: label("right") },
-    captions: Object.fromEntries(captions.slice(0, MOST_CAPTIONS)),
+    captions: Object.fromEntries(captions.slice(0, MAX_CAPTIONS)),
   };
 }
 
@@ -44,7 +46,7 @@ function readBeside(text: string): Beside | null {
   if (kind === "twin") return { changes: { twin: true } };
   if (kind === "lesson") return { changes: { scenario: name } };
   if (kind === "seed") return { changes: { seed: Number(name) } };
-  if (kind === "set") return { changes: { knobs: { [name]: value } } };
+  if (kind === "set") return { changes: { parameters: { [name]: value } } };
   return kind === "rule" ? { changes: { rules: { [name]: value === "on" } } } : null;
 }
 
@@ -55,19 +57,19 @@ export function withPresentation(hash: string, presentation: Partial<Presentatio
     ...(present && { present: "1" }),
     ...(level && { level }),
     ...(playList && { playlist: "1" }),
-    ...(compared && { ...compared, beside: printBeside(compared.beside) }),
+    ...(compared && { ...compared, beside: formatBeside(compared.beside) }),
   });
   for (const [at, text] of Object.entries(captions)) words.set(`caption.${at}`, text);
   const query = words.toString().replaceAll("%3A", ":");
   return query === "" ? hash : `${hash}${hash.includes("?") ? "&" : "?"}${query}`;
 }
 
-function printBeside(beside: Beside): string {
+function formatBeside(beside: Beside): string {
   if (!("changes" in beside)) return "packed" in beside ? `run:${beside.packed}` : "";
   if (beside.changes.twin) return "twin:1";
-  const { scenario, seed, knobs = {}, rules = {} } = beside.changes;
-  const [[knob], [rule]] = [Object.entries(knobs), Object.entries(rules)];
-  if (knob) return `set:${knob.join(":")}`;
+  const { scenario, seed, parameters = {}, rules = {} } = beside.changes;
+  const [[parameter], [rule]] = [Object.entries(parameters), Object.entries(rules)];
+  if (parameter) return `set:${parameter.join(":")}`;
   if (rule) return `rule:${rule[0]}:${rule[1] ? "on" : "off"}`;
   return scenario === undefined ? `seed:${seed}` : `lesson:${scenario}`;
 }

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import {
   ACHIEVEMENTS,
-  MOST_DONE,
+  MAX_DONE,
   PROGRESS_ID,
   PROGRESS_VERSION,
   STARS,
@@ -66,9 +66,9 @@ const FILE = v.pipe(
       v.pipe(
         v.array(v.unknown(), "This progress file has no “done” list."),
         v.maxLength(
-          MOST_DONE,
+          MAX_DONE,
           ({ received }) =>
-            `This progress file has ${received} entries, but the limit is ${MOST_DONE}.`,
+            `This progress file has ${received} entries, but the limit is ${MAX_DONE}.`,
         ),
       ),
     ),
@@ -76,7 +76,7 @@ const FILE = v.pipe(
 );
 
 /** Formats progress as a JSON file with one entry per line. */
-export function printProgress(done: readonly Done[]): string {
+export function formatProgress(done: readonly Done[]): string {
   const head = { netsplit: "progress", version: PROGRESS_VERSION };
   const lines = done.map((entry) => `    ${JSON.stringify(entry)}`);
   return `${JSON.stringify(head).slice(0, -1)},"done":[${lines.length > 0 ? `\n${lines.join(",\n")}\n` : ""}]}\n`;

@@ -1,9 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { printProgress, ProgressFileError, readProgress } from "./progress-file.ts";
-import { ACHIEVEMENTS, merged, MOST_DONE, Progress, type Done, type Shelf } from "./progress.ts";
+import { formatProgress, ProgressFileError, readProgress } from "./progress-file.ts";
+import {
+  ACHIEVEMENTS,
+  merged,
+  MAX_DONE,
+  Progress,
+  type Done,
+  type ProgressStorage,
+} from "./progress.ts";
 
-function shelf(): Shelf & { readonly items: Map<string, string> } {
+function shelf(): ProgressStorage & { readonly items: Map<string, string> } {
   const items = new Map<string, string>();
   return {
     items,
@@ -24,7 +31,7 @@ const entry: fc.Arbitrary<Done> = fc
     },
     { requiredKeys: ["lesson", "what", "id"] },
   )
-  .map((each) => ({ ...each }));
+  .map((item) => ({ ...item }));
 const entries = fc.array(entry, { maxLength: 30 });
 
 describe("progress", () => {
@@ -33,10 +40,10 @@ describe("progress", () => {
       fc.property(entries, (list) => {
         const kept = shelf();
         const one = new Progress(kept);
-        for (const each of list) one.done(each);
+        for (const done of list) one.done(done);
         expect(new Progress(kept).list.getState()).toEqual(one.list.getState());
         const two = new Progress(null);
-        two.add(readProgress(printProgress(one.list.getState())));
+        two.add(readProgress(formatProgress(one.list.getState())));
         expect(two.list.getState()).toEqual(one.list.getState());
       }),
     );
@@ -46,11 +53,11 @@ describe("progress", () => {
     fc.assert(
       fc.property(entries, entries, (a, b) => {
         const both = merged(a, b);
-        for (const each of [...a, ...b]) {
+        for (const done of [...a, ...b]) {
           const found = both.find(
-            (one) => one.lesson === each.lesson && one.what === each.what && one.id === each.id,
+            (one) => one.lesson === done.lesson && one.what === done.what && one.id === done.id,
           );
-          expect(found?.stars ?? -1).toBeGreaterThanOrEqual(each.stars ?? -1);
+          expect(found?.stars ?? -1).toBeGreaterThanOrEqual(done.stars ?? -1);
         }
         expect(merged(both, a, b)).toEqual(both);
       }),
@@ -86,13 +93,13 @@ describe("progress", () => {
     const kept = shelf();
     const progress = new Progress(kept);
     progress.add(
-      Array.from({ length: MOST_DONE + 5 }, (_, i) => ({
+      Array.from({ length: MAX_DONE + 5 }, (_, i) => ({
         lesson: "cap",
         what: "challenge",
         id: `c${i}`,
       })),
     );
-    expect(progress.list.getState()).toHaveLength(MOST_DONE);
+    expect(progress.list.getState()).toHaveLength(MAX_DONE);
     progress.reset();
     expect(progress.list.getState()).toEqual([]);
     expect(kept.items.size).toBe(0);
@@ -110,7 +117,7 @@ describe("progress", () => {
       '{"version":1,"done":[{"lesson":"cap","what":"opened","id":"cap"},{"lesson":"<b>"},null]}',
     );
     expect(new Progress(kept).list.getState()).toHaveLength(1);
-    const forbidden: Shelf = {
+    const forbidden: ProgressStorage = {
       getItem: () => {
         throw new Error("forbidden");
       },
@@ -143,7 +150,7 @@ describe("a progress file from elsewhere", () => {
 `;
     const progress = new Progress(shelf());
     progress.add(readProgress(text));
-    expect(printProgress(progress.list.getState())).toBe(text);
+    expect(formatProgress(progress.list.getState())).toBe(text);
   });
 
   it.each([
@@ -166,7 +173,7 @@ describe("a progress file from elsewhere", () => {
       /^Entry 1 .*“lesson”\.$/,
     ],
     [
-      `{"netsplit":"progress","version":1,"done":[${Array(MOST_DONE + 1)
+      `{"netsplit":"progress","version":1,"done":[${Array(MAX_DONE + 1)
         .fill("1")
         .join()}]}`,
       /the limit is 4000/,

@@ -28,7 +28,7 @@ export interface Done {
 }
 
 /** The part of `localStorage` that is used. */
-export interface Shelf {
+export interface ProgressStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
   removeItem(key: string): void;
@@ -36,7 +36,7 @@ export interface Shelf {
 
 export const PROGRESS_VERSION = 1;
 /** More than seventy lessons can hold many times over; a file with more is refused. */
-export const MOST_DONE = 4_000;
+export const MAX_DONE = 4_000;
 export const STARS = 3;
 const KEY = "netsplit.progress";
 /** Where this version keeps its own while a newer one has taken the usual place. */
@@ -63,18 +63,18 @@ export function merged(...lists: readonly (readonly Done[])[]): readonly Done[] 
     const most = Math.max(stars ?? -1, best.get(key)?.stars ?? -1);
     best.set(key, { lesson, what, id, ...(most < 0 ? {} : { stars: most }) });
   }
-  return [...best.values()].slice(0, MOST_DONE);
+  return [...best.values()].slice(0, MAX_DONE);
 }
 
 /** A learner's progress: read it from `list`, which changes only when something new was done. */
 export class Progress {
   readonly list: StoreApi<readonly Done[]>;
-  readonly #shelf: Shelf | null;
+  readonly #shelf: ProgressStorage | null;
   /** What could not be written, and lasts as long as the page. */
   #unsaved: readonly Done[] = [];
 
   /** @param shelf where it is kept; null where nothing can be kept: it then lasts as long as the page. */
-  constructor(shelf: Shelf | null) {
+  constructor(shelf: ProgressStorage | null) {
     this.#shelf = shelf;
     this.list = createStore<readonly Done[]>(() => this.#kept());
   }
@@ -171,7 +171,7 @@ export function doneIn(list: readonly Done[], lesson: string, what?: Achievement
 export const progress = new Progress(shelf());
 if (typeof window !== "undefined") window.addEventListener("storage", () => progress.refresh());
 
-function shelf(): Shelf | null {
+function shelf(): ProgressStorage | null {
   try {
     return typeof localStorage === "undefined" ? null : localStorage;
   } catch {

@@ -14,7 +14,7 @@ const OWN = "scenario split-brain\nseed 1\n";
 const OTHER = "scenario primary-backup\nseed 2\n";
 
 const beat = (caption: string, to: number, run: Beat["run"] = null): Beat => ({
-  is: "beat",
+  type: "beat",
   caption,
   run,
   moves: [{ to: { at: to }, pace: null }],
@@ -45,7 +45,7 @@ const lesson: SceneLesson = {
     scene("Two runs", [
       beat("With it.", 2 * S),
       beat("Without it.", 3 * S, { script: OTHER, opens: 1.5 * S }),
-      { is: "question", ask: "?", text: "", answers: [] },
+      { type: "question", ask: "?", text: "", answers: [] },
       beat("And on.", 4 * S),
     ]),
     { ...scene("One run", [beat("Again with it.", 2 * S)]), turn },
@@ -80,15 +80,15 @@ class Bench implements WorkerLike {
 
   postMessage(message: unknown): void {
     const request = message as Numbered<Request>;
-    if (request.do === "seek") this.#time = request.to;
-    if (request.do === "open") {
+    if (request.type === "seek") this.#time = request.to;
+    if (request.type === "open") {
       this.#script = request.script;
       this.#time = 0;
     }
-    const frame = { time: this.#time, nodes: [], flights: [], landed: [], undo: {} };
+    const frame = { time: this.#time, nodes: [], packets: [], landed: [], undo: {} };
     const scenario = /scenario (\S+)/.exec(this.#script)?.[1];
     const reply = {
-      is: request.do === "open" ? "opened" : "frame",
+      type: request.type === "open" ? "opened" : "frame",
       frame: frame as unknown as Frame,
       manifest: { scenario, nodes: [], pace: 1 } as unknown as Manifest,
       script: this.#script,

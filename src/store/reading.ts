@@ -6,8 +6,8 @@ import {
   type SceneLesson,
   type ScenePart,
 } from "../catalog/lesson-scenes.ts";
-import type { Standing } from "../wire/frame.ts";
-import { stopsOf, stretchesOf, type Stretch } from "../wire/stops.ts";
+import type { AttemptStatus } from "../wire/frame.ts";
+import { stopsOf, stretchesOf, type SceneSegment } from "../wire/stops.ts";
 import { linkToScene } from "./address.ts";
 import type { Attempts } from "./attempts.ts";
 import type { Interventions } from "./interventions.ts";
@@ -25,7 +25,7 @@ import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
 import type { TransportSlice } from "./slices/transport.ts";
-import type { Transport } from "./transport.ts";
+import type { PlaybackControls } from "./transport.ts";
 
 /** So long a beat halts where it says so, in wall ms. */
 const HALT = 900;
@@ -46,7 +46,7 @@ export interface ReadingState extends Position {
   readonly captions: Captions;
   /** The reader's own turn is under way. */
   readonly turn: {
-    readonly standing: Standing | null;
+    readonly standing: AttemptStatus | null;
     /** Counts how often it was begun. */
     readonly attempt: number;
     /** Where its run opens, in simulated µs. */
@@ -70,7 +70,7 @@ const BESIDE_STAGE: ReadonlySet<string> = new Set(["client", "lie", "rule", "set
 /** A run of a scene, played to its end beforehand. */
 interface OpenRun {
   readonly scene: LessonScene;
-  readonly stretch: Stretch;
+  readonly stretch: SceneSegment;
   /** When its moves end. */
   readonly stops: readonly (readonly number[])[];
   readonly ways: ReadonlySet<string>;
@@ -94,10 +94,10 @@ export interface ReadingDependencies {
   readonly interventions: Pick<Interventions, "tryTo">;
   readonly opening: Pick<Opening, "open" | "address">;
   readonly tools: Pick<ToolActions, "setTool">;
-  readonly transport: Pick<Transport, "play" | "playTo" | "pause" | "seek" | "toggle">;
+  readonly transport: Pick<PlaybackControls, "play" | "playTo" | "pause" | "seek" | "toggle">;
 }
 
-export class Reading {
+export class LessonPlayer {
   readonly state: StoreApi<ReadingState> = createStore<ReadingState>(() => ({
     id: null,
     lesson: null,
@@ -117,7 +117,7 @@ export class Reading {
   constructor(private readonly lab: ReadingDependencies) {
     lab.attempts.onFollowed((standing) => {
       const { turn: own } = this.state.getState();
-      if (standing.is === "task" && own) this.state.setState({ turn: { ...own, standing } });
+      if (standing.type === "task" && own) this.state.setState({ turn: { ...own, standing } });
       const { id, scene, turn } = this.state.getState();
       if (id !== null && turn?.standing?.met)
         progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
@@ -168,7 +168,7 @@ export class Reading {
     const parts = lesson?.scenes[scene]?.parts.slice(0, part + 1);
     if (!parts) return "Lesson complete";
     const own = this.lab.page.getState().presenter ? captions[this.beat!] : undefined;
-    return own ?? parts.findLast((each) => each.is === "beat")?.caption ?? "";
+    return own ?? parts.findLast((candidate) => candidate.type === "beat")?.caption ?? "";
   }
 
   get part(): ScenePart | null {
@@ -188,7 +188,7 @@ export class Reading {
     if (!lesson || scene >= lesson.scenes.length) return;
     const here = this.part;
     if (moving) return this.#stand({ scene, part }, "end");
-    if (here?.is === "question" && answer === null) return this.reveal();
+    if (here?.type === "question" && answer === null) return this.reveal();
     if (part === lesson.scenes[scene]!.parts.length - 1) this.#finish(scene);
     return this.#step(1);
   }
@@ -219,7 +219,7 @@ export class Reading {
     const { parts = [] } = lesson?.scenes[scene] ?? {};
     for (let i = part; i >= 0; i--) {
       const each = parts[i];
-      if (each?.is === "beat" && each.moves.length > 0)
+      if (each?.type === "beat" && each.moves.length > 0)
         return this.#stand({ scene, part: i }, "slower");
     }
   }
@@ -231,7 +231,7 @@ export class Reading {
   choose(option: number): void {
     const { answer } = this.state.getState();
     const here = this.part;
-    if (here?.is !== "question" || answer?.shown || here.answers[option] === undefined) return;
+    if (here?.type !== "question" || answer?.shown || here.answers[option] === undefined) return;
     if (answer === null || !here.answers[answer.option]!.right)
       this.state.setState({ answer: { option, shown: false } });
   }
@@ -239,7 +239,7 @@ export class Reading {
   /** Shows the right answer. */
   reveal(): void {
     const here = this.part;
-    if (here?.is !== "question") return;
+    if (here?.type !== "question") return;
     this.state.setState({
       answer: { option: here.answers.findIndex(({ right }) => right), shown: true },
     });
@@ -265,7 +265,7 @@ export class Reading {
     lab.page.setState({ selected: null });
     const refusal = await lab.opening.open({ script: task.script, quiet: true });
     if (refusal) return lab.page.setState({ notice: asSentence(refusal) });
-    await lab.attempts.follow({ is: "task", task });
+    await lab.attempts.follow({ type: "task", task });
     const { shows } = lesson!.scenes[scene]!;
     // Hands that press something need the stage: what the scene shows in its place stands beside it.
     const beside = task.tools.some((tool) => !BESIDE_STAGE.has(tool.split(" ")[0]!));
@@ -302,7 +302,7 @@ export class Reading {
   get lastAction(): number | null {
     const { turn } = this.state.getState();
     const { rows, event } = this.lab.live.getState();
-    const done = rows.all.findLast(({ id, kind }) => kind === "intervention" && id <= event);
+    const done = rows.all.findLast(({ id, type }) => type === "intervention" && id <= event);
     return turn && done && done.time >= turn.began ? done.time : null;
   }
 
@@ -369,7 +369,7 @@ export class Reading {
     this.#show(scene, index, run, since);
     const plays = how !== "end" && own.length > 0 && !this.lab.page.getState().reducedMotion;
     await this.lab.transport.seek(plays ? before : (own.at(-1) ?? before));
-    if (!plays || part.is !== "beat" || turn !== this.#turn) return;
+    if (!plays || part.type !== "beat" || turn !== this.#turn) return;
     this.state.setState({ moving: true });
     let at = 0;
     for (const move of part.moves) {
@@ -392,7 +392,7 @@ export class Reading {
     since: number,
   ): void {
     const { opens } = run.stretch;
-    const beat = parts.slice(0, part + 1).findLast((each) => each.is === "beat");
+    const beat = parts.slice(0, part + 1).findLast((candidate) => candidate.type === "beat");
     this.lab.page.setState({
       staged: {
         places: stage,
@@ -425,7 +425,7 @@ export class Reading {
       return null;
     }
     const rows = lab.live.getState().rows.all;
-    const sent = rows.filter(({ kind }) => kind === "send");
+    const sent = rows.filter(({ type }) => type === "send");
     return (this.#open = {
       scene,
       stretch,
@@ -435,11 +435,11 @@ export class Reading {
   }
 }
 
-const readings = new WeakMap<ReadingDependencies, Reading>();
+const readings = new WeakMap<ReadingDependencies, LessonPlayer>();
 
 /** The laboratory's one. */
-export function readingOf(lab: ReadingDependencies): Reading {
-  const known = readings.get(lab) ?? new Reading(lab);
+export function readingOf(lab: ReadingDependencies): LessonPlayer {
+  const known = readings.get(lab) ?? new LessonPlayer(lab);
   readings.set(lab, known);
   return known;
 }

@@ -6,19 +6,19 @@ function row(id: number, cause = 0, weight: TraceRow["weight"] = "event"): Trace
   return {
     id,
     time: id * 1_000,
-    kind: "note",
+    type: "log",
     node: "n1",
     peer: null,
     message: 0,
     cause,
     label: `row ${id}`,
-    simple: "",
+    eli5: "",
     expert: "",
     weight,
   };
 }
 
-const ids = (rows: readonly TraceRow[]): number[] => rows.map((each) => each.id);
+const ids = (rows: readonly TraceRow[]): number[] => rows.map((other) => other.id);
 
 describe("rows", () => {
   test("a fork drops what it leaves behind, with the details too", () => {

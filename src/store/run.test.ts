@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import type { FlightFrame, Frame } from "../wire/frame.ts";
+import type { PacketFrame, Frame } from "../wire/frame.ts";
 import { emptyRun, fold } from "./run.ts";
 
-function flight(id: number): FlightFrame {
+function packet(id: number): PacketFrame {
   return {
     id,
     from: "n1",
@@ -28,18 +28,18 @@ function frame(changes: Partial<Frame>): Frame {
     hash: "0",
     whole: false,
     nodes: [],
-    flights: [],
+    packets: [],
     landed: [],
     network: null,
     settings: null,
-    readings: null,
+    metricValues: null,
     figures: null,
     verdicts: null,
     caption: null,
     rows: null,
-    lanes: null,
+    branches: null,
     undo: { undo: null, redo: null },
-    alarm: null,
+    breakReason: null,
     counters: {},
     ...changes,
   };
@@ -47,16 +47,16 @@ function frame(changes: Partial<Frame>): Frame {
 
 describe("folding frames", () => {
   test("what a frame leaves alone stays the very same", () => {
-    const run = fold(emptyRun(), frame({ whole: true, flights: [flight(1)] }), 0);
+    const run = fold(emptyRun(), frame({ whole: true, packets: [packet(1)] }), 0);
     const next = fold(run, frame({ number: 2 }), 16);
-    expect(next.flights).toBe(run.flights);
+    expect(next.packets).toBe(run.packets);
     expect(next.nodes).toBe(run.nodes);
     expect(next.network).toBe(run.network);
-    expect(next.fallen).toBe(run.fallen);
+    expect(next.dropped).toBe(run.dropped);
   });
 
   test("messages set out, arrive, or die where they were lost", () => {
-    let run = fold(emptyRun(), frame({ flights: [flight(1), flight(2)] }), 0);
+    let run = fold(emptyRun(), frame({ packets: [packet(1), packet(2)] }), 0);
     const lost = { reason: "cut", at: 0.4 } as const;
     run = fold(
       run,
@@ -68,38 +68,38 @@ describe("folding frames", () => {
       }),
       1,
     );
-    expect(run.flights.size).toBe(0);
-    expect(run.fallen).toMatchObject([{ reason: "cut", at: 0.4, time: 6 }]);
+    expect(run.packets.size).toBe(0);
+    expect(run.dropped).toMatchObject([{ reason: "cut", at: 0.4, time: 6 }]);
   });
 
   test("a message may be sent and lost within one frame", () => {
     const lost = { reason: "lost", at: 0.9 } as const;
-    const both = frame({ flights: [flight(3)], landed: [{ id: 3, time: 5, lost }] });
+    const both = frame({ packets: [packet(3)], landed: [{ id: 3, time: 5, lost }] });
     const run = fold(emptyRun(), both, 0);
-    expect(run.flights.size).toBe(0);
-    expect(run.fallen).toHaveLength(1);
+    expect(run.packets.size).toBe(0);
+    expect(run.dropped).toHaveLength(1);
   });
 
   test("the fallen are forgotten after a while, and at once after a leap", () => {
     const lost = { reason: "lost", at: 0.9 } as const;
-    const both = frame({ flights: [flight(3)], landed: [{ id: 3, time: 5, lost }] });
+    const both = frame({ packets: [packet(3)], landed: [{ id: 3, time: 5, lost }] });
     const run = fold(emptyRun(), both, 0);
-    expect(fold(run, frame({}), 500).fallen).toHaveLength(1);
-    expect(fold(run, frame({}), 5_000).fallen).toHaveLength(0);
-    expect(fold(run, frame({ whole: true }), 1).fallen).toHaveLength(0);
+    expect(fold(run, frame({}), 500).dropped).toHaveLength(1);
+    expect(fold(run, frame({}), 5_000).dropped).toHaveLength(0);
+    expect(fold(run, frame({ whole: true }), 1).dropped).toHaveLength(0);
   });
 
   test("a leap keeps nothing that was drawn before", () => {
-    const run = fold(emptyRun(), frame({ flights: [flight(1)] }), 0);
-    expect([...fold(run, frame({ whole: true, flights: [flight(9)] }), 1).flights.keys()]).toEqual([
+    const run = fold(emptyRun(), frame({ packets: [packet(1)] }), 0);
+    expect([...fold(run, frame({ whole: true, packets: [packet(9)] }), 1).packets.keys()]).toEqual([
       9,
     ]);
   });
 
   test("an alarm lasts for its own frame", () => {
-    const alarm = { kind: "violation", event: 4, simple: "s", expert: "e" } as const;
-    const run = fold(emptyRun(), frame({ alarm }), 0);
-    expect(run.alarm).toBe(alarm);
-    expect(fold(run, frame({}), 1).alarm).toBeNull();
+    const breakReason = { type: "violation", event: 4, eli5: "s", expert: "e" } as const;
+    const run = fold(emptyRun(), frame({ breakReason }), 0);
+    expect(run.breakReason).toBe(breakReason);
+    expect(fold(run, frame({}), 1).breakReason).toBeNull();
   });
 });

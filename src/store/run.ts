@@ -1,9 +1,9 @@
 import type {
-  AlarmFrame,
+  BreakReasonFrame,
   Caption,
-  FlightFrame,
+  PacketFrame,
   Frame,
-  LaneFrame,
+  BranchFrame,
   NetworkFrame,
   NodeFrame,
   VerdictFrame,
@@ -11,8 +11,8 @@ import type {
 import { Rows } from "./rows.ts";
 
 /** A message that was lost, kept a moment so that one sees it die where it was lost. */
-export interface Fallen {
-  readonly flight: FlightFrame;
+export interface DroppedMessage {
+  readonly packet: PacketFrame;
   readonly reason: string;
   readonly at: number;
   /** Simulated µs of the loss. */
@@ -31,19 +31,19 @@ export interface Run {
   readonly end: number;
   readonly hash: string;
   readonly nodes: ReadonlyMap<string, NodeFrame>;
-  readonly flights: ReadonlyMap<number, FlightFrame>;
-  readonly fallen: readonly Fallen[];
+  readonly packets: ReadonlyMap<number, PacketFrame>;
+  readonly dropped: readonly DroppedMessage[];
   readonly network: NetworkFrame;
   readonly settings: NonNullable<Frame["settings"]>;
-  readonly readings: NonNullable<Frame["readings"]>;
+  readonly metricValues: NonNullable<Frame["metricValues"]>;
   readonly figures: NonNullable<Frame["figures"]>;
   readonly verdicts: readonly VerdictFrame[];
   readonly caption: Caption | null;
   readonly rows: Rows;
   readonly revision: number;
-  readonly lanes: readonly LaneFrame[];
+  readonly branches: readonly BranchFrame[];
   readonly undo: Frame["undo"];
-  readonly alarm: AlarmFrame | null;
+  readonly breakReason: BreakReasonFrame | null;
   readonly counters: Readonly<Record<string, number>>;
 }
 
@@ -60,8 +60,8 @@ export function emptyRun(): Run {
     end: 0,
     hash: "",
     nodes: new Map(),
-    flights: new Map(),
-    fallen: [],
+    packets: new Map(),
+    dropped: [],
     network: {
       cut: [],
       held: [],
@@ -70,16 +70,16 @@ export function emptyRun(): Run {
       partition: null,
       conditions: [],
     },
-    settings: { knobs: {}, rules: {} },
-    readings: [],
+    settings: { parameters: {}, rules: {} },
+    metricValues: [],
     figures: {},
     verdicts: [],
     caption: null,
     rows: new Rows(),
     revision: 0,
-    lanes: [],
+    branches: [],
     undo: { undo: null, redo: null },
-    alarm: null,
+    breakReason: null,
     counters: {},
   };
 }
@@ -95,18 +95,18 @@ export function fold(run: Run, frame: Frame, wall: number): Run {
     end: frame.end,
     hash: frame.hash,
     nodes: nodesAfter(run, frame),
-    ...flightsAfter(run, frame, wall),
+    ...packetsAfter(run, frame, wall),
     network: frame.network ?? run.network,
     settings: frame.settings ?? run.settings,
-    readings: frame.readings ?? run.readings,
+    metricValues: frame.metricValues ?? run.metricValues,
     figures: frame.figures ?? run.figures,
     verdicts: frame.verdicts ?? run.verdicts,
     caption: frame.caption ?? (frame.whole ? null : run.caption),
     rows: run.rows,
     revision: run.rows.revision,
-    lanes: frame.lanes ?? run.lanes,
+    branches: frame.branches ?? run.branches,
     undo: frame.undo,
-    alarm: frame.alarm,
+    breakReason: frame.breakReason,
     counters: frame.counters,
   };
 }
@@ -118,24 +118,24 @@ function nodesAfter(run: Run, frame: Frame): Run["nodes"] {
   return nodes;
 }
 
-function flightsAfter(run: Run, frame: Frame, wall: number): Pick<Run, "flights" | "fallen"> {
-  const kept = frame.whole ? [] : run.fallen.filter((each) => wall - each.seen < MOURNING);
-  const same = kept.length === run.fallen.length ? run.fallen : kept;
-  if (!frame.whole && frame.flights.length === 0 && frame.landed.length === 0) {
-    return { flights: run.flights, fallen: same };
+function packetsAfter(run: Run, frame: Frame, wall: number): Pick<Run, "packets" | "dropped"> {
+  const kept = frame.whole ? [] : run.dropped.filter((message) => wall - message.seen < MOURNING);
+  const same = kept.length === run.dropped.length ? run.dropped : kept;
+  if (!frame.whole && frame.packets.length === 0 && frame.landed.length === 0) {
+    return { packets: run.packets, dropped: same };
   }
-  const flights = new Map(frame.whole ? [] : run.flights);
-  for (const flight of frame.flights) flights.set(flight.id, flight);
-  const fallen = [...kept];
+  const packets = new Map(frame.whole ? [] : run.packets);
+  for (const packet of frame.packets) packets.set(packet.id, packet);
+  const dropped = [...kept];
   for (const landing of frame.landed) {
-    const flight = flights.get(landing.id);
-    flights.delete(landing.id);
-    if (flight && landing.lost) {
+    const packet = packets.get(landing.id);
+    packets.delete(landing.id);
+    if (packet && landing.lost) {
       const { reason, at } = landing.lost;
-      fallen.push({ flight, reason, at, time: landing.time, seen: wall });
+      dropped.push({ packet, reason, at, time: landing.time, seen: wall });
     }
   }
-  return { flights, fallen: fallen.length === 0 ? NONE : fallen };
+  return { packets, dropped: dropped.length === 0 ? NONE : dropped };
 }
 
-const NONE: readonly Fallen[] = [];
+const NONE: readonly DroppedMessage[] = [];

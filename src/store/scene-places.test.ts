@@ -3,7 +3,7 @@ import type { SceneLesson } from "../catalog/lesson-scenes.ts";
 import { placeText, positionOf } from "./scene-places.ts";
 
 const scene = (...parts: readonly ("beat" | "question")[]) => ({
-  parts: parts.map((is) => ({ is })),
+  parts: parts.map((is) => ({ type: is })),
 });
 const lesson = {
   scenes: [scene("beat", "question", "beat"), scene("beat", "beat", "question", "question")],

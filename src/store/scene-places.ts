@@ -15,8 +15,8 @@ export function placeText({ scenes }: SceneLesson, { scene, part }: Position): s
   const parts = scenes[scene]?.parts;
   if (!parts) return END;
   const before = parts.slice(0, part + 1);
-  const beats = before.filter(({ is }) => is === "beat").length;
-  const questions = part - before.findLastIndex(({ is }) => is === "beat");
+  const beats = before.filter(({ type }) => type === "beat").length;
+  const questions = part - before.findLastIndex(({ type }) => type === "beat");
   return `${scene + 1}.${beats}${QUESTION.repeat(questions)}`;
 }
 
@@ -40,7 +40,7 @@ export function stepFrom(
     parts.map((_, part) => ({ scene, part })),
   );
   const shown = playList
-    ? all.filter((each) => lesson.playList.includes(beatAt(lesson, each)!))
+    ? all.filter((item) => lesson.playList.includes(beatAt(lesson, item)!))
     : all;
   const beyond = [...shown, { scene: lesson.scenes.length, part: 0 }].filter(
     ({ scene, part }) => Math.sign(scene - from.scene || part - from.part) === by,

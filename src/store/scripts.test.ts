@@ -39,7 +39,7 @@ describe("lines that buttons write", () => {
       ["at 1s cut n1-n2", `at 2s ${lines[0]}`, lines[1]!],
       [read, write],
     );
-    expect(requests.map((each, i) => clientLine(each, [write, read][i]!))).toEqual(lines);
+    expect(requests.map((request, i) => clientLine(request, [write, read][i]!))).toEqual(lines);
   });
 
   test("a fresh run names only what differs", () => {

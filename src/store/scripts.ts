@@ -11,10 +11,10 @@ export function freshScript(
   settings: Run["settings"] | null,
 ): string {
   const lines = [`scenario ${lesson}`, `seed ${seed}`];
-  for (const knob of manifest?.knobs ?? []) {
-    const value = settings?.knobs[knob.id];
-    if (!knob.answer && value !== undefined && value !== knob.values[0]?.value)
-      lines.push(`set ${knob.id} ${value}`);
+  for (const parameter of manifest?.parameters ?? []) {
+    const value = settings?.parameters[parameter.id];
+    if (!parameter.answer && value !== undefined && value !== parameter.values[0]?.value)
+      lines.push(`set ${parameter.id} ${value}`);
   }
   for (const rule of manifest?.rules ?? []) {
     if (settings?.rules[rule.id] === false) lines.push(`rule ${rule.id} off`);
@@ -29,12 +29,16 @@ export function crashOrRestart(run: Run, node: string): string {
 
 /** Whether this direction delivers nothing now. */
 export function isCut(run: Run, from: string, to: string): boolean {
-  return run.network.cut.some((each) => each.from === from && each.to === to);
+  return run.network.cut.some((item) => item.from === from && item.to === to);
 }
 
 /** Whether this direction keeps what it cannot deliver. */
 export function isStalled({ network }: Run, from: string, to: string): boolean {
-  return network.stalls?.directions.some((each) => each.from === from && each.to === to) ?? false;
+  return (
+    network.stalls?.directions.some(
+      (direction) => direction.from === from && direction.to === to,
+    ) ?? false
+  );
 }
 
 /** The same lines, with stalls in the place of cuts and partitions if they are to happen over TCP. */
@@ -141,7 +145,7 @@ export function clientRequests(
 ): readonly ClientRequest[] {
   return lines.flatMap((line) => {
     const [verb, client = "", f = "", ...rest] = line.replace(/^at \S+ /, "").split(" ");
-    const operation = operations.find((each) => each.f === f);
+    const operation = operations.find((candidate) => candidate.f === f);
     if (verb !== "client" || !operation) return [];
     const given = (name: "key" | "value"): string => rest[operation.arguments.indexOf(name)] ?? "";
     const via = rest.at(-2) === "via" ? rest.at(-1)! : null;

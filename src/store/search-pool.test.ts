@@ -25,7 +25,7 @@ class Bench implements WorkerLike {
     this.onerror?.({ message } as ErrorEvent);
   }
   get stopped(): boolean {
-    return this.asked.at(-1)?.do === "stop";
+    return this.asked.at(-1)?.type === "stop";
   }
 }
 
@@ -39,7 +39,7 @@ const explored = (runs: number, more: Partial<Explored> = {}): Explored => ({
   ...more,
 });
 const progress = (runs: number): SearchReply => ({
-  is: "progress",
+  type: "progress",
   progress: { phase: "walks", explored: explored(runs), best: null },
 });
 const told = (interventions: number) => ({ interventions }) as Told;
@@ -57,14 +57,14 @@ function pool(workers: number, enough: (found: Told) => boolean = () => true) {
     return benches.at(-1)!;
   }, events);
   const order = {
-    do: "search",
+    type: "search",
     script: "",
     from: 0,
     method: "walks",
     seed: 5,
     runs: null,
   } as const;
-  const allowance = {} as Extract<SearchCall, { do: "search" }>["allowance"];
+  const allowance = {} as Extract<SearchCall, { type: "search" }>["allowance"];
   made.start(
     Array.from({ length: workers }, (_, index) => ({
       ...order,
@@ -93,8 +93,8 @@ describe("several searches at once", () => {
     expect(events.onCrashed.mock.calls).toEqual([["out of memory", 1]]);
     expect(all.searching).toBe(2);
     expect(all.progress.explored.runs).toBe(12);
-    benches[0]!.emit({ is: "found", found: told(3), explored: explored(5) });
-    benches[2]!.emit({ is: "nothing", explored: explored(6) });
+    benches[0]!.emit({ type: "found", found: told(3), explored: explored(5) });
+    benches[2]!.emit({ type: "nothing", explored: explored(6) });
     expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(all.progress.explored.runs).toBe(15);
   });
@@ -110,23 +110,23 @@ describe("several searches at once", () => {
 
   test("the first that finds something ends the search of the others; a second find is not told", () => {
     const { benches, events } = pool(2);
-    benches[1]!.emit({ is: "found", found: told(3), explored: explored(1) });
+    benches[1]!.emit({ type: "found", found: told(3), explored: explored(1) });
     expect(benches[0]!.stopped).toBe(true);
     expect(events.onFinished).not.toHaveBeenCalled();
-    benches[0]!.emit({ is: "nothing", explored: explored(2) });
+    benches[0]!.emit({ type: "nothing", explored: explored(2) });
     expect(events.onFinished).toHaveBeenCalledTimes(1);
     expect(benches.every((bench) => bench.over)).toBe(true);
   });
 
   test("what is not good enough sends its finder to runs that nobody has looked at", () => {
     const { pool: all, benches, events } = pool(2, ({ interventions }) => interventions < 4);
-    benches[0]!.emit({ is: "found", found: told(9), explored: explored(3) });
+    benches[0]!.emit({ type: "found", found: told(9), explored: explored(3) });
     expect(benches[0]!.asked).toHaveLength(2);
-    expect(benches[0]!.asked[1]).toMatchObject({ do: "search", seed: 7, share: { index: 0 } });
+    expect(benches[0]!.asked[1]).toMatchObject({ type: "search", seed: 7, share: { index: 0 } });
     expect(benches[1]!.asked).toHaveLength(1);
     benches[0]!.emit(progress(2));
     expect(all.progress.explored.runs).toBe(5);
-    benches[0]!.emit({ is: "found", found: told(2), explored: explored(4) });
+    benches[0]!.emit({ type: "found", found: told(2), explored: explored(4) });
     expect(events.onFound).toHaveBeenCalledTimes(2);
     expect(benches[1]!.stopped).toBe(true);
     expect(all.progress.explored.runs).toBe(7);
@@ -134,10 +134,10 @@ describe("several searches at once", () => {
 
   test("one that has tried everything is done; the others, under other seeds, go on", () => {
     const { pool: all, benches, events } = pool(2);
-    benches[1]!.emit({ is: "nothing", explored: explored(1, { complete: true }) });
+    benches[1]!.emit({ type: "nothing", explored: explored(1, { complete: true }) });
     expect(benches[0]!.stopped).toBe(false);
     expect(all.progress.explored.complete).toBe(true);
-    benches[0]!.emit({ is: "nothing", explored: explored(1) });
+    benches[0]!.emit({ type: "nothing", explored: explored(1) });
     expect(events.onFinished).toHaveBeenCalledTimes(1);
   });
 
@@ -145,7 +145,7 @@ describe("several searches at once", () => {
     const { pool: all, benches, events } = pool(2);
     benches.forEach((bench) => bench.emit(progress(5)));
     all.stop();
-    benches[0]!.emit({ is: "nothing", explored: explored(6) });
+    benches[0]!.emit({ type: "nothing", explored: explored(6) });
     expect(events.onFinished).not.toHaveBeenCalled();
     vi.advanceTimersByTime(10_000);
     expect(events.onFinished).toHaveBeenCalledTimes(1);
@@ -155,8 +155,8 @@ describe("several searches at once", () => {
 
   test("an order that is refused ends everything with its sentence, and nothing is told after it", () => {
     const { benches, events } = pool(3);
-    benches[0]!.emit({ is: "refused", why: "no" });
-    benches[1]!.emit({ is: "refused", why: "no" });
+    benches[0]!.emit({ type: "refused", why: "no" });
+    benches[1]!.emit({ type: "refused", why: "no" });
     benches[2]!.die("late");
     expect(events.onRejected.mock.calls).toEqual([["no"]]);
     expect(events.onCrashed).not.toHaveBeenCalled();

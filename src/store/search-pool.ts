@@ -4,7 +4,7 @@ import type { SearchCall, SearchReply, Told } from "../wire/searching.ts";
 import type { WorkerLike } from "./port.ts";
 
 /** A search pool whose workers are Web Workers. */
-export type WebSearchPool = SearchPool<Extract<SearchCall, { do: "search" }>, Told>;
+export type WebSearchPool = SearchPool<Extract<SearchCall, { type: "search" }>, Told>;
 
 /** Creates a pool that calls `createWorker` once per request. */
 export function createSearchPool(
@@ -24,7 +24,7 @@ export function createSearchPool(
     worker.onmessageerror = () => emit({ type: "crashed", message: "an answer could not be read" });
     return {
       search: (request) => worker.postMessage(request),
-      stop: () => worker.postMessage({ do: "stop" } satisfies SearchCall),
+      stop: () => worker.postMessage({ type: "stop" } satisfies SearchCall),
       terminate: () => worker.terminate(),
     };
   }, listener);
@@ -32,7 +32,7 @@ export function createSearchPool(
 
 /** Translates a worker's reply for the pool. Returns null for replies that aren't part of a search. */
 function toEvent(reply: SearchReply): WorkerEvent<Told> | null {
-  switch (reply.is) {
+  switch (reply.type) {
     case "progress":
       return { type: "progress", progress: reply.progress };
     case "found":

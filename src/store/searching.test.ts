@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { createStore } from "zustand/vanilla";
 import type { Manifest } from "../wire/manifest.ts";
-import type { Allowance, Explored, SearchCall, SearchReply, Told } from "../wire/searching.ts";
+import type { FaultBudget, Explored, SearchCall, SearchReply, Told } from "../wire/searching.ts";
 import { firstPage, type Page } from "./page.ts";
 import type { WorkerLike } from "./port.ts";
 import { emptyRun, type Run } from "./run.ts";
@@ -21,7 +21,7 @@ class Bench implements WorkerLike {
   }
 }
 
-const ALLOWANCE: Allowance = {
+const FAULT_BUDGET: FaultBudget = {
   crashes: 1,
   cuts: 2,
   partitions: 0,
@@ -42,7 +42,7 @@ const EXPLORED: Explored = {
   steps: 800,
   complete: false,
 };
-const NOTHING: SearchReply = { is: "nothing", explored: EXPLORED };
+const NOTHING: SearchReply = { type: "nothing", explored: EXPLORED };
 
 function found(interventions: number): SearchReply {
   const script = `scenario cap\nseed ${8 + interventions}\nat 1s crash n1\nuntil 2s\nhash v2-0123456789abcdef\n`;
@@ -50,10 +50,10 @@ function found(interventions: number): SearchReply {
     script,
     interventions,
     at: 2_000_000,
-    simple: "Oops.",
+    eli5: "Oops.",
     expert: "It broke.",
   } as Told;
-  return { is: "found", found: told, explored: EXPLORED };
+  return { type: "found", found: told, explored: EXPLORED };
 }
 
 /** The lesson open in a laboratory that writes down what is asked of it. */
@@ -66,15 +66,15 @@ function laboratory(cores: number) {
     panel: "search",
     manifest: {
       scenario: "cap",
-      knobs: [],
+      parameters: [],
       rules: [{ id: "write-back" }],
     } as unknown as Manifest,
   }));
   const live = createStore<Run>(() => ({
     ...emptyRun(),
     time: 5_000_000,
-    settings: { knobs: {}, rules: { "write-back": false } },
-    lanes: [{ id: 1, current: true, interventions: [] }] as unknown as Run["lanes"],
+    settings: { parameters: {}, rules: { "write-back": false } },
+    branches: [{ id: 1, current: true, interventions: [] }] as unknown as Run["branches"],
   }));
   let playing = false;
   const lab: Searched = {
@@ -89,7 +89,7 @@ function laboratory(cores: number) {
     },
     queries: {
       record: () => Promise.resolve({ text: "scenario cap\nseed 4\nuntil 5s\n", packed: "" }),
-      laneScript: () => Promise.resolve("scenario cap\nseed 4\nat 1s heal\n"),
+      branchScript: () => Promise.resolve("scenario cap\nseed 4\nat 1s heal\n"),
     },
     opening: {
       open: (what) => {
@@ -126,7 +126,7 @@ function laboratory(cores: number) {
   /** Ready to search: the lesson's usual allowance has come. */
   const prepare = (): void => {
     search.prepare();
-    benches.splice(0)[0]!.send({ is: "usual", allowance: ALLOWANCE });
+    benches.splice(0)[0]!.send({ type: "usual", allowance: FAULT_BUDGET });
   };
   return { search, benches, did, page, live, prepare, pass };
 }
@@ -145,7 +145,7 @@ describe("the search on the page", () => {
     search.choose({ seed: 7 });
     await search.start();
     const script = "scenario cap\nseed 7\nrule write-back off\n";
-    const order = { method: "both", script, from: 0, seed: 7, allowance: ALLOWANCE };
+    const order = { method: "both", script, from: 0, seed: 7, allowance: FAULT_BUDGET };
     expect(benches.map((bench) => bench.asked[0])).toMatchObject(
       [0, 1, 2].map((index) => ({ ...order, share: { index, of: 3 } })),
     );
@@ -182,12 +182,12 @@ describe("the search on the page", () => {
     prepare();
     await search.start();
     const progress = { phase: "walks", explored: EXPLORED, best: null } as const;
-    benches[0]!.send({ is: "progress", progress });
+    benches[0]!.send({ type: "progress", progress });
     pass(1_000);
     expect(search.state.getState().progress?.explored.runs).toBe(8);
     search.stop();
-    expect(benches[0]!.asked.at(-1)).toEqual({ do: "stop" });
-    benches[0]!.send({ is: "nothing", explored: { ...EXPLORED, runs: 11 } });
+    expect(benches[0]!.asked.at(-1)).toEqual({ type: "stop" });
+    benches[0]!.send({ type: "nothing", explored: { ...EXPLORED, runs: 11 } });
     const { phase, stopped, progress: kept } = search.state.getState();
     expect({ phase, stopped, runs: kept?.explored.runs }).toEqual({
       phase: "over",
@@ -204,7 +204,7 @@ describe("the search on the page", () => {
     pass(2_900);
     expect(benches[0]!.asked).toHaveLength(1);
     pass(400);
-    expect(benches[0]!.asked.at(-1)).toEqual({ do: "stop" });
+    expect(benches[0]!.asked.at(-1)).toEqual({ type: "stop" });
     benches[0]!.send(NOTHING);
     expect(search.state.getState()).toMatchObject({ phase: "over", stopped: false, found: null });
   });
@@ -245,7 +245,7 @@ describe("the search on the page", () => {
     expect(did).toEqual(["pause", "seek 2000000"]);
     await search.show();
     did.length = 0;
-    live.setState({ time: 2_000_000, alarm: {} as Run["alarm"] });
+    live.setState({ time: 2_000_000, breakReason: {} as Run["breakReason"] });
     expect(did).toEqual([]);
   });
 
@@ -260,7 +260,7 @@ describe("the search on the page", () => {
     benches[1]!.send(found(1));
     expect(search.showing).toBe(false);
     await search.show();
-    expect(did.filter((each) => each.startsWith("open"))).toHaveLength(2);
+    expect(did.filter((item) => item.startsWith("open"))).toHaveLength(2);
     expect(search.state.getState().own).toEqual(own);
     // Something else has been opened since: that is what comes back.
     page.setState({ opened: page.getState().opened + 1 });
@@ -277,25 +277,25 @@ describe("the search on the page", () => {
     await search.show();
     const { own } = search.state.getState();
     live.setState({
-      lanes: [{ id: 2, current: true, interventions: [] }] as unknown as Run["lanes"],
+      branches: [{ id: 2, current: true, interventions: [] }] as unknown as Run["branches"],
     });
     expect(search.showing).toBe(false);
     await search.show();
-    expect(did.filter((each) => each.startsWith("open"))).toHaveLength(2);
+    expect(did.filter((item) => item.startsWith("open"))).toHaveLength(2);
     expect(search.state.getState().own).toEqual(own);
   });
 
   test("knobs that a walk has turned are not taken for the learner’s choice; rules are switched on the stage", async () => {
     const { search, benches, live, prepare } = laboratory(2);
     prepare();
-    live.setState({ settings: { knobs: { mode: "CP" }, rules: { "write-back": true } } });
+    live.setState({ settings: { parameters: { mode: "CP" }, rules: { "write-back": true } } });
     await search.start();
     benches[0]!.send(found(1));
     await search.show();
-    live.setState({ settings: { knobs: { mode: "AP" }, rules: { "write-back": false } } });
-    expect(search.settings).toEqual({ knobs: { mode: "CP" }, rules: { "write-back": false } });
+    live.setState({ settings: { parameters: { mode: "AP" }, rules: { "write-back": false } } });
+    expect(search.settings).toEqual({ parameters: { mode: "CP" }, rules: { "write-back": false } });
     await search.back();
-    expect(search.settings.knobs).toEqual({ mode: "AP" });
+    expect(search.settings.parameters).toEqual({ mode: "AP" });
   });
 
   test("it searches on for a shorter run, and keeps the one it has until it finds one", async () => {
@@ -315,9 +315,9 @@ describe("the search on the page", () => {
   test("an impossible order is refused in a sentence, and the choices stay", async () => {
     const { search, benches, prepare } = laboratory(4);
     prepare();
-    search.choose({ allowance: { ...ALLOWANCE, crashes: -1 } });
+    search.choose({ allowance: { ...FAULT_BUDGET, crashes: -1 } });
     await search.start();
-    benches[0]!.send({ is: "refused", why: "crashes: “-1” is no number of faults" });
+    benches[0]!.send({ type: "refused", why: "crashes: “-1” is no number of faults" });
     expect(search.state.getState()).toMatchObject({
       phase: "ready",
       refusal: "Crashes: “-1” is no number of faults",
@@ -359,7 +359,7 @@ describe("the search on the page", () => {
   test("another lesson begins anew, and ends what was searched for the one before", async () => {
     const { search, benches, page, prepare } = laboratory(2);
     prepare();
-    expect(search.state.getState().choices?.allowance).toEqual(ALLOWANCE);
+    expect(search.state.getState().choices?.allowance).toEqual(FAULT_BUDGET);
     search.prepare();
     expect(benches).toHaveLength(0);
     await search.start();
@@ -369,6 +369,6 @@ describe("the search on the page", () => {
     benches[0]!.send(found(1));
     expect(search.state.getState().found).toBeNull();
     search.prepare();
-    expect(benches[1]!.asked[0]).toMatchObject({ do: "usual" });
+    expect(benches[1]!.asked[0]).toMatchObject({ type: "usual" });
   });
 });

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { plural } from "../text/plural.ts";
 import type {
-  Allowance,
+  FaultBudget,
   Method,
   Progress,
   SearchCall,
@@ -19,12 +19,12 @@ import type { Queries } from "./queries.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
 import type { SessionSlice } from "./slices/session.ts";
-import type { Transport } from "./transport.ts";
+import type { PlaybackControls } from "./transport.ts";
 
 /** What is to be searched, as the learner has chosen it. Numbers are kept as they are written. */
 export interface SearchChoices {
   readonly from: "start" | "now";
-  readonly allowance: Allowance;
+  readonly allowance: FaultBudget;
   readonly method: Method;
   /** Wall seconds. */
   readonly seconds: number;
@@ -55,10 +55,10 @@ export interface Searching {
   readonly own: { readonly script: string; readonly time: number } | null;
 }
 
-type Order = Extract<SearchCall, { do: "search" }>;
+type Order = Extract<SearchCall, { type: "search" }>;
 
 /** More workers than this win nothing: memory runs short before the time does. */
-const MOST_WORKERS = 8;
+const MAX_WORKERS = 8;
 /** Panels see the count this often, in wall ms. */
 const OFTEN = 250;
 
@@ -82,15 +82,15 @@ export interface Searched {
   readonly page: StoreApi<AppearanceSlice & SessionSlice>;
   readonly live: StoreApi<Run>;
   readonly searchers: { readonly cores: number; make(): WorkerLike };
-  readonly queries: Pick<Queries, "record" | "laneScript">;
+  readonly queries: Pick<Queries, "record" | "branchScript">;
   readonly opening: Pick<Opening, "open">;
-  readonly transport: Pick<Transport, "playing" | "play" | "pause" | "seek" | "visit">;
+  readonly transport: Pick<PlaybackControls, "playing" | "play" | "pause" | "seek" | "visit">;
   readonly notifications: NotificationActions;
 }
 
 /** How many workers search on a machine that does so many things at once: one is left for the page. */
 export function poolSize(cores: number): number {
-  return Math.max(1, Math.min(MOST_WORKERS, Math.floor(cores || 1) - 1));
+  return Math.max(1, Math.min(MAX_WORKERS, Math.floor(cores || 1) - 1));
 }
 
 /** Looks for a run that breaks a promise, in workers of its own, and brings what was found onto the stage. */
@@ -139,8 +139,8 @@ export class BadRunSearch {
     };
     worker.onmessage = ({ data }) => {
       const reply = data as SearchReply;
-      if (reply.is === "refused") return fail(reply.why);
-      if (reply.is !== "usual") return;
+      if (reply.type === "refused") return fail(reply.why);
+      if (reply.type !== "usual") return;
       end();
       if (this.#asked !== lesson) return;
       const { allowance } = reply;
@@ -155,7 +155,7 @@ export class BadRunSearch {
     const { manifest } = this.lab.page.getState();
     const { settings } = this.lab.live.getState();
     const script = freshScript(lesson, 1, manifest, settings);
-    worker.postMessage({ do: "usual", script } satisfies SearchCall);
+    worker.postMessage({ type: "usual", script } satisfies SearchCall);
   }
 
   choose(choices: Partial<SearchChoices>): void {
@@ -169,7 +169,7 @@ export class BadRunSearch {
    */
   get settings(): Run["settings"] {
     const { settings } = this.lab.live.getState();
-    return this.#occupied ? { ...settings, knobs: this.#knobs } : settings;
+    return this.#occupied ? { ...settings, parameters: this.#parameters } : settings;
   }
 
   /** Searches from the beginning of the allowance; whatever was found before is let go. */
@@ -179,7 +179,7 @@ export class BadRunSearch {
     if (!choices || !manifest) return;
     const { own } = this.state.getState();
     const { settings } = this;
-    this.#knobs = settings.knobs;
+    this.#parameters = settings.parameters;
     this.state.setState({ ...EMPTY, own, choices, lesson: manifest.scenario });
     const { time } = this.lab.live.getState();
     try {
@@ -247,8 +247,8 @@ export class BadRunSearch {
 
   /** Which future is on the stage, and how much is done in it. */
   get #course(): string {
-    const lane = this.lab.live.getState().lanes.find((each) => each.current);
-    return `${lane?.id} ${lane?.interventions.length}`;
+    const branch = this.lab.live.getState().branches.find((candidate) => candidate.current);
+    return `${branch?.id} ${branch?.interventions.length}`;
   }
 
   /** Whether any found run is on the stage, this one or an earlier one. */
@@ -269,7 +269,7 @@ export class BadRunSearch {
   }
 
   #order: { readonly script: string; readonly from: number; readonly seed: number } | null = null;
-  #knobs: Run["settings"]["knobs"] = {};
+  #parameters: Run["settings"]["parameters"] = {};
   #shown: {
     readonly opened: number;
     readonly script: string;
@@ -278,9 +278,11 @@ export class BadRunSearch {
   #quit: (() => void) | null = null;
 
   async #ownRun(): Promise<Searching["own"]> {
-    const { time, lanes } = this.lab.live.getState();
-    const lane = lanes.find((each) => each.current)?.id;
-    return lane === undefined ? null : { script: await this.lab.queries.laneScript(lane), time };
+    const { time, branches } = this.lab.live.getState();
+    const branch = branches.find((candidate) => candidate.current)?.id;
+    return branch === undefined
+      ? null
+      : { script: await this.lab.queries.branchScript(branch), time };
   }
 
   /** A run that breaks what nobody promised does not stop by itself: it is stopped where it breaks. */
@@ -291,7 +293,8 @@ export class BadRunSearch {
       this.#quit?.();
       this.#quit = null;
       // A broken promise has stopped it already.
-      if (run.alarm || !this.showing || run.time < time || !this.lab.transport.playing) return;
+      if (run.breakReason || !this.showing || run.time < time || !this.lab.transport.playing)
+        return;
       this.lab.transport.pause();
       void this.lab.transport.seek(time);
     });
@@ -326,7 +329,7 @@ export class BadRunSearch {
     this.#began = this.now();
     const { allowance, method, seconds } = choices;
     const orders = shares(
-      { do: "search", script, from, allowance, method, seed },
+      { type: "search", script, from, allowance, method, seed },
       poolSize(searchers.cores),
     );
     const workers = orders.length;

@@ -1,7 +1,7 @@
 /** The order in which the page lists a setting's values. A scenario lists its default first, wherever that belongs numerically. */
 import type { Manifest } from "../wire/manifest.ts";
 
-type Values = Manifest["knobs"][number]["values"];
+type Values = Manifest["parameters"][number]["values"];
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, "%": 1, ms: 0.001, s: 1 };
 /** Words that belong below every number. Any other word (`all`, `unlimited`) follows the numbers. */

@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { lessonOf } from "../catalog/lessons.ts";
-import type { Frame, Standing } from "../wire/frame.ts";
+import type { Frame, AttemptStatus } from "../wire/frame.ts";
 import type { Manifest } from "../wire/manifest.ts";
 import type { Reply, Request } from "../wire/sentences.ts";
 import { Playback } from "./playback.ts";
 import { openPort, type Port, type WorkerLike } from "./port.ts";
-import { refusalIn, type Refusal } from "./refusal.ts";
+import { refusalIn, type Rejection } from "./refusal.ts";
 import { emptyRun, fold, type Run } from "./run.ts";
 import type { ChallengeSlice } from "./slices/challenge.ts";
 import type { ExplanationsSlice } from "./slices/explanations.ts";
@@ -48,7 +48,7 @@ export class Simulation {
   readonly live: StoreApi<Run> = createStore<Run>(() => emptyRun());
   readonly playback = new Playback();
   /** Called whenever the standing of what the page follows has changed. */
-  readonly followers = new Set<(standing: Standing) => void>();
+  readonly followers = new Set<(standing: AttemptStatus) => void>();
   #port: Port;
   #shownAt = 0;
   /** How the open run begins, as a script; null while none is open in a living worker. */
@@ -72,8 +72,8 @@ export class Simulation {
 
   /** Asks the worker. To open something after the worker broke starts a new one. */
   request(request: Request): Promise<Reply> {
-    if (this.#port.broken && request.do === "open") this.#port = this.#connect();
-    if (request.do === "open") this.stop();
+    if (this.#port.broken && request.type === "open") this.#port = this.#connect();
+    if (request.type === "open") this.stop();
     return this.#port.ask(request);
   }
 
@@ -83,7 +83,7 @@ export class Simulation {
   }
 
   /** Asks the worker to do something. Returns null, or why nothing was done. */
-  async attempt(request: Request): Promise<Refusal | null> {
+  async attempt(request: Request): Promise<Rejection | null> {
     return refusalIn(await this.request(request));
   }
 
@@ -104,36 +104,37 @@ export class Simulation {
     if (start === null || this.now() - this.#replacedAt < DIES_AGAIN)
       return this.playback.send({ type: "FAIL", why });
     this.#replacedAt = this.now();
-    const { lanes, time } = this.live.getState();
+    const { branches, time } = this.live.getState();
     const { captions, manifest } = this.page.getState();
     // A recording brings its own.
     const steps = manifest?.recording
       ? []
-      : (lanes.find(({ current }) => current)?.interventions ?? []);
+      : (branches.find(({ current }) => current)?.interventions ?? []);
     const lines = [start, ...steps.map(({ at, text }) => `at ${at}us ${text}`), `until ${time}us`];
     this.playback.send({ type: "OPEN" });
-    if (await this.attempt({ do: "open", script: lines.join("\n") }))
+    if (await this.attempt({ type: "open", script: lines.join("\n") }))
       return this.playback.send({ type: "FAIL", why });
     this.page.setState({
       captions,
-      trouble: 0,
+      chaosLevel: 0,
       notice: `${why} It restarted, and your run was restored.`,
     });
   }
 
   #receive(reply: Reply): void {
     if (this.page.getState().progress) this.page.setState({ progress: null });
-    if (reply.is === "opened") {
+    if (reply.type === "opened") {
       this.#start = reply.start;
       this.live.setState(fold(emptyRun(), reply.frame, this.now()), true);
       this.page.setState((page) => afterOpening(page, reply));
       this.playback.send({ type: "OPENED" });
       this.#checkAlarm(reply.frame);
       this.#updatePanels();
-    } else if (reply.is === "frame") {
+    } else if (reply.type === "frame") {
       this.live.setState(fold(this.live.getState(), reply.frame, this.now()), true);
       this.#checkAlarm(reply.frame);
-      if (reply.frame.followed) for (const each of this.followers) each(reply.frame.followed);
+      if (reply.frame.followed)
+        for (const follower of this.followers) follower(reply.frame.followed);
       if (!this.playing || this.now() - this.#shownAt >= PANEL_INTERVAL)
         this.taps.after(this.#updatePanels);
     }
@@ -141,8 +142,8 @@ export class Simulation {
 
   #checkAlarm(frame: Frame): void {
     // A scene expects what happens in it, and tells it by itself.
-    const told = this.page.getState().place.is === "scenes";
-    this.playback.send({ type: frame.alarm && !told ? "ALARM" : "CALM" });
+    const told = this.page.getState().place.type === "scenes";
+    this.playback.send({ type: frame.breakReason && !told ? "ALARM" : "CALM" });
   }
 
   readonly #updatePanels = (): void => {
@@ -155,13 +156,13 @@ export class Simulation {
 
 function afterOpening(
   page: State,
-  { manifest, seed, notice }: Extract<Reply, { readonly is: "opened" }>,
+  { manifest, seed, notice }: Extract<Reply, { readonly type: "opened" }>,
 ): Partial<State> {
   const otherLesson =
     page.manifest?.scenario !== manifest.scenario || page.manifest.recording !== manifest.recording;
   const nodes = (of: Manifest | null): string | undefined => of?.nodes.map(({ id }) => id).join();
   // A scene's run may play in another lesson's laboratory; the reader stays in their lesson.
-  const lesson = page.place.is === "scenes" ? page.place.lesson : manifest.scenario;
+  const lesson = page.place.type === "scenes" ? page.place.lesson : manifest.scenario;
   const sameNodes = !otherLesson && nodes(page.manifest) === nodes(manifest);
   return {
     manifest,

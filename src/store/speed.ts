@@ -10,7 +10,7 @@ export function nextSpeed(speed: number, by: 1 | -1): number {
 /** The offered speed nearest to this one, by ratio. */
 export function nearestSpeed(speed: number): number {
   const away = (each: number): number => Math.abs(Math.log2(each / speed));
-  return SPEEDS.reduce((best, each) => (away(each) < away(best) ? each : best));
+  return SPEEDS.reduce((best, other) => (away(other) < away(best) ? other : best));
 }
 
 const FRACTIONS: Readonly<Record<number, string>> = {

@@ -13,12 +13,12 @@ export interface Split {
 }
 
 /** More lines than this would flood the script. */
-const MOST_CUTS = 200;
+const MAX_CUTS = 200;
 
 /** The node that leads: one with a crown or in the leader's colour; null where nobody does. */
 export function leaderOf(run: Run): string | null {
   const up = [...run.nodes.values()].filter((node) => node.status !== "crashed");
-  const leader = up.find(({ view }) => view.crown === true || view.tone === "leader");
+  const leader = up.find(({ view }) => view.isLeader === true || view.tone === "leader");
   return leader?.id ?? null;
 }
 
@@ -30,12 +30,12 @@ export function leaderOf(run: Run): string | null {
 export function splitsOf(
   manifest: Manifest,
   run: Run,
-  centre: string | null,
+  center: string | null,
   other: string | null,
 ): readonly Split[] {
   const all = manifest.nodes.map((node) => node.id);
   const servers = manifest.nodes.filter((node) => node.kind !== "client").map((node) => node.id);
-  const hub = centre ?? leaderOf(run) ?? servers[0];
+  const hub = center ?? leaderOf(run) ?? servers[0];
   if (hub === undefined || all.length < 2) return [];
   const has = directions(manifest);
   const linked = (a: string, b: string): boolean => has(a, b) || has(b, a);
@@ -79,7 +79,7 @@ export function splitsOf(
       "ring",
       "Ring topology",
       "Each server can reach only its two neighbors.",
-      servers.length < 4 || servers.length > MOST_CUTS ? null : cuts(ringCuts(servers, cutPair)),
+      servers.length < 4 || servers.length > MAX_CUTS ? null : cuts(ringCuts(servers, cutPair)),
     ),
     pick === undefined
       ? null
@@ -96,7 +96,7 @@ export function splitsOf(
       cuts(all.filter((id) => has(id, hub)).map((id) => `cut ${id}>${hub}`)),
     ),
   ];
-  return found.filter((each) => each !== null);
+  return found.filter((candidate) => candidate !== null);
 }
 
 /** Whether a direction exists, asked many times. */
@@ -108,7 +108,7 @@ function directions({ links }: Manifest): (from: string, to: string) => boolean 
 
 function cuts(lines: readonly (string | null)[]): string | null {
   const real = lines.filter((line) => line !== null);
-  return real.length === 0 || real.length > MOST_CUTS ? null : real.join("; ");
+  return real.length === 0 || real.length > MAX_CUTS ? null : real.join("; ");
 }
 
 function ringCuts(
@@ -118,8 +118,8 @@ function ringCuts(
   const lines: (string | null)[] = [];
   servers.forEach((a, i) => {
     servers.forEach((b, k) => {
-      const neighbours = k === i + 1 || (i === 0 && k === servers.length - 1);
-      if (k > i && !neighbours) lines.push(cutPair(a, b));
+      const neighbors = k === i + 1 || (i === 0 && k === servers.length - 1);
+      if (k > i && !neighbors) lines.push(cutPair(a, b));
     });
   });
   return lines;

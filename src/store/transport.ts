@@ -6,12 +6,12 @@ import type { TransportSlice } from "./slices/transport.ts";
 import { nearestSpeed, nextSpeed } from "./speed.ts";
 
 /** A part of the run that is played by itself. */
-interface Stretch {
+interface TimeRange {
   readonly to: number;
   readonly done: (arrived: boolean) => void;
 }
 
-export type Transport = ReturnType<typeof createTransport>;
+export type PlaybackControls = ReturnType<typeof createTransport>;
 
 /** Moves the playhead: plays, pauses, and goes to another moment. */
 export function createTransport(
@@ -22,7 +22,7 @@ export function createTransport(
   const { playback, live } = simulation;
   let seekTo: number | null = null;
   let seeking: Promise<void> | null = null;
-  let stretch: Stretch | null = null;
+  let stretch: TimeRange | null = null;
 
   const play = (): void => playback.send({ type: "PLAY" });
 
@@ -57,7 +57,7 @@ export function createTransport(
     while (seekTo !== null) {
       const to: number = seekTo;
       seekTo = null;
-      await simulation.request({ do: "seek", to });
+      await simulation.request({ type: "seek", to });
     }
   };
 
@@ -114,14 +114,14 @@ export function createTransport(
 
     async step(by: 1 | -1): Promise<void> {
       pause();
-      await simulation.request({ do: "step", by });
+      await simulation.request({ type: "step", by });
     },
 
     /** Goes to just after an event and selects it. */
     async visit(event: number): Promise<void> {
       pause();
-      select({ is: "event", id: event });
-      await simulation.request({ do: "visit", event });
+      select({ type: "event", id: event });
+      await simulation.request({ type: "visit", event });
     },
 
     setSpeed(speed: number): void {

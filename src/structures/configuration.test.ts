@@ -23,22 +23,22 @@ const change: fc.Arbitrary<MemberChange> = fc.record({
   server: fc.option(server, { nil: null, freq: 20 }),
 });
 const action = fc.oneof(
-  fc.record({ is: fc.constant("simple" as const), changes: fc.array(change, { maxLength: 4 }) }),
-  fc.record({ is: fc.constant("enter" as const), changes: fc.array(change, { maxLength: 6 }) }),
-  fc.record({ is: fc.constant("leave" as const), changes: fc.constant([]) }),
+  fc.record({ type: fc.constant("simple" as const), changes: fc.array(change, { maxLength: 4 }) }),
+  fc.record({ type: fc.constant("enter" as const), changes: fc.array(change, { maxLength: 6 }) }),
+  fc.record({ type: fc.constant("leave" as const), changes: fc.constant([]) }),
 );
 
 /** All memberships that these actions lead through; what is refused changes nothing. */
 function history(
-  actions: readonly { is: string; changes: readonly MemberChange[] }[],
+  actions: readonly { type: string; changes: readonly MemberChange[] }[],
 ): Membership[] {
   const reached: Membership[] = [NOBODY];
-  actions.forEach(({ is, changes }, lastIndex) => {
+  actions.forEach(({ type, changes }, lastIndex) => {
     const now = reached.at(-1)!;
     const after =
-      is === "simple"
+      type === "simple"
         ? simple(now, changes, lastIndex)
-        : is === "enter"
+        : type === "enter"
           ? enterJoint(now, changes, lastIndex)
           : leaveJoint(now);
     if (!("refused" in after)) reached.push(after);

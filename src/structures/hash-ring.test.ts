@@ -98,7 +98,9 @@ describe("evenness", () => {
       return spreadOf(virtualNodes(members, virtual, hash)) ** 2;
     });
     const mean = squares.reduce((a, b) => a + b, 0) / rings;
-    const scatter = Math.sqrt(squares.reduce((sum, each) => sum + (each - mean) ** 2, 0) / rings);
+    const scatter = Math.sqrt(
+      squares.reduce((sum, square) => sum + (square - mean) ** 2, 0) / rings,
+    );
     const expected = expectedSpread(nodes, virtual) ** 2;
     console.log(
       `${nodes} nodes × ${virtual}: ${(100 * Math.sqrt(mean)).toFixed(1)} % measured, ${(100 * Math.sqrt(expected)).toFixed(1)} % expected`,

@@ -24,8 +24,8 @@ const key = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
 test("with one bucket more a key stays, or goes to the new one", () => {
   fc.assert(
-    fc.property(key, fc.integer({ min: 1, max: 1_000 }), (each, buckets) => {
-      const [before, now] = [jumpHash(each, buckets), jumpHash(each, buckets + 1)];
+    fc.property(key, fc.integer({ min: 1, max: 1_000 }), (item, buckets) => {
+      const [before, now] = [jumpHash(item, buckets), jumpHash(item, buckets + 1)];
       expect(before).toBeGreaterThanOrEqual(0);
       expect(before).toBeLessThan(buckets);
       if (now !== before) expect(now).toBe(buckets);

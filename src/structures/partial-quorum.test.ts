@@ -29,16 +29,16 @@ function missesCounted({ n, r, w }: QuorumSizes): number {
 
 test("the closed form counts what counting all pairs of sets counts", () => {
   fc.assert(
-    fc.property(sizes, (each) => {
-      expect(missProbability(each)).toBeCloseTo(missesCounted(each), 12);
+    fc.property(sizes, (item) => {
+      expect(missProbability(item)).toBeCloseTo(missesCounted(item), 12);
     }),
   );
 });
 
 test("nothing is missed exactly where every two sets overlap", () => {
   fc.assert(
-    fc.property(sizes, (each) => {
-      expect(missProbability(each) === 0).toBe(overlaps(each));
+    fc.property(sizes, (item) => {
+      expect(missProbability(item) === 0).toBe(overlaps(item));
     }),
   );
 });

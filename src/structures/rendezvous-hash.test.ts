@@ -10,20 +10,20 @@ const key = fc.string();
 
 test("the heaviest has the key, whatever the order in which they are named", () => {
   fc.assert(
-    fc.property(names, key, (nodes, each) => {
-      const chosen = rendezvous(nodes, each, weigh);
-      expect(Math.max(...nodes.map((node) => weigh(node, each)))).toBe(weigh(chosen, each));
-      expect(rendezvous(nodes.toReversed(), each, weigh)).toBe(chosen);
+    fc.property(names, key, (nodes, item) => {
+      const chosen = rendezvous(nodes, item, weigh);
+      expect(Math.max(...nodes.map((node) => weigh(node, item)))).toBe(weigh(chosen, item));
+      expect(rendezvous(nodes.toReversed(), item, weigh)).toBe(chosen);
     }),
   );
 });
 
 test("when one leaves, only its own keys go elsewhere", () => {
   fc.assert(
-    fc.property(names, key, (nodes, each) => {
+    fc.property(names, key, (nodes, item) => {
       const [leaves, ...others] = nodes;
-      const before = rendezvous(nodes, each, weigh);
-      if (before !== leaves) expect(rendezvous(others, each, weigh)).toBe(before);
+      const before = rendezvous(nodes, item, weigh);
+      if (before !== leaves) expect(rendezvous(others, item, weigh)).toBe(before);
     }),
   );
 });

@@ -14,8 +14,8 @@ const update: fc.Arbitrary<TextUpdate> = fc.oneof(
 );
 
 function edit(text: RGA, by: string, ...updates: readonly TextUpdate[]): RGA {
-  return updates.reduce((state, each) => {
-    const operation = rga.prepare(state, each, by);
+  return updates.reduce((state, other) => {
+    const operation = rga.prepare(state, other, by);
     return operation === null ? state : rga.effect(state, operation);
   }, text);
 }
@@ -49,9 +49,9 @@ describe("the replicated growable array", () => {
     fc.assert(
       fc.property(fc.array(update), (updates) => {
         const plain: string[] = [];
-        for (const each of updates) {
-          if (each.f === "insert") plain.splice(each.place, 0, each.text);
-          else if (each.place <= plain.length) plain.splice(each.place - 1, 1);
+        for (const other of updates) {
+          if (other.f === "insert") plain.splice(other.place, 0, other.text);
+          else if (other.place <= plain.length) plain.splice(other.place - 1, 1);
         }
         expect(textOf(edit([], "n1", ...updates))).toBe(plain.join(""));
       }),

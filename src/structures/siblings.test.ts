@@ -19,18 +19,23 @@ import { covers } from "./version-vector.ts";
  * another's versions.
  */
 type Step =
-  | { readonly do: "write"; readonly at: number; readonly client: number; readonly reads: boolean }
-  | { readonly do: "send"; readonly from: number; readonly to: number };
+  | {
+      readonly type: "write";
+      readonly at: number;
+      readonly client: number;
+      readonly reads: boolean;
+    }
+  | { readonly type: "send"; readonly from: number; readonly to: number };
 
 const replica = fc.integer({ min: 0, max: 2 });
 const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({
-    do: fc.constant("write" as const),
+    type: fc.constant("write" as const),
     at: replica,
     client: fc.integer({ min: 0, max: 1 }),
     reads: fc.boolean(),
   }),
-  fc.record({ do: fc.constant("send" as const), from: replica, to: replica }),
+  fc.record({ type: fc.constant("send" as const), from: replica, to: replica }),
 );
 const steps = fc.array(step, { maxLength: 25 });
 
@@ -54,21 +59,21 @@ function play(history: readonly Step[], merge: Merge): Play {
     };
   };
   let value = 0;
-  for (const each of history) {
-    if (each.do === "write") {
-      const own = replicas[each.at]!;
-      if (each.reads) tell(each.client, own);
-      const { siblings = [], values = new Set<number>() } = told[each.client] ?? {};
-      const tag = { counter: ++value, by: `n${each.at + 1}` };
+  for (const other of history) {
+    if (other.type === "write") {
+      const own = replicas[other.at]!;
+      if (other.reads) tell(other.client, own);
+      const { siblings = [], values = new Set<number>() } = told[other.client] ?? {};
+      const tag = { counter: ++value, by: `n${other.at + 1}` };
       if (merge === keepBoth) {
         seen.set(value, values);
-        replicas[each.at] = write(own, value, tag, seenBy(siblings));
+        replicas[other.at] = write(own, value, tag, seenBy(siblings));
       } else {
         seen.set(value, new Set());
-        replicas[each.at] = overwrite(own, value, tag);
+        replicas[other.at] = overwrite(own, value, tag);
       }
-      tell(each.client, replicas[each.at]!);
-    } else replicas[each.to] = merge(replicas[each.to]!, replicas[each.from]!);
+      tell(other.client, replicas[other.at]!);
+    } else replicas[other.to] = merge(replicas[other.to]!, replicas[other.from]!);
   }
   return { replicas, seen };
 }

@@ -26,7 +26,7 @@ export function advance(vector: VersionVector, writer: string, count: number): V
 }
 
 /** `n1 3 · n2 1`, the writers in order. */
-export function printVector(vector: VersionVector, between = " · "): string {
+export function formatVector(vector: VersionVector, between = " · "): string {
   const entries = Object.entries(vector).toSorted(([a], [b]) => (a < b ? -1 : 1));
   return entries.map(([writer, count]) => `${writer} ${count}`).join(between) || "nothing";
 }

@@ -36,10 +36,10 @@ export function examplesOf(scenario: LessonScenario, settings: Settings): Exampl
     run.seek(LENGTH);
     const kept = new Map<string, number>();
     for (const event of run.events(1, run.world.lastEvent)) {
-      if (event.kind === "call") {
+      if (event.type === "call") {
         const { operation } = event.data;
         if (!requests.has(operation.f)) requests.set(operation.f, operation);
-      } else if (event.kind === "deliver") {
+      } else if (event.type === "deliver") {
         const { message } = event.data;
         const name = examplesFor(kinds.get(event.node!)!, message.type);
         const count = kept.get(name) ?? 0;

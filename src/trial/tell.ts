@@ -1,23 +1,23 @@
 /** What a node wants done, in words. */
 import type { Effect, EffectParams, Message, NodeId } from "../kernel/behavior.ts";
-import { describeOperation, printValue } from "../kernel/operation.ts";
+import { describeOperation, formatValue } from "../kernel/operation.ts";
 import type { NodeSpec } from "../kernel/scenario.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { tellSpan } from "../kernel/time.ts";
+import { formatSpan } from "../kernel/time.ts";
 import { timerName } from "../text/timer-name.ts";
 
 /** A value longer than this is told by its name alone. */
 const SHORT = 24;
 
 /** Each effect as a line: `sends “RequestVote 1” to n2, n3`, `sets a timer: electionTimeout, 1.2 s`. Notes are told apart. */
-export function tellEffects(
+export function describeEffects(
   effects: readonly Effect[],
   { kind }: NodeSpec,
-  { presenters }: LessonScenario,
+  { renderers }: LessonScenario,
 ): readonly string[] {
-  const presenter = presenters[kind];
+  const renderer = renderers[kind];
   const nameOf = (message: Message): string =>
-    `“${presenter?.message(message).label ?? message.type}”`;
+    `“${renderer?.message(message).label ?? message.type}”`;
   const sends = (message: Message, to: readonly NodeId[]): string[] =>
     to.length === 0 ? [] : [`sends ${nameOf(message)} to ${to.join(", ")}`];
   return effects.flatMap(({ type, params }): readonly string[] => {
@@ -27,39 +27,39 @@ export function tellEffects(
       case "broadcast":
         return sends(params.message, params.to);
       case "sendEach":
-        return tellEach(params, nameOf);
+        return describeEach(params, nameOf);
       case "setTimer":
       case "restartTimer":
         return params.label === ""
           ? []
-          : [`sets the ${timerName(params.label)} for ${tellSpan(params.delay)}`];
+          : [`sets the ${timerName(params.label)} for ${formatSpan(params.delay)}`];
       case "cancelTimer":
-      case "note":
+      case "log":
         return [];
       case "persist":
-        return [`writes to disk: ${Object.entries(params).map(tellEntry).join(", ")}`];
+        return [`writes to disk: ${Object.entries(params).map(formatEntry).join(", ")}`];
       case "call":
         return [`requests ${describeOperation(params.operation)}`];
       case "return":
-        return [tellReturn(params)];
+        return [describeReturn(params)];
     }
   });
 }
 
 /** What the node says of itself, in the sentences of its lesson. */
-export function tellNotes(
+export function describeLogEvents(
   effects: readonly Effect[],
   { id, kind }: NodeSpec,
-  { presenters }: LessonScenario,
+  { renderers }: LessonScenario,
 ): readonly string[] {
   return effects.flatMap(({ type, params }) => {
-    const told = type === "note" && presenters[kind]?.narrate(params.note, params.about ?? {}, id);
+    const told = type === "log" && renderers[kind]?.narrate(params.name, params.data ?? {}, id);
     return told ? [told.expert] : [];
   });
 }
 
 /** Those that get the same kind of message stand in one line. */
-function tellEach(
+function describeEach(
   all: EffectParams["sendEach"],
   nameOf: (message: Message) => string,
 ): readonly string[] {
@@ -71,13 +71,13 @@ function tellEach(
   return [...receivers].map(([name, to]) => `sends ${name} to ${to.join(", ")}`);
 }
 
-function tellEntry([name, value]: readonly [string, unknown]): string {
-  const text = printValue(value);
+function formatEntry([name, value]: readonly [string, unknown]): string {
+  const text = formatValue(value);
   return text.length > SHORT ? name : `${name} ${text}`;
 }
 
 const OUTCOMES = { ok: "done", fail: "not done", unknown: "nobody knows whether it is done" };
 
-function tellReturn({ outcome, value }: EffectParams["return"]): string {
-  return `is told: ${OUTCOMES[outcome]}${value === undefined ? "" : `, ${printValue(value)}`}`;
+function describeReturn({ outcome, value }: EffectParams["return"]): string {
+  return `is told: ${OUTCOMES[outcome]}${value === undefined ? "" : `, ${formatValue(value)}`}`;
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { startingSettings } from "../kernel/settings.ts";
 import { examplesOf } from "./examples.ts";
-import { Alone, type Trial } from "./trial.ts";
+import { MachinePlayground, type PlaygroundState } from "./trial.ts";
 
 const lessons = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
   import: "scenario",
@@ -17,9 +17,9 @@ describe.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] a
     const kinds = new Map(scenario.nodes.map((node) => [node.kind, node]));
 
     test.each([...kinds])("a %s starts alone and takes whatever it is offered", (_kind, node) => {
-      const alone = new Alone(scenario, node, settings, examples);
+      const alone = new MachinePlayground(scenario, node, settings, examples);
       const start = alone.begin();
-      expect(start.mode).not.toBe("");
+      expect(start.stateName).not.toBe("");
       expect(start.offers).not.toEqual([]);
       for (const offer of start.offers) {
         const next = alone.press(start, offer);
@@ -36,14 +36,14 @@ test("a Raft server that nobody hears becomes a candidate, and the leader with t
   const scenario = Object.values(lessons).find(({ id }) => id === "raft-election")!;
   const settings = startingSettings(scenario, { rules: { "pre-vote": false } });
   const server = scenario.nodes.find(({ id }) => id === "n1")!;
-  const alone = new Alone(scenario, server, settings, examplesOf(scenario, settings));
-  const press = (trial: Trial, label: RegExp) =>
+  const alone = new MachinePlayground(scenario, server, settings, examplesOf(scenario, settings));
+  const press = (trial: PlaygroundState, label: RegExp) =>
     alone.press(
       trial,
       trial.offers.find((offer) => label.test(offer.label))!,
     );
   const candidate = press(alone.begin(), /^election timeout fires/);
-  expect(candidate.mode).toBe("candidate");
+  expect(candidate.stateName).toBe("candidate");
   expect(candidate.reactions.at(-1)!.effects).toEqual(
     expect.arrayContaining([
       "writes to disk: currentTerm 1, votedFor n1",
@@ -51,5 +51,5 @@ test("a Raft server that nobody hears becomes a candidate, and the leader with t
     ]),
   );
   const vote = /^vote for term 1/;
-  expect(press(press(candidate, vote), vote).mode).toBe("leader");
+  expect(press(press(candidate, vote), vote).stateName).toBe("leader");
 });

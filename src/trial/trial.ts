@@ -9,17 +9,17 @@ import type {
   Effect,
   Message,
   NodeId,
-  Stimulus,
+  NodeEvent,
 } from "../kernel/behavior.ts";
 import { drawAt, streamOf } from "../kernel/chance.ts";
 import { describeOperation } from "../kernel/operation.ts";
 import { membersOf, type NodeSpec } from "../kernel/scenario.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Settings } from "../kernel/settings.ts";
-import { MILLISECOND, tellSpan, type Micros } from "../kernel/time.ts";
+import { MILLISECOND, formatSpan, type Micros } from "../kernel/time.ts";
 import type { Chart } from "../kernel/chart.ts";
 import { examplesFor, fitted, type Examples } from "./examples.ts";
-import { tellEffects, tellNotes } from "./tell.ts";
+import { describeEffects, describeLogEvents } from "./tell.ts";
 import { timerName } from "../text/timer-name.ts";
 
 /** What can come next. */
@@ -49,9 +49,9 @@ interface Timer {
   readonly event: { readonly type: string };
 }
 
-export interface Trial {
+export interface PlaygroundState {
   /** The state's name, as in the chart. */
-  readonly mode: string;
+  readonly stateName: string;
   /** What it knows, in a few words: `term 2, 2 of 5 votes`. */
   readonly knows: string;
   /** From the first to the latest. */
@@ -77,7 +77,7 @@ const SHORT = 16;
 const OF_A_KIND = 3;
 
 /** The node of a lesson that is tried, under these settings. */
-export class Alone {
+export class MachinePlayground {
   private readonly behavior: Behavior;
   private readonly chart: Chart;
   private readonly stream: number;
@@ -94,19 +94,19 @@ export class Alone {
   }
 
   /** The node has just started, with the disk that the lesson gives it. */
-  begin(): Trial {
+  begin(): PlaygroundState {
     const { id, kind, config, disk = {} } = this.node;
     const members = membersOf(this.scenario.nodes);
     const boot: Boot = {
       id,
-      peers: (members[kind] ?? []).filter((each) => each !== id),
+      peers: (members[kind] ?? []).filter((item) => item !== id),
       members,
       disk,
       settings: this.settings,
       config,
       now: 0,
       monotonic: 0,
-      luck: drawAt(this.stream, 0, 0),
+      random: drawAt(this.stream, 0, 0),
     };
     const { state, effects } = this.behavior.boot(boot);
     const before: Moment = { state, disk, timers: [], time: 0, sent: null };
@@ -114,15 +114,15 @@ export class Alone {
   }
 
   /** What comes of it when this happens next. */
-  press({ moment, reactions }: Trial, offer: Offer): Trial {
+  press({ moment, reactions }: PlaygroundState, offer: Offer): PlaygroundState {
     const rings = moment.timers.find(({ id }) => id === offer.timer) ?? null;
     const time = rings ? Math.max(moment.time, rings.due) : moment.time + PAUSE;
-    const { state, effects } = this.behavior.react(moment.state, this.stimulus(offer.event, time));
+    const { state, effects } = this.behavior.react(moment.state, this.event(offer.event, time));
     return this.after({ ...moment, time }, rings, state, effects, offer.label, reactions);
   }
 
-  private stimulus(event: Offer["event"], time: Micros): Stimulus {
-    return { ...event, now: time, monotonic: time, luck: drawAt(this.stream, time, 0) };
+  private event(event: Offer["event"], time: Micros): NodeEvent {
+    return { ...event, now: time, monotonic: time, random: drawAt(this.stream, time, 0) };
   }
 
   private after(
@@ -132,7 +132,7 @@ export class Alone {
     effects: readonly Effect[],
     cause: string,
     reactions: readonly Reaction[],
-  ): Trial {
+  ): PlaygroundState {
     const { time } = before;
     let timers = before.timers.filter((timer) => timer !== rung);
     let { disk, sent } = before;
@@ -140,7 +140,7 @@ export class Alone {
       if (type === "setTimer") {
         const { id, label, event, delay } = params;
         timers = [
-          ...timers.filter((each) => each.id !== id),
+          ...timers.filter((timer) => timer.id !== id),
           { id, label, event, due: time + delay },
         ];
       } else if (type === "restartTimer") {
@@ -158,12 +158,12 @@ export class Alone {
     const moment: Moment = { state, disk, timers, time, sent };
     const reaction: Reaction = {
       cause,
-      notes: tellNotes(effects, this.node, this.scenario),
-      effects: tellEffects(effects, this.node, this.scenario),
+      notes: describeLogEvents(effects, this.node, this.scenario),
+      effects: describeEffects(effects, this.node, this.scenario),
     };
-    const { badge, caption } = this.presenterOf(this.node.id).view(state, this.node);
+    const { badge, caption } = this.rendererOf(this.node.id).view(state, this.node);
     return {
-      mode: this.behavior.mode(state),
+      stateName: this.behavior.stateName(state),
       knows: [badge?.title, caption].filter(Boolean).join(", "),
       reactions: [...reactions, reaction],
       offers: this.offersAt(moment),
@@ -185,7 +185,7 @@ export class Alone {
         return {
           by: "timer",
           label: `${timerName(label)} fires`,
-          about: `after ${tellSpan(left)}`,
+          about: `after ${formatSpan(left)}`,
           event,
           timer: id,
         };
@@ -203,7 +203,7 @@ export class Alone {
     for (const { from, message: example } of examples) {
       if (from === this.node.id) continue;
       for (const message of fitted(example, moment.sent, context)) {
-        const { label, fields } = this.presenterOf(from).message(message);
+        const { label, fields } = this.rendererOf(from).message(message);
         const offer: Offer = {
           by: "message",
           label: `${label} from ${from}`,
@@ -226,16 +226,16 @@ export class Alone {
   /** What the node would do, in short: nothing is an empty text. Null when such a message cannot come now. */
   private tryOut({ state, time }: Moment, event: Offer["event"]): string | null {
     try {
-      const step = this.behavior.react(state, this.stimulus(event, time + PAUSE));
+      const step = this.behavior.react(state, this.event(event, time + PAUSE));
       const kinds = step.effects.map(({ type, params }) =>
-        type === "note" ? params.note : type === "send" ? params.message.type : type,
+        type === "log" ? params.name : type === "send" ? params.message.type : type,
       );
-      const mode = this.behavior.mode(step.state);
+      const stateName = this.behavior.stateName(step.state);
       const before = this.dataOf(state).context;
       const after = this.dataOf(step.state).context;
-      if (kinds.length === 0 && mode === this.behavior.mode(state) && same(before, after))
+      if (kinds.length === 0 && stateName === this.behavior.stateName(state) && same(before, after))
         return "";
-      return [mode, ...kinds].join(" ");
+      return [stateName, ...kinds].join(" ");
     } catch {
       return null;
     }
@@ -257,9 +257,9 @@ export class Alone {
     return this.behavior.data(state) as { readonly value: unknown; readonly context: unknown };
   }
 
-  private presenterOf(id: NodeId) {
+  private rendererOf(id: NodeId) {
     const kind = this.scenario.nodes.find((node) => node.id === id)?.kind ?? "";
-    return this.scenario.presenters[kind]!;
+    return this.scenario.renderers[kind]!;
   }
 }
 

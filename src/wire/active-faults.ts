@@ -24,7 +24,7 @@ export function listNames(names: readonly string[]): string {
 
 /** Returns the active faults, the most drastic first. */
 export function activeFaults(run: RunSnapshot, wording: Wording): readonly ActiveFault[] {
-  const simple = wording === "simple";
+  const eli5 = wording === "eli5";
   const nodesThatAre = (
     type: ActiveFault["type"],
     state: string,
@@ -35,34 +35,34 @@ export function activeFaults(run: RunSnapshot, wording: Wording): readonly Activ
     return ids.length === 0 ? [] : [{ type, summary }];
   };
   return [
-    ...partition(run, simple),
-    ...nodesThatAre("crash", simple ? "asleep" : "down", ({ status }) => status === "crashed"),
-    ...cutLinks(run, simple),
-    ...nodesThatAre("crash", simple ? "frozen" : "paused", ({ status }) => status === "paused"),
-    ...nodesThatAre("other", simple ? "cheating" : "Byzantine", ({ traitor }) => traitor !== null),
+    ...partition(run, eli5),
+    ...nodesThatAre("crash", eli5 ? "asleep" : "down", ({ status }) => status === "crashed"),
+    ...cutLinks(run, eli5),
+    ...nodesThatAre("crash", eli5 ? "frozen" : "paused", ({ status }) => status === "paused"),
+    ...nodesThatAre("other", eli5 ? "cheating" : "Byzantine", ({ traitor }) => traitor !== null),
     ...nodesThatAre("other", "slow", ({ slow }) => slow > 0),
     ...nodesThatAre(
       "other",
-      simple ? "looking at the wrong time" : "on an inaccurate clock",
+      eli5 ? "looking at the wrong time" : "on an inaccurate clock",
       ({ clock }) => clock.rate !== 1_000_000 || clock.local !== clock.since,
     ),
-    ...degradedLinks(run, simple),
+    ...degradedLinks(run, eli5),
   ];
 }
 
-function partition({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
+function partition({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   if (!network.partition) return [];
   const sides = network.partition.map(listNames);
-  const summary = simple ? "The network is split" : "The network is partitioned";
+  const summary = eli5 ? "The network is split" : "The network is partitioned";
   const detail =
     sides.length === 2
-      ? `${sides[0]} can’t ${simple ? "talk to" : "reach"} ${sides[1]}.`
+      ? `${sides[0]} can’t ${eli5 ? "talk to" : "reach"} ${sides[1]}.`
       : `The network is split into ${sides.length} groups that can’t reach each other.`;
   return [{ type: "network", summary, detail }];
 }
 
 /** Describes the cuts that the partition doesn't account for. */
-function cutLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
+function cutLinks({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   const side = new Map(network.partition?.flatMap((ids, i) => ids.map((id) => [id, i] as const)));
   const cuts = network.cut.filter(
     ({ from, to }) => !side.has(from) || !side.has(to) || side.get(from) === side.get(to),
@@ -70,7 +70,7 @@ function cutLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
   const links = new Set(cuts.map(({ from, to }) => [from, to].toSorted().join()));
   const [first] = cuts;
   if (!first) return [];
-  const link = simple ? "line" : "link";
+  const link = eli5 ? "line" : "link";
   const summary =
     links.size > 1
       ? `${links.size} ${link}s are cut`
@@ -80,7 +80,7 @@ function cutLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
   return [{ type: "network", summary }];
 }
 
-function degradedLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[] {
+function degradedLinks({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   const changed = network.conditions.flatMap(({ usual, ...now }) =>
     usual ? [{ usual, now }] : [],
   );
@@ -89,7 +89,7 @@ function degradedLinks({ network }: RunSnapshot, simple: boolean): ActiveFault[]
     [network.holdTimers, "Timers wait until you fire them"],
     [
       changed.some(({ now, usual }) => now.loss > usual.loss),
-      simple ? "Some messages get lost" : "The network is dropping some messages",
+      eli5 ? "Some messages get lost" : "The network is dropping some messages",
     ],
     [
       changed.some(({ now, usual }) => now.duplication > usual.duplication),

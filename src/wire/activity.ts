@@ -1,7 +1,14 @@
 /** Measures a stretch of a run from its trace rows: what happened to requests, messages, and log events. Times are simulated µs. */
 import type { LabGuide } from "../sdk/teaching/lab-guide.ts";
 import type { Micros } from "../kernel/time.ts";
-import type { Frame, LaneFrame, NetworkFrame, NodeFrame, TraceRow, VerdictFrame } from "./frame.ts";
+import type {
+  Frame,
+  BranchFrame,
+  NetworkFrame,
+  NodeFrame,
+  TraceRow,
+  VerdictFrame,
+} from "./frame.ts";
 
 /** The run at the playhead, as far as the lab's status needs it. The rows may continue past the playhead. */
 export interface RunSnapshot {
@@ -10,9 +17,9 @@ export interface RunSnapshot {
   readonly nodes: ReadonlyMap<string, NodeFrame>;
   readonly network: NetworkFrame;
   readonly settings: NonNullable<Frame["settings"]>;
-  readonly readings: NonNullable<Frame["readings"]>;
+  readonly metricValues: NonNullable<Frame["metricValues"]>;
   readonly verdicts: readonly VerdictFrame[];
-  readonly lanes: readonly LaneFrame[];
+  readonly branches: readonly BranchFrame[];
   readonly rows: {
     readonly all: readonly TraceRow[];
     /** The rows whose weight isn't `detail`. */
@@ -72,7 +79,7 @@ export function requestsIn(
   { stuckAfter = Infinity, validRefusals = [] }: LabGuide,
 ): RequestActivity {
   const returns = rowsIn(run, "notable", { from: period.from, to: run.time }).filter(
-    ({ kind, reason = "" }) => kind === "return" && !validRefusals.includes(reason),
+    ({ type, reason = "" }) => type === "return" && !validRefusals.includes(reason),
   );
   const finished = returns.filter(({ time }) => time <= period.to);
   const open = [
@@ -100,7 +107,7 @@ function lostRequests(
   const clients = new Set(open.map(({ client }) => client));
   const { all } = run.rows;
   const losses = (clients.size === 0 ? [] : rowsIn(run, "all", period)).filter(
-    ({ kind, node }) => (kind === "drop" || kind === "stalled") && clients.has(node!),
+    ({ type, node }) => (type === "drop" || type === "stalled") && clients.has(node!),
   );
   return new Set(
     losses.map(
@@ -115,16 +122,16 @@ export function messagesIn(
   period: Period,
 ): { readonly delivered: number; readonly lost: number; readonly stalled: number } {
   const counts = { delivered: 0, lost: 0, stalled: 0 };
-  for (const { kind } of rowsIn(run, "all", period)) {
-    if (kind === "deliver") counts.delivered++;
-    else if (kind === "drop") counts.lost++;
-    else if (kind === "stalled") counts.stalled++;
+  for (const { type } of rowsIn(run, "all", period)) {
+    if (type === "deliver") counts.delivered++;
+    else if (type === "drop") counts.lost++;
+    else if (type === "stalled") counts.stalled++;
   }
   return counts;
 }
 
 /** Returns the actions of the current branch that have already happened, oldest first. */
-export function actionsSoFar(run: RunSnapshot): LaneFrame["interventions"] {
-  const actions = run.lanes.find(({ current }) => current)?.interventions ?? [];
+export function actionsSoFar(run: RunSnapshot): BranchFrame["interventions"] {
+  const actions = run.branches.find(({ current }) => current)?.interventions ?? [];
   return actions.filter(({ event }) => event !== null && event <= run.event);
 }

@@ -6,7 +6,7 @@ import type { LabGuide } from "./manifest.ts";
 export function nextRequest(run: RunSnapshot, guide: LabGuide, client: string): string | null {
   const requests = guide.requests?.[client] ?? guide.requests?.["*"];
   if (!requests) return null;
-  const sent = actionsSoFar(run).filter((action) => action.do === "client");
+  const sent = actionsSoFar(run).filter((action) => action.type === "client");
   const own = sent.filter(({ text }) => text.startsWith(`client ${client} `));
   return requests[own.length % requests.length]!.replace("{value}", `v${sent.length + 1}`);
 }

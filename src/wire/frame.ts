@@ -1,17 +1,17 @@
-import type { Standing } from "../sdk/teaching/attempt.ts";
+import type { AttemptStatus } from "../sdk/teaching/attempt.ts";
 import type { NodeId, Outcome } from "../kernel/behavior.ts";
 import type { MessageId } from "../kernel/intervention.ts";
 import type { Figure } from "../sdk/view/figure.ts";
-import type { Finding, Reading } from "../kernel/monitor.ts";
+import type { CheckResult, MetricValue } from "../kernel/monitor.ts";
 import type { Settings } from "../kernel/settings.ts";
 import type { Lie } from "../kernel/lies.ts";
 import type { Micros } from "../kernel/time.ts";
-import type { DropReason, EventId, TraceKind } from "../kernel/trace.ts";
+import type { DropReason, EventId, TraceEventType } from "../kernel/trace.ts";
 import type { Glyph, MessageView, NodeView, Tone } from "../sdk/view/view.ts";
 
 export type {
   Arrow,
-  Colour,
+  Color,
   Figure,
   HashTree,
   Log,
@@ -24,7 +24,7 @@ export type {
   Ring,
   Waterfall,
 } from "../sdk/view/figure.ts";
-export type { Standing } from "../sdk/teaching/attempt.ts";
+export type { AttemptStatus } from "../sdk/teaching/attempt.ts";
 
 /**
  * The run at the playhead, as the difference to the frame before. Parts that are null have not changed. Everything
@@ -42,17 +42,17 @@ export interface Frame {
   readonly end: Micros;
   /** The run's fingerprint at the playhead. */
   readonly hash: string;
-  /** `nodes` and `flights` are complete and nothing drawn before may be kept (first frame, seek, fork). */
+  /** `nodes` and `packets` are complete and nothing drawn before may be kept (first frame, seek, fork). */
   readonly whole: boolean;
   /** The nodes that changed. */
   readonly nodes: readonly NodeFrame[];
   /** Messages that set out or changed course. */
-  readonly flights: readonly FlightFrame[];
+  readonly packets: readonly PacketFrame[];
   /** Messages that are no longer on their way. */
   readonly landed: readonly Landing[];
   readonly network: NetworkFrame | null;
   readonly settings: Settings | null;
-  readonly readings: readonly Reading[] | null;
+  readonly metricValues: readonly MetricValue[] | null;
   /** By the meter's id. */
   readonly figures: Readonly<Record<string, Figure | null>> | null;
   readonly verdicts: readonly VerdictFrame[] | null;
@@ -60,25 +60,25 @@ export interface Frame {
   readonly caption: Caption | null;
   /** New rows of the trace; the page first drops every row with an id of `rows.from` or more. */
   readonly rows: { readonly from: EventId; readonly added: readonly TraceRow[] } | null;
-  readonly lanes: readonly LaneFrame[] | null;
+  readonly branches: readonly BranchFrame[] | null;
   /** What undo and redo would do now; null where they would do nothing. */
   readonly undo: { readonly undo: string | null; readonly redo: string | null };
   /** Why the run has stopped by itself, in the step that this frame shows. */
-  readonly alarm: AlarmFrame | null;
+  readonly breakReason: BreakReasonFrame | null;
   readonly counters: Readonly<Record<string, number>>;
   /** How what the page follows stands; left out while it follows nothing and while nothing has changed. */
-  readonly followed?: Standing;
+  readonly followed?: AttemptStatus;
 }
 
 export interface NodeFrame {
   readonly id: NodeId;
   readonly status: "up" | "paused" | "crashed";
   /** The statechart's state, a path; empty while it is down. */
-  readonly mode: string;
+  readonly stateName: string;
   readonly view: NodeView;
   readonly timers: readonly TimerFrame[];
   /** What an onlooker has remarked of its last operation, in a word: `stale`. */
-  readonly remark: string | null;
+  readonly annotation: string | null;
   /** When each of its unanswered requests began, in simulated µs. Omitted if there are none. */
   readonly waitingSince?: readonly Micros[];
   /** How long it takes for each thing that it handles, in simulated µs; 0 when it is well. */
@@ -99,7 +99,7 @@ export interface TimerFrame {
   readonly waits: boolean;
 }
 
-export interface FlightFrame {
+export interface PacketFrame {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -118,7 +118,7 @@ export interface FlightFrame {
 }
 
 /** Whether a hand can take a message: not at its receiver's door, and not while it waits at its sender. */
-export function isInReach({ waits }: Pick<FlightFrame, "waits">): boolean {
+export function isInReach({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === null || waits === "hand";
 }
 
@@ -186,16 +186,16 @@ export interface Conditions {
 
 export interface VerdictFrame {
   readonly id: string;
-  readonly finding: Finding;
+  readonly result: CheckResult;
   /** Whether the system promises it under the present settings. */
-  readonly promised: boolean;
+  readonly guaranteed: boolean;
 }
 
 export interface Caption {
   readonly event: EventId;
   readonly time: Micros;
   readonly node: NodeId | null;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
 }
@@ -205,7 +205,7 @@ export interface TraceRow {
   readonly id: EventId;
   readonly time: Micros;
   /** `initial`: what the run began with, which nobody did. */
-  readonly kind: TraceKind | "initial";
+  readonly type: TraceEventType | "initial";
   readonly node: NodeId | null;
   readonly peer: NodeId | null;
   readonly message: MessageId;
@@ -217,7 +217,7 @@ export interface TraceRow {
   /** There the diagram's cut passes through it; of a message: it is drawn dashed. */
   readonly cut?: true;
   readonly control?: true;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
   readonly weight: "turn" | "event" | "detail";
@@ -229,7 +229,7 @@ export interface TraceRow {
   /** For duplicates: the message that was copied. */
   readonly of?: MessageId;
   /** For changes of state: the paths of the states left and entered; `from` is empty at a start. */
-  readonly mode?: { readonly from: string; readonly to: string };
+  readonly stateName?: { readonly from: string; readonly to: string };
   /** For returns. */
   readonly outcome?: Outcome;
   /** For returns: when the request began. */
@@ -239,12 +239,12 @@ export interface TraceRow {
   /** For notes, remarks, and verdicts: the note's name, the remark's word, or the monitor's ID. */
   readonly name?: string;
   /** For verdicts. */
-  readonly verdict?: Finding["verdict"];
+  readonly verdict?: CheckResult["verdict"];
   /** For interventions: the word with which the line begins. */
   readonly intervention?: string;
 }
 
-export interface LaneFrame {
+export interface BranchFrame {
   readonly id: number;
   /** Its own name, or what started it: `from the beginning`, `before you crash n1`. */
   readonly label: string;
@@ -258,14 +258,14 @@ export interface LaneFrame {
   readonly interventions: readonly {
     readonly at: Micros;
     readonly text: string;
-    readonly do: string;
+    readonly type: string;
     readonly event: EventId | null;
   }[];
 }
 
-export interface AlarmFrame {
-  readonly kind: "violation" | "fault";
+export interface BreakReasonFrame {
+  readonly type: "violation" | "error";
   readonly event: EventId;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
 }

@@ -18,7 +18,7 @@ const traces: fc.Arbitrary<CausalRow[]> = fc
   .array(
     fc.record({
       kind: fc.constantFrom(
-        ...(["note", "send", "send", "deliver", "deliver", "deliver"] as const),
+        ...(["log", "send", "send", "deliver", "deliver", "deliver"] as const),
         ...(["duplicate", "drop", "held", "crash", "intervention", "verdict"] as const),
       ),
       node: fc.nat({ max: NODES.length - 1 }),
@@ -34,16 +34,16 @@ const traces: fc.Arbitrary<CausalRow[]> = fc
       const id = rows.length + 1;
       const on = NODES[node]!;
       const one = flying.length > 0 ? flying[pick % flying.length]! : null;
-      const row = { id, kind, node: on, message: 0, cause: 0 };
+      const row = { id, type: kind, node: on, message: 0, cause: 0 };
       if (kind === "send") {
         flying.push({ id: ++messages, by: id });
         rows.push({ ...row, message: messages });
       } else if (kind === "intervention" || kind === "verdict") {
         const cause = kind === "verdict" && id > 1 ? 1 + (pick % (id - 1)) : 0;
         rows.push({ ...row, node: null, cause });
-      } else if (kind === "note" || kind === "crash") {
+      } else if (kind === "log" || kind === "crash") {
         const last = rows.at(-1);
-        rows.push({ ...row, cause: last?.kind === "intervention" ? last.id : 0 });
+        rows.push({ ...row, cause: last?.type === "intervention" ? last.id : 0 });
       } else if (one && kind === "duplicate") {
         flying.push({ id: ++messages, by: id });
         rows.push({ ...row, message: messages, of: one.id, cause: one.by });
@@ -61,10 +61,10 @@ function closure(rows: readonly CausalRow[]): boolean[][] {
   rows.forEach((b, j) => {
     rows.slice(0, j).forEach((a, i) => {
       const program = processOf(a) !== null && processOf(a) === processOf(b);
-      const departs = a.kind === "send" || a.kind === "duplicate";
-      const arrives = ["deliver", "drop", "held"].includes(b.kind);
+      const departs = a.type === "send" || a.type === "duplicate";
+      const arrives = ["deliver", "drop", "held"].includes(b.type);
       const message = departs && arrives && a.message === b.message;
-      const copy = departs && b.kind === "duplicate" && a.message === b.of;
+      const copy = departs && b.type === "duplicate" && a.message === b.of;
       const outside = b.cause === a.id && (a.node === null || b.node === null);
       before[i]![j] = program || message || copy || outside;
     });
@@ -99,7 +99,7 @@ describe("happened-before", () => {
           const expected = rows.map((_row, other) => sideOf(before, event, other));
           expect([...cone.sides.subarray(0, cone.length)]).toEqual(expected);
           const onNodes = expected.filter((_side, at) => processOf(rows[at]!) !== null);
-          const count = (side: number) => onNodes.filter((each) => each === side).length;
+          const count = (side: number) => onNodes.filter((onNode) => onNode === side).length;
           expect([cone.past, cone.future, cone.concurrent]).toEqual(
             [PAST, FUTURE, CONCURRENT].map(count),
           );
@@ -137,7 +137,7 @@ describe("happened-before", () => {
   });
 });
 
-const NOTE: CausalRow = { id: 1, kind: "note", node: "n1", message: 0, cause: 0 };
+const NOTE: CausalRow = { id: 1, type: "log", node: "n1", message: 0, cause: 0 };
 
 describe("vector clocks", () => {
   const less = (a: Readonly<Record<string, number>>, b: Readonly<Record<string, number>>) =>

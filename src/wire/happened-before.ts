@@ -7,16 +7,16 @@ import type { NodeId } from "../kernel/behavior.ts";
 import type { TraceRow } from "./frame.ts";
 
 /** What the order needs to know of a row. Rows come with rising ids, causes before effects. */
-export type CausalRow = Pick<TraceRow, "id" | "kind" | "node" | "message" | "cause" | "of">;
+export type CausalRow = Pick<TraceRow, "id" | "type" | "node" | "message" | "cause" | "of">;
 
 /** What happens to a message between its ends is no event of its sender, though its row names the sender. */
 const FATES = ["drop", "held", "stalled", "resent"] as const;
-const ON_THE_WAY: ReadonlySet<TraceRow["kind"]> = new Set(["duplicate", "retransmit", ...FATES]);
-const ENDS: ReadonlySet<TraceRow["kind"]> = new Set(["deliver", ...FATES]);
+const ON_THE_WAY: ReadonlySet<TraceRow["type"]> = new Set(["duplicate", "retransmit", ...FATES]);
+const ENDS: ReadonlySet<TraceRow["type"]> = new Set(["deliver", ...FATES]);
 
 /** The node on which a row's event happened; null for what happened on a link, by a hand or in a judge's eyes. */
 export function processOf(row: CausalRow): NodeId | null {
-  return ON_THE_WAY.has(row.kind) ? null : row.node;
+  return ON_THE_WAY.has(row.type) ? null : row.node;
 }
 
 /** How an event stands to the one that a cone belongs to. */
@@ -67,7 +67,7 @@ export class HappenedBefore {
     this.#outside.push(this.#outsideOf(row));
     this.#rows.push(row);
     if (process !== null) this.#last.set(process, at);
-    if (row.kind === "send" || row.kind === "duplicate") this.#sent.set(row.message, at);
+    if (row.type === "send" || row.type === "duplicate") this.#sent.set(row.message, at);
   }
 
   /** Forgets every row from a place on: a fork has left them behind. */
@@ -153,8 +153,8 @@ export class HappenedBefore {
   }
 
   #originOf(row: CausalRow): number {
-    if (ENDS.has(row.kind)) return this.#sent.get(row.message) ?? NONE;
-    return row.kind === "duplicate" ? (this.#sent.get(row.of ?? 0) ?? NONE) : NONE;
+    if (ENDS.has(row.type)) return this.#sent.get(row.message) ?? NONE;
+    return row.type === "duplicate" ? (this.#sent.get(row.of ?? 0) ?? NONE) : NONE;
   }
 
   /** Hands and judges are no nodes: what they bring about, and what they see, hangs by its cause alone. */
@@ -183,20 +183,20 @@ export function* vectorClocks<R extends CausalRow>(rows: Iterable<R>): Generator
   const now = new Map<NodeId, Readonly<Record<NodeId, number>>>();
   const sent = new Map<number, Readonly<Record<NodeId, number>>>();
   for (const row of rows) {
-    if (row.kind === "duplicate") {
+    if (row.type === "duplicate") {
       const known = sent.get(row.of ?? 0);
       if (known) sent.set(row.message, known);
     }
     const node = processOf(row);
     if (node === null) continue;
     const clock: Record<NodeId, number> = { ...now.get(node) };
-    if (row.kind === "deliver") {
+    if (row.type === "deliver") {
       for (const [other, count] of Object.entries(sent.get(row.message) ?? {}))
         clock[other] = Math.max(clock[other] ?? 0, count);
     }
     clock[node] = (clock[node] ?? 0) + 1;
     now.set(node, clock);
-    if (row.kind === "send") sent.set(row.message, clock);
+    if (row.type === "send") sent.set(row.message, clock);
     yield { row, node, clock };
   }
 }

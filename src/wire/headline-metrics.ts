@@ -62,7 +62,7 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
       return { label: metric.label, unit: "", tone, ...measured };
     }
     case "gauge": {
-      const reading = run.readings.find(({ id }) => id === metric.reading);
+      const reading = run.metricValues.find(({ id }) => id === metric.metric);
       const { value = null, unit = "", tone = "plain" } = reading ?? {};
       const rounded = value === null ? null : Number(value.toFixed(Math.abs(value) < 10 ? 1 : 0));
       return { label: metric.label, value: rounded, unit, tone, history: [] };

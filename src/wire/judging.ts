@@ -1,43 +1,47 @@
 /** The sentences that the page and the judge's worker exchange. */
 import type { LatticeNode } from "../judge/lattice.ts";
 import type { Excerpt, Quote } from "../judge/excerpt.ts";
-import type { Reading } from "../judge/reading.ts";
+import type { ParseOptions } from "../judge/reading.ts";
 import type { Suggestion } from "../judge/suggestion.ts";
 import type { Answer, Consistency, Verdict } from "../judge/verdict.ts";
 import type { ClientOperation } from "./sentences.ts";
 
-export type { Excerpt, Quote, Reading };
-export type { Action, Fault, Operation } from "../judge/operation.ts";
+export type { Excerpt, Quote, ParseOptions };
+export type { MicroOperation, Fault, HistoryOperation } from "../judge/operation.ts";
 export type { Answer, Consistency, Verdict } from "../judge/verdict.ts";
 
 /** What the page asks of the judge. One thing after another; to stop it, end the worker. */
-export type JudgeRequest =
+export type CheckerRequest =
   /** All that can be asked of a run's client operations, under a model where one is named. Answers `standing`. */
   | {
-      readonly do: "lattice";
+      readonly type: "lattice";
       readonly operations: readonly ClientOperation[];
       readonly model?: string;
     }
   /** What a text is. Answers `read`, or `refused`. */
-  | { readonly do: "read"; readonly text: string; readonly reading: Reading }
+  | { readonly type: "read"; readonly text: string; readonly reading: ParseOptions }
   /**
    * Judges a text: `progress` now and then, then `verdict`, then `lattice` with everything else that can be asked of it; or
    * `refused`. Null: as the text itself suggests.
    */
   | {
-      readonly do: "check";
+      readonly type: "check";
       readonly text: string;
-      readonly reading: Reading;
+      readonly reading: ParseOptions;
       readonly consistency: Consistency | null;
     };
 
-export type JudgeReply =
-  | ({ readonly is: "standing" } & Standing)
-  | ({ readonly is: "read" } & Understood)
-  | { readonly is: "progress"; readonly placed: number; readonly of: number }
-  | ({ readonly is: "verdict" } & Result)
-  | { readonly is: "lattice"; readonly lattice: readonly Standpoint[]; readonly excerpt: Excerpt }
-  | ({ readonly is: "refused" } & Refusal);
+export type CheckerReply =
+  | ({ readonly type: "standing" } & HistoryStatus)
+  | ({ readonly type: "read" } & Understood)
+  | { readonly type: "progress"; readonly placed: number; readonly of: number }
+  | ({ readonly type: "verdict" } & Result)
+  | {
+      readonly type: "lattice";
+      readonly lattice: readonly LatticeResult[];
+      readonly excerpt: Excerpt;
+    }
+  | ({ readonly type: "refused" } & Rejection);
 
 export interface Result {
   readonly verdict: Verdict;
@@ -50,25 +54,25 @@ export interface Result {
   readonly took: number;
 }
 
-export interface Refusal {
+export interface Rejection {
   /** The line that it is about; 0 when it is about none. */
   readonly line: number;
   readonly sentence: string;
   /** The choice with which the text would be accepted. */
-  readonly remedy?: Reading;
+  readonly remedy?: ParseOptions;
 }
 
 /** What holds of a run's history so far. */
-export interface Standing {
+export interface HistoryStatus {
   /** Everything that can be asked, the strongest first; empty where no model knows what clients ask for. */
-  readonly lattice: readonly Standpoint[];
+  readonly lattice: readonly LatticeResult[];
   readonly excerpt: Excerpt;
   /** How many operations have returned. */
   readonly completed: number;
 }
 
 /** A consistency, and whether the history has it. */
-export interface Standpoint extends LatticeNode {
+export interface LatticeResult extends LatticeNode {
   readonly answer: Answer;
   /** Null where the answer follows from another's. */
   readonly verdict: Verdict | null;
@@ -83,12 +87,12 @@ export interface Understood {
   /** Says how the model was guessed, and what else to know about how it was read. */
   readonly note: string;
   /** The models that know all of its functions. */
-  readonly models: readonly ModelCard[];
+  readonly models: readonly ModelInfo[];
   /** What can be asked of it under this model; the usual question first. */
   readonly questions: readonly Consistency[];
 }
 
-export interface ModelCard {
+export interface ModelInfo {
   readonly id: string;
   readonly title: string;
   readonly help: string;

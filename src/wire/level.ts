@@ -7,11 +7,11 @@ export type { Level } from "../sdk/teaching/scenes.ts";
 export const LEVELS: readonly Level[] = ["five", "student", "expert"];
 
 /** Log messages, checks, rules, and glossary entries are written in a child's words and in technical terms. */
-export type Wording = "simple" | "expert";
+export type Wording = "eli5" | "expert";
 
 /** Returns the wording for a level. Students and experts both read the technical one, and only experts see sources. */
 export function wordingFor(level: Level): Wording {
-  return level === "five" ? "simple" : "expert";
+  return level === "five" ? "eli5" : "expert";
 }
 
 /** Returns the text for a level. */

@@ -1,9 +1,9 @@
 import type { NodeId } from "../kernel/behavior.ts";
-import type { TopicCard } from "../kernel/lies.ts";
+import type { TopicInfo } from "../kernel/lies.ts";
 import type { RecordingFacts } from "../sdk/recorded.ts";
-import type { Place } from "../sdk/view/scenario-view.ts";
+import type { Position } from "../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../kernel/scenario.ts";
-import type { Knob, Rule } from "../kernel/settings.ts";
+import type { Parameter, Rule } from "../kernel/settings.ts";
 import type { LabGuide } from "../sdk/teaching/lab-guide.ts";
 import type { SearchRecord } from "../sdk/teaching/record.ts";
 import type { LegendEntry, StyledChart } from "../sdk/view/view.ts";
@@ -15,16 +15,16 @@ export type { Chart, ChartState } from "../kernel/chart.ts";
 export { claimOf } from "../kernel/lies.ts";
 export type { RecordingFacts } from "../sdk/recorded.ts";
 
-export { isCrowd } from "../kernel/crowd.ts";
+export { isLargeCluster } from "../kernel/crowd.ts";
 
 /** What does not change while a run is open: sent once, when it opens. */
 export interface Manifest {
   readonly scenario: string;
   readonly version: number;
-  readonly nodes: readonly NodeCard[];
+  readonly nodes: readonly NodeInfo[];
   /** Every direction that exists; in a crowd everyone is linked with everyone, and none is listed. */
   readonly links: readonly { readonly from: NodeId; readonly to: NodeId }[] | "all";
-  readonly knobs: readonly Knob[];
+  readonly parameters: readonly Parameter[];
   readonly rules: readonly Rule[];
   readonly operations: readonly OperationSpec[];
   readonly keys: readonly string[];
@@ -36,9 +36,9 @@ export interface Manifest {
   /** Its real systems speak TCP: hands are offered stalls beside cuts. */
   readonly stalls?: true;
   /** What a traitor may do; nothing where the protocol knows no traitors. */
-  readonly treacheries: readonly TreacheryCard[];
+  readonly byzantineBehaviors: readonly ByzantineBehaviorInfo[];
   /** What a hand may have a traitor lie about; left out where there is nothing. */
-  readonly topics?: readonly TopicCard[];
+  readonly topics?: readonly TopicInfo[];
   /** What chance brings about at nodes of a kind, by the timer that stands for it: a miner may `find a block`. */
   readonly chances: readonly {
     readonly kind: string;
@@ -46,10 +46,10 @@ export interface Manifest {
     readonly action: string;
   }[];
   readonly legend: readonly LegendEntry[];
-  readonly presets: readonly PresetCard[];
+  readonly presets: readonly PresetInfo[];
   /** The lab's first screen and explanations. Recordings have none. */
   readonly lab?: LabGuide;
-  readonly promises: readonly PromiseCard[];
+  readonly invariants: readonly InvariantInfo[];
   /** The statechart of each kind of node, read from the machine that runs. */
   readonly charts: Readonly<Record<string, StyledChart>>;
   /** Whether something is measured as curves. */
@@ -71,7 +71,7 @@ export function linked({ links }: Pick<Manifest, "links">, from: NodeId, to: Nod
   );
 }
 
-export interface TreacheryCard {
+export interface ByzantineBehaviorInfo {
   /** As scripts write it: `traitor n1 lies`. */
   readonly id: string;
   readonly label: string;
@@ -80,13 +80,13 @@ export interface TreacheryCard {
   readonly kinds: readonly string[];
 }
 
-export interface NodeCard {
+export interface NodeInfo {
   readonly id: NodeId;
   readonly kind: string;
-  readonly place: Place;
+  readonly place: Position;
 }
 
-export interface PresetCard {
+export interface PresetInfo {
   readonly id: string;
   readonly label: string;
   readonly help: string;
@@ -96,9 +96,9 @@ export interface PresetCard {
 }
 
 /** A monitor, as the page speaks of it. */
-export interface PromiseCard {
+export interface InvariantInfo {
   readonly id: string;
   readonly title: string;
-  readonly simple: string;
+  readonly eli5: string;
   readonly source: string;
 }

@@ -1,42 +1,42 @@
 /** The sentences that the page and the search's workers exchange. */
 import type { Micros } from "../kernel/time.ts";
 import type { EventId } from "../kernel/trace.ts";
-import type { Allowance } from "../search/allowance.ts";
+import type { FaultBudget } from "../search/allowance.ts";
 import type { Explored, Found, Method } from "../search/request.ts";
 
-export type { Allowance } from "../search/allowance.ts";
+export type { FaultBudget } from "../search/allowance.ts";
 export type { Explored, Found, Method } from "../search/request.ts";
 
 /** What the page asks of one of the search's workers. */
 export type SearchCall =
   /** What may usually happen in the lesson that a script opens. Answers `usual`. */
-  | { readonly do: "usual"; readonly script: string }
+  | { readonly type: "usual"; readonly script: string }
   /** Answers `progress` now and then, and in the end `found`, `nothing` or `refused`. */
   | {
-      readonly do: "search";
+      readonly type: "search";
       /** A whole script: the lesson, its settings, and for a search from a moment on what was done before. */
       readonly script: string;
       /** Everything up to here stays as the script has it; 0: from the start. */
       readonly from: Micros;
-      readonly allowance: Allowance;
+      readonly allowance: FaultBudget;
       readonly method: Method;
       readonly seed: number;
       /** How much of it is this worker's: the `index`th of `of` shares. */
       readonly share: { readonly index: number; readonly of: number };
     }
   /** Why a run breaks a promise. The script ends with the break. Answers `explained`. */
-  | { readonly do: "explain"; readonly script: string; readonly monitor: string }
+  | { readonly type: "explain"; readonly script: string; readonly monitor: string }
   /** Ends a search: it answers `found` or `nothing`, with what was explored. */
-  | { readonly do: "stop" };
+  | { readonly type: "stop" };
 
 export type SearchReply =
-  | { readonly is: "usual"; readonly allowance: Allowance }
-  | { readonly is: "explained"; readonly why: Explanation }
-  | { readonly is: "progress"; readonly progress: Progress }
-  | { readonly is: "found"; readonly found: Told; readonly explored: Explored }
-  | { readonly is: "nothing"; readonly explored: Explored }
+  | { readonly type: "usual"; readonly allowance: FaultBudget }
+  | { readonly type: "explained"; readonly why: Explanation }
+  | { readonly type: "progress"; readonly progress: Progress }
+  | { readonly type: "found"; readonly found: Told; readonly explored: Explored }
+  | { readonly type: "nothing"; readonly explored: Explored }
   /** Nothing was searched; one sentence says why. */
-  | { readonly is: "refused"; readonly why: string };
+  | { readonly type: "refused"; readonly why: string };
 
 /** How a search stands. */
 export interface Progress {
@@ -61,11 +61,11 @@ export interface Explanation {
 }
 
 export interface TellableCause {
-  readonly is: "rule" | "knob" | "intervention";
+  readonly type: "rule" | "parameter" | "intervention";
   /** Of a rule: its id. */
   readonly rule?: string;
   /** `the rule “durable vote” is off`, `n4 crashes`. */
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   /** The same run without it: it holds. */
   readonly script: string;
@@ -81,10 +81,10 @@ export interface Story {
 
 export interface StoryStep {
   /** Something done to the run; something that happened because of it; what proves the break; the break itself. */
-  readonly kind: "intervention" | "turn" | "proof" | "break";
+  readonly type: "intervention" | "turn" | "proof" | "break";
   readonly event: EventId;
   readonly at: Micros;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
   /** For interventions: as scripts write it. */

@@ -16,50 +16,50 @@ export type Request =
    * so, opens the lesson's default run instead. Answers `opened`.
    */
   | {
-      readonly do: "open";
+      readonly type: "open";
       readonly script: string;
       readonly from?: "start";
       readonly changes?: ScriptChanges;
       readonly withTraffic?: true;
     }
   /** Plays on to a time, or less far when that would take too long; stops at an alarm. Answers `frame`. */
-  | { readonly do: "advance"; readonly to: Micros }
+  | { readonly type: "advance"; readonly to: Micros }
   /** Goes to a time, past or future. Answers `frame`. */
-  | { readonly do: "seek"; readonly to: Micros }
+  | { readonly type: "seek"; readonly to: Micros }
   /** One queue entry or intervention on or back. Answers `frame`. */
-  | { readonly do: "step"; readonly by: 1 | -1 }
+  | { readonly type: "step"; readonly by: 1 | -1 }
   /** Goes to just after a trace event. Answers `frame`. */
-  | { readonly do: "visit"; readonly event: number }
+  | { readonly type: "visit"; readonly event: number }
   /** Actions in script form; those without a time happen at the playhead. Answers `frame`, or `restart`. */
-  | { readonly do: "act"; readonly text: string }
-  | { readonly do: "preset"; readonly id: string }
+  | { readonly type: "act"; readonly text: string }
+  | { readonly type: "preset"; readonly id: string }
   /** Goes over to another lane, at the same time where it reaches so far. Answers `frame`. */
-  | { readonly do: "lane"; readonly id: number }
+  | { readonly type: "branch"; readonly id: number }
   /** Gives a lane a name, or takes it away. Answers `frame`. */
-  | { readonly do: "name-lane"; readonly id: number; readonly name: string | null }
+  | { readonly type: "name-lane"; readonly id: number; readonly name: string | null }
   /** Lets a lane go that is not on the stage. Answers `frame`. */
-  | { readonly do: "drop-lane"; readonly id: number }
+  | { readonly type: "drop-lane"; readonly id: number }
   /** The script of a whole lane. Answers `recording`. */
-  | { readonly do: "lane-script"; readonly id: number }
+  | { readonly type: "lane-script"; readonly id: number }
   /** What the hand did last, undone or done again. Answers `frame`. */
-  | { readonly do: "undo" | "redo" }
+  | { readonly type: "undo" | "redo" }
   /** Random trouble from now on, from 0 (none) to 3 (wild). Answers `frame`. */
-  | { readonly do: "trouble"; readonly level: TroubleLevel }
+  | { readonly type: "chaos"; readonly level: ChaosLevel }
   /** All nodes as they were one step before the playhead. Answers `before`. */
-  | { readonly do: "before" }
+  | { readonly type: "before" }
   /** The trace up to the playhead, written for elsewhere. Answers `export`. */
-  | { readonly do: "export"; readonly as: TraceFormat }
+  | { readonly type: "export"; readonly as: TraceFormat }
   /** An attempt whose standing frames carry from now on; null: none. Answers `frame`. */
-  | { readonly do: "follow"; readonly what: Follow | null }
+  | { readonly type: "follow"; readonly what: Follow | null }
   /** The recording up to the playhead; with `ahead`, also the interventions still to come. Answers `recording`. */
-  | { readonly do: "record"; readonly ahead?: boolean }
+  | { readonly type: "record"; readonly ahead?: boolean }
   /** Client operations up to the playhead. Answers `history`. */
-  | { readonly do: "history" }
+  | { readonly type: "history" }
   /** What the meters have measured up to the playhead, as curves. Answers `plots`. */
-  | { readonly do: "plots" };
+  | { readonly type: "plots" };
 
 /** How much random trouble there is: none, calm, rough, wild. */
-export type TroubleLevel = 0 | 1 | 2 | 3;
+export type ChaosLevel = 0 | 1 | 2 | 3;
 
 /** `trace`: JSON lines, all of it; `shiviz`: a log with vector clocks. */
 export type TraceFormat = "trace" | "shiviz";
@@ -71,19 +71,19 @@ export interface ScriptChanges {
   readonly scenario?: string;
   readonly seed?: number;
   /** Knobs by their id. */
-  readonly knobs?: Readonly<Record<string, string>>;
+  readonly parameters?: Readonly<Record<string, string>>;
   /** Rules by their id: on or off. */
   readonly rules?: Readonly<Record<string, boolean>>;
 }
 
 /** Cuts short the long seeks among the requests up to its number: each answers from where it has got to. It has no reply of its own. */
 export interface Stop {
-  readonly do: "stop";
+  readonly type: "stop";
 }
 
 /** Told now and then before the reply to an `open` or a `seek` that takes long. */
 export interface Progress {
-  readonly is: "progress";
+  readonly type: "progress";
   readonly at: Micros;
   readonly to: Micros;
 }
@@ -92,7 +92,7 @@ export type Numbered<T> = T & { readonly request: number };
 
 export type Reply =
   | {
-      readonly is: "opened";
+      readonly type: "opened";
       readonly manifest: Manifest;
       readonly frame: Frame;
       readonly script: string;
@@ -104,13 +104,13 @@ export type Reply =
       readonly notice: string | null;
     }
   /** `notice`: a part of what was asked could not be done, and why. */
-  | { readonly is: "frame"; readonly frame: Frame; readonly notice: string | null }
+  | { readonly type: "frame"; readonly frame: Frame; readonly notice: string | null }
   /** Nothing was done: the lines set knobs that are chosen before a run starts, so they take a new run. */
-  | { readonly is: "restart"; readonly knobs: Readonly<Record<string, string>> }
-  | { readonly is: "recording"; readonly text: string }
-  | { readonly is: "before"; readonly nodes: readonly NodeFrame[] }
-  | { readonly is: "export"; readonly text: string }
-  | { readonly is: "plots"; readonly plots: readonly Plot[] }
-  | { readonly is: "history"; readonly operations: readonly ClientOperation[] }
+  | { readonly type: "restart"; readonly parameters: Readonly<Record<string, string>> }
+  | { readonly type: "recording"; readonly text: string }
+  | { readonly type: "before"; readonly nodes: readonly NodeFrame[] }
+  | { readonly type: "export"; readonly text: string }
+  | { readonly type: "plots"; readonly plots: readonly Plot[] }
+  | { readonly type: "history"; readonly operations: readonly ClientOperation[] }
   /** Nothing was done; one sentence says why. `line` is the script's line that is wrong; 0 when it is not about one. */
-  | { readonly is: "refused"; readonly why: string; readonly line: number };
+  | { readonly type: "refused"; readonly why: string; readonly line: number };

@@ -30,7 +30,7 @@ export interface Situation {
   readonly why: string | null;
 }
 
-type Lesson = Pick<Manifest, "nodes" | "rules" | "promises">;
+type Lesson = Pick<Manifest, "nodes" | "rules" | "invariants">;
 type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
 
 /** The stretch of the run that the text describes, and the words that introduce it. */
@@ -82,7 +82,9 @@ export function describeSituation(
 export function nextSuggestion(run: RunSnapshot, guide: LabGuide, level: Level): string | null {
   const done = [
     ...actionsSoFar(run).map(({ text }) => text),
-    ...Object.entries(run.settings.knobs).map(([knob, value]) => `set ${knob} ${value}`),
+    ...Object.entries(run.settings.parameters).map(
+      ([parameter, value]) => `set ${parameter} ${value}`,
+    ),
     ...Object.entries(run.settings.rules).flatMap(([rule, on]) => (on ? [] : `rule ${rule} off`)),
   ];
   const next = guide.suggestions.find(
@@ -92,7 +94,7 @@ export function nextSuggestion(run: RunSnapshot, guide: LabGuide, level: Level):
 }
 
 function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
-  const change = actionsSoFar(run).findLast((action) => !ROUTINE_ACTIONS.has(action.do));
+  const change = actionsSoFar(run).findLast((action) => !ROUTINE_ACTIONS.has(action.type));
   if (change && run.time - change.at < window)
     return { from: change.at, to: run.time, intro: "Since the last change", followsChange: true };
   const intro = run.time < window ? "So far" : `In the last ${window / 1_000_000} seconds`;
@@ -101,27 +103,27 @@ function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
 
 function violatedGuarantees(run: RunSnapshot, lesson: Lesson, wording: Wording): string[] {
   const titles = run.verdicts
-    .filter(({ finding, promised }) => promised && finding.verdict === "violated")
-    .map(({ id }) => `“${lesson.promises.find((guarantee) => guarantee.id === id)?.title}”`);
+    .filter(({ result, guaranteed }) => guaranteed && result.verdict === "violated")
+    .map(({ id }) => `“${lesson.invariants.find((guarantee) => guarantee.id === id)?.title}”`);
   if (titles.length === 0) return [];
-  if (wording === "simple") return ["A promise was broken earlier."];
+  if (wording === "eli5") return ["A promise was broken earlier."];
   return [`${listNames(titles)} ${titles.length === 1 ? "was" : "were"} violated earlier.`];
 }
 
 /** Reports a guarantee that was just violated. */
 function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | null {
-  const row = rowsIn(run, "notable", scope).findLast(({ kind }) => kind === "verdict");
+  const row = rowsIn(run, "notable", scope).findLast(({ type }) => type === "verdict");
   if (row?.verdict !== "violated") return null;
   const check = run.verdicts.find(({ id }) => id === row.name);
-  const expected = check?.promised === false;
+  const expected = check?.guaranteed === false;
   const headlines = expected
-    ? { simple: "Uh-oh, something got mixed up", expert: "An anomaly that this mode allows" }
-    : { simple: "A promise was broken", expert: "A guarantee was violated" };
+    ? { eli5: "Uh-oh, something got mixed up", expert: "An anomaly that this mode allows" }
+    : { eli5: "A promise was broken", expert: "A guarantee was violated" };
   return {
     outcome: expected ? "degraded" : "failing",
     headline: headlines[wording],
     // The list of guarantees names the guarantee, so the evidence is enough here.
-    facts: [check?.finding[wording] ?? row[wording]],
+    facts: [check?.result[wording] ?? row[wording]],
   };
 }
 
@@ -140,7 +142,7 @@ function effectOnRequests(
   );
   const total = succeeded.length + failed.length + stuck.length;
   if (total === 0 || !guide.requests) return null;
-  const verb = wording === "simple" ? "worked" : "succeeded";
+  const verb = wording === "eli5" ? "worked" : "succeeded";
   const count =
     total > 1
       ? `${scope.intro}, ${succeeded.length} of ${total} requests ${verb}.`
@@ -204,13 +206,11 @@ function allSucceeded(
     metric.type === "count" && metric.bad ? metric.events : [],
   );
   const remark = rowsIn(run, "notable", scope).findLast(
-    ({ kind, name = "" }) => kind === "remark" && badEvents.includes(name),
+    ({ type, name = "" }) => type === "remark" && badEvents.includes(name),
   );
   if (remark) {
     const headline =
-      wording === "simple"
-        ? "It answers, but it’s mixed up"
-        : "Answering, but not always correctly";
+      wording === "eli5" ? "It answers, but it’s mixed up" : "Answering, but not always correctly";
     return { outcome: "degraded", headline, facts: [count, remark[wording]] };
   }
   return {
@@ -248,8 +248,8 @@ function applies(
   lesson: Lesson,
   faults: readonly ActiveFault[],
 ): boolean {
-  const { knobs, rules } = run.settings;
-  const valueOf = (id: string): string => knobs[id] ?? (rules[id] === false ? "off" : "on");
+  const { parameters, rules } = run.settings;
+  const valueOf = (id: string): string => parameters[id] ?? (rules[id] === false ? "off" : "on");
   const isDown = (id: string): boolean => run.nodes.get(id)?.status !== "up";
   return (
     Object.entries(settings).every(([id, value]) => valueOf(id) === value) &&

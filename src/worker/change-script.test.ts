@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { printScript } from "../kernel/script-text.ts";
+import { formatScript } from "../kernel/script-text.ts";
 import { parseScript } from "../kernel/script.ts";
 import type { ScriptChanges } from "../wire/sentences.ts";
 import { changed, withoutEnd } from "./change-script.ts";
@@ -19,11 +19,11 @@ hash v2-0123456789abcdef
 const END = "until 5s\nhash v2-0123456789abcdef\n";
 
 const change = (changes: ScriptChanges): string =>
-  printScript(changed(parseScript(SCRIPT), changes));
+  formatScript(changed(parseScript(SCRIPT), changes));
 
 describe("a changed script", () => {
   test("differs in the settings that were asked for, from the beginning to the end", () => {
-    expect(change({ knobs: { mode: "AP" }, rules: { "hinted-handoff": true } })).toBe(
+    expect(change({ parameters: { mode: "AP" }, rules: { "hinted-handoff": true } })).toBe(
       `scenario cap
 seed 7
 set mode AP
@@ -49,5 +49,5 @@ at 4s heal
 });
 
 test("a script without its end has everything else", () => {
-  expect(printScript(withoutEnd(parseScript(SCRIPT)))).toBe(SCRIPT.replace(END, ""));
+  expect(formatScript(withoutEnd(parseScript(SCRIPT)))).toBe(SCRIPT.replace(END, ""));
 });

@@ -6,15 +6,15 @@ import type { ScriptChanges } from "../wire/sentences.ts";
  * set it are left out. Another lesson takes over nothing but the seed and what was done to nodes and links.
  */
 export function changed(script: Script, changes: ScriptChanges): Script {
-  const { scenario, seed = script.seed, knobs = {}, rules = {} } = changes;
+  const { scenario, seed = script.seed, parameters = {}, rules = {} } = changes;
   const other = scenario !== undefined;
   const isReplaced = (what: Intervention): boolean =>
-    (what.do === "set" && (other || what.knob in knobs)) ||
-    (what.do === "rule" && (other || what.rule in rules));
+    (what.type === "set" && (other || what.parameter in parameters)) ||
+    (what.type === "rule" && (other || what.rule in rules));
   return {
     scenario: scenario ?? script.scenario,
     seed,
-    knobs: { ...(other ? {} : script.knobs), ...knobs },
+    parameters: { ...(other ? {} : script.parameters), ...parameters },
     rules: { ...(other ? {} : script.rules), ...rules },
     ...(script.initially && { initially: script.initially }),
     steps: script.steps.filter(({ what }) => !isReplaced(what)),

@@ -9,12 +9,12 @@ test("whatever can be done to a run is told in a sentence at both levels", () =>
   fc.assert(
     fc.property(intervention, (what) => {
       const told = describeIntervention(what, scenario, (message) => `n1's ping ${message} to n2`);
-      for (const sentence of [told.simple, told.expert]) {
+      for (const sentence of [told.eli5, told.expert]) {
         expect(sentence).toMatch(/^\S.*[.?!]$/s);
         expect(sentence).not.toMatch(/undefined|null|NaN|\[object/);
       }
-      if ("node" in what) expect(told.simple).toContain(what.node);
-      if ("message" in what) expect(told.simple).toContain(`ping ${what.message}`);
+      if ("node" in what) expect(told.eli5).toContain(what.node);
+      if ("message" in what) expect(told.eli5).toContain(`ping ${what.message}`);
     }),
   );
 });
@@ -22,7 +22,7 @@ test("whatever can be done to a run is told in a sentence at both levels", () =>
 test("of a crowd's sides a few are named", () => {
   const side = (from: number) => Array.from({ length: 500 }, (_, i) => `n${from + i}`);
   const groups = [side(1), side(501)];
-  const told = describeIntervention({ do: "partition", groups }, chatterLesson(), String);
+  const told = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
   expect(told.expert).toBe(
     "A partition separates n1, n2, n3, and 497 others from n501, n502, n503, and 497 others.",
   );
@@ -33,6 +33,6 @@ test("a partition names its sides", () => {
     ["n1", "n2"],
     ["n3", "n4", "n5"],
   ];
-  const told = describeIntervention({ do: "partition", groups }, chatterLesson(), String);
+  const told = describeIntervention({ type: "partition", groups }, chatterLesson(), String);
   expect(told.expert).toBe("A partition separates n1 and n2 from n3, n4, and n5.");
 });

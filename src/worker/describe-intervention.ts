@@ -1,10 +1,10 @@
 /** What a hand, or the search in its place, did to a run: a sentence at both levels. */
 import type { Intervention, LinkRef, MessageId } from "../kernel/intervention.ts";
 import { describeOperation } from "../kernel/operation.ts";
-import { topicCards } from "../kernel/lies.ts";
+import { topicInfos } from "../kernel/lies.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printIntervention } from "../kernel/script-text.ts";
-import { tellSpan } from "../kernel/time.ts";
+import { formatIntervention } from "../kernel/script-text.ts";
+import { formatSpan } from "../kernel/time.ts";
 import { timerName } from "../text/timer-name.ts";
 
 /** Of more names than this a sentence says a few. */
@@ -12,7 +12,7 @@ const MANY = 12;
 const FEW = 3;
 
 export interface Told {
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
 }
 
@@ -22,7 +22,7 @@ export function describeIntervention(
   scenario: LessonScenario,
   nameOf: (message: MessageId) => string,
 ): Told {
-  switch (what.do) {
+  switch (what.type) {
     case "crash":
       return atLevels(
         `${what.node} falls asleep and forgets everything it didn’t write down.`,
@@ -56,7 +56,7 @@ export function describeIntervention(
             `The link from ${what.link.from} to ${what.link.to} is cut in that direction.`,
           );
     case "stall":
-      return tellStall(what);
+      return describeStall(what);
     case "heal":
       return same(
         what.link === null
@@ -72,15 +72,17 @@ export function describeIntervention(
       );
     case "hold":
     case "release":
-      return tellHolding(what);
+      return describeHolding(what);
     case "slow":
       return same(
         what.by === 0
           ? `${what.node} is back to full speed.`
-          : `${what.node} slows down and takes ${tellSpan(what.by)} to handle each event.`,
+          : `${what.node} slows down and takes ${formatSpan(what.by)} to handle each event.`,
       );
     case "traitor": {
-      const kind = scenario.treacheries?.find((each) => each.id === what.as);
+      const kind = scenario.byzantineBehaviors?.find(
+        (byzantineBehavior) => byzantineBehavior.id === what.as,
+      );
       return kind
         ? atLevels(
             `${what.node} stops playing fair: ${kind.label}.`,
@@ -89,7 +91,7 @@ export function describeIntervention(
         : same(`${what.node} is honest again.`);
     }
     case "lie": {
-      const topic = topicCards(scenario).find(({ id }) => id === what.topic);
+      const topic = topicInfos(scenario).find(({ id }) => id === what.topic);
       const claim = topic?.claims.find(({ id }) => id === what.claim)?.label ?? what.claim;
       return same(
         `${what.node} now tells ${what.to} “${claim}” about ${topic?.label ?? what.topic}.`,
@@ -127,8 +129,8 @@ export function describeIntervention(
     case "delay":
       return same(
         what.by < 0
-          ? `${nameOf(what.message)} will arrive ${tellSpan(-what.by)} sooner.`
-          : `${nameOf(what.message)} is delayed by ${tellSpan(what.by)}.`,
+          ? `${nameOf(what.message)} will arrive ${formatSpan(-what.by)} sooner.`
+          : `${nameOf(what.message)} is delayed by ${formatSpan(what.by)}.`,
       );
     case "move":
       return same(
@@ -137,8 +139,8 @@ export function describeIntervention(
     case "clock":
       return same(
         what.offset < 0
-          ? `${what.node}’s clock is now ${tellSpan(-what.offset)} behind.`
-          : `${what.node}’s clock is now ${tellSpan(what.offset)} ahead.`,
+          ? `${what.node}’s clock is now ${formatSpan(-what.offset)} behind.`
+          : `${what.node}’s clock is now ${formatSpan(what.offset)} ahead.`,
       );
     case "drift":
       return what.rate === 1_000_000
@@ -158,14 +160,14 @@ export function describeIntervention(
       );
     }
     case "set": {
-      const knob = scenario.knobs.find((each) => each.id === what.knob);
-      const value = knob?.values.find((each) => each.value === what.value);
-      const name = knob ? knob.label : what.knob;
+      const parameter = scenario.parameters.find((candidate) => candidate.id === what.parameter);
+      const value = parameter?.values.find((candidate) => candidate.value === what.value);
+      const name = parameter ? parameter.label : what.parameter;
       const chosen = value ? value.label : what.value;
       return same(`The setting “${name}” is now ${chosen}.`);
     }
     case "rule": {
-      const rule = scenario.rules.find((each) => each.id === what.rule);
+      const rule = scenario.rules.find((candidate) => candidate.id === what.rule);
       const label = rule ? rule.label : what.rule;
       return same(
         what.on ? `The rule “${label}” is turned on.` : `The rule “${label}” is turned off.`,
@@ -176,23 +178,26 @@ export function describeIntervention(
         `${what.client} is told to send a request: ${describeOperation(what.operation)}.`,
       );
     default:
-      return same(`${printIntervention(what satisfies never)}.`);
+      return same(`${formatIntervention(what satisfies never)}.`);
   }
 }
 
-function tellStall(what: Extract<Intervention, { do: "stall" }>): Told {
+function describeStall(what: Extract<Intervention, { type: "stall" }>): Told {
   const where =
     "groups" in what
       ? `A partition separates ${sides(what.groups, " from ")}`
       : `The ${what.link.both ? "link" : "connection"} ${on(what.link)} stalls`;
-  const limit = what.timeout === undefined ? "" : ` for up to ${tellSpan(what.timeout)}`;
+  const limit = what.timeout === undefined ? "" : ` for up to ${formatSpan(what.timeout)}`;
   return atLevels(
     `${where}. Messages wait at their senders${limit}.`,
     `${where}. TCP buffers messages and retransmits them${limit}.`,
   );
 }
 
-function tellHolding({ do: verb, link }: Extract<Intervention, { do: "hold" | "release" }>): Told {
+function describeHolding({
+  type: verb,
+  link,
+}: Extract<Intervention, { type: "hold" | "release" }>): Told {
   const holds = verb === "hold";
   if (link === "timers")
     return same(
@@ -205,12 +210,12 @@ function tellHolding({ do: verb, link }: Extract<Intervention, { do: "hold" | "r
   );
 }
 
-function atLevels(simple: string, expert: string): Told {
-  return { simple, expert };
+function atLevels(eli5: string, expert: string): Told {
+  return { eli5, expert };
 }
 
 function same(sentence: string): Told {
-  return { simple: sentence, expert: sentence };
+  return { eli5: sentence, expert: sentence };
 }
 
 function on(link: LinkRef | null): string {

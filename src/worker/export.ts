@@ -1,9 +1,10 @@
 /** A run's trace as text for elsewhere. */
 import type { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printScript } from "../kernel/script-text.ts";
+import { formatScript } from "../kernel/script-text.ts";
 import type { TraceFormat } from "../wire/sentences.ts";
 import { shivizLog } from "./shiviz.ts";
+import { toExportedEvent } from "./trace-format.ts";
 
 /** Goes up when a reader of older traces could no longer make sense of one. */
 const TRACE_VERSION = 1;
@@ -12,16 +13,16 @@ const TRACE_VERSION = 1;
 export function exportTrace(
   run: Run<LessonScenario>,
   as: TraceFormat,
-  print = printScript,
+  print = formatScript,
 ): string {
   return as === "trace" ? traceLines(run, print) : shivizLog(run);
 }
 
 /**
- * JSON lines: first a header that names the run and holds its whole script, then every trace event as it is in
- * `kernel/trace.ts`, one a line, in order.
+ * JSON lines: first a header that names the run and holds its whole script, then every trace event in order,
+ * one per line, in the format that `trace-format.ts` defines.
  */
-function traceLines(run: Run<LessonScenario>, print: typeof printScript): string {
+function traceLines(run: Run<LessonScenario>, print: typeof formatScript): string {
   const recording = run.record();
   const header = {
     netsplit: "trace",
@@ -30,6 +31,6 @@ function traceLines(run: Run<LessonScenario>, print: typeof printScript): string
     events: run.world.lastEvent,
     script: print(recording),
   };
-  const events = run.events(1, run.world.lastEvent);
+  const events = run.events(1, run.world.lastEvent).map(toExportedEvent);
   return `${[header, ...events].map((line) => JSON.stringify(line)).join("\n")}\n`;
 }

@@ -1,25 +1,25 @@
 /** Turns the run at the playhead into the frame that the page needs: the difference to the frame before. */
-import { printLatency, type Latency, type LinkConditions } from "../kernel/conditions.ts";
-import { isCrowd } from "../kernel/crowd.ts";
+import { formatLatency, type Latency, type LinkConditions } from "../kernel/conditions.ts";
+import { isLargeCluster } from "../kernel/crowd.ts";
 import type { UndoHistory } from "../kernel/undo-history.ts";
-import type { Alarm } from "../kernel/journal.ts";
-import { isPromised } from "../kernel/monitor.ts";
+import type { BreakReason } from "../kernel/journal.ts";
+import { isGuaranteed } from "../kernel/monitor.ts";
 import type { Network } from "../kernel/network.ts";
-import { printIntervention } from "../kernel/script-text.ts";
-import type { Lane, Run } from "../kernel/run.ts";
+import { formatIntervention } from "../kernel/script-text.ts";
+import type { Branch, Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { EventId } from "../kernel/trace.ts";
 import type { NodeView } from "../sdk/view/view.ts";
-import type { Flight, NodeState, Timer, World } from "../kernel/world.ts";
+import type { InFlightMessage, NodeState, Timer, World } from "../kernel/world.ts";
 import type {
-  AlarmFrame,
+  BreakReasonFrame,
   Caption,
   Conditions,
   Delay,
-  FlightFrame,
+  PacketFrame,
   Frame,
   Landing,
-  LaneFrame,
+  BranchFrame,
   NetworkFrame,
   NodeFrame,
   StallsFrame,
@@ -28,7 +28,7 @@ import type {
 import { Rows } from "./rows.ts";
 
 /** At most so many rows go to the page in one frame; the newest. */
-const MOST_ROWS = 60_000;
+const MAX_ROWS = 60_000;
 /** How far back a caption is looked for after a jump, in trace events. */
 const CAPTION_REACH = 4_000;
 /** An answer that went well is not told within so long of anything else, in simulated µs. */
@@ -36,14 +36,14 @@ const STORY_TIME = 2_000_000;
 /** Readings are refreshed this often even if no meter has changed, because old samples leave their windows. In simulated µs. */
 const READING_INTERVAL = 200_000;
 /** Networks with more directions than this tell only those that hands have changed. */
-const MOST_DIRECTIONS = 400;
+const MAX_DIRECTIONS = 400;
 
 interface SentNode {
   readonly state: unknown;
   readonly status: NodeState["status"];
   readonly disk: unknown;
   readonly clock: unknown;
-  readonly remark: string | null;
+  readonly annotation: string | null;
   readonly slow: number;
   readonly traitor: string | null;
   readonly lies: NodeState["lies"];
@@ -54,16 +54,16 @@ export class Frames {
   private number = 0;
   private readonly rows: Rows;
   private nodes: (SentNode | undefined)[] = [];
-  private flights = new Map<number, Flight>();
+  private packets = new Map<number, InFlightMessage>();
   private network: Network | null = null;
   private timersHeld = false;
   private connections: World["connections"] | null = null;
   private settings: unknown = null;
-  private meters: readonly unknown[] = [];
+  private metrics: readonly unknown[] = [];
   private readAt = 0;
-  private findings: readonly unknown[] = [];
-  private lanes = "";
-  private lane: Lane | null = null;
+  private results: readonly unknown[] = [];
+  private branches = "";
+  private branch: Branch | null = null;
   private lastRow: EventId = 0;
   private lastEvent: EventId = 0;
   /** The last row that tells the story, and the last answer that went well. */
@@ -78,13 +78,13 @@ export class Frames {
   }
 
   /** @param whole send everything, because the playhead has jumped. */
-  make(whole: boolean, alarm: Alarm | null): Frame {
+  make(whole: boolean, breakReason: BreakReason | null): Frame {
     const { run } = this;
     const { world } = run;
-    if (whole || run.lane !== this.lane) {
+    if (whole || run.branch !== this.branch) {
       whole = true;
       this.nodes = [];
-      this.flights = new Map();
+      this.packets = new Map();
     }
     const landed = whole ? [] : this.landings(world);
     const rows = this.newRows();
@@ -93,11 +93,11 @@ export class Frames {
       time: world.time,
       step: world.steps,
       event: world.lastEvent,
-      end: Math.max(run.lane.end, world.time),
+      end: Math.max(run.branch.end, world.time),
       hash: run.hash(),
       whole,
       nodes: this.changedNodes(world),
-      flights: this.changedFlights(world),
+      packets: this.changedPackets(world),
       landed,
       network: this.changedNetwork(world),
       settings: this.changed("settings", world.settings, whole),
@@ -105,9 +105,9 @@ export class Frames {
       verdicts: this.verdicts(world, whole),
       caption: this.findCaption(world, whole, rows?.added ?? []),
       rows,
-      lanes: this.changedLanes(),
+      branches: this.changedBranches(),
       undo: this.undoHistory.next,
-      alarm: alarm && this.describeAlarm(alarm),
+      breakReason: breakReason && this.describeBreakReason(breakReason),
       counters: { ...world.counters },
     };
     this.lastEvent = world.lastEvent;
@@ -132,16 +132,16 @@ export class Frames {
         sent.status === node.status &&
         sent.disk === node.disk &&
         sent.clock === node.clock &&
-        sent.remark === node.remark &&
+        sent.annotation === node.annotation &&
         sent.slow === node.slow &&
         sent.traitor === node.traitor &&
         sent.lies === node.lies &&
         sent.timers.length === node.timers.length &&
         sent.timers.every((timer, k) => timer === node.timers[k]);
       if (same) return;
-      const { state, status, disk, clock, remark, slow, traitor, lies } = node;
+      const { state, status, disk, clock, annotation, slow, traitor, lies } = node;
       const timers = node.timers.slice();
-      this.nodes[i] = { state, status, disk, clock, remark, slow, traitor, lies, timers };
+      this.nodes[i] = { state, status, disk, clock, annotation, slow, traitor, lies, timers };
       frames.push(this.nodeFrame(node));
     });
     return frames;
@@ -153,18 +153,18 @@ export class Frames {
   }
 
   private nodeFrame(node: NodeState): NodeFrame {
-    const { chance = {} } = this.run.scenario.presenters[node.spec.kind] ?? {};
+    const { chance = {} } = this.run.scenario.renderers[node.spec.kind] ?? {};
     const timers = node.timers
       .filter(({ label, waits }) => waits !== null || !Object.hasOwn(chance, label))
       .map(({ label, set, time, waits }) => ({ label, set, due: time, waits: waits !== null }));
     return {
       id: node.spec.id,
       status: node.status,
-      mode: node.mode,
+      stateName: node.stateName,
       view: this.viewOf(node),
       timers,
       clock: node.clock,
-      remark: node.remark === null ? null : node.remark,
+      annotation: node.annotation === null ? null : node.annotation,
       ...(node.calls.length > 0 && { waitingSince: node.calls.map(({ began }) => began) }),
       slow: node.slow,
       traitor: node.traitor,
@@ -173,31 +173,31 @@ export class Frames {
   }
 
   private viewOf(node: NodeState): NodeView {
-    const presenter = this.run.scenario.presenters[node.spec.kind];
-    if (!presenter) throw new Error(`kind ${node.spec.kind} has no presenter`);
-    if (node.status !== "crashed") return presenter.view(node.state, { id: node.spec.id });
+    const renderer = this.run.scenario.renderers[node.spec.kind];
+    if (!renderer) throw new Error(`kind ${node.spec.kind} has no presenter`);
+    if (node.status !== "crashed") return renderer.view(node.state, { id: node.spec.id });
     return {
       role: "down",
       tone: "crashed",
       shape: node.spec.kind === "client" ? "rounded" : "circle",
-      ...presenter.down(node.disk),
+      ...renderer.down(node.disk),
     };
   }
 
-  private changedFlights(world: World): FlightFrame[] {
-    const frames: FlightFrame[] = [];
-    for (const flight of world.flights.values()) {
-      if (this.flights.get(flight.id) === flight) continue;
-      this.flights.set(flight.id, flight);
-      const from = world.nodes[flight.from]!.spec.id;
-      const to = world.nodes[flight.to]!.spec.id;
-      const { id, sent, since, progress, arrives, waits, cause } = flight;
+  private changedPackets(world: World): PacketFrame[] {
+    const frames: PacketFrame[] = [];
+    for (const packet of world.packets.values()) {
+      if (this.packets.get(packet.id) === packet) continue;
+      this.packets.set(packet.id, packet);
+      const from = world.nodes[packet.from]!.spec.id;
+      const to = world.nodes[packet.to]!.spec.id;
+      const { id, sent, since, progress, arrives, waits, cause } = packet;
       frames.push({
         id,
         from,
         to,
-        type: flight.message.type,
-        view: this.rows.messageView(from, flight.message),
+        type: packet.message.type,
+        view: this.rows.messageView(from, packet.message),
         sent,
         since,
         progress,
@@ -212,14 +212,14 @@ export class Frames {
   /** What has become of the messages that the page still shows. */
   private landings(world: World): Landing[] {
     const gone = new Set<number>();
-    for (const id of this.flights.keys()) if (!world.flights.has(id)) gone.add(id);
+    for (const id of this.packets.keys()) if (!world.packets.has(id)) gone.add(id);
     if (gone.size === 0) return [];
     const landed: Landing[] = [];
     for (const event of this.run.trace.range(this.lastEvent + 1, world.lastEvent)) {
       if (!gone.has(event.message)) continue;
-      if (event.kind === "deliver")
+      if (event.type === "deliver")
         landed.push({ id: event.message, time: event.time, lost: null });
-      else if (event.kind === "drop")
+      else if (event.type === "drop")
         landed.push({
           id: event.message,
           time: event.time,
@@ -229,7 +229,7 @@ export class Frames {
     // A recording's message stays on the stage for a while after it has arrived.
     if (this.run.scenario.recorded)
       for (const id of gone) landed.push({ id, time: world.time, lost: null });
-    for (const id of gone) this.flights.delete(id);
+    for (const id of gone) this.packets.delete(id);
     return landed;
   }
 
@@ -244,7 +244,7 @@ export class Frames {
     this.timersHeld = holdTimers;
     const { scenario } = this.run;
     // In a crowd only what hands have touched is told; what a partition cuts, the partition says.
-    const pairs = [...(isCrowd(scenario.nodes) ? network.touched() : network.directions())];
+    const pairs = [...(isLargeCluster(scenario.nodes) ? network.touched() : network.directions())];
     const name = (i: number) => scenario.nodes[i]!.id;
     const directions = pairs.map(([a, b]) => ({
       from: name(a),
@@ -275,26 +275,26 @@ export class Frames {
       holdTimers,
       partition: network.partition,
       conditions:
-        pairs.length <= MOST_DIRECTIONS
+        pairs.length <= MAX_DIRECTIONS
           ? conditions
           : conditions.filter(({ usual }) => usual !== null),
     };
   }
 
-  private measured(world: World, whole: boolean): Pick<Frame, "readings" | "figures"> {
-    const changed = whole || this.meters.some((memory, i) => memory !== world.meters[i]);
+  private measured(world: World, whole: boolean): Pick<Frame, "metricValues" | "figures"> {
+    const changed = whole || this.metrics.some((memory, i) => memory !== world.metrics[i]);
     if (!changed && world.time - this.readAt < READING_INTERVAL)
-      return { readings: null, figures: null };
+      return { metricValues: null, figures: null };
     this.readAt = world.time;
-    const { meters } = this.run.scenario;
-    const readings = meters.flatMap((meter, i) => [...meter.read(world.meters[i], world)]);
-    if (!changed) return { readings, figures: null };
-    this.meters = world.meters.slice();
+    const { metrics } = this.run.scenario;
+    const metricValues = metrics.flatMap((metric, i) => [...metric.read(world.metrics[i], world)]);
+    if (!changed) return { metricValues, figures: null };
+    this.metrics = world.metrics.slice();
     return {
-      readings,
+      metricValues,
       figures: Object.fromEntries(
-        meters.flatMap((meter, i) =>
-          meter.figure ? [[meter.id, meter.figure(world.meters[i], world)] as const] : [],
+        metrics.flatMap((metric, i) =>
+          metric.figure ? [[metric.id, metric.figure(world.metrics[i], world)] as const] : [],
         ),
       ),
     };
@@ -304,26 +304,26 @@ export class Frames {
     // `promised` depends on the settings, which were compared just before.
     if (
       !whole &&
-      this.findings.length > 0 &&
-      this.findings[0] === world.settings &&
-      world.findings.every((finding, i) => finding === this.findings[i + 1])
+      this.results.length > 0 &&
+      this.results[0] === world.settings &&
+      world.results.every((result, i) => result === this.results[i + 1])
     )
       return null;
-    this.findings = [world.settings, ...world.findings];
+    this.results = [world.settings, ...world.results];
     return this.run.scenario.monitors.map((monitor, i) => ({
       id: monitor.id,
-      finding: world.findings[i]!,
-      promised: isPromised(monitor, world.findings[i]!, world.settings),
+      result: world.results[i]!,
+      guaranteed: isGuaranteed(monitor, world.results[i]!, world.settings),
     }));
   }
 
-  private describeAlarm(alarm: Alarm): AlarmFrame {
-    const event = this.run.event(alarm.event);
+  private describeBreakReason(breakReason: BreakReason): BreakReasonFrame {
+    const event = this.run.event(breakReason.event);
     const row = event && this.rows.row(event);
     return {
-      kind: alarm.kind,
-      event: alarm.event,
-      simple: row?.simple ?? "",
+      type: breakReason.type,
+      event: breakReason.event,
+      eli5: row?.eli5 ?? "",
       expert: row?.expert ?? "",
     };
   }
@@ -331,13 +331,13 @@ export class Frames {
   // ── Trace ───────────────────────────────────────────────────────────────────────────────────────────────────
 
   private newRows(): { from: EventId; added: TraceRow[] } | null {
-    const { lane, trace } = this.run;
-    if (lane !== this.lane) {
+    const { branch, trace } = this.run;
+    if (branch !== this.branch) {
       const shared =
-        this.lane !== null && lane.parent === this.lane.id
-          ? Math.min(this.lastRow, lane.fromEvent)
+        this.branch !== null && branch.parent === this.branch.id
+          ? Math.min(this.lastRow, branch.fromEvent)
           : 0;
-      this.lane = lane;
+      this.branch = branch;
       this.lastRow = shared;
       return { from: shared + 1, added: this.takeRows(trace.last) };
     }
@@ -347,7 +347,7 @@ export class Frames {
   }
 
   private takeRows(last: EventId): TraceRow[] {
-    const first = Math.max(this.lastRow, last - MOST_ROWS) + 1;
+    const first = Math.max(this.lastRow, last - MAX_ROWS) + 1;
     this.lastRow = last;
     return this.run.events(first, last).map((event) => this.rows.row(event));
   }
@@ -370,7 +370,7 @@ export class Frames {
 
   private noteForCaption(row: TraceRow): void {
     if (row.weight === "detail") return;
-    if (row.kind === "return" && row.weight === "event" && row.tone === "client") this.answer = row;
+    if (row.type === "return" && row.weight === "event" && row.tone === "client") this.answer = row;
     else this.story = row;
   }
 
@@ -382,42 +382,42 @@ export class Frames {
       const row = this.rows.row(event);
       if (row.weight === "detail") continue;
       found.push(row);
-      if (row.kind !== "return") break;
+      if (row.type !== "return") break;
     }
     for (const row of found.reverse()) this.noteForCaption(row);
   }
 
   // ── Lanes ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  private changedLanes(): LaneFrame[] | null {
+  private changedBranches(): BranchFrame[] | null {
     const { run } = this;
-    const key = `${run.lane.id}/${run.lanes.map((lane) => `${lane.id}:${lane.steps.length}:${lane.name ?? ""}`).join()}/${run.trace.interventions.length}`;
-    if (key === this.lanes) return null;
-    this.lanes = key;
-    return run.lanes.map((lane) => ({
-      id: lane.id,
-      label: run.labelOf(lane),
-      name: lane.name,
-      parent: lane.parent,
-      from: lane.from,
-      end: lane.end,
-      current: lane === run.lane,
-      interventions: lane.steps.map(({ at, what }, i) => ({
+    const key = `${run.branch.id}/${run.branches.map((branch) => `${branch.id}:${branch.steps.length}:${branch.name ?? ""}`).join()}/${run.trace.interventions.length}`;
+    if (key === this.branches) return null;
+    this.branches = key;
+    return run.branches.map((branch) => ({
+      id: branch.id,
+      label: run.labelOf(branch),
+      name: branch.name,
+      parent: branch.parent,
+      from: branch.from,
+      end: branch.end,
+      current: branch === run.branch,
+      interventions: branch.steps.map(({ at, what }, i) => ({
         at,
-        text: printIntervention(what),
-        do: what.do,
-        event: lane === run.lane ? (run.trace.interventions[i] ?? null) : null,
+        text: formatIntervention(what),
+        type: what.type,
+        event: branch === run.branch ? (run.trace.interventions[i] ?? null) : null,
       })),
     }));
   }
 }
 
 function conditionsOf({ latency, loss, duplication, order }: LinkConditions): Conditions {
-  return { latency: printLatency(latency), delay: delayOf(latency), loss, duplication, order };
+  return { latency: formatLatency(latency), delay: delayOf(latency), loss, duplication, order };
 }
 
 function delayOf(latency: Latency): Delay {
-  switch (latency.kind) {
+  switch (latency.type) {
     case "fixed":
       return { middle: latency.value, jitter: 0, tail: false };
     case "uniform": {
@@ -440,6 +440,6 @@ function sameConditions(a: Conditions, b: Conditions): boolean {
 }
 
 function captionOf(row: TraceRow): Caption {
-  const { id, time, node, simple, expert, source } = row;
-  return { event: id, time, node, simple, expert, ...(source === undefined ? {} : { source }) };
+  const { id, time, node, eli5, expert, source } = row;
+  return { event: id, time, node, eli5, expert, ...(source === undefined ? {} : { source }) };
 }

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { randomFaults } from "../kernel/random-faults.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printScript, printStep } from "../kernel/script-text.ts";
-import type { VisualMeter } from "../sdk/view/visual-meter.ts";
+import { formatScript, formatStep } from "../kernel/script-text.ts";
+import type { VisualMetric } from "../sdk/view/visual-meter.ts";
 import type { Plot } from "../sdk/view/plot.ts";
 import { chatterLesson, chosenLesson } from "../sdk/testing/chatter-lesson.ts";
 import { SECOND } from "../kernel/time.ts";
 import { scenario } from "../scenarios/raft-election/scenario.ts";
-import type { FlightFrame, Frame, NodeFrame, TraceRow } from "../wire/frame.ts";
+import type { PacketFrame, Frame, NodeFrame, TraceRow } from "../wire/frame.ts";
 import type { Reply, Request } from "../wire/sentences.ts";
 import { Host } from "./host.ts";
 
@@ -17,7 +17,7 @@ const library = {
 };
 const host = () => new Host(library, () => () => false);
 const OPEN = {
-  do: "open",
+  type: "open",
   script: "scenario raft-election\nseed 7\n",
   from: "start",
 } as const;
@@ -25,18 +25,18 @@ const OPEN = {
 /** What a page holds: frames applied one after the other. */
 class Mirror {
   nodes = new Map<string, NodeFrame>();
-  flights = new Map<number, FlightFrame>();
+  packets = new Map<number, PacketFrame>();
   rows: TraceRow[] = [];
   frame!: Frame;
 
   take(frame: Frame): void {
     if (frame.whole) {
       this.nodes = new Map();
-      this.flights = new Map();
+      this.packets = new Map();
     }
     for (const node of frame.nodes) this.nodes.set(node.id, node);
-    for (const { id } of frame.landed) this.flights.delete(id);
-    for (const flight of frame.flights) this.flights.set(flight.id, flight);
+    for (const { id } of frame.landed) this.packets.delete(id);
+    for (const packet of frame.packets) this.packets.set(packet.id, packet);
     if (frame.rows)
       this.rows = [...this.rows.filter((row) => row.id < frame.rows!.from), ...frame.rows.added];
     this.frame = frame;
@@ -48,21 +48,21 @@ async function asking(script: string = OPEN.script) {
   const mirror = new Mirror();
   const ask = async (request: Request): Promise<Reply> => {
     const reply = await asked.answer(request);
-    if (reply.is === "frame" || reply.is === "opened") mirror.take(reply.frame);
+    if (reply.type === "frame" || reply.type === "opened") mirror.take(reply.frame);
     return reply;
   };
   const frame = async (request: Request): Promise<Frame> => {
     const reply = await ask(request);
-    if (reply.is !== "frame") throw new Error(JSON.stringify(reply));
+    if (reply.type !== "frame") throw new Error(JSON.stringify(reply));
     return reply.frame;
   };
-  await ask({ do: "open", script, from: "start" });
+  await ask({ type: "open", script, from: "start" });
   return { ask, frame, mirror };
 }
 
 test("a lesson opens with everything that the page needs", async () => {
   const reply = await host().answer(OPEN);
-  if (reply.is !== "opened") throw new Error(JSON.stringify(reply));
+  if (reply.type !== "opened") throw new Error(JSON.stringify(reply));
   expect(reply.manifest.nodes.map((node) => node.id)).toEqual(["n1", "n2", "n3", "n4", "n5", "c1"]);
   expect(reply.manifest.links).toHaveLength(30);
   const states = reply.manifest.charts["server"]!.states.map((state) => state.id);
@@ -82,39 +82,39 @@ test("a lesson opens with everything that the page needs", async () => {
     guard: "pre-vote",
     internal: false,
   });
-  expect(reply.frame).toMatchObject({ whole: true, time: 0, end: 0, alarm: null });
+  expect(reply.frame).toMatchObject({ whole: true, time: 0, end: 0, breakReason: null });
   expect(reply.frame.nodes).toHaveLength(6);
   expect(structuredClone(reply)).toEqual(reply);
 });
 
 test("frames applied one after another equal a whole one, through acts, jumps, steps and lanes", async () => {
   const { frame, mirror } = await asking();
-  const steps = randomFaults(scenario, 5, 12 * SECOND).map(printStep);
+  const steps = randomFaults(scenario, 5, 12 * SECOND).map(formatStep);
   const compare = async () => {
-    const kept = { nodes: mirror.nodes, flights: mirror.flights, rows: mirror.rows };
-    const whole = await frame({ do: "seek", to: mirror.frame.time });
+    const kept = { nodes: mirror.nodes, packets: mirror.packets, rows: mirror.rows };
+    const whole = await frame({ type: "seek", to: mirror.frame.time });
     expect([...kept.nodes.values()]).toEqual([...whole.nodes]);
-    expect([...kept.flights.values()].toSorted((a, b) => a.id - b.id)).toEqual(
-      [...whole.flights].toSorted((a, b) => a.id - b.id),
+    expect([...kept.packets.values()].toSorted((a, b) => a.id - b.id)).toEqual(
+      [...whole.packets].toSorted((a, b) => a.id - b.id),
     );
     expect(kept.rows.map((row) => row.id)).toEqual(kept.rows.map((_, i) => i + 1));
   };
-  await frame({ do: "act", text: steps.join("\n") });
+  await frame({ type: "act", text: steps.join("\n") });
   for (let time = 0; time <= 14; time += 0.37) {
-    await frame({ do: "advance", to: time * SECOND });
+    await frame({ type: "advance", to: time * SECOND });
     if (Math.round(time * 100) % 111 === 0) await compare();
   }
   await compare();
-  await frame({ do: "seek", to: 4 * SECOND });
-  await frame({ do: "act", text: "partition n1 n2 | n3 n4 n5" });
-  for (let time = 4; time <= 8; time += 0.21) await frame({ do: "advance", to: time * SECOND });
+  await frame({ type: "seek", to: 4 * SECOND });
+  await frame({ type: "act", text: "partition n1 n2 | n3 n4 n5" });
+  for (let time = 4; time <= 8; time += 0.21) await frame({ type: "advance", to: time * SECOND });
   await compare();
-  await frame({ do: "step", by: -1 });
-  await frame({ do: "step", by: 1 });
+  await frame({ type: "step", by: -1 });
+  await frame({ type: "step", by: 1 });
   await compare();
-  const first = mirror.frame.lanes === null;
-  await frame({ do: "lane", id: 1 });
-  expect(first || mirror.frame.lanes !== null).toBe(true);
+  const first = mirror.frame.branches === null;
+  await frame({ type: "branch", id: 1 });
+  expect(first || mirror.frame.branches !== null).toBe(true);
   await compare();
   expect(mirror.rows.length).toBeGreaterThan(1_000);
 });
@@ -125,13 +125,13 @@ test("a preset does on the stage what it says: the vote is split, with pre-vote 
       const { ask, frame, mirror } = await asking(
         `scenario raft-election\nseed ${seed}\nrule pre-vote ${rule}\n`,
       );
-      await frame({ do: "seek", to: 12 * SECOND });
-      const before = [...mirror.nodes.values()].find((node) => node.mode === "leader");
+      await frame({ type: "seek", to: 12 * SECOND });
+      const before = [...mirror.nodes.values()].find((node) => node.stateName === "leader");
       if (!before) continue;
       const term = before.view.badge!.epoch!;
-      const reply = await ask({ do: "preset", id: "split-vote" });
-      expect(reply.is, JSON.stringify(reply)).toBe("frame");
-      await frame({ do: "seek", to: 14.2 * SECOND });
+      const reply = await ask({ type: "preset", id: "split-vote" });
+      expect(reply.type, JSON.stringify(reply)).toBe("frame");
+      await frame({ type: "seek", to: 14.2 * SECOND });
       const lost = mirror.rows.filter(
         (row) =>
           row.time >= 12 * SECOND &&
@@ -150,10 +150,10 @@ test("a nap after voting: forgotten, it makes two leaders of a term; remembered,
       const { frame } = await asking(
         `scenario raft-election\nseed ${seed}\nset workload off\nrule durable-vote ${remembered ? "on" : "off"}\n`,
       );
-      await frame({ do: "seek", to: 12 * SECOND });
-      await frame({ do: "preset", id: "nap-after-voting" });
-      const { alarm } = await frame({ do: "advance", to: 14 * SECOND });
-      if (alarm?.expert.includes("Election Safety")) violations++;
+      await frame({ type: "seek", to: 12 * SECOND });
+      await frame({ type: "preset", id: "nap-after-voting" });
+      const { breakReason } = await frame({ type: "advance", to: 14 * SECOND });
+      if (breakReason?.expert.includes("Election Safety")) violations++;
     }
     expect(violations).toBe(remembered ? 0 : 30);
   }
@@ -163,51 +163,51 @@ describe("what cannot be done is refused in a sentence, and nothing is lost", ()
   test("a damaged script, an unknown lesson", async () => {
     const asked = host();
     await asked.answer(OPEN);
-    expect(await asked.answer({ do: "open", script: "seed 7", from: "start" })).toMatchObject({
-      is: "refused",
+    expect(await asked.answer({ type: "open", script: "seed 7", from: "start" })).toMatchObject({
+      type: "refused",
       line: 0,
     });
     expect(
-      await asked.answer({ do: "open", script: "scenario raft-electoin", from: "start" }),
+      await asked.answer({ type: "open", script: "scenario raft-electoin", from: "start" }),
     ).toEqual({
-      is: "refused",
+      type: "refused",
       why: "there is no scenario “raft-electoin”; did you mean “raft-election”?",
       line: 0,
     });
     expect(
       await asked.answer({
-        do: "open",
+        type: "open",
         script: "scenario raft-election\nat 2s crash n7",
         from: "start",
       }),
     ).toMatchObject({
-      is: "refused",
+      type: "refused",
       why: "there is no node “n7”; did you mean “n1”?",
       line: 2,
     });
-    expect((await asked.answer({ do: "seek", to: SECOND })).is).toBe("frame");
+    expect((await asked.answer({ type: "seek", to: SECOND })).type).toBe("frame");
   });
 
   test("before a lesson is open", async () => {
-    expect(await host().answer({ do: "advance", to: 1 })).toMatchObject({
-      is: "refused",
+    expect(await host().answer({ type: "advance", to: 1 })).toMatchObject({
+      type: "refused",
       why: "no lesson is open yet",
     });
   });
 
   test("an act that does nothing, and one of two", async () => {
     const { ask, mirror } = await asking();
-    expect(await ask({ do: "act", text: "restart n1" })).toMatchObject({
-      is: "refused",
+    expect(await ask({ type: "act", text: "restart n1" })).toMatchObject({
+      type: "refused",
       why: "n1 is running; crash it before you restart it",
     });
-    expect(await ask({ do: "act", text: "crash n1; resume n2" })).toMatchObject({
-      is: "frame",
+    expect(await ask({ type: "act", text: "crash n1; resume n2" })).toMatchObject({
+      type: "frame",
       notice: "n2 is not paused",
     });
     expect(mirror.nodes.get("n1")!.status).toBe("crashed");
-    expect(await ask({ do: "preset", id: "split-vot" })).toMatchObject({
-      is: "refused",
+    expect(await ask({ type: "preset", id: "split-vot" })).toMatchObject({
+      type: "refused",
       why: "there is no preset “split-vot”; did you mean “split-vote”?",
     });
   });
@@ -220,81 +220,79 @@ test("what a run begins with is its usual state, and nobody's action", async () 
   const unusual = () => mirror.frame.network!.conditions.filter(({ usual }) => usual !== null);
   expect(mirror.nodes.get("n3")!.status).toBe("crashed");
   expect(unusual()).toEqual([]);
-  await frame({ do: "seek", to: 2 * SECOND });
+  await frame({ type: "seek", to: 2 * SECOND });
   expect(unusual().map(({ from, to, usual }) => [from, to, usual!.latency])).toEqual([
     ["n1", "n2", "100ms"],
     ["n2", "n1", "100ms"],
   ]);
-  const hands = mirror.rows.filter(({ kind }) => kind === "intervention");
+  const hands = mirror.rows.filter(({ type }) => type === "intervention");
   expect(hands.map(({ intervention }) => intervention)).toEqual(["latency"]);
-  expect(mirror.frame.lanes![0]!.interventions).toMatchObject([
+  expect(mirror.frame.branches![0]!.interventions).toMatchObject([
     { text: "latency n1-n2 20ms", event: hands[0]!.id },
   ]);
 });
 
 test("a recording opens again at its end with the same hash, and says so when it differs", async () => {
   const { ask, frame, mirror } = await asking();
-  await frame({ do: "seek", to: 5 * SECOND });
-  await frame({ do: "act", text: "crash n1\nat 6s restart n1" });
-  await frame({ do: "seek", to: 8 * SECOND });
-  const recording = await ask({ do: "record" });
-  if (recording.is !== "recording") throw new Error(JSON.stringify(recording));
-  const again = await host().answer({ do: "open", script: recording.text });
-  if (again.is !== "opened") throw new Error(JSON.stringify(again));
+  await frame({ type: "seek", to: 5 * SECOND });
+  await frame({ type: "act", text: "crash n1\nat 6s restart n1" });
+  await frame({ type: "seek", to: 8 * SECOND });
+  const recording = await ask({ type: "record" });
+  if (recording.type !== "recording") throw new Error(JSON.stringify(recording));
+  const again = await host().answer({ type: "open", script: recording.text });
+  if (again.type !== "opened") throw new Error(JSON.stringify(again));
   expect([again.frame.hash, again.frame.time, again.notice]).toEqual([
     mirror.frame.hash,
     8 * SECOND,
     null,
   ]);
   const forged = await host().answer({
-    do: "open",
+    type: "open",
     script: recording.text.replace(/hash v2-\w{4}/, "hash v2-0000"),
   });
   expect(forged).toMatchObject({
-    is: "opened",
+    type: "opened",
     notice: expect.stringContaining("differs from the recording") as string,
   });
   const older = await host().answer({
-    do: "open",
+    type: "open",
     script: recording.text.replace("version 1", "version 99"),
   });
   expect(older).toMatchObject({
-    is: "opened",
+    type: "opened",
     notice: expect.stringContaining("version 99") as string,
   });
 });
 
 test("a violation stops the run, names the two leaders, and can be stepped back before", async () => {
-  const script = printScript({
+  const script = formatScript({
     scenario: "raft-election",
     seed: 3,
-    knobs: {},
+    parameters: {},
     rules: { "one-vote-per-term": false },
     steps: randomFaults(scenario, 3, 30 * SECOND),
   });
   const { frame, mirror } = await asking(script);
-  const stopped = await frame({ do: "advance", to: 30 * SECOND });
-  expect(stopped.alarm).toMatchObject({ kind: "violation" });
-  expect(stopped.alarm!.expert).toMatch(
+  const stopped = await frame({ type: "advance", to: 30 * SECOND });
+  expect(stopped.breakReason).toMatchObject({ type: "violation" });
+  expect(stopped.breakReason!.expert).toMatch(
     /^Guarantee violated: Election Safety\. (n\d) and (n\d) were both elected leader in term \d+\.$/,
   );
   expect(stopped.time).toBeLessThan(30 * SECOND);
-  const finding = mirror.frame.verdicts!.find(
-    (verdict) => verdict.id === "election-safety",
-  )!.finding;
-  expect(finding.verdict).toBe("violated");
-  expect(finding.nodes).toHaveLength(2);
-  const back = await frame({ do: "step", by: -1 });
-  expect(back.verdicts!.every((verdict) => verdict.finding.verdict === "holds")).toBe(true);
+  const result = mirror.frame.verdicts!.find((verdict) => verdict.id === "election-safety")!.result;
+  expect(result.verdict).toBe("violated");
+  expect(result.nodes).toHaveLength(2);
+  const back = await frame({ type: "step", by: -1 });
+  expect(back.verdicts!.every((verdict) => verdict.result.verdict === "holds")).toBe(true);
 });
 
 test("a machine that throws stops the run: told with its cause, and one step back it runs again", async () => {
   const nodes = scenario.nodes.map((node) => {
     if (node.id !== "n4") return node;
-    const react: typeof node.behavior.react = (state, stimulus) => {
-      if (stimulus.now > 6 * SECOND && stimulus.type === "AppendEntries")
+    const react: typeof node.behavior.react = (state, event) => {
+      if (event.now > 6 * SECOND && event.type === "AppendEntries")
         throw new Error("index 7 is out of range");
-      return node.behavior.react(state, stimulus);
+      return node.behavior.react(state, event);
     };
     return { ...node, behavior: { ...node.behavior, react } };
   });
@@ -303,32 +301,32 @@ test("a machine that throws stops the run: told with its cause, and one step bac
     () => () => false,
   );
   const mirror = new Mirror();
-  for (const request of [OPEN, { do: "advance", to: 20 * SECOND }] as const) {
+  for (const request of [OPEN, { type: "advance", to: 20 * SECOND }] as const) {
     const reply = await asked.answer(request);
-    if (reply.is !== "frame" && reply.is !== "opened") throw new Error(JSON.stringify(reply));
+    if (reply.type !== "frame" && reply.type !== "opened") throw new Error(JSON.stringify(reply));
     mirror.take(reply.frame);
   }
-  expect(mirror.frame.alarm).toMatchObject({
-    kind: "fault",
+  expect(mirror.frame.breakReason).toMatchObject({
+    type: "error",
     expert: "n4’s protocol code threw an error: index 7 is out of range.",
   });
   expect(mirror.nodes.get("n4")!.status).toBe("crashed");
-  const fault = mirror.rows.find((row) => row.kind === "fault")!;
+  const fault = mirror.rows.find((row) => row.type === "error")!;
   expect(mirror.rows.find((row) => row.id === fault.cause)).toMatchObject({
-    kind: "deliver",
+    type: "deliver",
     node: "n4",
   });
-  const back = await asked.answer({ do: "step", by: -1 });
-  if (back.is !== "frame") throw new Error(JSON.stringify(back));
+  const back = await asked.answer({ type: "step", by: -1 });
+  if (back.type !== "frame") throw new Error(JSON.stringify(back));
   mirror.take(back.frame);
   expect(mirror.nodes.get("n4")!.status).toBe("up");
 });
 
 test("client operations up to the playhead, with what is still open", async () => {
   const { ask, frame } = await asking();
-  await frame({ do: "seek", to: 20 * SECOND });
-  const reply = await ask({ do: "history" });
-  if (reply.is !== "history") throw new Error(JSON.stringify(reply));
+  await frame({ type: "seek", to: 20 * SECOND });
+  const reply = await ask({ type: "history" });
+  if (reply.type !== "history") throw new Error(JSON.stringify(reply));
   expect(reply.operations.length).toBeGreaterThan(4);
   for (const operation of reply.operations)
     expect(operation.returned === null).toBe(operation.outcome === null);
@@ -337,70 +335,70 @@ test("client operations up to the playhead, with what is still open", async () =
 describe("what a hand can take back, leave behind and take elsewhere", () => {
   test("undo and redo say what they would do, and come to the same fingerprint", async () => {
     const { frame, ask } = await asking();
-    const before = await frame({ do: "seek", to: 3 * SECOND });
+    const before = await frame({ type: "seek", to: 3 * SECOND });
     expect(before.undo).toEqual({ undo: null, redo: null });
-    const after = await frame({ do: "act", text: "crash n1; cut n2>n3" });
+    const after = await frame({ type: "act", text: "crash n1; cut n2>n3" });
     expect(after.undo).toEqual({ undo: "crash n1; cut n2>n3", redo: null });
-    const undone = await frame({ do: "undo" });
+    const undone = await frame({ type: "undo" });
     expect([undone.hash, undone.time]).toEqual([before.hash, before.time]);
     expect(undone.undo).toEqual({ undo: null, redo: "crash n1; cut n2>n3" });
-    const redone = await frame({ do: "redo" });
+    const redone = await frame({ type: "redo" });
     expect([redone.hash, redone.time]).toEqual([after.hash, after.time]);
-    expect(await ask({ do: "redo" })).toMatchObject({
-      is: "refused",
+    expect(await ask({ type: "redo" })).toMatchObject({
+      type: "refused",
       why: "there is nothing to redo",
     });
   });
 
   test("lanes take names, give their scripts, and go", async () => {
     const { frame, ask } = await asking();
-    await frame({ do: "seek", to: 6 * SECOND });
-    await frame({ do: "seek", to: 3 * SECOND });
-    const { lanes } = await frame({ do: "act", text: "crash n1" });
-    expect(lanes?.map(({ label, current }) => [label, current])).toEqual([
+    await frame({ type: "seek", to: 6 * SECOND });
+    await frame({ type: "seek", to: 3 * SECOND });
+    const { branches } = await frame({ type: "act", text: "crash n1" });
+    expect(branches?.map(({ label, current }) => [label, current])).toEqual([
       ["before you crash n1", false],
       ["after you crash n1", true],
     ]);
-    const named = await frame({ do: "name-lane", id: 1, name: "  all   is well " });
-    expect(named.lanes?.[0]).toMatchObject({ label: "all is well", name: "all is well" });
-    const script = await ask({ do: "lane-script", id: 2 });
-    expect(script).toMatchObject({ is: "recording" });
-    expect(script.is === "recording" && script.text).toContain("at 3s crash n1");
-    expect((await frame({ do: "drop-lane", id: 1 })).lanes).toHaveLength(1);
-    expect(await ask({ do: "drop-lane", id: 2 })).toMatchObject({ is: "refused" });
-    expect(await ask({ do: "lane", id: 9 })).toMatchObject({ is: "refused" });
+    const named = await frame({ type: "name-lane", id: 1, name: "  all   is well " });
+    expect(named.branches?.[0]).toMatchObject({ label: "all is well", name: "all is well" });
+    const script = await ask({ type: "lane-script", id: 2 });
+    expect(script).toMatchObject({ type: "recording" });
+    expect(script.type === "recording" && script.text).toContain("at 3s crash n1");
+    expect((await frame({ type: "drop-lane", id: 1 })).branches).toHaveLength(1);
+    expect(await ask({ type: "drop-lane", id: 2 })).toMatchObject({ type: "refused" });
+    expect(await ask({ type: "branch", id: 9 })).toMatchObject({ type: "refused" });
   });
 
   test("random trouble strikes only where nothing has been played yet, and stands in the script", async () => {
     const { frame, ask } = await asking();
-    await frame({ do: "advance", to: 2 * SECOND });
-    await frame({ do: "trouble", level: 3 });
-    const troubled = await frame({ do: "advance", to: 12 * SECOND });
-    expect(troubled.undo.undo).not.toBeNull();
-    const script = await ask({ do: "lane-script", id: 1 });
-    const lines = script.is === "recording" ? script.text.match(/^at .*$/gm)! : [];
+    await frame({ type: "advance", to: 2 * SECOND });
+    await frame({ type: "chaos", level: 3 });
+    const faulty = await frame({ type: "advance", to: 12 * SECOND });
+    expect(faulty.undo.undo).not.toBeNull();
+    const script = await ask({ type: "lane-script", id: 1 });
+    const lines = script.type === "recording" ? script.text.match(/^at .*$/gm)! : [];
     expect(lines.length).toBeGreaterThan(8);
-    await frame({ do: "seek", to: SECOND });
-    const again = await frame({ do: "advance", to: 12 * SECOND });
-    expect(again.hash).toBe(troubled.hash);
-    await frame({ do: "trouble", level: 0 });
-    const calm = await frame({ do: "advance", to: 20 * SECOND });
-    expect(calm.undo.undo).toBe(troubled.undo.undo);
+    await frame({ type: "seek", to: SECOND });
+    const again = await frame({ type: "advance", to: 12 * SECOND });
+    expect(again.hash).toBe(faulty.hash);
+    await frame({ type: "chaos", level: 0 });
+    const calm = await frame({ type: "advance", to: 20 * SECOND });
+    expect(calm.undo.undo).toBe(faulty.undo.undo);
   });
 
   test("one step back, looked at aside, is what a step back shows", async () => {
     const { frame, ask } = await asking();
-    await frame({ do: "seek", to: 2 * SECOND });
-    const before = await ask({ do: "before" });
-    const back = await frame({ do: "step", by: -1 });
-    expect(before).toEqual({ is: "before", nodes: back.nodes });
+    await frame({ type: "seek", to: 2 * SECOND });
+    const before = await ask({ type: "before" });
+    const back = await frame({ type: "step", by: -1 });
+    expect(before).toEqual({ type: "before", nodes: back.nodes });
   });
 
   test("a trace is a header that holds the script, and every event, one a line", async () => {
     const { frame, ask } = await asking();
-    const { event, hash } = await frame({ do: "seek", to: 4 * SECOND });
-    const reply = await ask({ do: "export", as: "trace" });
-    const lines = (reply.is === "export" ? reply.text : "").trimEnd().split("\n");
+    const { event, hash } = await frame({ type: "seek", to: 4 * SECOND });
+    const reply = await ask({ type: "export", as: "trace" });
+    const lines = (reply.type === "export" ? reply.text : "").trimEnd().split("\n");
     const [header, ...events] = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
     expect(header).toMatchObject({
       netsplit: "trace",
@@ -410,16 +408,16 @@ describe("what a hand can take back, leave behind and take elsewhere", () => {
     });
     expect(events.map(({ id }) => id)).toEqual(Array.from({ length: event }, (_, i) => i + 1));
     const again = await asking(header!["script"] as string);
-    expect((await again.frame({ do: "seek", to: 4 * SECOND })).hash).toBe(hash);
+    expect((await again.frame({ type: "seek", to: 4 * SECOND })).hash).toBe(hash);
   });
 
   test("a ShiViz log has for each event a line and a clock, and every clock is one that ShiViz can follow", async () => {
     const { frame, ask } = await asking();
-    await frame({ do: "seek", to: 4 * SECOND });
-    await frame({ do: "act", text: "crash n2" });
-    await frame({ do: "advance", to: 8 * SECOND });
-    const reply = await ask({ do: "export", as: "shiviz" });
-    const text = reply.is === "export" ? reply.text : "";
+    await frame({ type: "seek", to: 4 * SECOND });
+    await frame({ type: "act", text: "crash n2" });
+    await frame({ type: "advance", to: 8 * SECOND });
+    const reply = await ask({ type: "export", as: "shiviz" });
+    const text = reply.type === "export" ? reply.text : "";
     // ShiViz's own default expression.
     const found = [...text.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})\n/g)];
     expect(`\n\n${found.map(([all]) => all).join("")}`).toBe(text);
@@ -449,61 +447,61 @@ describe("what is chosen before the start", () => {
       () => () => false,
     );
     const script = ["scenario chosen", ...lines].join("\n");
-    const reply = await asked.answer({ do: "open", script, from: "start" });
+    const reply = await asked.answer({ type: "open", script, from: "start" });
     return { asked, reply };
   };
 
   test("the page is told of the variant: its nodes, their places, their links", async () => {
     for (const talkers of ["2", "3", "5"]) {
       const { asked, reply } = await open(`set talkers ${talkers}`);
-      if (reply.is !== "opened") throw new Error(JSON.stringify(reply));
+      if (reply.type !== "opened") throw new Error(JSON.stringify(reply));
       const { manifest, frame } = reply;
       const count = Number(talkers);
       expect(manifest.nodes).toHaveLength(count);
       expect(new Set(manifest.nodes.map(({ place }) => place.x)).size).toBe(count);
       expect(manifest.links).toHaveLength(count * (count - 1));
       expect(frame.nodes.map(({ id }) => id)).toEqual(manifest.nodes.map(({ id }) => id));
-      expect(manifest.knobs.filter((knob) => knob.atStart)).toHaveLength(2);
+      expect(manifest.parameters.filter((parameter) => parameter.atStart)).toHaveLength(2);
       expect(manifest.presets).toEqual([
         { id: "full", label: "Full disks", help: "", opens: ["set disk notes"] },
       ]);
-      const act = await asked.answer({ do: "act", text: `crash n${count}` });
-      expect(act.is).toBe("frame");
-      const past = await asked.answer({ do: "act", text: `crash n${count + 1}` });
-      expect(past).toMatchObject({ is: "refused" });
-      const record = await asked.answer({ do: "record" });
+      const act = await asked.answer({ type: "act", text: `crash n${count}` });
+      expect(act.type).toBe("frame");
+      const past = await asked.answer({ type: "act", text: `crash n${count + 1}` });
+      expect(past).toMatchObject({ type: "refused" });
+      const record = await asked.answer({ type: "record" });
       expect(record).toMatchObject({ text: expect.stringContaining(`\nset talkers ${talkers}\n`) });
     }
   });
 
   test("lines that choose it and do nothing else take a new run; all others are refused", async () => {
     const { asked } = await open();
-    await asked.answer({ do: "advance", to: SECOND });
-    expect(await asked.answer({ do: "act", text: " set talkers 5; set disk notes;" })).toEqual({
-      is: "restart",
-      knobs: { talkers: "5", disk: "notes" },
+    await asked.answer({ type: "advance", to: SECOND });
+    expect(await asked.answer({ type: "act", text: " set talkers 5; set disk notes;" })).toEqual({
+      type: "restart",
+      parameters: { talkers: "5", disk: "notes" },
     });
     for (const text of ["set talkers 5; crash n1", "at 5s set talkers 5"])
-      expect(await asked.answer({ do: "act", text }), text).toMatchObject({
-        is: "refused",
+      expect(await asked.answer({ type: "act", text }), text).toMatchObject({
+        type: "refused",
         why: expect.stringContaining("talkers is chosen before the run starts"),
       });
-    expect(await asked.answer({ do: "act", text: "set talkers 11" })).toMatchObject({
-      is: "refused",
+    expect(await asked.answer({ type: "act", text: "set talkers 11" })).toMatchObject({
+      type: "refused",
       why: expect.stringContaining("there is no value of talkers “11”"),
     });
-    expect(await asked.answer({ do: "preset", id: "full" })).toMatchObject({
-      is: "refused",
+    expect(await asked.answer({ type: "preset", id: "full" })).toMatchObject({
+      type: "refused",
       why: "“Full disks” starts a new run; open its script instead",
     });
   });
 
   test("random trouble knows the nodes that there are", async () => {
     const { asked } = await open("set talkers 5", "seed 4");
-    await asked.answer({ do: "trouble", level: 3 });
-    await asked.answer({ do: "advance", to: 60 * SECOND });
-    const record = await asked.answer({ do: "record" });
-    if (record.is !== "recording") throw new Error(record.is);
+    await asked.answer({ type: "chaos", level: 3 });
+    await asked.answer({ type: "advance", to: 60 * SECOND });
+    const record = await asked.answer({ type: "record" });
+    if (record.type !== "recording") throw new Error(record.type);
     expect(record.text).toMatch(/^at \S+ (crash|pause|cut|partition).*n5/m);
   });
 });
@@ -518,23 +516,23 @@ test("meters tell their curves as they stand at the playhead, and the page hears
       { id: "sent", label: "sent", kind: "measured", shape: "line", points: [[time, count]] },
     ],
   });
-  const meter: VisualMeter = {
+  const metric: VisualMetric = {
     id: "sent",
     start: () => null,
     observe: () => null,
     read: () => [],
     plots: (_, world) => [sent(world.time / 1_000, world.counters.sent)],
   };
-  const measured: LessonScenario = { ...chatterLesson(), meters: [meter] };
+  const measured: LessonScenario = { ...chatterLesson(), metrics: [metric] };
   const asked = new Host(
     { ids: ["chatter"], load: () => Promise.resolve(measured) },
     () => () => false,
   );
-  const opened = await asked.answer({ do: "open", script: "scenario chatter", from: "start" });
+  const opened = await asked.answer({ type: "open", script: "scenario chatter", from: "start" });
   expect(opened).toMatchObject({ manifest: { plots: true } });
-  await asked.answer({ do: "advance", to: SECOND });
-  const reply = await asked.answer({ do: "plots" });
-  if (reply.is !== "plots") throw new Error(JSON.stringify(reply));
+  await asked.answer({ type: "advance", to: SECOND });
+  const reply = await asked.answer({ type: "plots" });
+  if (reply.type !== "plots") throw new Error(JSON.stringify(reply));
   const [[time, count]] = reply.plots[0]!.series[0]!.points as [[number, number]];
   expect(time).toBe(1_000);
   expect(count).toBeGreaterThan(10);
@@ -548,15 +546,15 @@ test("a large cluster's hash is up to date both during playback and after a seek
   );
   const hashOf = async (request: Request): Promise<string> => {
     const reply = await asked.answer(request);
-    if (reply.is !== "frame") throw new Error(JSON.stringify(reply));
+    if (reply.type !== "frame") throw new Error(JSON.stringify(reply));
     return reply.frame.hash;
   };
-  await asked.answer({ do: "open", script: "scenario chatter", from: "start" });
-  const begun = await hashOf({ do: "seek", to: 10_000 });
-  const playing = await hashOf({ do: "advance", to: 50_000 });
-  const rested = await hashOf({ do: "seek", to: 50_000 });
+  await asked.answer({ type: "open", script: "scenario chatter", from: "start" });
+  const begun = await hashOf({ type: "seek", to: 10_000 });
+  const playing = await hashOf({ type: "advance", to: 50_000 });
+  const rested = await hashOf({ type: "seek", to: 50_000 });
   expect(rested).not.toBe(begun);
   expect(playing).toBe(rested);
-  await hashOf({ do: "seek", to: 0 });
-  expect(await hashOf({ do: "seek", to: 50_000 })).toBe(rested);
+  await hashOf({ type: "seek", to: 0 });
+  expect(await hashOf({ type: "seek", to: 50_000 })).toBe(rested);
 });

@@ -1,21 +1,21 @@
 /** Answers the page's requests with the run that it holds. Knows nothing of workers, so that tests can ask it directly. */
-import type { Alarm } from "../kernel/journal.ts";
+import type { BreakReason } from "../kernel/journal.ts";
 import { UndoHistory } from "../kernel/undo-history.ts";
 import { emptyScript, type Script, type TimedIntervention } from "../kernel/intervention.ts";
 import type { Plot } from "../sdk/view/plot.ts";
 import { UNCHANGEABLE } from "../kernel/driver.ts";
 import { ActionError, Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { Attempt, type Standing } from "../sdk/teaching/attempt.ts";
-import { printIntervention, printScript } from "../kernel/script-text.ts";
+import { Attempt, type AttemptStatus } from "../sdk/teaching/attempt.ts";
+import { formatIntervention, formatScript } from "../kernel/script-text.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
-import { LONGEST, tellTime } from "../kernel/time.ts";
-import { vocabularyOf, type Vocabulary } from "../kernel/vocabulary.ts";
+import { MAX_TIME, formatSeconds } from "../kernel/time.ts";
+import { scriptSchemaOf, type ScriptSchema } from "../kernel/vocabulary.ts";
 import { unknownWord } from "../kernel/words.ts";
 import { nextFault } from "../kernel/live-faults.ts";
 import { historyIn } from "../judge/run-operations.ts";
 import { playsRecording } from "../recording/kinds.ts";
-import type { Progress, Reply, Request, ScriptChanges, TroubleLevel } from "../wire/sentences.ts";
+import type { Progress, Reply, Request, ScriptChanges, ChaosLevel } from "../wire/sentences.ts";
 import { changed, withoutEnd } from "./change-script.ts";
 import { Frames } from "./frames.ts";
 import { exportTrace } from "./export.ts";
@@ -28,8 +28,8 @@ export interface Library {
   load(id: string): Promise<LessonScenario | null>;
 }
 
-type Seek = Extract<Request, { readonly do: "seek" }>;
-type Opened = Extract<Request, { readonly do: "open" }>;
+type Seek = Extract<Request, { readonly type: "seek" }>;
+type Opened = Extract<Request, { readonly type: "open" }>;
 
 /** A script that has been read, and how such a script is written. */
 interface Read {
@@ -39,10 +39,10 @@ interface Read {
 }
 
 /** Requests that would change what happens. */
-const CHANGES: ReadonlySet<Request["do"]> = new Set([
+const CHANGES: ReadonlySet<Request["type"]> = new Set([
   "act",
   "preset",
-  "trouble",
+  "chaos",
   "follow",
   "undo",
   "redo",
@@ -54,11 +54,11 @@ interface Session extends Pick<Read, "print"> {
   readonly run: Run<LessonScenario>;
   readonly undoHistory: UndoHistory;
   readonly frames: Frames;
-  readonly vocabulary: Vocabulary;
-  trouble: TroubleLevel;
+  readonly schema: ScriptSchema;
+  chaosLevel: ChaosLevel;
   /** What the page follows, and its standing as last sent. */
   following: Attempt | null;
-  lastStanding: Standing | null;
+  lastStanding: AttemptStatus | null;
 }
 
 export class Host {
@@ -77,29 +77,30 @@ export class Host {
   /** Never throws: what cannot be done is refused in a sentence, and what was open stays as it was. */
   async answer(request: Request): Promise<Reply> {
     try {
-      if (request.do === "open") return await this.open(request);
+      if (request.type === "open") return await this.open(request);
       if (!this.session) throw new ActionError("no lesson is open yet");
-      if (request.do !== "seek") return this.answerOpen(this.session, request);
+      if (request.type !== "seek") return this.answerOpen(this.session, request);
       await this.seek(this.session.run, limited(request.to));
       return this.frame(true, null);
     } catch (error) {
-      if (error instanceof ScriptError) return { is: "refused", why: error.what, line: error.line };
+      if (error instanceof ScriptError)
+        return { type: "refused", why: error.what, line: error.line };
       const why = error instanceof Error ? error.message : String(error);
       const sentence = error instanceof ActionError ? why : `the simulation failed: ${why}`;
-      return { is: "refused", why: sentence, line: 0 };
+      return { type: "refused", why: sentence, line: 0 };
     }
   }
 
   /** Answers whether it got there. */
   private async seek(run: Run<LessonScenario>, to: number): Promise<boolean> {
     while (!run.seek(to, this.enough()))
-      if (!(await this.goesOn({ is: "progress", at: run.time, to }))) return false;
+      if (!(await this.goesOn({ type: "progress", at: run.time, to }))) return false;
     return true;
   }
 
   private async read(given: string, changes?: ScriptChanges): Promise<Read> {
     if (playsRecording(given)) return this.readRecording(given, changes);
-    const text = changes ? printScript(changed(parseScript(given), changes)) : given;
+    const text = changes ? formatScript(changed(parseScript(given), changes)) : given;
     const id = scenarioOf(text);
     if (id === null)
       throw new ScriptError(
@@ -110,7 +111,7 @@ export class Host {
       throw new ActionError("this lesson could not be loaded");
     });
     if (!scenario) throw new ScriptError(0, unknownWord("scenario", id, this.library.ids));
-    return { scenario, script: parseScript(text, vocabularyOf(scenario)), print: printScript };
+    return { scenario, script: parseScript(text, scriptSchemaOf(scenario)), print: formatScript };
   }
 
   private async readRecording(text: string, changes?: ScriptChanges): Promise<Read> {
@@ -132,16 +133,16 @@ export class Host {
       run.seek(scenario.recorded.facts.duration);
       run.seekStep(0);
     }
-    const vocabulary = vocabularyOf(run.scenario);
+    const schema = scriptSchemaOf(run.scenario);
     const arrived = script.until === undefined || (await this.seek(run, script.until));
-    const stopped = `Stopped at ${tellTime(run.time)}, before the end of this run.`;
+    const stopped = `Stopped at ${formatSeconds(run.time)}, before the end of this run.`;
     const notice = from === "start" ? null : arrived ? differs(script, scenario, run) : stopped;
     if (withTraffic) {
       startTraffic(run);
       if (script.until !== undefined && !continues(scenario, run)) {
-        const fresh = printScript(emptyScript(scenario.id, script.seed));
-        const reply = await this.open({ do: "open", script: fresh, withTraffic });
-        return reply.is === "opened" ? { ...reply, notice: RUN_HAS_ENDED } : reply;
+        const fresh = formatScript(emptyScript(scenario.id, script.seed));
+        const reply = await this.open({ type: "open", script: fresh, withTraffic });
+        return reply.type === "opened" ? { ...reply, notice: RUN_HAS_ENDED } : reply;
       }
     }
     const undoHistory = new UndoHistory(run);
@@ -150,14 +151,14 @@ export class Host {
       run,
       undoHistory,
       frames,
-      vocabulary,
+      schema,
       print,
-      trouble: 0,
+      chaosLevel: 0,
       following: null,
       lastStanding: null,
     };
     return {
-      is: "opened",
+      type: "opened",
       manifest: manifestOf(run.scenario),
       frame: frames.make(true, null),
       script: print(script),
@@ -170,8 +171,8 @@ export class Host {
 
   private answerOpen(session: Session, request: Exclude<Request, Opened | Seek>): Reply {
     const { run, print } = session;
-    if (run.scenario.recorded && CHANGES.has(request.do)) throw new ActionError(UNCHANGEABLE);
-    switch (request.do) {
+    if (run.scenario.recorded && CHANGES.has(request.type)) throw new ActionError(UNCHANGEABLE);
+    switch (request.type) {
       case "advance":
         return this.advance(limited(request.to));
       case "step": {
@@ -179,9 +180,9 @@ export class Host {
           run.stepBack();
           return this.frame(true, null);
         }
-        const alarm = run.stepForward();
-        if (alarm === false) throw new ActionError("there are no more events in this run");
-        return this.frame(false, alarm);
+        const breakReason = run.stepForward();
+        if (breakReason === false) throw new ActionError("there are no more events in this run");
+        return this.frame(false, breakReason);
       }
       case "visit":
         run.seekEvent(request.event);
@@ -190,23 +191,23 @@ export class Host {
         return this.act(request.text);
       case "preset":
         return this.preset(request.id);
-      case "lane":
-        run.switchLane(request.id);
+      case "branch":
+        run.switchBranch(request.id);
         return this.frame(true, null);
       case "name-lane":
-        run.nameLane(request.id, laneName(request.name));
+        run.nameBranch(request.id, branchName(request.name));
         return this.frame(false, null);
       case "drop-lane":
-        run.dropLane(request.id);
+        run.dropBranch(request.id);
         return this.frame(false, null);
       case "lane-script":
-        return { is: "recording", text: print(run.scriptOf(request.id)) };
+        return { type: "recording", text: print(run.scriptOf(request.id)) };
       case "undo":
       case "redo":
-        session.undoHistory[request.do]();
+        session.undoHistory[request.type]();
         return this.frame(true, null);
-      case "trouble":
-        session.trouble = request.level;
+      case "chaos":
+        session.chaosLevel = request.level;
         return this.frame(false, null);
       case "follow":
         session.following = request.what && new Attempt(run, request.what);
@@ -214,13 +215,13 @@ export class Host {
         return this.frame(false, null);
       case "before": {
         const before = run.before();
-        return { is: "before", nodes: before ? session.frames.nodesOf(before) : [] };
+        return { type: "before", nodes: before ? session.frames.nodesOf(before) : [] };
       }
       case "export":
-        return { is: "export", text: exportTrace(run, request.as, print) };
+        return { type: "export", text: exportTrace(run, request.as, print) };
       case "record":
         return {
-          is: "recording",
+          type: "recording",
           text: print(request.ahead ? withWhatComes(run) : run.record()),
         };
       case "history":
@@ -228,9 +229,9 @@ export class Host {
           throw new ActionError(
             "this history is too long to show here; export it with “netsplit run --history” in a terminal",
           );
-        return { is: "history", operations: historyIn(run) };
+        return { type: "history", operations: historyIn(run) };
       case "plots":
-        return { is: "plots", plots: plotsOf(run) };
+        return { type: "plots", plots: plotsOf(run) };
       default:
         throw new ActionError(
           `the page asked for something unknown: ${JSON.stringify(request satisfies never)}`,
@@ -240,16 +241,16 @@ export class Host {
 
   private frame(
     whole: boolean,
-    alarm: Alarm | null,
+    breakReason: BreakReason | null,
     { notice = null }: { notice?: string | null } = {},
   ): Reply {
     const session = this.session!;
-    const frame = session.frames.make(whole, alarm);
+    const frame = session.frames.make(whole, breakReason);
     const standing = session.following?.look() ?? null;
     const sent = standing === session.lastStanding;
     session.lastStanding = standing;
     return {
-      is: "frame",
+      type: "frame",
       frame: standing && !sent ? { ...frame, followed: standing } : frame,
       notice,
     };
@@ -257,18 +258,18 @@ export class Host {
 
   /** Plays on. Where nothing has been played before, random trouble strikes on the way. */
   private advance(to: number): Reply {
-    const { run, undoHistory, trouble } = this.session!;
+    const { run, undoHistory, chaosLevel } = this.session!;
     const enough = this.enough();
     for (;;) {
       const strike =
-        trouble === 0 || run.lane.end > run.time
+        chaosLevel === 0 || run.branch.end > run.time
           ? null
-          : nextFault(run.scenario, run.script.seed, run.time, trouble);
-      const alarm = run.advance(strike === null ? to : Math.min(to, strike.at), enough);
-      if (alarm || strike === null || strike.at > to || run.time < strike.at)
-        return this.frame(false, alarm);
+          : nextFault(run.scenario, run.script.seed, run.time, chaosLevel);
+      const breakReason = run.advance(strike === null ? to : Math.min(to, strike.at), enough);
+      if (breakReason || strike === null || strike.at > to || run.time < strike.at)
+        return this.frame(false, breakReason);
       for (const what of strike.what(run.world)) {
-        const text = printIntervention(what);
+        const text = formatIntervention(what);
         const raised = undoHistory.doing(text, () => this.tryAct({ at: run.time, what }));
         if (raised) return this.frame(false, raised);
       }
@@ -276,9 +277,9 @@ export class Host {
   }
 
   /** @returns what alarm the act raised; null also where it would do nothing. */
-  private tryAct(action: TimedIntervention): Alarm | null {
+  private tryAct(action: TimedIntervention): BreakReason | null {
     try {
-      return this.session!.run.act(action);
+      return this.session!.run.intervene(action);
     } catch (error) {
       if (error instanceof ActionError) return null;
       throw error;
@@ -286,46 +287,46 @@ export class Host {
   }
 
   private act(text: string): Reply {
-    const { run, vocabulary, undoHistory } = this.session!;
-    const choices = choicesIn(text, vocabulary, run.time);
-    if (choices) return { is: "restart", knobs: choices };
-    const actions = parseActions(text, vocabulary, run.time);
+    const { run, schema, undoHistory } = this.session!;
+    const choices = choicesIn(text, schema, run.time);
+    if (choices) return { type: "restart", parameters: choices };
+    const actions = parseActions(text, schema, run.time);
     const before = run.time;
-    const name = actions.map(({ what }) => printIntervention(what)).join("; ");
-    const { alarm, rejections } = undoHistory.doing(name, () => this.carryOut(actions));
+    const name = actions.map(({ what }) => formatIntervention(what)).join("; ");
+    const { breakReason, rejections } = undoHistory.doing(name, () => this.carryOut(actions));
     const notice = rejections.length > 0 ? rejections.join("; ") : null;
-    return this.frame(run.time < before, alarm, { notice });
+    return this.frame(run.time < before, breakReason, { notice });
   }
 
   /** Does what can be done of it; refuses when nothing can. */
   private carryOut(actions: readonly TimedIntervention[]): {
-    readonly alarm: Alarm | null;
+    readonly breakReason: BreakReason | null;
     readonly rejections: readonly string[];
   } {
     const { run } = this.session!;
-    let alarm: Alarm | null = null;
+    let breakReason: BreakReason | null = null;
     const rejections: string[] = [];
     for (const action of actions) {
       try {
-        alarm = run.act(action) ?? alarm;
+        breakReason = run.intervene(action) ?? breakReason;
       } catch (error) {
         if (!(error instanceof ActionError)) throw error;
         rejections.push(error.message);
       }
     }
     if (rejections.length === actions.length) throw new ActionError(rejections.join("; "));
-    return { alarm, rejections };
+    return { breakReason, rejections };
   }
 
   private preset(id: string): Reply {
     const { run } = this.session!;
-    const preset = run.scenario.presets.find((each) => each.id === id);
+    const preset = run.scenario.presets.find((candidate) => candidate.id === id);
     if (!preset)
       throw new ActionError(
         unknownWord(
           "preset",
           id,
-          run.scenario.presets.map((each) => each.id),
+          run.scenario.presets.map((other) => other.id),
         ),
       );
     if ("opens" in preset)
@@ -339,27 +340,27 @@ export class Host {
 
 /** The whole lane, opening at the playhead. */
 function withWhatComes(run: Run<LessonScenario>): Script {
-  return { ...withoutEnd(run.scriptOf(run.lane.id)), until: run.time };
+  return { ...withoutEnd(run.scriptOf(run.branch.id)), until: run.time };
 }
 
 /** Names are for one line of a time line. */
-function laneName(name: string | null): string | null {
+function branchName(name: string | null): string | null {
   const shortened = name?.replaceAll(/\s+/g, " ").trim().slice(0, 60) ?? "";
   return shortened === "" ? null : shortened;
 }
 
 function limited(time: number): number {
-  return Math.min(LONGEST, Math.max(0, Math.round(time)));
+  return Math.min(MAX_TIME, Math.max(0, Math.round(time)));
 }
 
 /** What lines choose before the start, where they do that and nothing else: `set servers 5`; null for any other lines. */
-function choicesIn(text: string, vocabulary: Vocabulary, now: number): Script["knobs"] | null {
-  if (!vocabulary.atStart.some((knob) => text.includes(knob))) return null;
+function choicesIn(text: string, schema: ScriptSchema, now: number): Script["parameters"] | null {
+  if (!schema.atStart.some((parameter) => text.includes(parameter))) return null;
   // As if every knob could be set at any time.
-  const actions = parseActions(text, { ...vocabulary, atStart: [] }, now);
+  const actions = parseActions(text, { ...schema, atStart: [] }, now);
   const choices = actions.flatMap(({ at, what }) =>
-    at === now && what.do === "set" && vocabulary.atStart.includes(what.knob)
-      ? [[what.knob, what.value] as const]
+    at === now && what.type === "set" && schema.atStart.includes(what.parameter)
+      ? [[what.parameter, what.value] as const]
       : [],
   );
   return choices.length === actions.length ? Object.fromEntries(choices) : null;
@@ -375,14 +376,14 @@ function differs(
     return `This recording was made with version ${script.version} of the lesson; this is version ${scenario.version}, so it may play differently.`;
   }
   if (script.hash !== undefined && script.hash !== run.hash()) {
-    return `This run’s final state at ${tellTime(run.time)} differs from the recording’s, but you can still play it.`;
+    return `This run’s final state at ${formatSeconds(run.time)} differs from the recording’s, but you can still play it.`;
   }
   return null;
 }
 
 /** The meters' curves at the playhead. */
 function plotsOf({ scenario, world }: Run<LessonScenario>): Plot[] {
-  return scenario.meters.flatMap((meter, i) =>
-    meter.plots ? [...meter.plots(world.meters[i], world)] : [],
+  return scenario.metrics.flatMap((metric, i) =>
+    metric.plots ? [...metric.plots(world.metrics[i], world)] : [],
   );
 }

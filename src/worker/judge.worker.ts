@@ -1,20 +1,20 @@
 /** The judge's worker. It cannot be asked to stop while it thinks: to stop it, the page ends it and makes another. */
-import type { JudgeRequest } from "../wire/judging.ts";
+import type { CheckerRequest } from "../wire/judging.ts";
 import { answer } from "./judging.ts";
 
 /** Progress is sent so often at most, in wall ms. */
 const OFTEN = 120;
 
-self.addEventListener("message", ({ data }: MessageEvent<JudgeRequest>) => {
-  judge(data);
+self.addEventListener("message", ({ data }: MessageEvent<CheckerRequest>) => {
+  checker(data);
 });
 
-function judge(data: JudgeRequest): void {
+function checker(data: CheckerRequest): void {
   let sentAt = performance.now();
   answer(
     data,
     (reply) => {
-      if (reply.is === "progress") {
+      if (reply.type === "progress") {
         if (performance.now() - sentAt < OFTEN) return;
         sentAt = performance.now();
       }

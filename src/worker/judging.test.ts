@@ -1,18 +1,19 @@
 import { describe, expect, test } from "vitest";
-import type { JudgeReply, JudgeRequest } from "../wire/judging.ts";
+import type { CheckerReply, CheckerRequest } from "../wire/judging.ts";
 import type { ClientOperation } from "../wire/sentences.ts";
 import { answer } from "./judging.ts";
 
-function replies(request: JudgeRequest, now = () => 0): readonly JudgeReply[] {
-  const told: JudgeReply[] = [];
+function replies(request: CheckerRequest, now = () => 0): readonly CheckerReply[] {
+  const told: CheckerReply[] = [];
   answer(request, (reply) => told.push(reply), now);
   return told;
 }
 
-function reply<K extends JudgeReply["is"]>(told: readonly JudgeReply[], is: K) {
-  const found = told.find((each) => each.is === is);
-  if (!found) throw new Error(`${is} was not told, but ${told.map((each) => each.is).join(", ")}`);
-  return found as Extract<JudgeReply, { is: K }>;
+function reply<K extends CheckerReply["type"]>(told: readonly CheckerReply[], is: K) {
+  const found = told.find((candidate) => candidate.type === is);
+  if (!found)
+    throw new Error(`${is} was not told, but ${told.map((other) => other.type).join(", ")}`);
+  return found as Extract<CheckerReply, { type: K }>;
 }
 
 function operation(
@@ -50,23 +51,23 @@ INFO jepsen.util - 1 :ok :read 1
 describe("a run", () => {
   test("a stale read breaks linearizability alone", () => {
     const { lattice, completed, excerpt } = reply(
-      replies({ do: "lattice", operations: STALE }),
+      replies({ type: "lattice", operations: STALE }),
       "standing",
     );
-    const answers = new Map(lattice.map((each) => [each.consistency, each.answer]));
+    const answers = new Map(lattice.map((result) => [result.consistency, result.answer]));
     expect(answers.get("linearizable")).toBe("no");
     expect(answers.get("sequential")).toBe("yes");
     expect(answers.get("causal")).toBe("yes");
     expect(completed).toBe(3);
     expect(excerpt.operations).toHaveLength(3);
-    const told = lattice.find((each) => each.consistency === "linearizable")!.verdict!;
-    expect(told.culprits).toContain(2);
-    expect(told.simple).toContain("c2 read 1");
+    const told = lattice.find((result) => result.consistency === "linearizable")!.verdict!;
+    expect(told.evidence).toContain(2);
+    expect(told.eli5).toContain("c2 read 1");
   });
 
   test("an operation that is still open is not counted, and may have happened", () => {
     const { lattice, completed } = reply(
-      replies({ do: "lattice", operations: [operation("c1", "write", 1, 0, null)] }),
+      replies({ type: "lattice", operations: [operation("c1", "write", 1, 0, null)] }),
       "standing",
     );
     expect(completed).toBe(0);
@@ -76,7 +77,7 @@ describe("a run", () => {
   test("where no model knows what clients ask for, there is nothing to judge", () => {
     const asked = { ...operation("c1", "read", 1, 0, 1), operation: { f: "book" } };
     const { lattice, completed } = reply(
-      replies({ do: "lattice", operations: [asked] }),
+      replies({ type: "lattice", operations: [asked] }),
       "standing",
     );
     expect(lattice).toEqual([]);
@@ -88,20 +89,20 @@ describe("a run", () => {
       operation("c3", "write", 10 + i, 10 + 2 * i, 11 + 2 * i),
     );
     const { excerpt, lattice } = reply(
-      replies({ do: "lattice", operations: [...STALE, ...later] }),
+      replies({ type: "lattice", operations: [...STALE, ...later] }),
       "standing",
     );
     expect(excerpt.of).toBe(903);
     expect(excerpt.operations.length).toBeLessThan(400);
     const shown = new Set(excerpt.operations.map((op) => op.id));
-    for (const id of lattice.flatMap((each) => each.verdict?.culprits ?? []))
+    for (const id of lattice.flatMap((result) => result.verdict?.evidence ?? []))
       expect(shown.has(id), `culprit ${id}`).toBe(true);
   });
 });
 
 describe("a text", () => {
   test("says what it was taken for, and what can be asked of it", () => {
-    const read = reply(replies({ do: "read", text: LOG, reading: {} }), "read");
+    const read = reply(replies({ type: "read", text: LOG, reading: {} }), "read");
     expect(read).toMatchObject({ format: "Jepsen log", operations: 3, processes: 2 });
     expect(read.model).toBe("register");
     expect(read.note).toContain("register");
@@ -111,18 +112,18 @@ describe("a text", () => {
   });
 
   test("is judged, then by everything else that can be asked", () => {
-    const told = replies({ do: "check", text: LOG, reading: {}, consistency: null });
+    const told = replies({ type: "check", text: LOG, reading: {}, consistency: null });
     const { verdict, excerpt } = reply(told, "verdict");
     expect(verdict).toMatchObject({ consistency: "linearizable", answer: "no" });
     expect(excerpt.operations.map((op) => op.line)).toEqual([1, 3, 5]);
     const { lattice } = reply(told, "lattice");
     expect(lattice.length).toBeGreaterThan(3);
-    expect(lattice.find((each) => each.consistency === "linearizable")?.verdict).toBe(verdict);
+    expect(lattice.find((result) => result.consistency === "linearizable")?.verdict).toBe(verdict);
   });
 
   test("is judged by the question that was asked", () => {
     const told = replies({
-      do: "check",
+      type: "check",
       text: LOG,
       reading: { model: "register" },
       consistency: "sequential",
@@ -134,19 +135,19 @@ describe("a text", () => {
   });
 
   test("that is no history is refused in one sentence", () => {
-    const told = replies({ do: "read", text: "dear diary", reading: {} });
+    const told = replies({ type: "read", text: "dear diary", reading: {} });
     expect(told).toHaveLength(1);
     expect(reply(told, "refused").sentence).toContain("understood are");
   });
 
   test("that is not well-formed is refused with its line", () => {
     const text = LOG.replace(":invoke :read nil", ":ok :read 1");
-    expect(reply(replies({ do: "read", text, reading: {} }), "refused").line).toBe(5);
+    expect(reply(replies({ type: "read", text, reading: {} }), "refused").line).toBe(5);
   });
 
   test("a model that does not know its functions is refused", () => {
     const told = replies({
-      do: "check",
+      type: "check",
       text: LOG,
       reading: { model: "queue" },
       consistency: null,
@@ -159,7 +160,7 @@ test("the questions beside the one that was asked have a deadline", () => {
   const text = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read nil";
   let minutes = 0;
   const told = replies(
-    { do: "check", text, reading: {}, consistency: "linearizable" },
+    { type: "check", text, reading: {}, consistency: "linearizable" },
     () => 60_000 * minutes++,
   );
   expect(reply(told, "verdict").verdict.answer).toBe("no");

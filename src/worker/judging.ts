@@ -9,16 +9,16 @@ import { fitModel, modelThatFits } from "../judge/models/for-history.ts";
 import { MODELS } from "../judge/models/index.ts";
 import type { AnyModel } from "../judge/models/model.ts";
 import type { History } from "../judge/operation.ts";
-import type { Reading } from "../judge/reading.ts";
+import type { ParseOptions } from "../judge/reading.ts";
 import { reportOf } from "../judge/report/page.ts";
 import { suggestionFor } from "../judge/suggestion.ts";
-import { AMPLE, type Budget, type Consistency } from "../judge/verdict.ts";
+import { DEFAULT_BUDGET, type Budget, type Consistency } from "../judge/verdict.ts";
 import { readHistoryOrRecording } from "../recording/history.ts";
 import type {
-  JudgeReply,
-  JudgeRequest,
-  Standing,
-  Standpoint,
+  CheckerReply,
+  CheckerRequest,
+  HistoryStatus,
+  LatticeResult,
   Understood,
 } from "../wire/judging.ts";
 
@@ -33,19 +33,19 @@ const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
 
 /** @param send is given every reply, in order. @param now wall ms. */
 export function answer(
-  request: JudgeRequest,
-  send: (reply: JudgeReply) => void,
+  request: CheckerRequest,
+  send: (reply: CheckerReply) => void,
   now: () => number,
 ): void {
   try {
-    switch (request.do) {
+    switch (request.type) {
       case "lattice":
         return send({
-          is: "standing",
+          type: "standing",
           ...standingOf(historyOf(request.operations), request.model),
         });
       case "read":
-        return send({ is: "read", ...understand(request.text, request.reading) });
+        return send({ type: "read", ...understand(request.text, request.reading) });
       case "check":
         return check(request, send, now);
       default:
@@ -56,16 +56,16 @@ export function answer(
   }
 }
 
-function standingOf(history: History, named = ""): Standing {
+function standingOf(history: History, named = ""): HistoryStatus {
   const model = named === "none" ? null : modelThatFits({ ...history, model: named });
   const lattice = model
-    ? judged(history, model, LIVE, familyOf(usualQuestion(model), askable(history, model)))
+    ? checked(history, model, LIVE, familyOf(usualQuestion(model), askable(history, model)))
     : [];
   const completed = history.operations.filter((op) => op.returned !== null).length;
   return { lattice, excerpt: excerptOf(history, verdictsOf(lattice)), completed };
 }
 
-function understand(text: string, reading: Reading): Understood {
+function understand(text: string, reading: ParseOptions): Understood {
   const { history, format, model, note, remark } = readAs(text, reading);
   const functions = new Set(history.operations.map((op) => op.f));
   const usual = usualQuestion(model);
@@ -76,19 +76,19 @@ function understand(text: string, reading: Reading): Understood {
     processes: new Set(history.operations.map((op) => op.process)).size,
     model: model.id,
     note: `${note} ${remark}`.trim(),
-    models: MODELS.filter((each) => [...functions].every((f) => each.functions.includes(f))).map(
-      ({ id, title, help }) => ({ id, title: title, help: help }),
-    ),
+    models: MODELS.filter((candidate) =>
+      [...functions].every((f) => candidate.functions.includes(f)),
+    ).map(({ id, title, help }) => ({ id, title: title, help: help })),
     questions: [
-      ...questions.filter((each) => each === usual),
-      ...questions.filter((each) => each !== usual),
+      ...questions.filter((question) => question === usual),
+      ...questions.filter((question) => question !== usual),
     ],
   };
 }
 
 function check(
-  { text, reading, consistency }: Extract<JudgeRequest, { do: "check" }>,
-  send: (reply: JudgeReply) => void,
+  { text, reading, consistency }: Extract<CheckerRequest, { type: "check" }>,
+  send: (reply: CheckerReply) => void,
   now: () => number,
 ): void {
   const read = readAs(text, reading);
@@ -96,16 +96,16 @@ function check(
   const began = now();
   const questions = askable(history, model);
   const asked = consistency ?? usualQuestion(model);
-  const checker = questions.find((each) => each.consistency === asked);
+  const checker = questions.find((question) => question.consistency === asked);
   if (!checker) throw new HistoryError(0, pointless(asked, history, model));
   const budget: Budget = {
-    ...AMPLE,
-    progress: (placed, of) => send({ is: "progress", placed, of }),
+    ...DEFAULT_BUDGET,
+    progress: (placed, of) => send({ type: "progress", placed, of }),
   };
   const verdict = checker.check(history, model, budget);
   const took = now() - began;
   send({
-    is: "verdict",
+    type: "verdict",
     verdict,
     excerpt: excerptOf(history, [verdict]),
     quotes: quotesOf(history, verdict, text),
@@ -114,13 +114,19 @@ function check(
     took,
   });
   const known: Checker = { ...checker, check: () => verdict };
-  const lattice = judged(
+  const lattice = checked(
     history,
     model,
     BESIDE,
-    familyOf(asked, questions).map((each) => (each === checker ? known : withDeadline(each, now))),
-  ).map((each) => (each.consistency === verdict.consistency ? { ...each, verdict } : each));
-  send({ is: "lattice", lattice, excerpt: excerptOf(history, [verdict, ...verdictsOf(lattice)]) });
+    familyOf(asked, questions).map((other) =>
+      other === checker ? known : withDeadline(other, now),
+    ),
+  ).map((result) => (result.consistency === verdict.consistency ? { ...result, verdict } : result));
+  send({
+    type: "lattice",
+    lattice,
+    excerpt: excerptOf(history, [verdict, ...verdictsOf(lattice)]),
+  });
 }
 
 function withDeadline(checker: Checker, now: () => number): Checker {
@@ -133,12 +139,12 @@ function withDeadline(checker: Checker, now: () => number): Checker {
   };
 }
 
-function judged(
+function checked(
   history: History,
   model: AnyModel,
   budget: Budget,
   checkers: readonly Checker[],
-): readonly Standpoint[] {
+): readonly LatticeResult[] {
   return latticeOf(history, model, budget, checkers).map(({ consistency, answer, verdict }) => ({
     ...NODES.find((node) => node.consistency === consistency)!,
     answer,
@@ -155,12 +161,12 @@ function isIsolation(consistency: Consistency): boolean {
   return TRANSACTION_LATTICE.some((node) => node.consistency === consistency);
 }
 
-function verdictsOf(lattice: readonly Standpoint[]) {
+function verdictsOf(lattice: readonly LatticeResult[]) {
   return lattice.flatMap(({ verdict }) => verdict ?? []);
 }
 
 /** @throws HistoryError */
-function readAs(text: string, reading: Reading) {
+function readAs(text: string, reading: ParseOptions) {
   const read = readHistoryOrRecording(text, reading);
   fitModel(read.history, read.model);
   return read;
@@ -169,25 +175,25 @@ function readAs(text: string, reading: Reading) {
 function askable(history: History, model: AnyModel): readonly Checker[] {
   // Transactions have names of their own for the order of everything.
   return CHECKERS.filter(
-    (each) =>
-      each.applies(history, model) === null &&
-      (model.id !== "transactions" || isIsolation(each.consistency)),
+    (checker) =>
+      checker.applies(history, model) === null &&
+      (model.id !== "transactions" || isIsolation(checker.consistency)),
   );
 }
 
 function pointless(asked: Consistency, history: History, model: AnyModel): string {
-  const known = CHECKERS.find((each) => each.consistency === asked);
+  const known = CHECKERS.find((checker) => checker.consistency === asked);
   return known?.applies(history, model) ?? `this history can’t be checked for “${asked}”`;
 }
 
-function refusal(error: unknown): JudgeReply {
+function refusal(error: unknown): CheckerReply {
   if (error instanceof HistoryError)
     return {
-      is: "refused",
+      type: "refused",
       line: error.line,
       sentence: error.sentence,
       ...(error.remedy && { remedy: error.remedy }),
     };
   const why = error instanceof Error ? error.message : String(error);
-  return { is: "refused", line: 0, sentence: `The checker stopped working (${why}).` };
+  return { type: "refused", line: 0, sentence: `The checker stopped working (${why}).` };
 }

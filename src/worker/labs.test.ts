@@ -5,7 +5,7 @@ import type { SceneLesson } from "../sdk/teaching/scenes.ts";
 import { stretchesOf } from "../sdk/teaching/stops.ts";
 import { parseActions } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { rowsIn } from "../wire/activity.ts";
 import { nextRequest } from "../wire/click-request.ts";
 import { nextSuggestion } from "../wire/situation.ts";
@@ -37,7 +37,7 @@ const serversOf = ({ manifest }: LabSession): string[] =>
 function activitySince(session: LabSession, from: number): number {
   const wanted = clientsOf(session).length > 0 ? "call" : "send";
   const rows = rowsIn(session.run, "all", { from, to: session.run.time });
-  return rows.filter(({ kind }) => kind === wanted).length;
+  return rows.filter(({ type }) => type === wanted).length;
 }
 
 describe.each(labIds)("the %s lab", (id) => {
@@ -49,25 +49,27 @@ describe.each(labIds)("the %s lab", (id) => {
     const { guide, manifest, run } = session;
     const scenario = (await loadScenario(id))!;
     const valuesOf = (name: string): string[] =>
-      manifest.knobs.find((knob) => knob.id === name)?.values.map(({ value }) => value) ??
+      manifest.parameters
+        .find((parameter) => parameter.id === name)
+        ?.values.map(({ value }) => value) ??
       (manifest.rules.some((rule) => rule.id === name) ? ["on", "off"] : []);
     const { mainSetting, traffic, metrics, explanations, suggestions } = guide;
-    const main = "knob" in mainSetting ? mainSetting.knob : mainSetting.rule;
+    const main = "parameter" in mainSetting ? mainSetting.parameter : mainSetting.rule;
     expect(valuesOf(main).length).toBeGreaterThan(1);
-    expect(main).not.toBe(traffic?.knob);
+    expect(main).not.toBe(traffic?.parameter);
     expect(guide.requests !== undefined).toBe(clientsOf(session).length > 0);
     if (guide.requests) expect([traffic, guide.stuckAfter]).not.toContain(undefined);
-    if (traffic) expect(traffic.values.toSorted()).toEqual(valuesOf(traffic.knob).toSorted());
+    if (traffic) expect(traffic.values.toSorted()).toEqual(valuesOf(traffic.parameter).toSorted());
     expect(metrics.length).toBeLessThanOrEqual(2);
     for (const metric of metrics)
       if (metric.type === "gauge")
-        expect(run.readings.map((reading) => reading.id)).toContain(metric.reading);
+        expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric.metric);
     for (const { settings = {}, down } of explanations) {
       for (const [name, value] of Object.entries(settings)) expect(valuesOf(name)).toContain(value);
       if (down !== undefined) expect(manifest.nodes.map(({ kind }) => kind)).toContain(down);
     }
     expect(Object.keys(explanations.at(-1)!)).toEqual(["text"]);
-    for (const line of guide.start ?? []) parseActions(line, vocabularyOf(scenario), 0);
+    for (const line of guide.start ?? []) parseActions(line, scriptSchemaOf(scenario), 0);
     for (const { done } of suggestions) {
       const [verb = "", name = "", value] = done.split(" ");
       expect(manifest.verbs).toContain(verb);
@@ -138,7 +140,7 @@ describe.each(labIds)("the %s lab", (id) => {
     // Sparse traffic can delay the first request that runs into the outage.
     const { length } = rowsIn(session.run, "all", { from: 0, to: session.run.time });
     const hasTried = (): boolean =>
-      session.run.rows.all.slice(length).some(({ kind }) => kind === "drop");
+      session.run.rows.all.slice(length).some(({ type }) => type === "drop");
     if (session.guide.requests) {
       await session.timeUntil(hasTried, session.guide.window);
       const hasDropped = (): boolean => session.metrics[0]!.tone !== "good";
@@ -163,8 +165,8 @@ test.each(labsWith("requests"))(
         await session.act(`client ${client} ${request}`);
         const isSent = (): boolean =>
           session.run.rows.all.some(
-            ({ id, kind, node, label }) =>
-              id > event && kind === "call" && node === client && label.includes(request),
+            ({ id, type, node, label }) =>
+              id > event && type === "call" && node === client && label.includes(request),
           );
         // A client that is busy sends the request after its current one.
         if ((await session.timeUntil(isSent, 6 * SECOND)) === Infinity)
@@ -178,11 +180,12 @@ test.each(labsWith("requests"))(
 test.each(labsWith("traffic"))(
   "the %s lab has more traffic at higher positions of the slider",
   async (_id, scenario) => {
-    const { knob, values } = scenario.lab!.traffic!;
+    const { parameter, values } = scenario.lab!.traffic!;
     const counts: number[] = [];
     for (const value of values) {
       const session = await LabSession.open(scenario);
-      if (session.run.settings.knobs[knob] !== value) await session.act(`set ${knob} ${value}`);
+      if (session.run.settings.parameters[parameter] !== value)
+        await session.act(`set ${parameter} ${value}`);
       await session.play(30 * SECOND);
       counts.push(activitySince(session, 0));
     }

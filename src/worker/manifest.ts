@@ -1,9 +1,9 @@
-import { isCrowd } from "../kernel/crowd.ts";
-import { topicCards } from "../kernel/lies.ts";
+import { isLargeCluster } from "../kernel/crowd.ts";
+import { topicInfos } from "../kernel/lies.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { USAGE } from "../kernel/script.ts";
 import { recordsOf } from "../sdk/teaching/record.ts";
-import type { Presenter, StyledChart } from "../sdk/view/view.ts";
+import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
 import type { Chart, Manifest } from "../wire/manifest.ts";
 
 /** What the page needs to know of a scenario when it opens. */
@@ -11,7 +11,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
   const charts: Record<string, StyledChart> = {};
   for (const node of scenario.nodes) {
     const chart = node.kind in charts ? undefined : node.behavior.chart?.();
-    if (chart) charts[node.kind] = toned(chart, scenario.presenters[node.kind]);
+    if (chart) charts[node.kind] = toned(chart, scenario.renderers[node.kind]);
   }
   return {
     scenario: scenario.id,
@@ -21,8 +21,8 @@ export function manifestOf(scenario: LessonScenario): Manifest {
       kind,
       place: scenario.layout[id] ?? { x: 0.5, y: 0.5 },
     })),
-    links: isCrowd(scenario.nodes) ? "all" : linksOf(scenario),
-    knobs: scenario.knobs,
+    links: isLargeCluster(scenario.nodes) ? "all" : linksOf(scenario),
+    parameters: scenario.parameters,
     rules: scenario.rules,
     operations: scenario.operations,
     keys: scenario.keys,
@@ -30,14 +30,14 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     timers: scenario.timers,
     ...(scenario.receivers && { receivers: scenario.receivers }),
     ...(scenario.faults.stall && { stalls: true }),
-    treacheries: (scenario.treacheries ?? []).map(({ id, label, help, kinds }) => ({
+    byzantineBehaviors: (scenario.byzantineBehaviors ?? []).map(({ id, label, help, kinds }) => ({
       id,
       label,
       help,
       kinds,
     })),
-    ...(scenario.topics && { topics: topicCards(scenario) }),
-    chances: Object.entries(scenario.presenters).flatMap(([kind, { chance = {} }]) =>
+    ...(scenario.topics && { topics: topicInfos(scenario) }),
+    chances: Object.entries(scenario.renderers).flatMap(([kind, { chance = {} }]) =>
       Object.entries(chance).map(([timer, action]) => ({ kind, timer, action })),
     ),
     legend: scenario.legend,
@@ -49,14 +49,14 @@ export function manifestOf(scenario: LessonScenario): Manifest {
       ...("opens" in preset ? { opens: preset.opens } : {}),
     })),
     ...(scenario.lab && { lab: scenario.lab }),
-    promises: scenario.monitors.map(({ id, title, simple, source }) => ({
+    invariants: scenario.monitors.map(({ id, title, eli5, source }) => ({
       id,
       title,
-      simple,
+      eli5,
       source,
     })),
     charts,
-    plots: scenario.meters.some((meter) => meter.plots !== undefined),
+    plots: scenario.metrics.some((metric) => metric.plots !== undefined),
     ...(scenario.dashboard && { dashboard: scenario.dashboard }),
     pace: scenario.pace,
     records: recordsOf(scenario),
@@ -73,9 +73,9 @@ function linksOf(scenario: LessonScenario): Manifest["links"] & object {
   );
 }
 
-function toned(chart: Chart, presenter: Presenter | undefined): StyledChart {
+function toned(chart: Chart, renderer: NodeRenderer | undefined): StyledChart {
   const states = chart.states.map((state) => {
-    const tone = presenter?.tone?.(state.id);
+    const tone = renderer?.tone?.(state.id);
     return tone === undefined ? state : { ...state, tone };
   });
   return { ...chart, states };

@@ -40,15 +40,15 @@ hash f5ce255ea1d39103
 const scenarios = [quorum, raftElection, twoPhaseCommit];
 const library = {
   ids: scenarios.map(({ id }) => id),
-  load: (id: string) => Promise.resolve(scenarios.find((each) => each.id === id) ?? null),
+  load: (id: string) => Promise.resolve(scenarios.find((scenario) => scenario.id === id) ?? null),
 };
 
 async function open(script: string) {
   const host = new Host(library, () => () => false);
-  const reply = await host.answer({ do: "open", script });
-  if (reply.is !== "opened") throw new Error(JSON.stringify(reply));
-  const recording = await host.answer({ do: "record" });
-  if (recording.is !== "recording") throw new Error(JSON.stringify(recording));
+  const reply = await host.answer({ type: "open", script });
+  if (reply.type !== "opened") throw new Error(JSON.stringify(reply));
+  const recording = await host.answer({ type: "record" });
+  if (recording.type !== "recording") throw new Error(JSON.stringify(recording));
   return { notice: reply.notice, hash: reply.frame.hash, savedAgain: recording.text };
 }
 

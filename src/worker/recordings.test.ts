@@ -7,37 +7,37 @@ import { loadScenario, scenarioIds } from "./scenarios.ts";
 
 function newHost() {
   const host = new Host({ ids: scenarioIds, load: loadScenario }, () => () => false);
-  return async <K extends Reply["is"]>(request: Request, is: K) => {
+  return async <K extends Reply["type"]>(request: Request, is: K) => {
     const reply = await host.answer(request);
-    expect(reply).toMatchObject({ is });
-    return reply as Extract<Reply, { is: K }>;
+    expect(reply).toMatchObject({ type: is });
+    return reply as Extract<Reply, { type: K }>;
   };
 }
 
 test("a recording's script leads back to the same moment", async () => {
   const ask = newHost();
-  const { frame, manifest } = await ask({ do: "open", script: recordingText(SMALL) }, "opened");
+  const { frame, manifest } = await ask({ type: "open", script: recordingText(SMALL) }, "opened");
   expect([frame.time, frame.end]).toEqual([0, manifest.recording?.duration]);
-  expect(frame.nodes[1]?.view).toMatchObject({ role: "leader", crown: true });
-  const there = await ask({ do: "seek", to: 3_000_000 }, "frame");
-  const { text } = await ask({ do: "record" }, "recording");
-  expect((await ask({ do: "open", script: text }, "opened")).frame.hash).toBe(there.frame.hash);
+  expect(frame.nodes[1]?.view).toMatchObject({ role: "leader", isLeader: true });
+  const there = await ask({ type: "seek", to: 3_000_000 }, "frame");
+  const { text } = await ask({ type: "record" }, "recording");
+  expect((await ask({ type: "open", script: text }, "opened")).frame.hash).toBe(there.frame.hash);
 });
 
 test("every message that the page is shown is taken off the stage again", async () => {
   const ask = newHost();
-  await ask({ do: "open", script: recordingText(SMALL) }, "opened");
-  expect((await ask({ do: "advance", to: 50_000 }, "frame")).frame.flights).toHaveLength(2);
-  expect((await ask({ do: "advance", to: 500_000 }, "frame")).frame.landed).toHaveLength(2);
+  await ask({ type: "open", script: recordingText(SMALL) }, "opened");
+  expect((await ask({ type: "advance", to: 50_000 }, "frame")).frame.packets).toHaveLength(2);
+  expect((await ask({ type: "advance", to: 500_000 }, "frame")).frame.landed).toHaveLength(2);
 });
 
 test.each<Request>([
-  { do: "act", text: "crash n1" },
-  { do: "trouble", level: 2 },
-  { do: "open", script: recordingText(SMALL), changes: { seed: 2 } },
+  { type: "act", text: "crash n1" },
+  { type: "chaos", level: 2 },
+  { type: "open", script: recordingText(SMALL), changes: { seed: 2 } },
 ])("a recording refuses $do", async (request) => {
   const ask = newHost();
-  await ask({ do: "open", script: recordingText(SMALL) }, "opened");
+  await ask({ type: "open", script: recordingText(SMALL) }, "opened");
   expect((await ask(request, "refused")).why).toMatch(
     /recording of a real system.*cannot be changed/,
   );
@@ -45,10 +45,10 @@ test.each<Request>([
 
 test("a ShiViz log that was exported here comes back with the same order of events", async () => {
   const ask = newHost();
-  await ask({ do: "open", script: "scenario raft-election\nat 3s crash n1\nuntil 4s" }, "opened");
-  const { text } = await ask({ do: "export", as: "shiviz" }, "export");
-  await ask({ do: "open", script: recordingOfTrace(text)! }, "opened");
-  const again = await ask({ do: "export", as: "shiviz" }, "export");
+  await ask({ type: "open", script: "scenario raft-election\nat 3s crash n1\nuntil 4s" }, "opened");
+  const { text } = await ask({ type: "export", as: "shiviz" }, "export");
+  await ask({ type: "open", script: recordingOfTrace(text)! }, "opened");
+  const again = await ask({ type: "export", as: "shiviz" }, "export");
   // The second log has the first one's events as notes, between sendings and arrivals of its own.
   const [first, second] = [
     eventsIn(text),

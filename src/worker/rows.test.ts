@@ -9,8 +9,8 @@ function labelOf(outcome: Outcome, answered?: boolean): string {
   const about = answered === undefined ? {} : { answered };
   const operation = { f: "write", key: "x", value: 1 };
   return new Rows(chatterLesson()).row({
-    ...{ id: 2, time: 9, kind: "return", node: "c1", peer: null, message: 0, cause: 1 },
-    data: { call: 1, operation, outcome, value: undefined, began: 3, about },
+    ...{ id: 2, time: 9, type: "return", node: "c1", peer: null, message: 0, cause: 1 },
+    data: { call: 1, operation, outcome, value: undefined, began: 3, data: about },
   } as unknown as TraceEvent).label;
 }
 
@@ -24,25 +24,25 @@ test("a refusal, silence and an unknown outcome are told apart", () => {
 
 test("what a run began with is told as nobody's action", () => {
   const event = { id: 5, time: 0, node: null, peer: null, message: 0, cause: 0 };
-  const data = { what: { do: "crash", node: "n2" }, initially: true };
+  const data = { what: { type: "crash", node: "n2" }, initially: true };
   const row = new Rows(chatterLesson()).row({
-    ...{ ...event, kind: "intervention", data },
+    ...{ ...event, type: "intervention", data },
   } as unknown as TraceEvent);
-  expect(row).toMatchObject({ kind: "initial", label: "crash n2", weight: "detail" });
-  expect(row.simple).toBe("From the start: crash n2.");
+  expect(row).toMatchObject({ type: "initial", label: "crash n2", weight: "detail" });
+  expect(row.eli5).toBe("From the start: crash n2.");
 });
 
-function rowOf(kind: TraceEvent["kind"], data: object) {
-  const event = { id: 5, time: 9, kind, node: "n1", peer: null, message: 0, cause: 0, data };
+function rowOf(kind: TraceEvent["type"], data: object) {
+  const event = { id: 5, time: 9, type: kind, node: "n1", peer: null, message: 0, cause: 0, data };
   return new Rows(chatterLesson()).row(event as unknown as TraceEvent);
 }
 
 test("an action is described in a sentence instead of a script line", () => {
-  expect(rowOf("intervention", { what: { do: "crash", node: "n1" } })).toMatchObject({
-    simple: "You made n1 fall asleep.",
+  expect(rowOf("intervention", { what: { type: "crash", node: "n1" } })).toMatchObject({
+    eli5: "You made n1 fall asleep.",
     expert: "You crashed n1.",
   });
-  const cut = { do: "cut", link: { from: "n1", to: "n2", both: true } };
+  const cut = { type: "cut", link: { from: "n1", to: "n2", both: true } };
   expect(rowOf("intervention", { what: cut }).expert).toBe("The link between n1 and n2 is cut.");
 });
 

@@ -1,22 +1,22 @@
 /** Trace events as lines that people read: a few words, and a sentence at both levels. */
 import type { Message } from "../kernel/behavior.ts";
 import type { Intervention } from "../kernel/intervention.ts";
-import type { Finding } from "../kernel/monitor.ts";
-import { describeOperation, printValue } from "../kernel/operation.ts";
+import type { CheckResult } from "../kernel/monitor.ts";
+import { describeOperation, formatValue } from "../kernel/operation.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printIntervention } from "../kernel/script-text.ts";
-import { tellSpan } from "../kernel/time.ts";
+import { formatIntervention } from "../kernel/script-text.ts";
+import { formatSpan } from "../kernel/time.ts";
 import type { DropReason, TraceEvent, TraceEventOf } from "../kernel/trace.ts";
-import type { MessageView, Narration, Presenter } from "../sdk/view/view.ts";
+import type { MessageView, Narration, NodeRenderer } from "../sdk/view/view.ts";
 import { plural } from "../text/plural.ts";
 import { timerName } from "../text/timer-name.ts";
 import type { TraceRow } from "../wire/frame.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 
 /** The longest line of script that a sentence quotes, in characters. */
-const MOST = 160;
+const MAX_LINE_LENGTH = 160;
 
-type Told = Pick<TraceRow, "label" | "simple" | "expert" | "weight"> &
+type Told = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
   Partial<
     Pick<
       TraceRow,
@@ -28,7 +28,7 @@ type Told = Pick<TraceRow, "label" | "simple" | "expert" | "weight"> &
       | "tone"
       | "at"
       | "of"
-      | "mode"
+      | "stateName"
       | "outcome"
       | "began"
       | "name"
@@ -39,36 +39,36 @@ type Told = Pick<TraceRow, "label" | "simple" | "expert" | "weight"> &
   >;
 
 const LOST: Readonly<
-  Record<DropReason, { readonly word: string; readonly simple: string; readonly expert: string }>
+  Record<DropReason, { readonly word: string; readonly eli5: string; readonly expert: string }>
 > = {
   lost: {
     word: "lost",
-    simple: "It went missing along the way.",
+    eli5: "It went missing along the way.",
     expert: "The network dropped it.",
   },
   cut: {
     word: "cut off",
-    simple: "The path is cut.",
+    eli5: "The path is cut.",
     expert: "The link is cut in that direction.",
   },
   crashed: {
     word: "lost: recipient down",
-    simple: "Nobody was awake to get it.",
+    eli5: "Nobody was awake to get it.",
     expert: "The recipient is down.",
   },
   hand: {
     word: "dropped by you",
-    simple: "You took it away.",
+    eli5: "You took it away.",
     expert: "You dropped it.",
   },
   timeout: {
     word: "timed out",
-    simple: "It waited so long that the sender gave up.",
+    eli5: "It waited so long that the sender gave up.",
     expert: "The connection timed out, which discarded its buffered messages.",
   },
   reset: {
     word: "connection reset",
-    simple: "It was still waiting when the sender or the receiver fell asleep.",
+    eli5: "It was still waiting when the sender or the receiver fell asleep.",
     expert: "A crash reset the connection, which discarded its buffered messages.",
   },
 };
@@ -76,22 +76,22 @@ const LOST: Readonly<
 /** Why a message waits at its sender. */
 const STALLED: Readonly<Record<TraceEventOf<"stalled">["data"]["by"], Level>> = {
   link: {
-    simple: "The path is blocked.",
+    eli5: "The path is blocked.",
     expert: "The link is stalled, so TCP buffers the message.",
   },
   acknowledgements: {
-    simple: "The path back is blocked, so the sender can’t tell what has arrived.",
+    eli5: "The path back is blocked, so the sender can’t tell what has arrived.",
     expert: "The reverse direction is stalled, and TCP sends nothing new without acknowledgments.",
   },
   backoff: {
-    simple: "The path is clear again, but the sender hasn’t tried it yet.",
+    eli5: "The path is clear again, but the sender hasn’t tried it yet.",
     expert: "The link has healed, but TCP’s next retransmission isn’t due yet.",
   },
 };
 
-type Level = Pick<Told, "simple" | "expert">;
+type Level = Pick<Told, "eli5" | "expert">;
 
-const VERDICTS: Readonly<Record<Finding["verdict"], string>> = {
+const VERDICTS: Readonly<Record<CheckResult["verdict"], string>> = {
   holds: "holds",
   violated: "violated",
   unknown: "unknown",
@@ -99,11 +99,11 @@ const VERDICTS: Readonly<Record<Finding["verdict"], string>> = {
 
 /** Makes the rows of one scenario's traces. */
 export class Rows {
-  private readonly kinds: ReadonlyMap<string, Presenter | undefined>;
+  private readonly kinds: ReadonlyMap<string, NodeRenderer | undefined>;
   private readonly messages = new WeakMap<Message, MessageView>();
 
   constructor(private readonly scenario: LessonScenario) {
-    this.kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.presenters[node.kind]]));
+    this.kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.renderers[node.kind]]));
   }
 
   /** How a message shows, as its sender's kind presents it. */
@@ -123,13 +123,13 @@ export class Rows {
 
   row(event: TraceEvent): TraceRow {
     const { id, time, node, peer, message, cause } = event;
-    const kind = isInitial(event) ? "initial" : event.kind;
-    return { id, time, kind, node, peer, message, cause, ...this.describe(event) };
+    const kind = isInitial(event) ? "initial" : event.type;
+    return { id, time, type: kind, node, peer, message, cause, ...this.describe(event) };
   }
 
   private describe(event: TraceEvent): Told {
     const node = event.node ?? "";
-    switch (event.kind) {
+    switch (event.type) {
       case "boot":
         return plain(`${node} starts`, `${node} starts.`);
       case "send":
@@ -144,7 +144,7 @@ export class Rows {
         const { waiting, next } = event.data;
         const tried = `${node} tried again but still couldn’t reach ${event.peer ?? ""}.`;
         const then =
-          next === null ? "That was the last try." : `The next try is in ${tellSpan(next)}.`;
+          next === null ? "That was the last try." : `The next try is in ${formatSpan(next)}.`;
         return {
           ...plain("retransmission fails", `${tried} ${then}`),
           expert: `${node}’s retransmission to ${event.peer ?? ""} wasn’t acknowledged, and ${plural(waiting, "{n} message is waiting", "{n} messages are waiting")}. ${then}`,
@@ -156,7 +156,7 @@ export class Rows {
         const told = `${node}’s ${label} to ${event.peer ?? ""} was lost.`;
         return {
           label: `${label} ${why.word}`,
-          simple: `${told} ${why.simple}`,
+          eli5: `${told} ${why.eli5}`,
           expert: `${told} ${why.expert}`,
           weight: "detail",
           glyph,
@@ -168,16 +168,16 @@ export class Rows {
         const name = timerName(event.data.label);
         return {
           ...plain(`${name} fires`, `${node}’s ${name} fired.`),
-          simple: `${node}’s timer went off.`,
+          eli5: `${node}’s timer went off.`,
         };
       }
-      case "mode": {
+      case "stateName": {
         const { from, to } = event.data;
         const told =
           from === ""
             ? plain(to, `${node} starts as ${to}.`)
             : plain(`${from} → ${to}`, `${node} went from ${from} to ${to}.`);
-        return { ...told, mode: event.data };
+        return { ...told, stateName: event.data };
       }
       case "persist":
         return plain(
@@ -223,7 +223,7 @@ export class Rows {
         };
       }
       case "return": {
-        const { outcome, began, about: { reason } = {} } = event.data;
+        const { outcome, began, data: { reason } = {} } = event.data;
         return {
           ...this.describeReturn(event),
           outcome,
@@ -231,34 +231,34 @@ export class Rows {
           ...(typeof reason === "string" && { reason }),
         };
       }
-      case "note": {
-        const label = event.data.note.replaceAll("-", " ");
+      case "log": {
+        const label = event.data.name.replaceAll("-", " ");
         const told = this.narrate(event);
         const described = told ?? plain(label, `${node}: ${label}.`);
-        return { ...described, label: described.label ?? label, name: event.data.note };
+        return { ...described, label: described.label ?? label, name: event.data.name };
       }
       case "intervention": {
-        const text = clipped(printIntervention(event.data.what));
+        const text = clipped(formatIntervention(event.data.what));
         if (isInitial(event)) return plain(text, `From the start: ${text}.`);
         return {
           ...(this.scenario.recorded
             ? plain(text, `On the real system: ${text}.`)
             : { label: `you: ${text}`, ...describeAction(event.data.what, this.scenario) }),
           weight: "event",
-          intervention: event.data.what.do,
+          intervention: event.data.what.type,
         };
       }
       case "verdict": {
-        const { monitor, finding, promised } = event.data;
-        const known = this.scenario.monitors.find((each) => each.id === monitor);
+        const { monitor, result, guaranteed } = event.data;
+        const known = this.scenario.monitors.find((candidate) => candidate.id === monitor);
         const title = known ? known.title : monitor;
-        const lead = leadOf(title, finding.verdict, promised);
+        const lead = leadOf(title, result.verdict, guaranteed);
         return {
-          label: `${title}: ${VERDICTS[finding.verdict]}`,
-          verdict: finding.verdict,
+          label: `${title}: ${VERDICTS[result.verdict]}`,
+          verdict: result.verdict,
           name: monitor,
-          simple: join(lead, finding.simple),
-          expert: join(lead, finding.expert),
+          eli5: join(lead, result.eli5),
+          expert: join(lead, result.expert),
           weight: "turn",
         };
       }
@@ -266,23 +266,23 @@ export class Rows {
         return {
           label: event.data.word,
           name: event.data.word,
-          simple: event.data.simple,
+          eli5: event.data.eli5,
           expert: event.data.expert,
           weight: "event",
         };
-      case "fault":
+      case "error":
         return {
           label: "protocol error",
-          simple: `${node} stopped working because of a mistake in its program.`,
+          eli5: `${node} stopped working because of a mistake in its program.`,
           expert: `${node}’s protocol code threw an error: ${event.data.error}.`,
           weight: "turn",
         };
     }
   }
 
-  private narrate(event: TraceEventOf<"note">): Narration | null {
+  private narrate(event: TraceEventOf<"log">): Narration | null {
     const node = event.node ?? "";
-    return this.kinds.get(node)?.narrate(event.data.note, event.data.about ?? {}, node) ?? null;
+    return this.kinds.get(node)?.narrate(event.data.name, event.data.data ?? {}, node) ?? null;
   }
 
   private describeMessage(
@@ -292,58 +292,58 @@ export class Rows {
       | TraceEventOf<"deliver">
       | TraceEventOf<"held">,
   ): Told {
-    const sender = event.kind === "deliver" ? event.peer! : event.node!;
-    const receiver = event.kind === "deliver" ? event.node! : event.peer!;
+    const sender = event.type === "deliver" ? event.peer! : event.node!;
+    const receiver = event.type === "deliver" ? event.node! : event.peer!;
     const { label, mark, control, glyph, tone } = this.messageView(sender, event.data.message);
     const sentence = {
       send: `${sender} sent ${label} to ${receiver}.`,
       duplicate: `The network made a copy of ${sender}’s ${label} to ${receiver}.`,
       deliver: `${receiver} got ${label} from ${sender}.`,
       held: `${sender}’s ${label} reached ${receiver} and is waiting for you to deliver it.`,
-    }[event.kind];
-    const copied = event.kind === "duplicate" ? { of: event.data.of } : {};
-    const marked = event.kind === "send" && mark !== undefined ? { mark } : {};
-    const told = { simple: sentence, expert: sentence, weight: "detail" } as const;
+    }[event.type];
+    const copied = event.type === "duplicate" ? { of: event.data.of } : {};
+    const marked = event.type === "send" && mark !== undefined ? { mark } : {};
+    const told = { eli5: sentence, expert: sentence, weight: "detail" } as const;
     return { label, ...told, glyph, tone, ...copied, ...marked, ...(control && { control }) };
   }
 
   private describeWaiting(event: TraceEventOf<"stalled"> | TraceEventOf<"resent">): Told {
     const { label, glyph, tone } = this.messageView(event.node!, event.data.message);
     const message = `${event.node!}’s ${label} to ${event.peer!}`;
-    if (event.kind === "resent") {
-      const told = `${message} was sent again after waiting ${tellSpan(event.data.waited)}.`;
-      const expert = `${message} was retransmitted successfully after ${tellSpan(event.data.waited)}.`;
+    if (event.type === "resent") {
+      const told = `${message} was sent again after waiting ${formatSpan(event.data.waited)}.`;
+      const expert = `${message} was retransmitted successfully after ${formatSpan(event.data.waited)}.`;
       return { ...plain(`${label} resent`, told), expert, glyph, tone };
     }
     const why = STALLED[event.data.by];
-    const waits = plain(`${label} waits`, `${message} is waiting. ${why.simple}`);
+    const waits = plain(`${label} waits`, `${message} is waiting. ${why.eli5}`);
     return { ...waits, expert: `${message} is waiting. ${why.expert}`, glyph, tone };
   }
 
   private describeReturn(event: TraceEventOf<"return">): Told {
-    const { operation, outcome, value, began, about } = event.data;
+    const { operation, outcome, value, began, data } = event.data;
     const asked = describeOperation(operation);
     // Where requests are all alike, the operation is just called “request”.
     const request = `${event.node}’s request${asked === "request" ? "" : ` “${asked}”`}`;
-    const after = tellSpan(event.time - began);
-    const reason = tellReason(about ?? {});
-    const answered = about?.["answered"];
+    const after = formatSpan(event.time - began);
+    const reason = describeReason(data ?? {});
+    const answered = data?.["answered"];
     const node = event.node!;
     // A trace's span that fails may have had its effect all the same.
     const isSpan = this.scenario.recorded?.facts.model === "none";
     switch (outcome) {
       case "ok": {
-        const shown = printValue(value);
+        const shown = formatValue(value);
         const told =
           operation.f === "read"
             ? {
                 label: `${asked} = ${shown}`,
-                simple: `${node} asked${operation.key === undefined ? "" : ` for ${operation.key}`} and got ${shown}.`,
+                eli5: `${node} asked${operation.key === undefined ? "" : ` for ${operation.key}`} and got ${shown}.`,
                 expert: `${node} read ${operation.key === undefined ? "" : `${operation.key} = `}${shown} in ${after}.`,
               }
             : {
                 label: `${asked} done`,
-                simple: `${node} asked for “${asked},” and it worked.`,
+                eli5: `${node} asked for “${asked},” and it worked.`,
                 expert: `${request} succeeded in ${after}.`,
               };
         return { ...told, weight: "event", tone: "client" };
@@ -352,21 +352,21 @@ export class Rows {
         if (answered === false)
           return {
             label: `${asked} unanswered`,
-            simple: `${node} asked for “${asked}” but didn’t get an answer${reason}.`,
+            eli5: `${node} asked for “${asked}” but didn’t get an answer${reason}.`,
             expert: `${request} timed out after ${after}${reason}. It had no effect.`,
             weight: "event",
           };
         // Where the client does not say whether anybody answered, it is no refusal that we know of.
         return {
           label: `${asked} ${answered === true ? "refused" : "failed"}`,
-          simple: `${node} asked for “${asked},” but it didn’t work${reason}.`,
+          eli5: `${node} asked for “${asked},” but it didn’t work${reason}.`,
           expert: `${request} failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
           weight: "event",
         };
       case "unknown":
         return {
           label: answered === true ? `${asked} outcome unknown` : `${asked} unanswered`,
-          simple: `${node} asked for “${asked}” but never found out if it worked${reason}.`,
+          eli5: `${node} asked for “${asked}” but never found out if it worked${reason}.`,
           expert: `${request} got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
           weight: "event",
         };
@@ -376,39 +376,41 @@ export class Rows {
 
 /** Describes an action. A crash, restart, pause, or resume gets a short sentence because the next row explains its effect. */
 function describeAction(what: Intervention, scenario: LessonScenario): Level {
-  if (what.do === "crash")
-    return { simple: `You made ${what.node} fall asleep.`, expert: `You crashed ${what.node}.` };
-  if (what.do === "restart")
-    return { simple: `You woke ${what.node} up.`, expert: `You restarted ${what.node}.` };
-  if (what.do === "pause")
-    return { simple: `You froze ${what.node}.`, expert: `You paused ${what.node}.` };
-  if (what.do === "resume")
-    return { simple: `You unfroze ${what.node}.`, expert: `You resumed ${what.node}.` };
-  const { simple, expert } = describeIntervention(what, scenario, (id) => `Message m${id}`);
-  return { simple: clipped(simple), expert: clipped(expert) };
+  if (what.type === "crash")
+    return { eli5: `You made ${what.node} fall asleep.`, expert: `You crashed ${what.node}.` };
+  if (what.type === "restart")
+    return { eli5: `You woke ${what.node} up.`, expert: `You restarted ${what.node}.` };
+  if (what.type === "pause")
+    return { eli5: `You froze ${what.node}.`, expert: `You paused ${what.node}.` };
+  if (what.type === "resume")
+    return { eli5: `You unfroze ${what.node}.`, expert: `You resumed ${what.node}.` };
+  const { eli5, expert } = describeIntervention(what, scenario, (id) => `Message m${id}`);
+  return { eli5: clipped(eli5), expert: clipped(expert) };
 }
 
 function isInitial(event: TraceEvent): boolean {
-  return event.kind === "intervention" && event.data.initially === true;
+  return event.type === "intervention" && event.data.initially === true;
 }
 
 /** A title may be a name (“Election safety”) or a sentence (“No key is lost”), so it stands apart. */
-function leadOf(title: string, verdict: Finding["verdict"], promised: boolean): string {
+function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: boolean): string {
   if (verdict === "holds") return `Holds again: ${title}.`;
-  if (verdict === "unknown" && promised) return `Inconclusive: ${title}.`;
+  if (verdict === "unknown" && guaranteed) return `Inconclusive: ${title}.`;
   if (verdict === "unknown") return `Not guaranteed: ${title}.`;
-  return promised ? `Guarantee violated: ${title}.` : `Violated (expected in this mode): ${title}.`;
+  return guaranteed
+    ? `Guarantee violated: ${title}.`
+    : `Violated (expected in this mode): ${title}.`;
 }
 
 /** The trace has its reasons in English; `{0}` is the node that was asked. */
-function tellReason({ reason, coordinator }: Readonly<Record<string, unknown>>): string {
+function describeReason({ reason, coordinator }: Readonly<Record<string, unknown>>): string {
   if (typeof reason !== "string") return "";
   // A real system's error may end with a full stop of its own.
   return ` (${reason.replace("{0}", String(coordinator)).replace(/\.$/, "")})`;
 }
 
 function plain(label: string, sentence: string): Told {
-  return { label, simple: sentence, expert: sentence, weight: "detail" };
+  return { label, eli5: sentence, expert: sentence, weight: "detail" };
 }
 
 function join(lead: string, more: string | undefined): string {
@@ -417,5 +419,5 @@ function join(lead: string, more: string | undefined): string {
 
 /** A partition of a thousand nodes names them all; the script keeps it, a sentence need not. */
 function clipped(line: string): string {
-  return line.length <= MOST ? line : `${line.slice(0, MOST)} …`;
+  return line.length <= MAX_LINE_LENGTH ? line : `${line.slice(0, MAX_LINE_LENGTH)} …`;
 }

@@ -15,7 +15,7 @@ port1.start();
 let stopped = false;
 
 self.addEventListener("message", ({ data }: MessageEvent<SearchCall>) => {
-  switch (data.do) {
+  switch (data.type) {
     case "usual":
       void usual(data.script, library).then(send);
       return;

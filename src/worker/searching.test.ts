@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { neutralAllowance } from "../search/allowance.ts";
+import { neutralFaultBudget } from "../search/allowance.ts";
 import { scenario as election } from "../scenarios/raft-election/scenario.ts";
 import type { SearchCall, SearchReply } from "../wire/searching.ts";
 import type { Library } from "./host.ts";
@@ -12,13 +12,13 @@ const library: Library = {
   load: (id) => Promise.resolve<LessonScenario | null>(id === "raft-election" ? election : null),
 };
 
-type Order = Extract<SearchCall, { do: "search" }>;
+type Order = Extract<SearchCall, { type: "search" }>;
 
 const order = (more: Partial<Order> = {}): Order => ({
-  do: "search",
+  type: "search",
   script: "scenario raft-election\nseed 1\nrule one-vote-per-term off\n",
   from: 0,
-  allowance: neutralAllowance(election),
+  allowance: neutralFaultBudget(election),
   method: "walks",
   seed: 1,
   share: { index: 0, of: 1 },
@@ -48,15 +48,15 @@ async function search(asked: Order, by: Runner = runner()): Promise<SearchReply[
 describe("a search in a worker", () => {
   test("what it finds has a story that ends with the break, and its text breaks the promise again", async () => {
     const last = (await search(order())).at(-1)!;
-    if (last.is !== "found") throw new Error(JSON.stringify(last));
+    if (last.type !== "found") throw new Error(JSON.stringify(last));
     const { script, story, monitor, at } = last.found;
     expect(monitor).toBe("election-safety");
-    expect(story.steps.at(-1)).toMatchObject({ kind: "break", at });
+    expect(story.steps.at(-1)).toMatchObject({ type: "break", at });
     const host = new Host(library, () => () => false);
-    const opened = await host.answer({ do: "open", script });
-    if (opened.is !== "opened") throw new Error(JSON.stringify(opened));
+    const opened = await host.answer({ type: "open", script });
+    if (opened.type !== "opened") throw new Error(JSON.stringify(opened));
     expect(opened.notice).toBeNull();
-    expect(opened.frame.verdicts?.find(({ id }) => id === monitor)?.finding.verdict).toBe(
+    expect(opened.frame.verdicts?.find(({ id }) => id === monitor)?.result.verdict).toBe(
       "violated",
     );
   });
@@ -72,7 +72,7 @@ describe("a search in a worker", () => {
     const script = "scenario raft-election\nseed 1\n";
     const replies = await search(order({ script }), runner(3));
     const last = replies.at(-1)!;
-    if (last.is !== "nothing") throw new Error(JSON.stringify(last));
+    if (last.type !== "nothing") throw new Error(JSON.stringify(last));
     expect(last.explored.runs).toBeGreaterThan(0);
     expect(last.explored.complete).toBe(false);
   });
@@ -81,20 +81,22 @@ describe("a search in a worker", () => {
     const why = async (more: Partial<Order>): Promise<string> => {
       const replies = await search(order(more));
       expect(replies).toHaveLength(1);
-      return replies[0]!.is === "refused" ? replies[0]!.why : "";
+      return replies[0]!.type === "refused" ? replies[0]!.why : "";
     };
     expect(await why({ script: "scenario raft-elektion\nseed 1\n" })).toContain("raft-election");
     expect(await why({ script: "scenario raft-election\nrule pre-vot off\n" })).toContain(
       "pre-vote",
     );
-    expect(await why({ allowance: { ...neutralAllowance(election), cuts: -1 } })).toContain("cuts");
+    expect(await why({ allowance: { ...neutralFaultBudget(election), cuts: -1 } })).toContain(
+      "cuts",
+    );
   });
 
   test("what may usually happen follows the lesson’s fault model", async () => {
     expect(await usual("scenario raft-election\n", library)).toEqual({
-      is: "usual",
-      allowance: neutralAllowance(election),
+      type: "usual",
+      allowance: neutralFaultBudget(election),
     });
-    expect((await usual("scenario nowhere\n", library)).is).toBe("refused");
+    expect((await usual("scenario nowhere\n", library)).type).toBe("refused");
   });
 });

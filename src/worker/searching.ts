@@ -2,15 +2,15 @@
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
 import { scenarioAt } from "../kernel/variant.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { unknownWord } from "../kernel/words.ts";
-import { neutralAllowance, SearchError } from "../search/allowance.ts";
+import { neutralFaultBudget, SearchError } from "../search/allowance.ts";
 import type { Explored, Found, Outcome, Report } from "../search/request.ts";
 import { search } from "../search/search.ts";
 import type { SearchCall, SearchReply } from "../wire/searching.ts";
 import type { Library } from "./host.ts";
 import { explanationOf } from "./explanation.ts";
-import { tellStory } from "./story.ts";
+import { describeCounterexample } from "./story.ts";
 
 /** What a search needs of what runs it. */
 export interface Runner {
@@ -22,7 +22,7 @@ export interface Runner {
   stopped(): boolean;
 }
 
-type Order = Extract<SearchCall, { do: "search" }>;
+type Order = Extract<SearchCall, { type: "search" }>;
 
 /** It searches so long before it lets others have their turn, in wall ms. */
 const SLICE = 40;
@@ -33,7 +33,10 @@ const OFTEN = 200;
 export async function usual(text: string, library: Library): Promise<SearchReply> {
   try {
     const { scenario, script } = await read(text, library);
-    return { is: "usual", allowance: neutralAllowance(scenarioAt(scenario, script.knobs)) };
+    return {
+      type: "usual",
+      allowance: neutralFaultBudget(scenarioAt(scenario, script.parameters)),
+    };
   } catch (error) {
     return refusal(error);
   }
@@ -47,7 +50,7 @@ export async function explain(
 ): Promise<SearchReply> {
   try {
     const { scenario } = await read(text, library);
-    return { is: "explained", why: explanationOf(scenario, text, monitor) };
+    return { type: "explained", why: explanationOf(scenario, text, monitor) };
   } catch (error) {
     return refusal(error);
   }
@@ -85,7 +88,7 @@ export async function carryOut(
       if (runner.now() - sentAt >= OFTEN) {
         sentAt = runner.now();
         send({
-          is: "progress",
+          type: "progress",
           progress: { phase, explored, best: best?.interventions ?? null },
         });
       }
@@ -99,14 +102,14 @@ export async function carryOut(
 }
 
 function endOf(scenario: LessonScenario, found: Found | null, explored: Explored): SearchReply {
-  const story = found && tellStory(scenario, found.script, found.monitor);
+  const story = found && describeCounterexample(scenario, found.script, found.monitor);
   return found && story
     ? {
-        is: "found",
+        type: "found",
         found: { ...found, story, why: explanationOf(scenario, found.script, found.monitor) },
         explored,
       }
-    : { is: "nothing", explored };
+    : { type: "nothing", explored };
 }
 
 /** @throws ScriptError */
@@ -114,13 +117,13 @@ async function read(text: string, library: Library) {
   const id = scenarioOf(text) ?? "";
   const scenario = await library.load(id);
   if (!scenario) throw new ScriptError(0, unknownWord("scenario", id, library.ids));
-  return { scenario, script: parseScript(text, vocabularyOf(scenario)) };
+  return { scenario, script: parseScript(text, scriptSchemaOf(scenario)) };
 }
 
 function refusal(error: unknown): SearchReply {
   // The page writes the script, so its lines say nothing to a reader.
-  if (error instanceof ScriptError) return { is: "refused", why: error.what };
-  if (error instanceof SearchError) return { is: "refused", why: error.message };
+  if (error instanceof ScriptError) return { type: "refused", why: error.what };
+  if (error instanceof SearchError) return { type: "refused", why: error.message };
   const why = error instanceof Error ? error.message : String(error);
-  return { is: "refused", why: `the search failed: ${why}` };
+  return { type: "refused", why: `the search failed: ${why}` };
 }

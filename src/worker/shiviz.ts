@@ -1,6 +1,6 @@
 import type { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { tellTime } from "../kernel/time.ts";
+import { formatSeconds } from "../kernel/time.ts";
 import { vectorClocks } from "../wire/happened-before.ts";
 import { Rows } from "./rows.ts";
 
@@ -19,8 +19,8 @@ export function shivizLog(run: Run<LessonScenario>): string {
   // ShiViz takes the first two lines of a file for its expression and its delimiter; empty ones mean the defaults.
   const lines = ["", ""];
   for (const { row, node, clock } of vectorClocks(told)) {
-    const label = `${DONE[row.kind] ?? ""}${row.label}`.replaceAll(/\s+/g, " ");
-    lines.push(`${tellTime(row.time)} ${label}`, `${node} ${JSON.stringify(clock)}`);
+    const label = `${DONE[row.type] ?? ""}${row.label}`.replaceAll(/\s+/g, " ");
+    lines.push(`${formatSeconds(row.time)} ${label}`, `${node} ${JSON.stringify(clock)}`);
   }
   return `${lines.join("\n")}\n`;
 }

@@ -32,7 +32,7 @@ const host = new Host({ ids: scenarioIds, load: loadScenario }, slice, goesOn);
 let last: Promise<void> = Promise.resolve();
 
 self.addEventListener("message", ({ data }: MessageEvent<Numbered<Request | Stop>>) => {
-  if (data.do === "stop") {
+  if (data.type === "stop") {
     stopped = data.request;
     return;
   }

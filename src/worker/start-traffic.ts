@@ -3,14 +3,14 @@ import { ActionError, Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { parseActions, ScriptError } from "../kernel/script.ts";
 import { SECOND } from "../kernel/time.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 
 /** A run that stays silent for this long has nothing left to show, in simulated µs. */
 const MAX_SILENCE = 5 * SECOND;
 
 /** At the playhead, releases whatever a scene held back, turns traffic on if it's off, and runs the guide's start lines. */
 export function startTraffic(run: Run<LessonScenario>): void {
-  const { lab, knobs } = run.scenario;
+  const { lab, parameters } = run.scenario;
   if (!lab) return;
   const { network, holdTimers, settings } = run.world;
   const lines: string[] = [];
@@ -18,16 +18,16 @@ export function startTraffic(run: Run<LessonScenario>): void {
   if (network.holdAll || [...network.touched()].some(isHeld)) lines.push("release all");
   if (holdTimers) lines.push("release timers");
   if (lab.traffic) {
-    const { knob, values, gate } = lab.traffic;
-    const normal = knobs.find(({ id }) => id === knob)!.values[0]!.value;
-    if (gate !== undefined && settings.knobs[gate] === "off") lines.push(`set ${gate} on`);
-    if (gate === undefined && settings.knobs[knob] === values[0])
-      lines.push(`set ${knob} ${normal}`);
+    const { parameter, values, gate } = lab.traffic;
+    const normal = parameters.find(({ id }) => id === parameter)!.values[0]!.value;
+    if (gate !== undefined && settings.parameters[gate] === "off") lines.push(`set ${gate} on`);
+    if (gate === undefined && settings.parameters[parameter] === values[0])
+      lines.push(`set ${parameter} ${normal}`);
   }
   for (const line of [...lines, ...(lab.start ?? [])]) {
     try {
-      for (const action of parseActions(line, vocabularyOf(run.scenario), run.time))
-        run.act(action);
+      for (const action of parseActions(line, scriptSchemaOf(run.scenario), run.time))
+        run.intervene(action);
     } catch (error) {
       // The line names a node that is down, or that doesn't exist under these settings.
       if (!(error instanceof ActionError || error instanceof ScriptError)) throw error;
@@ -37,7 +37,7 @@ export function startTraffic(run: Run<LessonScenario>): void {
 
 /** Plays a copy of the run a few seconds past the playhead, and returns whether any node sends a message or makes a request. */
 export function continues(scenario: LessonScenario, run: Run<LessonScenario>): boolean {
-  const copy = new Run(scenario, run.scriptOf(run.lane.id));
+  const copy = new Run(scenario, run.scriptOf(run.branch.id));
   copy.seek(run.time);
   const count = ({ world }: Run<LessonScenario>): number =>
     world.counters.sent + world.counters.calls;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { tellStory } from "./story.ts";
+import { describeCounterexample } from "./story.ts";
 import { scenario as cap } from "../scenarios/cap/scenario.ts";
 import { scenario as election } from "../scenarios/raft-election/scenario.ts";
 
@@ -30,13 +30,13 @@ const NEW_THEN_OLD = [
 ].join("\n");
 
 describe("a bad run is told", () => {
-  const story = tellStory(cap, NEW_THEN_OLD, "linearizable")!;
+  const story = describeCounterexample(cap, NEW_THEN_OLD, "linearizable")!;
 
   test("with all that was done before the break, as scripts write it, and nothing after it", () => {
-    const interventions = story.steps.filter((step) => step.kind === "intervention");
+    const interventions = story.steps.filter((step) => step.type === "intervention");
     expect(interventions.map((step) => step.line)).toEqual(INTERVENTIONS);
-    expect(story.steps.at(-1)!.kind).toBe("break");
-    expect(story.steps.filter((step) => step.kind === "break")).toHaveLength(1);
+    expect(story.steps.at(-1)!.type).toBe("break");
+    expect(story.steps.filter((step) => step.type === "break")).toHaveLength(1);
   });
 
   test("under the settings that it starts with, where they are not the lesson’s own", () => {
@@ -47,17 +47,17 @@ describe("a bad run is told", () => {
     const times = story.steps.map((step) => step.at);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     for (const step of story.steps)
-      for (const sentence of [step.simple, step.expert]) {
+      for (const sentence of [step.eli5, step.expert]) {
         expect(sentence).toMatch(/[.?!”]$/);
         expect(sentence).not.toMatch(/undefined|null|NaN/);
       }
-    const proof = story.steps.filter((step) => step.kind === "proof").map((step) => step.simple);
+    const proof = story.steps.filter((step) => step.type === "proof").map((step) => step.eli5);
     expect(proof.join(" ")).toContain("c2 asked for x and got b");
     expect(proof.join(" ")).toContain("c2 asked for x and got a");
   });
 
   test("who stood by is left out: the story is made of what led to it", () => {
-    const steps = tellStory(
+    const steps = describeCounterexample(
       election,
       "scenario raft-election\nseed 3\nrule one-vote-per-term off\nrule pre-vote off\nat 4s fire n1 electionTimeout\nat 4s fire n2 electionTimeout\nat 4s fire n4 electionTimeout\nuntil 6s\n",
       "election-safety",
@@ -65,14 +65,18 @@ describe("a bad run is told", () => {
     expect(steps).toBeDefined();
     expect(steps!.length).toBeLessThan(40);
     // Both who won say so themselves, not only by their states.
-    const proof = steps!.filter((step) => step.kind === "proof");
+    const proof = steps!.filter((step) => step.type === "proof");
     expect(proof.length).toBeGreaterThan(1);
-    for (const step of proof) expect(step.simple).not.toMatch(/went from/);
+    for (const step of proof) expect(step.eli5).not.toMatch(/went from/);
   });
 
   test("a run that keeps the promise has no story", () => {
     expect(
-      tellStory(cap, NEW_THEN_OLD.replace("rule write-back off\n", ""), "linearizable"),
+      describeCounterexample(
+        cap,
+        NEW_THEN_OLD.replace("rule write-back off\n", ""),
+        "linearizable",
+      ),
     ).toBeNull();
   });
 });

@@ -5,10 +5,10 @@
 import type { MessageId, Script } from "../kernel/intervention.ts";
 import { Run } from "../kernel/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { printIntervention } from "../kernel/script-text.ts";
+import { formatIntervention } from "../kernel/script-text.ts";
 import { parseScript } from "../kernel/script.ts";
 import type { EventId, TraceEvent } from "../kernel/trace.ts";
-import { vocabularyOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../kernel/vocabulary.ts";
 import { FAULT } from "../search/request.ts";
 import { HappenedBefore, ITSELF, PAST } from "../wire/happened-before.ts";
 import type { TraceRow } from "../wire/frame.ts";
@@ -17,14 +17,18 @@ import { describeIntervention } from "./describe-intervention.ts";
 import { Rows } from "./rows.ts";
 
 /** More steps than this between the interventions are no story: the earliest are left out, and details before turns. */
-const MOST = 14;
+const MAX_STEPS = 14;
 
 /**
  * @param text a script whose run breaks the promise of this monitor, or with {@link FAULT} makes a program throw.
  * @returns null when it does not.
  */
-export function tellStory(lesson: LessonScenario, text: string, monitor: string): Story | null {
-  const script = parseScript(text, vocabularyOf(lesson));
+export function describeCounterexample(
+  lesson: LessonScenario,
+  text: string,
+  monitor: string,
+): Story | null {
+  const script = parseScript(text, scriptSchemaOf(lesson));
   const run = new Run(lesson, script);
   run.seek(script.until ?? 0);
   const { scenario } = run;
@@ -33,17 +37,14 @@ export function tellStory(lesson: LessonScenario, text: string, monitor: string)
   const verdict = events.findLast((event) => breaks(event, monitor));
   if (!verdict) return null;
   const told = events.map((event) => rows.row(event));
-  const proof = proofOf(
-    told,
-    verdict.kind === "verdict" ? (verdict.data.finding.events ?? []) : [],
-  );
+  const proof = proofOf(told, verdict.type === "verdict" ? (verdict.data.result.events ?? []) : []);
   const past = causesOf(told, [verdict.id, ...proof]);
   const kept = shortened(
     told.filter(
       (row) =>
         row.id < verdict.id &&
-        row.kind !== "verdict" &&
-        !isIntervention(row.kind) &&
+        row.type !== "verdict" &&
+        !isIntervention(row.type) &&
         (proof.has(row.id) || (isTurning(row) && past(row.id))),
     ),
     proof,
@@ -51,13 +52,13 @@ export function tellStory(lesson: LessonScenario, text: string, monitor: string)
   const names = namesOf(events, rows);
   const steps = events.flatMap((event, i): StoryStep[] => {
     const row = told[i]!;
-    if (event.kind === "intervention" && row.kind !== "initial" && event.id < verdict.id) {
+    if (event.type === "intervention" && row.type !== "initial" && event.id < verdict.id) {
       return [
         {
-          kind: "intervention",
+          type: "intervention",
           event: event.id,
           at: event.time,
-          line: printIntervention(event.data.what),
+          line: formatIntervention(event.data.what),
           ...describeIntervention(event.data.what, scenario, names),
         },
       ];
@@ -70,10 +71,10 @@ export function tellStory(lesson: LessonScenario, text: string, monitor: string)
   };
 }
 
-function settingsOf({ knobs, rules }: LessonScenario, script: Script): readonly string[] {
+function settingsOf({ parameters, rules }: LessonScenario, script: Script): readonly string[] {
   return [
-    ...knobs.flatMap(({ id, label, values }) => {
-      const value = values.find((each) => each.value === script.knobs[id]);
+    ...parameters.flatMap(({ id, label, values }) => {
+      const value = values.find((candidate) => candidate.value === script.parameters[id]);
       return value === undefined || value === values[0] ? [] : [`${label}: ${value.label}`];
     }),
     ...rules.filter(({ id }) => script.rules[id] === false).map(({ label }) => `without ${label}`),
@@ -81,27 +82,34 @@ function settingsOf({ knobs, rules }: LessonScenario, script: Script): readonly 
 }
 
 function breaks(event: TraceEvent, monitor: string): boolean {
-  if (monitor === FAULT) return event.kind === "fault";
+  if (monitor === FAULT) return event.type === "error";
   return (
-    event.kind === "verdict" &&
+    event.type === "verdict" &&
     event.data.monitor === monitor &&
-    event.data.finding.verdict === "violated"
+    event.data.result.verdict === "violated"
   );
 }
 
 /** What carries the story on. Clients' other answers do not: of those, only what proves the break matters. */
-function isTurning({ weight, kind }: TraceRow): boolean {
-  return weight !== "detail" && kind !== "return" && kind !== "remark";
+function isTurning({ weight, type }: TraceRow): boolean {
+  return weight !== "detail" && type !== "return" && type !== "remark";
 }
 
 /** An intervention, or nothing but its direct effect, which is described with it. */
-function isIntervention(kind: TraceRow["kind"]): boolean {
+function isIntervention(kind: TraceRow["type"]): boolean {
   return ["intervention", "crash", "restart", "pause", "resume"].includes(kind);
 }
 
-function step(kind: StoryStep["kind"], row: TraceRow): StoryStep {
-  const { id, time, simple, expert, source } = row;
-  return { kind, event: id, at: time, simple, expert, ...(source === undefined ? {} : { source }) };
+function step(kind: StoryStep["type"], row: TraceRow): StoryStep {
+  const { id, time, eli5, expert, source } = row;
+  return {
+    type: kind,
+    event: id,
+    at: time,
+    eli5,
+    expert,
+    ...(source === undefined ? {} : { source }),
+  };
 }
 
 /**
@@ -111,15 +119,15 @@ function step(kind: StoryStep["kind"], row: TraceRow): StoryStep {
 function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): ReadonlySet<EventId> {
   return new Set(
     events.map((id) => {
-      const row = rows.find((each) => each.id === id);
+      const row = rows.find((candidate) => candidate.id === id);
       if (row?.weight !== "detail") return id;
       const note = rows.find(
-        (each) =>
-          each.id > id &&
-          each.kind === "note" &&
-          each.weight !== "detail" &&
-          each.node === row.node &&
-          each.time === row.time,
+        (candidate) =>
+          candidate.id > id &&
+          candidate.type === "log" &&
+          candidate.weight !== "detail" &&
+          candidate.node === row.node &&
+          candidate.time === row.time,
       );
       return note?.id ?? id;
     }),
@@ -130,7 +138,7 @@ function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): Readonl
 function shortened(rows: readonly TraceRow[], proof: ReadonlySet<EventId>): ReadonlySet<TraceRow> {
   const worth = (row: TraceRow): number => (proof.has(row.id) ? 2 : row.weight === "turn" ? 1 : 0);
   const best = rows.toSorted((a, b) => worth(b) - worth(a) || b.id - a.id);
-  return new Set(best.filter((row, i) => i < MOST || proof.has(row.id)));
+  return new Set(best.filter((row, i) => i < MAX_STEPS || proof.has(row.id)));
 }
 
 /** Whether an event is one of these, or among their causes. */
@@ -148,7 +156,7 @@ function causesOf(rows: readonly TraceRow[], events: readonly EventId[]): (id: E
 function namesOf(events: readonly TraceEvent[], rows: Rows): (message: MessageId) => string {
   const names = new Map<MessageId, string>();
   for (const event of events) {
-    if (event.kind !== "send" && event.kind !== "duplicate") continue;
+    if (event.type !== "send" && event.type !== "duplicate") continue;
     const { label } = rows.messageView(event.node ?? "", event.data.message);
     names.set(event.message, `${event.node ?? ""}’s “${label}” to ${event.peer ?? ""}`);
   }

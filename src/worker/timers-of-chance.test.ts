@@ -9,8 +9,8 @@ async function timersOf(node: string, script: string): Promise<NodeFrame["timers
     { ids: [scenario.id], load: () => Promise.resolve(scenario) },
     () => () => false,
   );
-  const reply = await host.answer({ do: "open", script });
-  if (reply.is !== "opened") throw new Error(JSON.stringify(reply));
+  const reply = await host.answer({ type: "open", script });
+  if (reply.type !== "opened") throw new Error(JSON.stringify(reply));
   return reply.frame.nodes.find(({ id }) => id === node)!.timers;
 }
 

@@ -27,7 +27,7 @@ export function casesIn(text: string): DataDrivenCase[] {
       given: Object.fromEntries(
         [...head.matchAll(/(\w+)=(?:\(([^)]*)\)|(\S+))/g)].map(([, name, list, word]) => [
           name!,
-          (list ?? word ?? "").split(",").map((each) => each.trim()),
+          (list ?? word ?? "").split(",").map((item) => item.trim()),
         ]),
       ),
       input: lines

@@ -41,8 +41,8 @@ describe("etcd's cases of quorums", () => {
   test.each(["majority_vote.txt", "joint_vote.txt"])("%s", (file) => {
     const all = cases(file);
     expect(all.length).toBeGreaterThan(10);
-    for (const each of all) {
-      const { voters, outgoing, told } = reading(each);
+    for (const item of all) {
+      const { voters, outgoing, told } = reading(item);
       const votes = told("votes");
       const vote = (id: string) => VOTES[votes.get(id) ?? ""] ?? null;
       const results = [
@@ -51,18 +51,18 @@ describe("etcd's cases of quorums", () => {
         ...(outgoing.length === 0 ? [majorityVote(voters, vote)] : []),
       ];
       for (const result of results)
-        expect(`line ${each.line}: ${RESULTS[result]}`).toBe(`line ${each.line}: ${each.expected}`);
+        expect(`line ${item.line}: ${RESULTS[result]}`).toBe(`line ${item.line}: ${item.expected}`);
     }
   });
 
   test.each(["majority_commit.txt", "joint_commit.txt"])("%s", (file) => {
     const all = cases(file);
     expect(all.length).toBeGreaterThan(10);
-    for (const each of all) {
-      const { voters, outgoing, told } = reading(each);
+    for (const item of all) {
+      const { voters, outgoing, told } = reading(item);
       const indexes = told("idx");
       const reached = (id: string) => Number(indexes.get(id)?.replace("_", "0") ?? 0);
-      const table = each.expected.split("\n");
+      const table = item.expected.split("\n");
       const answer = table.at(-1)!.replace("<empty majority quorum>∞", "Infinity");
       const rows = table.flatMap((row) => {
         const [, index, id] = /(\d+) {4}\(id=(\d+)\)$/.exec(row) ?? [];
@@ -80,7 +80,7 @@ describe("etcd's cases of quorums", () => {
           : []),
       ];
       for (const result of results)
-        expect(`line ${each.line}: ${result}`).toBe(`line ${each.line}: ${answer}`);
+        expect(`line ${item.line}: ${result}`).toBe(`line ${item.line}: ${answer}`);
     }
   });
 });

@@ -21,10 +21,10 @@ import {
 import { raftClient, type RaftClientConfig } from "../../src/protocols/raft/client.ts";
 import { raftServer } from "../../src/protocols/raft/machine.ts";
 import type { Command, Entry } from "../../src/protocols/raft/messages.ts";
-import { clientPresenter } from "../../src/protocols/client-view.ts";
+import { clientRenderer } from "../../src/protocols/client-view.ts";
 import { committable } from "../../src/protocols/raft/replication.ts";
 import { startState, type RaftConfig, type RaftContext } from "../../src/protocols/raft/state.ts";
-import { serverPresenter, viewMessage } from "../../src/protocols/raft/view.ts";
+import { serverRenderer, viewMessage } from "../../src/protocols/raft/view.ts";
 import { readCase } from "./cases.ts";
 
 interface Tables {
@@ -85,7 +85,7 @@ const times: RaftConfig = {
   electionHigh: 4_000 * SECOND,
   heartbeat: SECOND,
 };
-const heard = { now: 0, monotonic: 0, luck: 1 };
+const heard = { now: 0, monotonic: 0, random: 1 };
 const NOOP: Command = { is: "noop" };
 
 function entriesOf(terms: readonly number[]): Entry[] {
@@ -107,11 +107,11 @@ function bootOf(size: number, disk: Disk, rules: Record<string, boolean> = {}): 
     peers: ids.slice(1),
     members: { server: ids },
     disk,
-    settings: { knobs: {}, rules },
+    settings: { parameters: {}, rules },
     config: times,
     now: 0,
     monotonic: 0,
-    luck: 1,
+    random: 1,
   };
 }
 
@@ -126,10 +126,12 @@ function server(size: number, disk: Disk = {}, rules: Record<string, boolean> = 
     },
     /** Its election timer rings. */
     campaign() {
-      return this.deliver({ type: `xstate.after.electionTimeout.raft.${raftServer.mode(state)}` });
+      return this.deliver({
+        type: `xstate.after.electionTimeout.raft.${raftServer.stateName(state)}`,
+      });
     },
     get mode() {
-      return raftServer.mode(state);
+      return raftServer.stateName(state);
     },
     get context() {
       return (state as Snapshot).context as RaftContext;
@@ -147,11 +149,11 @@ function server(size: number, disk: Disk = {}, rules: Record<string, boolean> = 
 function cluster(disks: readonly Disk[]): LessonScenario {
   const config: RaftClientConfig = {
     servers: "server",
-    workload: { is: "data", keys: ["x"], reads: 0 },
+    workload: { type: "data", keys: ["x"], reads: 0 },
     thinkLow: 1e9,
     thinkHigh: 2e9,
     attempt: 100 * SECOND,
-    patience: 100 * SECOND,
+    timeout: 100 * SECOND,
     retry: 50_000,
   };
   return bareLesson({
@@ -167,9 +169,9 @@ function cluster(disks: readonly Disk[]): LessonScenario {
       { id: "c1", kind: "client", behavior: raftClient, config },
       { id: "c2", kind: "client", behavior: raftClient, config },
     ],
-    links: () => ({ latency: { kind: "fixed", value: 10_000 } }),
+    links: () => ({ latency: { type: "fixed", value: 10_000 } }),
     keys: ["x"],
-    presenters: { server: serverPresenter, client: clientPresenter(viewMessage) },
+    renderers: { server: serverRenderer, client: clientRenderer(viewMessage) },
   });
 }
 
@@ -194,7 +196,7 @@ function endsOf(run: Run): Record<string, [string, number, number]> {
   return Object.fromEntries(
     servers.map((node) => {
       const { currentTerm, log } = raftOf(run, node.spec.id);
-      return [node.spec.id.slice(1), [node.mode, currentTerm, lastIndex(log)]];
+      return [node.spec.id.slice(1), [node.stateName, currentTerm, lastIndex(log)]];
     }),
   );
 }
@@ -358,7 +360,7 @@ describe("Raft's paper tables", () => {
           { "pre-vote": false },
           "at 1s fire n1\nat 5s client c1 write x 1",
         );
-        expect(run.world.node("n1").mode, name).toBe("leader");
+        expect(run.world.node("n1").stateName, name).toBe("leader");
         const [own, repaired] = [terms(raftOf(run, "n1").log), terms(raftOf(run, "n2").log)];
         expect(own, name).toEqual([...leaderLog, leaderTermBefore, leaderTermBefore]);
         expect(repaired, name).toEqual(own);
@@ -414,7 +416,7 @@ describe("Raft's paper tables", () => {
       `${cuts}\nat 10s heal\nat 10s fire n2\n${deaf}`,
     );
     expect([
-      silent.world.node("n2").mode,
+      silent.world.node("n2").stateName,
       raftOf(silent, "n2").currentTerm,
       raftOf(silent, "n2").commitIndex,
     ]).toEqual(["leader", 2, 1]);
@@ -423,6 +425,9 @@ describe("Raft's paper tables", () => {
       { "pre-vote": false, "check-quorum": false },
       `${cuts}\nat 10s heal\nat 10s fire n2`,
     );
-    expect([heard.world.node("n2").mode, raftOf(heard, "n2").commitIndex]).toEqual(["leader", 4]);
+    expect([heard.world.node("n2").stateName, raftOf(heard, "n2").commitIndex]).toEqual([
+      "leader",
+      4,
+    ]);
   });
 });

@@ -1,6 +1,6 @@
 /** Checks histories with known answers: Jepsen's etcd logs and Porcupine's key-value tests (anishathalye/porcupine, MIT). */
 import { describe, expect, test } from "vitest";
-import { judge } from "../../src/judge/check.ts";
+import { check } from "../../src/judge/check.ts";
 import { readHistory } from "../../src/judge/formats/read-history.ts";
 import { modelNamed } from "../../src/judge/models/index.ts";
 import type { History } from "../../src/judge/operation.ts";
@@ -30,11 +30,11 @@ describe("external histories", () => {
   test.each(expected)("$name is $answer", ({ name, answer }) => {
     const history = open(`jepsen/${name}.log`);
     expect(history.model).toBe("cas-register");
-    const verdict = judge(history);
+    const verdict = check(history);
     expect(verdict.answer).toBe(answer);
     if (verdict.answer !== "no") return;
     // By themselves they have no order either.
-    const alone = verdict.culprits!.map((id) => history.operations[id]!);
+    const alone = verdict.evidence!.map((id) => history.operations[id]!);
     expect(alone.length).toBeGreaterThan(0);
     expect(alone.map((op) => op.id)).toContain(verdict.last);
     if (alone.length <= 8)
@@ -47,8 +47,8 @@ describe("external histories", () => {
     const model = modelNamed("key-value")!;
     expect(history.model).toBe("key-value");
     const answer = name.includes("-ok") ? "yes" : "no";
-    expect(judge(history, { model }).answer).toBe(answer);
+    expect(check(history, { model }).answer).toBe(answer);
     // All keys at once, which takes its time where there is no order.
-    if (answer === "yes") expect(judge(history, { model: allKeys(model) }).answer).toBe(answer);
+    if (answer === "yes") expect(check(history, { model: allKeys(model) }).answer).toBe(answer);
   });
 });

@@ -9,7 +9,7 @@ import { writeAndRead } from "../register.ts";
 import type { Script } from "../script.ts";
 
 const CLIENT_PORT = 2379;
-const PATIENCE = 2 * SECOND;
+const TIMEOUT = 2 * SECOND;
 const base64 = (text: string) => Buffer.from(text).toString("base64");
 
 interface Answer {
@@ -21,11 +21,11 @@ interface Answer {
 
 /** A request to a member's JSON gateway. A client that gives up closes its connection. */
 async function call(host: Host, path: string, body: object = {}): Promise<Answer> {
-  const signal = AbortSignal.timeout(PATIENCE / MS);
+  const signal = AbortSignal.timeout(TIMEOUT / MS);
   const url = `http://${host.address}:${CLIENT_PORT}/v3/${path}`;
   const response = await fetch(url, { method: "POST", body: JSON.stringify(body), signal }).catch(
     (error: unknown) => {
-      throw signal.aborted ? new NoAnswer(PATIENCE) : error;
+      throw signal.aborted ? new NoAnswer(TIMEOUT) : error;
     },
   );
   const answer = (await response.json()) as Answer;
@@ -53,7 +53,7 @@ async function start(lab: Lab, preVote: boolean): Promise<void> {
       "advertise-client-urls": client,
       "listen-peer-urls": peer(host),
       "initial-advertise-peer-urls": peer(host),
-      "initial-cluster": lab.hosts.map((each) => `${each.name}=${peer(each)}`).join(),
+      "initial-cluster": lab.hosts.map((other) => `${other.name}=${peer(other)}`).join(),
     };
     host.start(["etcd", ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)], {
       onLine(line) {

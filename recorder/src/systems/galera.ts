@@ -127,7 +127,9 @@ export const galera: Script = {
     const stalled = seconds(Math.max(...timeline.succeeded("c2").map(({ took }) => took!)));
     const failed = expected(
       "a failed write",
-      timeline.operations("c1").find((each) => endOf(each) > cut && each.f === "write"),
+      timeline
+        .operations("c1")
+        .find((operation) => endOf(operation) > cut && operation.f === "write"),
     );
     const told = seconds(endOf(failed) - cut);
     const lastRead = timeline.succeeded("c3").findLast(({ time }) => time < heal);

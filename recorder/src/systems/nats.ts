@@ -80,7 +80,9 @@ export const nats: Script = {
     const received = run.succeeded("screen");
     const during = run.succeeded("shop").filter(({ time }) => time > cut && time < heal);
     const late = during.flatMap(({ time, value }) =>
-      received.filter((each) => each.value === value).map((each) => ({ time, came: endOf(each) })),
+      received
+        .filter((operation) => operation.value === value)
+        .map((operation) => ({ time, came: endOf(operation) })),
     );
     const inOrder = received.every(
       ({ value }, i) => i === 0 || Number(value) > Number(received[i - 1]!.value),

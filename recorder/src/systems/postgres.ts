@@ -86,7 +86,7 @@ async function start(lab: Lab) {
   await lab.at(0.8);
   const read = (name: keyof typeof readers) =>
     lab.ask(name, { f: "read", key: "x" }, () => one(readers[name], "SELECT x FROM register"), {
-      patience: 2 * SECOND,
+      timeout: 2 * SECOND,
     });
   return {
     write,
@@ -149,7 +149,7 @@ const commitWaits: Script = {
   },
 };
 
-const commitCancelled: Script = {
+const commitCanceled: Script = {
   ...common,
   name: "postgres-commit-cancelled",
   header: {
@@ -195,4 +195,4 @@ const commitCancelled: Script = {
   },
 };
 
-export const postgres: readonly Script[] = [commitWaits, commitCancelled];
+export const postgres: readonly Script[] = [commitWaits, commitCanceled];

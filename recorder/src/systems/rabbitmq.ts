@@ -125,7 +125,7 @@ export const rabbitmq: Script = {
     const both = seconds(overlap(old, run.spans(next.node, "leader")));
     const stuck = expected(
       "a confirm for p1 after the heal",
-      run.succeeded("p1").find((each) => endOf(each) > heal),
+      run.succeeded("p1").find((operation) => endOf(operation) > heal),
     );
     const drained = expected("an emptied queue", run.succeeded("w1")[0]).value as unknown[];
     const confirmed = [...run.succeeded("p1"), ...run.succeeded("p2")];

@@ -101,7 +101,7 @@ export const redis: Script = {
       await lab.at(0.1 + i / 4);
       lab.every(SECOND / 2, (count) => {
         const value = 100 * (i + 1) + count;
-        const options = { patience: 2 * SECOND, refusal: /^READONLY/ };
+        const options = { timeout: 2 * SECOND, refusal: /^READONLY/ };
         return (
           adding && lab.ask(name, { f: "add", value }, () => redis.sadd("set", value), options)
         );

@@ -26,7 +26,7 @@ function startServer(lab: Lab, host: Host): void {
     `clientPort=${CLIENT_PORT}`,
     "admin.enableServer=false",
     ...lab.hosts.map(
-      (each) => `server.${idOf(each)}=${each.address}:${QUORUM_PORT}:${ELECTION_PORT}`,
+      (other) => `server.${idOf(other)}=${other.address}:${QUORUM_PORT}:${ELECTION_PORT}`,
     ),
   ]);
   const java =

@@ -37,7 +37,7 @@ export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
   const [live] = useState(() => (cluster ??= lab.another()));
   useEffect(() => {
     live.page.setState({
-      place: { is: "scenes", lesson: "raft-election", at: null },
+      place: { type: "scenes", lesson: "raft-election", at: null },
       staged: stagedAs(narrow ? NARROW : WIDE),
       ...{ dark, reducedMotion, tool: "partition", speed: PACE },
     });

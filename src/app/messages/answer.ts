@@ -25,12 +25,12 @@ export function answerEmbeddingPage(page: PageObject, embedding: Window): void {
     const send: Send = (message) => embedding.postMessage({ netsplit: 1, ...message }, target);
     const { id } = message;
     const refuse = (error: string): void => send({ id, ok: false, error });
-    if (message.is === "wrong") {
+    if (message.type === "wrong") {
       refuse(message.why);
-    } else if (message.is === "on") {
-      for (const each of message.events) {
-        if (!subscribed.has(each)) subscribe(page, each, send);
-        subscribed.add(each);
+    } else if (message.type === "on") {
+      for (const other of message.events) {
+        if (!subscribed.has(other)) subscribe(page, other, send);
+        subscribed.add(other);
       }
       send({ id, ok: true, value: null });
     } else {

@@ -30,8 +30,8 @@ describe("messages of an embedding page", () => {
       ["open", ["scenario cap\n"]],
     ] as const) {
       const heard = readMessage({ netsplit: 1, id: 7, call, args });
-      expect(heard).toMatchObject({ is: "call", id: 7 });
-      if (heard?.is === "call") heard.run(page);
+      expect(heard).toMatchObject({ type: "call", id: 7 });
+      if (heard?.type === "call") heard.run(page);
     }
     expect(asked).toEqual([
       ["do", "crash n1"],
@@ -48,17 +48,17 @@ describe("messages of an embedding page", () => {
   test("keep their wire format", () => {
     const { page, asked } = recorder();
     const call = readMessage(JSON.parse('{"netsplit":1,"id":"a","call":"seek","args":[5]}'));
-    if (call?.is === "call") call.run(page);
+    if (call?.type === "call") call.run(page);
     expect([call?.id, asked]).toEqual(["a", [["seek", 5]]]);
     const on = readMessage(
       JSON.parse('{"netsplit":1,"call":"on","args":["frame","alarm","open"]}'),
     );
-    expect(on?.is === "on" && on.events).toHaveLength(3);
+    expect(on?.type === "on" && on.events).toHaveLength(3);
   });
 
   test("subscribe to events by name", () => {
     expect(readMessage({ netsplit: 1, call: "on", args: ["open", "frame"] })).toEqual({
-      is: "on",
+      type: "on",
       id: null,
       events: ["frame", "open"],
     });
@@ -94,8 +94,8 @@ describe("messages of an embedding page", () => {
     [{ netsplit: 1, call: "on", args: ["frame", "framed"] }, /no event “framed”/],
   ])("malformed ones are answered with a sentence: %j", (data, why) => {
     const heard = readMessage(data);
-    expect(heard).toMatchObject({ is: "wrong" });
-    if (heard?.is === "wrong") expect(heard.why).toMatch(why);
+    expect(heard).toMatchObject({ type: "wrong" });
+    if (heard?.type === "wrong") expect(heard.why).toMatch(why);
   });
 
   test("of whatever kind are read without an error", () => {

@@ -11,10 +11,10 @@ type Id = string | number | null;
 
 /** A message addressed to Netsplit. */
 export type Incoming =
-  | { readonly is: "call"; readonly id: Id; readonly run: (page: PageObject) => unknown }
-  | { readonly is: "on"; readonly id: Id; readonly events: readonly (keyof PageEvents)[] }
+  | { readonly type: "call"; readonly id: Id; readonly run: (page: PageObject) => unknown }
+  | { readonly type: "on"; readonly id: Id; readonly events: readonly (keyof PageEvents)[] }
   /** A malformed message, which gets an error response. */
-  | { readonly is: "wrong"; readonly id: Id; readonly why: string };
+  | { readonly type: "wrong"; readonly id: Id; readonly why: string };
 
 interface Call {
   /** Describes valid arguments, for error messages. */
@@ -97,20 +97,22 @@ export function readMessage(data: unknown): Incoming | null {
   // Ignore responses and events, so that two Netsplit pages can't exchange errors forever.
   if (!("netsplit" in data) || "ok" in data || "event" in data) return null;
   const id = v.parse(v.fallback(ID, null), "id" in data ? data.id : null);
-  const reject = (why: string): Incoming => ({ is: "wrong", id, why });
+  const reject = (why: string): Incoming => ({ type: "wrong", id, why });
   const request = v.safeParse(REQUEST, data, { abortEarly: true });
   if (!request.success) return reject(request.issues[0].message);
   const { call: name, args } = request.output;
   if (name === "on") {
     const names = v.safeParse(EVENT_NAMES, args, { abortEarly: true });
     if (!names.success) return reject(names.issues[0].message);
-    return { is: "on", id, events: EVENTS.filter((event) => names.output.includes(event)) };
+    return { type: "on", id, events: EVENTS.filter((event) => names.output.includes(event)) };
   }
   const call = CALLS.get(name);
   if (!call)
     return reject(`There is no call ${quote(name)}; known: ${[...CALLS.keys(), "on"].join(", ")}.`);
   const run = call.bind(args);
-  return run ? { is: "call", id, run } : reject(`“args” for ${quote(name)} must be ${call.usage}.`);
+  return run
+    ? { type: "call", id, run }
+    : reject(`“args” for ${quote(name)} must be ${call.usage}.`);
 }
 
 /** Formats an untrusted value that should have been a name. */

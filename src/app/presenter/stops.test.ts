@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Rows } from "../../store/rows.ts";
-import type { LaneFrame, TraceRow } from "../../wire/frame.ts";
+import type { BranchFrame, TraceRow } from "../../wire/frame.ts";
 import { stopsOf } from "./stops.ts";
 
 function runWith(interventions: readonly number[], events: readonly Partial<TraceRow>[]) {
@@ -9,9 +9,9 @@ function runWith(interventions: readonly number[], events: readonly Partial<Trac
     1,
     events.map((event, i) => ({ id: i + 1, ...event }) as TraceRow),
   );
-  const lane = (current: boolean, times: readonly number[]) =>
-    ({ current, interventions: times.map((at) => ({ at })) }) as never as LaneFrame;
-  return { rows, lanes: [lane(false, [99]), lane(true, interventions)] };
+  const branch = (current: boolean, times: readonly number[]) =>
+    ({ current, interventions: times.map((at) => ({ at })) }) as never as BranchFrame;
+  return { rows, branches: [branch(false, [99]), branch(true, interventions)] };
 }
 
 test("stops are the interventions, turning points and own captions of both runs, one an instant", () => {

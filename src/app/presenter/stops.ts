@@ -3,9 +3,9 @@ import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../wire/frame.ts";
 
 /** A violation, promised or not, or a machine that failed: a presentation always holds the picture there. */
-export function isViolation({ kind, verdict }: TraceRow): boolean {
+export function isViolation({ type, verdict }: TraceRow): boolean {
   // An excused violation has the verdict `unknown`.
-  return kind === "fault" || verdict === "violated" || verdict === "unknown";
+  return type === "error" || verdict === "violated" || verdict === "unknown";
 }
 
 /**
@@ -13,11 +13,11 @@ export function isViolation({ kind, verdict }: TraceRow): boolean {
  * verdict, and the lecturer's own captions. Turning points are known only as far as the runs have been played.
  */
 export function stopsOf(
-  runs: readonly Pick<Run, "lanes" | "rows">[],
+  runs: readonly Pick<Run, "branches" | "rows">[],
   captions: Captions,
 ): readonly number[] {
-  const times = runs.flatMap(({ lanes, rows }) => [
-    ...(lanes.find(({ current }) => current)?.interventions.map(({ at }) => at) ?? []),
+  const times = runs.flatMap(({ branches, rows }) => [
+    ...(branches.find(({ current }) => current)?.interventions.map(({ at }) => at) ?? []),
     ...rows.notable.filter(({ weight }) => weight === "turn").map(({ time }) => time),
   ]);
   const own = Object.keys(captions).map(Number).filter(Number.isInteger);

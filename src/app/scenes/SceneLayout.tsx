@@ -6,14 +6,14 @@ import { SceneCaption } from "../../panels/scenes/SceneCaption.tsx";
 import { SceneHeader } from "../../panels/scenes/SceneHeader.tsx";
 import { ScenePane } from "../../panels/scenes/ScenePane.tsx";
 import styles from "../../panels/scenes/Scenes.module.css";
-import type { Place } from "../../store/address.ts";
+import type { Route } from "../../store/address.ts";
 import { readingOf } from "../../store/reading.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { listenToSceneKeys } from "./keys.ts";
 import { SceneStage } from "./SceneStage.tsx";
 
 interface SceneLayoutProps {
-  readonly place: Extract<Place, { is: "scenes" }>;
+  readonly place: Extract<Route, { type: "scenes" }>;
 }
 
 /** A lesson as it opens: stage, caption, text, and one button that leads on. Before a class: what the room needs, and large. */

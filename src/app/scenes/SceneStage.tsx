@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { useLab, usePage } from "../../panels/lab-context.ts";
 import { ShownFigure } from "../../panels/scenes/figures/Figures.tsx";
 import { NodePeek } from "../../panels/scenes/NodePeek.tsx";
-import { actsOn } from "../../store/acts.ts";
+import { actionsFor } from "../../store/acts.ts";
 import type { Lab } from "../../store/lab.ts";
 import { readingOf } from "../../store/reading.ts";
 import type { Target } from "../../store/target.ts";
@@ -66,17 +66,17 @@ function press(lab: Lab, target: Target | null, at: { readonly x: number; readon
   const { manifest } = lab.page.getState();
   if (!tools || !target || !manifest) return lab.page.setState({ selected: target });
   // An amount is set beside the stage: a second press on its link must not take it back. “Restart” keeps the disk.
-  const acts = actsOn(target, lab.live.getState(), manifest).filter(
-    ({ kind, line }) =>
-      kind !== "reset" &&
-      kind !== "wipe" &&
-      (kind !== "send" || tools.includes("fire to")) &&
-      (kind !== "stall" || target.is === "link") &&
+  const acts = actionsFor(target, lab.live.getState(), manifest).filter(
+    ({ type, line }) =>
+      type !== "reset" &&
+      type !== "wipe" &&
+      (type !== "send" || tools.includes("fire to")) &&
+      (type !== "stall" || target.type === "link") &&
       tools.some((tool) => line.startsWith(tool.split(" ")[0]!)),
   );
   const [first, ...more] = acts;
   if (!first) lab.page.setState({ selected: target });
   // A link's first act concerns both directions.
-  else if (more.length === 0 || target.is === "link") void lab.interventions.tryTo(first.line);
+  else if (more.length === 0 || target.type === "link") void lab.interventions.tryTo(first.line);
   else lab.selection.openMenu(target, at);
 }

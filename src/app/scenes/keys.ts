@@ -1,13 +1,13 @@
 /** The keys of a lesson's scenes: space, arrows and a clicker lead on; digits answer. */
 import type { Lab } from "../../store/lab.ts";
-import type { Reading } from "../../store/reading.ts";
+import type { LessonPlayer } from "../../store/reading.ts";
 import { isOperated, isTyping } from "../keyboard.ts";
 
 const NEXT: ReadonlySet<string> = new Set([" ", "PageDown", "ArrowRight"]);
 const BACK: ReadonlySet<string> = new Set(["PageUp", "ArrowLeft"]);
 
 /** Returns what ends it. */
-export function listenToSceneKeys(lab: Lab, reading: Reading): () => void {
+export function listenToSceneKeys(lab: Lab, reading: LessonPlayer): () => void {
   const stop = new AbortController();
   window.addEventListener(
     "keydown",

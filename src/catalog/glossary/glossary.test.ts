@@ -45,7 +45,7 @@ describe("the glossary", () => {
   it("has relations that lead somewhere, and lead back", () => {
     for (const term of terms) {
       for (const id of term.related ?? []) {
-        const other = terms.find((each) => each.id === id);
+        const other = terms.find((candidate) => candidate.id === id);
         expect(other, `${term.id} → ${id}`).toBeDefined();
         expect(words.related(other!)).toContain(term);
       }
@@ -93,11 +93,11 @@ describe("the glossary", () => {
 
   it("says each word in a sentence at both levels, under one id", () => {
     expect(new Set(terms.map(({ id }) => id)).size).toBe(terms.length);
-    for (const { id, about, simple, expert, term } of terms) {
+    for (const { id, about, eli5, expert, term } of terms) {
       expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
       for (const text of [term, about]) expect(text.trim(), id).not.toBe("");
-      for (const text of [simple, expert]) expect(text, id).toMatch(/[.?!”“)]$/);
-      expect(simple).not.toBe(expert);
+      for (const text of [eli5, expert]) expect(text, id).toMatch(/[.?!”“)]$/);
+      expect(eli5).not.toBe(expert);
     }
   });
 

@@ -50,7 +50,7 @@ export class Glossary {
     const name = ({ term, also = [] }: Term) => [term, ...also].join(" ");
     const named = this.terms.filter((term) => has(name(term)));
     const told = this.terms.filter(
-      (term) => !named.includes(term) && has(`${name(term)} ${term.simple} ${term.expert}`),
+      (term) => !named.includes(term) && has(`${name(term)} ${term.eli5} ${term.expert}`),
     );
     return [...named, ...told];
   }

@@ -3,7 +3,7 @@ export interface LearningPath {
   readonly id: string;
   readonly title: string;
   /** For whom, and what one can do at its end. */
-  readonly promise: string;
+  readonly summary: string;
   /** In their order. */
   readonly steps: readonly PathStep[];
 }

@@ -4,9 +4,9 @@ import { paths } from "./en/paths.ts";
 import { pathsOf } from "./paths.ts";
 
 test("each path says of each step when it is, what it is called and what to look at", () => {
-  for (const { id, title, promise, steps } of paths) {
+  for (const { id, title, summary, steps } of paths) {
     expect(title, id).not.toBe("");
-    expect(promise, id).toMatch(/\.$/);
+    expect(summary, id).toMatch(/\.$/);
     for (const step of steps) {
       expect(step.when, id).not.toBe("");
       expect(step.title, id).not.toBe("");

@@ -1,22 +1,22 @@
 /** Learning paths: fetched when somebody looks at them. Only lessons that are built are in them. */
-import type { LessonCard } from "../card.ts";
+import type { LessonMeta } from "../card.ts";
 import type { LearningPath, PathStep } from "./path.ts";
 
 /** A path as it can be walked today. */
 export interface WalkablePath extends Omit<LearningPath, "steps"> {
   readonly steps: readonly (Omit<PathStep, "lessons"> & {
-    readonly lessons: readonly LessonCard[];
+    readonly lessons: readonly LessonMeta[];
   })[];
   /** How many of its steps have no lesson yet. */
   readonly missing: number;
 }
 
-export async function pathsOf(cards: readonly LessonCard[]): Promise<readonly WalkablePath[]> {
+export async function pathsOf(cards: readonly LessonMeta[]): Promise<readonly WalkablePath[]> {
   const { paths } = await import("./en/paths.ts");
   return paths.map((path) => walkable(path, cards));
 }
 
-export function walkable(path: LearningPath, cards: readonly LessonCard[]): WalkablePath {
+export function walkable(path: LearningPath, cards: readonly LessonMeta[]): WalkablePath {
   const steps = path.steps
     .map((step) => ({
       ...step,

@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import type { Micros } from "../../kernel/time.ts";
 import { unknownWord } from "../../kernel/words.ts";
-import { MOST_ALLOWED, type Allowance } from "../../search/allowance.ts";
+import { MAX_ALLOWED, type FaultBudget } from "../../search/allowance.ts";
 import type { Method } from "../../search/request.ts";
 import { examples, type DefineCommand } from "../command.ts";
 import {
@@ -27,7 +27,7 @@ export interface SearchOptions extends SetupOptions {
   readonly method?: Method;
   readonly hints: boolean;
   readonly invariant?: string;
-  readonly allow?: readonly Partial<Allowance>[];
+  readonly allow?: readonly Partial<FaultBudget>[];
   readonly script?: string;
   readonly from?: Micros;
   readonly workers?: number;
@@ -37,7 +37,7 @@ export interface SearchOptions extends SetupOptions {
 const METHODS: readonly Method[] = ["walks", "exhaustive", "both"];
 
 /** Maps each name that `--allow` accepts to the limit it sets. */
-const FAULT_LIMITS = new Map<string, (count: number) => Partial<Allowance>>([
+const FAULT_LIMITS = new Map<string, (count: number) => Partial<FaultBudget>>([
   ["crashes", (count) => ({ crashes: count })],
   ["cuts", (count) => ({ cuts: count })],
   ["partitions", (count) => ({ partitions: count })],
@@ -56,11 +56,11 @@ const FORMER_FAULT_NAMES = new Map([
   ["betrayals", "byzantine"],
 ]);
 
-const faultLimit: Parser<Partial<Allowance>> = (text, flag) => {
+const faultLimit: Parser<Partial<FaultBudget>> = (text, flag) => {
   const [name, count] = assignment("crashes=2")(text, flag);
   const limit = FAULT_LIMITS.get(FORMER_FAULT_NAMES.get(name) ?? name);
   if (!limit) throw new UsageError(unknownWord("fault type", name, FAULT_NAMES));
-  return limit(integer(0, MOST_ALLOWED)(count, `${flag} ${name}`));
+  return limit(integer(0, MAX_ALLOWED)(count, `${flag} ${name}`));
 };
 
 export const defineSearch: DefineCommand = (command, { print, warn }) =>

@@ -1,14 +1,14 @@
 import { streamOf } from "../../kernel/chance.ts";
 import type { Script } from "../../kernel/intervention.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { Dice } from "../../search/dice.ts";
-import { drawKnobs } from "../../search/draw-knobs.ts";
+import { Rng } from "../../search/dice.ts";
+import { drawParameters } from "../../search/draw-knobs.ts";
 
 /** One of the searches that the fuzzer runs. */
 export interface Attempt {
   readonly scenario: LessonScenario;
   /** The initial parameters. At least one differs from its default, if the lesson has any. */
-  readonly knobs: Script["knobs"];
+  readonly parameters: Script["parameters"];
   /** The search's random seed. */
   readonly seed: number;
 }
@@ -23,16 +23,16 @@ export function* generateAttempts(
 ): Generator<Attempt, never> {
   for (let round = 1; ; round++) {
     for (const scenario of scenarios) {
-      const dice = new Dice(streamOf(seed, `${scenario.id} ${round}`) >>> 0);
-      yield { scenario, knobs: drawNonDefaults(scenario, dice), seed: dice.draw() };
+      const rng = new Rng(streamOf(seed, `${scenario.id} ${round}`) >>> 0);
+      yield { scenario, parameters: drawNonDefaults(scenario, rng), seed: rng.draw() };
     }
   }
 }
 
-function drawNonDefaults(scenario: LessonScenario, dice: Dice): Script["knobs"] {
+function drawNonDefaults(scenario: LessonScenario, rng: Rng): Script["parameters"] {
   for (let i = 0; i < MAX_DRAWS; i++) {
-    const knobs = drawKnobs(scenario, { knobs: {}, rules: {} }, dice);
-    if (Object.keys(knobs).length > 0) return knobs;
+    const parameters = drawParameters(scenario, { parameters: {}, rules: {} }, rng);
+    if (Object.keys(parameters).length > 0) return parameters;
   }
   return {};
 }

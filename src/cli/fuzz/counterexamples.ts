@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Script } from "../../kernel/intervention.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import type { Found } from "../../search/request.ts";
 import type { Attempt } from "./attempts.ts";
 
@@ -20,7 +20,7 @@ export interface CounterexampleJson {
 interface Saved {
   readonly json: CounterexampleJson;
   /** The parameters that start with a non-default value. */
-  readonly parameters: Script["knobs"];
+  readonly parameters: Script["parameters"];
   /** Whether the script also changes a parameter during the run. */
   readonly changesParameters: boolean;
 }
@@ -36,7 +36,7 @@ export class CounterexampleFolder {
   }
 
   /** Returns the invariants that already have a counterexample under this attempt's parameters. */
-  knownViolations({ scenario, knobs }: Attempt): readonly string[] {
+  knownViolations({ scenario, parameters: knobs }: Attempt): readonly string[] {
     return [...this.saved.values()]
       .filter(({ json, changesParameters }) => json.lesson === scenario.id && !changesParameters)
       .filter(({ parameters }) =>
@@ -47,9 +47,9 @@ export class CounterexampleFolder {
 
   /** Saves a counterexample. Returns null if the folder has an equivalent one that is at least as short. */
   save(scenario: LessonScenario, found: Found): CounterexampleJson | null {
-    const { knobs, steps } = parseScript(found.script, vocabularyOf(scenario));
-    const changed = steps.flatMap(({ what }) => (what.do === "set" ? [what.knob] : []));
-    const suffix = [...new Set([...Object.keys(knobs), ...changed])].toSorted().join("+");
+    const { parameters, steps } = parseScript(found.script, scriptSchemaOf(scenario));
+    const changed = steps.flatMap(({ what }) => (what.type === "set" ? [what.parameter] : []));
+    const suffix = [...new Set([...Object.keys(parameters), ...changed])].toSorted().join("+");
     const name = `${scenario.id}-${found.monitor}-${suffix || "defaults"}.txt`;
     const previous = this.saved.get(name);
     if (previous && previous.json.interventions <= found.interventions) return null;
@@ -62,7 +62,7 @@ export class CounterexampleFolder {
     };
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(json.file, `# ${found.monitor}: ${found.expert}\n${found.script}`);
-    this.saved.set(name, { json, parameters: knobs, changesParameters: changed.length > 0 });
+    this.saved.set(name, { json, parameters, changesParameters: changed.length > 0 });
     return json;
   }
 }

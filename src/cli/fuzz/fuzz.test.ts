@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { bareKnob } from "../../kernel/testing/bare.ts";
-import { convictAgain } from "../../search/found.ts";
+import { bareParameter } from "../../kernel/testing/bare.ts";
+import { reproduceAgain } from "../../search/found.ts";
 import type { Outcome, SearchRequest } from "../../search/request.ts";
 import { search } from "../../search/search.ts";
 import { planted } from "../../search/testing/planted.ts";
@@ -14,11 +14,11 @@ import { generateAttempts } from "./attempts.ts";
 import { formatFuzz } from "./command.ts";
 import { fuzz, type FuzzJson } from "./fuzz.ts";
 
-const knobs = [bareKnob("mood", "good", "bad"), bareKnob("pace", "1", "2", "3")];
+const parameters = [bareParameter("mood", "good", "bad"), bareParameter("pace", "1", "2", "3")];
 const sound: LessonScenario = {
   ...planted,
   id: "sound",
-  knobs,
+  parameters,
   monitors: planted.monitors.map((monitor) => assuming(monitor, disksSurvive)),
 };
 /** Without its rules, the protocol is wrong for any parameters. */
@@ -79,18 +79,20 @@ describe("settings", () => {
       "sound",
       "faulty",
     ]);
-    for (const each of tries) expect(each.knobs).not.toEqual({});
-    expect(new Set(tries.map((each) => JSON.stringify(each.knobs))).size).toBeGreaterThan(3);
+    for (const attempt of tries) expect(attempt.parameters).not.toEqual({});
+    expect(
+      new Set(tries.map((attempt) => JSON.stringify(attempt.parameters))).size,
+    ).toBeGreaterThan(3);
   });
 
   test("invalid settings are skipped", () => {
     const choosy: LessonScenario = {
       ...sound,
       validateSettings: (settings) =>
-        settings.knobs["mood"] === "bad" ? "not in this mood" : null,
+        settings.parameters["mood"] === "bad" ? "not in this mood" : null,
     };
     const tries = generateAttempts([choosy], 1);
-    for (let i = 0; i < 20; i++) expect(tries.next().value.knobs).not.toHaveProperty("mood");
+    for (let i = 0; i < 20; i++) expect(tries.next().value.parameters).not.toHaveProperty("mood");
   });
 });
 
@@ -100,7 +102,7 @@ describe("counterexamples", () => {
     const invariants = outcome.counterexamples.map(({ invariant }) => invariant);
     expect(invariants.toSorted()).toEqual(["in-order", "nothing-forgotten", "nothing-twice"]);
     for (const { file, invariant } of outcome.counterexamples)
-      expect(convictAgain(faulty, readFileSync(file, "utf8"), invariant)).not.toBe(null);
+      expect(reproduceAgain(faulty, readFileSync(file, "utf8"), invariant)).not.toBe(null);
     // The parameters are irrelevant to these bugs, so shrinking resets them.
     expect(readdirSync(folder).toSorted()).toEqual(
       invariants.toSorted().map((id) => `faulty-${id}-defaults.txt`),
@@ -126,17 +128,17 @@ describe("counterexamples", () => {
   test("a violation doesn't count if the parameters waive the guarantee", async () => {
     const monitors = planted.monitors.map((monitor) => ({
       ...monitor,
-      promised: ({ knobs: now }: { knobs: Readonly<Record<string, string>> }) =>
+      guaranteed: ({ parameters: now }: { parameters: Readonly<Record<string, string>> }) =>
         now["mood"] !== "bad",
     }));
     const moody: LessonScenario = {
       ...faulty,
       monitors,
-      knobs: [bareKnob("mood", "bad", "worse")],
+      parameters: [bareParameter("mood", "bad", "worse")],
     };
     const calm: LessonScenario = {
       ...moody,
-      monitors: monitors.map((monitor) => ({ ...monitor, promised: () => false })),
+      monitors: monitors.map((monitor) => ({ ...monitor, guaranteed: () => false })),
     };
     expect((await runFuzz([calm], 2)).outcome.counterexamples).toEqual([]);
     const { counterexamples } = (await runFuzz([moody], 4)).outcome;

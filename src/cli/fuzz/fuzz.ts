@@ -65,7 +65,8 @@ export async function fuzz(
       searches.reduce((total, { result }) => total + select(result), 0);
     return {
       lesson: id,
-      configurations: new Set(searches.map(({ attempt }) => JSON.stringify(attempt.knobs))).size,
+      configurations: new Set(searches.map(({ attempt }) => JSON.stringify(attempt.parameters)))
+        .size,
       walks: sum(({ explored }) => explored.runs),
       seconds: Math.round(sum(({ seconds }) => seconds)),
       counterexamples: saved.all().filter(({ lesson }) => lesson === id).length,
@@ -75,9 +76,9 @@ export async function fuzz(
 }
 
 function createRequest(attempt: Attempt, saved: CounterexampleFolder): SearchRequest {
-  const { scenario, knobs, seed } = attempt;
+  const { scenario, parameters, seed } = attempt;
   return {
-    script: { ...emptyScript(scenario.id, 1), knobs },
+    script: { ...emptyScript(scenario.id, 1), parameters },
     hunting: true,
     from: 0,
     allowance: null,

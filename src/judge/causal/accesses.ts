@@ -6,7 +6,7 @@
  * where its value is read. Such a write comes after what its process did before the call and before nothing: it may have
  * had its effect at any time since.
  */
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { textOf } from "../value.ts";
 
 /** A read's source when it found the register as it was at first. */
@@ -67,7 +67,7 @@ export function accessesOf(history: History, only?: ReadonlySet<number>): Access
   const kept = chosen.filter((op) => op.outcome === "ok" || readSlots.has(slot(op)));
   const placeOf = new Map(kept.map((op, place) => [op.id, place]));
   const shared = new Map<string, readonly number[]>();
-  const candidatesOf = (read: Operation) => {
+  const candidatesOf = (read: HistoryOperation) => {
     const name = `${read.f} ${slot(read)}`;
     if (!shared.has(name))
       shared.set(name, [
@@ -96,17 +96,21 @@ export function accessesOf(history: History, only?: ReadonlySet<number>): Access
 }
 
 /** The writes that had or may have had their effect. */
-export function lastingWrites(operations: readonly Operation[]): readonly Operation[] {
+export function lastingWrites(
+  operations: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
   return operations.filter((op) => writes(op) && op.outcome !== "fail");
 }
 
 /** The reads that had an answer. */
-export function readsOf(operations: readonly Operation[]): readonly Operation[] {
+export function readsOf(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
   return operations.filter((op) => !writes(op) && op.outcome === "ok");
 }
 
 /** The ids of the writes of each value of each key. */
-function writersOf(operations: readonly Operation[]): ReadonlyMap<string, readonly number[]> {
+function writersOf(
+  operations: readonly HistoryOperation[],
+): ReadonlyMap<string, readonly number[]> {
   const writers = new Map<string, number[]>();
   for (const op of operations) {
     if (!writes(op)) continue;
@@ -117,22 +121,22 @@ function writersOf(operations: readonly Operation[]): ReadonlyMap<string, readon
   return writers;
 }
 
-function writes(op: Operation): boolean {
+function writes(op: HistoryOperation): boolean {
   return FUNCTIONS[op.f]!.writes;
 }
 
 /** Whether a read found its register as it was before anybody wrote. */
-export function readsInitial({ initially = [] }: History): (read: Operation) => boolean {
+export function readsInitial({ initially = [] }: History): (read: HistoryOperation) => boolean {
   const values = new Map(initially.filter(writes).map((op) => [op.key, valueOf(op)]));
   return (read) => valueOf(read) === (values.get(read.key) ?? textOf(FUNCTIONS[read.f]!.nothing));
 }
 
 /** What was written or read, as a text that equal values share. */
-export function valueOf(op: Operation): string {
+export function valueOf(op: HistoryOperation): string {
   return textOf((writes(op) ? op.input : op.output) ?? FUNCTIONS[op.f]!.nothing);
 }
 
 /** A value of a key, as one text. */
-function slot(op: Operation): string {
+function slot(op: HistoryOperation): string {
   return op.key === null ? valueOf(op) : `${valueOf(op)} ${op.key}`;
 }

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { propertyRuns, testSize } from "../../../build/test-tiers.ts";
 import { register } from "../models/register.ts";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { SESSIONS } from "../sessions/index.ts";
 import {
   choicesOf,
@@ -12,7 +12,7 @@ import {
   renamed,
   type Taken,
 } from "../testing/register-histories.ts";
-import { AMPLE, type Answer, type Consistency } from "../verdict.ts";
+import { DEFAULT_BUDGET, type Answer, type Consistency } from "../verdict.ts";
 import { CAUSAL } from "./index.ts";
 
 // ── The definitions, the plain way ────────────────────────────────────────────────────────────────────────────
@@ -42,7 +42,7 @@ type Order = readonly number[];
 /** The orders that keep a program order; most histories share theirs with others. */
 const KEEPING = new Map<string, readonly Order[]>();
 
-const bitsOf = (some: readonly number[]) => some.reduce((bits, each) => bits | (1 << each), 0);
+const bitsOf = (some: readonly number[]) => some.reduce((bits, value) => bits | (1 << value), 0);
 
 function someCausalOrder(
   { operations, program }: Taken,
@@ -84,7 +84,7 @@ function permutations(n: number): number[][] {
 }
 const ARBITRATIONS = [0, 1, 2, 3, 4, 5].map(permutations);
 
-const places = (operations: readonly Operation[]) => operations.map((_, place) => place);
+const places = (operations: readonly HistoryOperation[]) => operations.map((_, place) => place);
 
 /** Bouajjani et al. 2017, definitions of CC, CM and CCv; PRAM by Lipton & Sandberg. */
 const ORACLES: Readonly<Record<string, (taken: Taken) => boolean>> = {
@@ -115,7 +115,7 @@ const ORACLES: Readonly<Record<string, (taken: Taken) => boolean>> = {
           if (op.f === "write") return true;
           const known = past(o)
             .map((place) => ({ place, op: taken.operations[place]! }))
-            .filter((each) => each.op.f === "write" && each.op.key === op.key)
+            .filter((item) => item.op.f === "write" && item.op.key === op.key)
             .sort((a, b) => rank(a.place) - rank(b.place));
           return (known.at(-1)?.op.input ?? null) === op.output;
         });
@@ -176,7 +176,9 @@ function views(
 }
 
 /** Every way in which reads may have got their values. */
-function sourcesOf(operations: readonly Operation[]): readonly (readonly (number | null)[])[] {
+function sourcesOf(
+  operations: readonly HistoryOperation[],
+): readonly (readonly (number | null)[])[] {
   return operations.reduce<(number | null)[][]>(
     (all, op) => {
       if (op.f === "write") return all.map((sources) => [...sources, null]);
@@ -196,7 +198,11 @@ function sourcesOf(operations: readonly Operation[]): readonly (readonly (number
 const CHECKERS = [...CAUSAL, ...SESSIONS];
 
 function verdict(consistency: Consistency, history: History) {
-  return CHECKERS.find((each) => each.consistency === consistency)!.check(history, register, AMPLE);
+  return CHECKERS.find((checker) => checker.consistency === consistency)!.check(
+    history,
+    register,
+    DEFAULT_BUDGET,
+  );
 }
 
 function answer(consistency: Consistency, history: History): Answer {
@@ -215,7 +221,7 @@ const FEW: readonly Consistency[] = ["causal", "causal-memory", "causal-converge
 
 describe.each(CHECKERS)("$consistency", (checker) => {
   const { consistency } = checker;
-  const check = (history: History) => checker.check(history, register, AMPLE);
+  const check = (history: History) => checker.check(history, register, DEFAULT_BUDGET);
 
   it.each(SHAPES)(
     "agrees with its definition: $processes processes, $keys keys, repeated $repeated",
@@ -242,13 +248,13 @@ describe.each(CHECKERS)("$consistency", (checker) => {
     (shape) => {
       fc.assert(
         fc.property(registerHistories(shape), (history) => {
-          const { culprits, answer: given, expert, simple } = check(history);
+          const { evidence, answer: given, expert, eli5 } = check(history);
           if (given !== "no") return;
-          const ids = new Set(culprits);
+          const ids = new Set(evidence);
           assert.equal(check(part(history, ids)).answer, "no");
           for (const id of ids)
             assert.equal(check(part(history, ids, id)).answer, "yes", `without ${id}`);
-          assert.match(simple, /^[A-Zc].*\.$/);
+          assert.match(eli5, /^[A-Zc].*\.$/);
           assert.match(expert, /\.$/);
         }),
         { numRuns: propertyRuns(300) },
@@ -455,7 +461,7 @@ describe("patterns", () => {
   it("tells who read what although whose write came before", () => {
     const given = NAMED.find(([, anomaly]) => anomaly === "WriteCORead")![2];
     expect(verdict("causal", given)).toMatchObject({
-      simple: "b read x = 1 although it had to know of a's write of x = 2 by then.",
+      eli5: "b read x = 1 although it had to know of a's write of x = 2 by then.",
       expert:
         "b read x = 1 although a's write of x = 2, which overwrites that in causal order, is in the read's causal past (WriteCORead): a wrote x = 1 at 0.50 s; a wrote x = 2 at 1.50 s; b read x = 2 at 2.50 s; b read x = 1 at 3.50 s.",
     });
@@ -468,8 +474,8 @@ describe("patterns", () => {
       ...values.map((value): Line => ["b", "read", "x", value]),
       ["b", "read", "x", null],
     );
-    const checker = CHECKERS.find((each) => each.consistency === "causal")!;
+    const checker = CHECKERS.find((candidate) => candidate.consistency === "causal")!;
     expect(checker.check(given, register, { states: 200 }).answer).toBe("unknown");
-    expect(checker.check(given, register, AMPLE).answer).toBe("no");
+    expect(checker.check(given, register, DEFAULT_BUDGET).answer).toBe("no");
   });
 });

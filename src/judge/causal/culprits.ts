@@ -9,7 +9,7 @@ import { explain, withCandidates, type Condition, type Explained } from "./sourc
 const SHRINKING = 2_000_000;
 
 /** Operations that together satisfy the condition under no choice of sources; none can be left out, if the budget sufficed. */
-export interface Culprits {
+export interface Evidence {
   /** Their ids, in the order of calls. */
   readonly ids: readonly number[];
   /** What they look like alone; places are those of `alone`. */
@@ -21,13 +21,13 @@ export interface Culprits {
  * Leaves out operations as long as the rest still has no order. With a write go the reads of its value: a read
  * without its write would prove nothing.
  */
-export function culpritsOf(
+export function evidenceOf(
   history: History,
   whole: ReturnType<typeof accessesOf>,
   refuted: Explained,
   condition: Condition,
   budget: Budget,
-): Culprits {
+): Evidence {
   const places = [...withCandidates(whole, refuted.accesses)];
   const isWrite = (place: number) => whole.list[place]!.writes;
   const limits = new Limits({ ...budget, states: Math.max(budget.states, SHRINKING) });

@@ -2,18 +2,18 @@
 import type { Checker } from "../checker.ts";
 import { orderOfAll } from "../linearizable/check.ts";
 import { startingAs } from "../models/starting.ts";
-import { Purse } from "../order/purse.ts";
+import { BudgetTracker } from "../order/purse.ts";
 import { outOfBudget } from "../telling.ts";
 import type { Consistency, Verdict } from "../verdict.ts";
 import { accessesOf, whyNotRegisters, NOBODY, type Accesses } from "./accesses.ts";
-import { culpritsOf } from "./culprits.ts";
+import { evidenceOf } from "./culprits.ts";
 import { Limits } from "./limits.ts";
 import type { Pattern, Sources } from "./pattern.ts";
 import { explain, type Condition } from "./sources.ts";
-import { tell } from "./telling.ts";
+import { describe } from "./telling.ts";
 
 /** More accesses than this and views, whose cost grows with the square, are not looked at. */
-const MOST = 20_000;
+const MAX_ACCESSES = 20_000;
 /** Beyond so many accesses, finding the sources of repeated values is costly. */
 const LONG = 500;
 /** States for each operation in the attempt to find a linearization. */
@@ -29,23 +29,23 @@ export function checker(consistency: Consistency, condition: Condition): Checker
       const accesses = accessesOf(history);
       if (isCostly(accesses)) {
         // Linearizability implies every condition here, and real time makes it quick to confirm.
-        const purse = new Purse(budget).atMost(SHORTCUT * history.operations.length);
-        if (orderOfAll(history.operations, startingAs(model, history), purse))
-          return { consistency, answer: "yes", simple: "", expert: "", explored: purse.explored };
+        const tracker = new BudgetTracker(budget).atMost(SHORTCUT * history.operations.length);
+        if (orderOfAll(history.operations, startingAs(model, history), tracker))
+          return { consistency, answer: "yes", eli5: "", expert: "", explored: tracker.explored };
       }
-      if (accesses.list.length > MOST) return tooLong(consistency, accesses);
+      if (accesses.list.length > MAX_ACCESSES) return tooLong(consistency, accesses);
       const limits = new Limits(budget);
       const explained = explain(accesses, nothingFromThinAir, limits);
       const { answer } = explained;
       const { explored } = limits;
-      if (answer === "yes") return { consistency, answer, simple: "", expert: "", explored };
+      if (answer === "yes") return { consistency, answer, eli5: "", expert: "", explored };
       if (answer === "unknown") return spent(consistency, accesses, limits);
-      const culprits = culpritsOf(history, accesses, explained, nothingFromThinAir, budget);
+      const evidence = evidenceOf(history, accesses, explained, nothingFromThinAir, budget);
       return {
         consistency,
         answer,
-        culprits: culprits.ids,
-        ...tell(history, consistency, culprits),
+        evidence: evidence.ids,
+        ...describe(history, consistency, evidence),
         explored,
       };
     },
@@ -62,8 +62,8 @@ function tooLong(consistency: Consistency, { list }: Accesses): Verdict {
   return {
     consistency,
     answer: "unknown",
-    simple: "The story is too long to be judged.",
-    expert: `${list.length} reads and writes are more than the ${MOST} that ${consistency} is judged over.`,
+    eli5: "The story is too long to be judged.",
+    expert: `${list.length} reads and writes are more than the ${MAX_ACCESSES} that ${consistency} is judged over.`,
     explored: 0,
   };
 }
@@ -73,7 +73,7 @@ function repeatsValues({ list }: Accesses): boolean {
 }
 
 function isCostly(accesses: Accesses): boolean {
-  return accesses.list.length > (repeatsValues(accesses) ? LONG : MOST);
+  return accesses.list.length > (repeatsValues(accesses) ? LONG : MAX_ACCESSES);
 }
 
 function spent(
@@ -81,14 +81,14 @@ function spent(
   accesses: Accesses,
   { explored, reached }: Limits,
 ): Verdict {
-  const { simple, expert } = outOfBudget(reached === "memory");
+  const { eli5, expert } = outOfBudget(reached === "memory");
   const hint = repeatsValues(accesses)
     ? " Values were written more than once; unique values make this check much cheaper."
     : "";
   return {
     consistency,
     answer: "unknown",
-    simple,
+    eli5,
     expert: expert + hint,
     explored,
   };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { judge } from "../check.ts";
+import { check } from "../check.ts";
 import { readHistory } from "../formats/read-history.ts";
 import { inTurn } from "../testing/logs.ts";
-import { AMPLE, type Budget } from "../verdict.ts";
+import { DEFAULT_BUDGET, type Budget } from "../verdict.ts";
 import { accessesOf } from "./accesses.ts";
 
 /** Twenty processes take turns to write a value and read it. */
@@ -22,7 +22,7 @@ test.each([
   "writes-follow-reads",
 ] as const)("%s keeps to its memory, and can be stopped midway", (consistency) => {
   const within = (limit: Partial<Budget>) =>
-    judge(historyOf(200, 200), { consistency, budget: { ...AMPLE, ...limit } });
+    check(historyOf(200, 200), { consistency, budget: { ...DEFAULT_BUDGET, ...limit } });
   let asked = 0;
   expect(within({}).answer).toBe("yes");
   expect(within({ memory: 10_000 }).expert).toContain("The memory limit was reached");
@@ -35,5 +35,5 @@ test("reads of one value share their candidates", () => {
 });
 
 test("a linearizable history is causal, however long it is", () => {
-  expect(judge(historyOf(10_001, 5), { consistency: "causal" }).answer).toBe("yes");
+  expect(check(historyOf(10_001, 5), { consistency: "causal" }).answer).toBe("yes");
 });

@@ -2,7 +2,7 @@ import { isMap } from "../value.ts";
 import type { HistoryEvent } from "./events.ts";
 
 /** So many balances are filled in at most: a file comes from strangers. */
-const MOST = 5_000_000;
+const MAX_BALANCES = 5_000_000;
 
 /**
  * A read of Jepsen's bank covers all accounts, so one that it leaves out adds 0 to the total.
@@ -15,7 +15,7 @@ export function withMissingAccounts(
   const reads = events.map(balancesIn).filter((read) => read !== null);
   const accounts = [...new Set(reads.flatMap((read) => Object.keys(read)))];
   if (
-    reads.length * accounts.length > MOST ||
+    reads.length * accounts.length > MAX_BALANCES ||
     reads.every((read) => Object.keys(read).length === accounts.length)
   )
     return null;

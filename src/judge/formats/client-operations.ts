@@ -2,7 +2,7 @@ import type { Operation as Request, Outcome } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import { HistoryError } from "../history-error.ts";
-import { QUERIES, type History, type Operation } from "../operation.ts";
+import { QUERIES, type History, type HistoryOperation } from "../operation.ts";
 import { equal } from "../value.ts";
 
 /** A client operation as a run's `history()` tells it; `returned` and `outcome` are null while it is open. Times in simulated µs. */
@@ -44,7 +44,7 @@ export function historyOf(all: readonly ClientOperation[]): History {
     if (returns) returned.set(id, place);
     else called.set(id, place);
   });
-  const operations = client.map((op, id): Operation => ({
+  const operations = client.map((op, id): HistoryOperation => ({
     id,
     process: processOf(op.client, op.called, op.returned),
     ...whatOf(op),
@@ -54,7 +54,13 @@ export function historyOf(all: readonly ClientOperation[]): History {
   }));
   const initially = all
     .filter((op) => !isAsked(op))
-    .map((op, id): Operation => ({ id, process: "", ...whatOf(op), called: -1, returned: -1 }));
+    .map((op, id): HistoryOperation => ({
+      id,
+      process: "",
+      ...whatOf(op),
+      called: -1,
+      returned: -1,
+    }));
   return { operations, ...(initially.length === 0 ? {} : { initially }) };
 }
 

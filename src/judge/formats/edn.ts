@@ -10,7 +10,7 @@
 import { HistoryError } from "../history-error.ts";
 import { integerOf } from "./integer.ts";
 
-const DEEPEST = 100;
+const MAX_DEPTH = 100;
 const NEWLINE = 10;
 const QUOTE = 34;
 const BLANK = /\s/;
@@ -62,7 +62,7 @@ export class EdnReader {
   /** The next value. @throws HistoryError naming the line where something is wrong. */
   value(depth = 0): unknown {
     this.skip();
-    if (depth > DEEPEST) throw this.wrong(`more than ${DEEPEST} brackets are open`);
+    if (depth > MAX_DEPTH) throw this.wrong(`more than ${MAX_DEPTH} brackets are open`);
     const character = this.text[this.at];
     switch (character) {
       case undefined:

@@ -41,7 +41,7 @@ function exchangeOf(input: unknown, output: unknown, line: number): Exchange | n
   const conditions = request.conditions
     .map(({ key, field, is }) => `if ${key} has ${field} ${is}: `)
     .join("");
-  const label = conditions + request.success.map(tellStep).join(", ");
+  const label = conditions + request.success.map(describeStep).join(", ");
   if ([error, ClientError, PartialResponse, Persisted].some(Boolean))
     return { ...asked, label, output: undefined, outcome: "unknown" };
   const { Failure, Results } = fieldsOf(Txn);
@@ -50,7 +50,7 @@ function exchangeOf(input: unknown, output: unknown, line: number): Exchange | n
   const seen: string[] = succeeded ? [] : ["no"];
   const results = (succeeded ? request.success : request.failure).map((step, i) => {
     const { KVs, Count, Deleted } = fieldsOf(given[i]);
-    if (step.is !== "range") return step.is === "delete" ? Deleted : null;
+    if (step.type !== "range") return step.type === "delete" ? Deleted : null;
     const found = listOf(KVs)
       .map(fieldsOf)
       .map(
@@ -77,9 +77,9 @@ function requestOf(input: unknown, line: number): EtcdRequest | null {
     case "range":
       return Number(fieldsOf(Range)["Revision"]) > 0 ? null : only(rangeOf(Range, line));
     case "leaseGrant":
-      return only({ is: "grant", lease: leaseOf(LeaseGrant) });
+      return only({ type: "grant", lease: leaseOf(LeaseGrant) });
     case "leaseRevoke":
-      return only({ is: "revoke", lease: leaseOf(LeaseRevoke) });
+      return only({ type: "revoke", lease: leaseOf(LeaseRevoke) });
     case "txn": {
       const { Conditions, OperationsOnSuccess, OperationsOnFailure } = fieldsOf(Txn);
       return {
@@ -90,8 +90,8 @@ function requestOf(input: unknown, line: number): EtcdRequest | null {
               ? { key: nameOf(Key), field: "version", is: Number(ExpectedVersion) }
               : { key: nameOf(Key), field: "revision", is: Number(ExpectedRevision ?? 0) },
           ),
-        success: listOf(OperationsOnSuccess).map((each) => stepOf(each, line)),
-        failure: listOf(OperationsOnFailure).map((each) => stepOf(each, line)),
+        success: listOf(OperationsOnSuccess).map((item) => stepOf(item, line)),
+        failure: listOf(OperationsOnFailure).map((item) => stepOf(item, line)),
       };
     }
     case "compact":
@@ -110,8 +110,8 @@ function stepOf(operation: unknown, line: number): EtcdStep {
   if (Type === "range-operation") return rangeOf(Range, line);
   const { Key: key, Value } = fieldsOf(Type === "put-operation" ? Put : Delete);
   if (typeof key === "string" && Type === "put-operation")
-    return { is: "put", key, value: valueOf(Value), lease: leaseOf(Put) };
-  if (typeof key === "string" && Type === "delete-operation") return { is: "delete", key };
+    return { type: "put", key, value: valueOf(Value), lease: leaseOf(Put) };
+  if (typeof key === "string" && Type === "delete-operation") return { type: "delete", key };
   throw new HistoryError(
     line,
     'an operation of etcd is like {"Type": "put-operation", "Put": {"Key": "x", …}}',
@@ -122,12 +122,12 @@ function rangeOf(range: unknown, line: number): EtcdStep {
   const { Start: key, End = "", Limit = 0 } = fieldsOf(range);
   if (typeof key !== "string")
     throw new HistoryError(line, 'a range of etcd is like {"Start": "x", "End": "", "Limit": 0}');
-  return { is: "range", key, end: nameOf(End), limit: Number(Limit) };
+  return { type: "range", key, end: nameOf(End), limit: Number(Limit) };
 }
 
-function tellStep(step: EtcdStep): string {
-  if (step.is === "put") return `put ${step.key} ${step.value}`;
-  return "key" in step ? `${step.is} ${step.key}` : `${step.is} lease ${step.lease}`;
+function describeStep(step: EtcdStep): string {
+  if (step.type === "put") return `put ${step.key} ${step.value}`;
+  return "key" in step ? `${step.type} ${step.key}` : `${step.type} lease ${step.lease}`;
 }
 
 /** Of a long value the report keeps only a hash. */

@@ -1,6 +1,6 @@
 import { HistoryError } from "../history-error.ts";
-import { QUERIES, type History, type Operation } from "../operation.ts";
-import type { Reading } from "../reading.ts";
+import { QUERIES, type History, type HistoryOperation } from "../operation.ts";
+import type { ParseOptions } from "../reading.ts";
 import { equal } from "../value.ts";
 import { faultsOf, type NemesisLine } from "./nemesis.ts";
 
@@ -26,14 +26,17 @@ export const NEMESIS = "nemesis";
 /** The process of lines that name none. */
 export const UNNAMED = "the client";
 
-type Growing = { -readonly [K in keyof Operation]: Operation[K] };
+type Growing = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] };
 
 /**
  * Operations out of their beginnings and ends.
  *
  * @throws HistoryError for an end without a beginning, a process with two operations open, an end of something else.
  */
-export function operationsOf(events: readonly HistoryEvent[], { failedCas }: Reading): History {
+export function operationsOf(
+  events: readonly HistoryEvent[],
+  { failedCas }: ParseOptions,
+): History {
   const nemesis: NemesisLine[] = [];
   const operations: Growing[] = [];
   const open = new Map<string, Growing>();
@@ -118,7 +121,7 @@ function tellsApart(events: readonly HistoryEvent[]): boolean {
   return last - first >= events.length;
 }
 
-function withoutTime({ time: _time, ...op }: Operation): Operation {
+function withoutTime({ time: _time, ...op }: HistoryOperation): HistoryOperation {
   return op;
 }
 
@@ -127,7 +130,7 @@ function told(f: string, key: string | null): string {
 }
 
 /** Jepsen repeats the argument where there is no answer. Knossos copies the answer of a read to its call. */
-function answerOf(op: Operation, value: unknown): unknown {
+function answerOf(op: HistoryOperation, value: unknown): unknown {
   if (op.f === "txn") return value;
   if (QUERIES.has(op.f)) return value === undefined ? op.input : value;
   return op.input !== null && equal(value, op.input) ? undefined : value;

@@ -1,13 +1,13 @@
 import { HistoryError } from "../history-error.ts";
 import { isBank } from "../models/bank.ts";
 import type { AnyModel } from "../models/model.ts";
-import { actionsOf, type History, type Operation } from "../operation.ts";
+import { actionsOf, type History, type HistoryOperation } from "../operation.ts";
 import { isMap } from "../value.ts";
 import { nameOf } from "./jepsen-maps.ts";
 import { fieldsOf } from "./json.ts";
 import { readValue } from "./value.ts";
 
-type Setup = Pick<Operation, "f"> & Partial<Operation>;
+type Setup = Pick<HistoryOperation, "f"> & Partial<HistoryOperation>;
 
 /**
  * The history of an object that began with a value.
@@ -25,7 +25,7 @@ export function withInitial(history: History, model: AnyModel, text: string): Hi
       : [...keys].map((key) => [key, value] as const);
   const initially = values
     .flatMap(([key, each]) => setupOf(model, key, each).map((setup) => ({ key, ...setup })))
-    .map((setup, id): Operation => ({
+    .map((setup, id): HistoryOperation => ({
       id,
       process: "",
       input: null,
@@ -62,7 +62,7 @@ function keysOf({ operations }: History, { id }: AnyModel): ReadonlySet<string |
   return new Set(actions.map(([, key]) => key));
 }
 
-function accountsOf({ f, key, input, output }: Operation): string[] {
+function accountsOf({ f, key, input, output }: HistoryOperation): string[] {
   const { from, to } = fieldsOf(input);
   if (f === "transfer") return [nameOf(from), nameOf(to)];
   return f === "read" ? Object.keys(fieldsOf(output)) : [key ?? ""];

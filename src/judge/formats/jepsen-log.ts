@@ -19,7 +19,7 @@ const BARE = new RegExp(String.raw`^\s*([^\s[({#;]+)${COLUMNS}`);
 const LOGGER = /^[^[({#;].*\bjepsen\.\w/;
 const LEVEL = /\b(?:INFO|WARN|ERROR|DEBUG)\b/;
 const NEW_TEST = /\bjepsen\.core\b.{0,5}Running test/;
-const COLOUR = /\p{Cc}\[[\d;]*m/gu;
+const COLOR = /\p{Cc}\[[\d;]*m/gu;
 
 /** Whether a text is Jepsen's log or console output. @param first its first line that is not empty. */
 export function looksLikeLog(text: string, first: string): boolean {
@@ -33,7 +33,7 @@ export function readLog(lines: readonly string[]): HistoryEvent[] {
   const isLogged = lines.some((line) => LOGGED.test(line));
   lines.forEach((text, i) => {
     const line = i + 1;
-    const match = (isLogged ? LOGGED : BARE).exec(text.replace(COLOUR, ""));
+    const match = (isLogged ? LOGGED : BARE).exec(text.replace(COLOR, ""));
     if (!match) {
       if (events.length > 0 && NEW_TEST.test(text))
         throw new HistoryError(

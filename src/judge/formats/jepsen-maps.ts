@@ -9,7 +9,7 @@ export function eventOf(map: unknown, line: number): HistoryEvent {
   if (typeof map !== "object" || map === null || Array.isArray(map))
     throw new HistoryError(line, "expected a map like {:process 0, :type :invoke, :f :read}");
   const { process, type, f, key, value, time, error, index } = map as Record<string, unknown>;
-  const kind = TYPES.find((each) => each === type);
+  const kind = TYPES.find((candidate) => candidate === type);
   if (kind === undefined && "valid?" in map)
     throw new HistoryError(
       0,

@@ -1,7 +1,7 @@
 /** What Jepsen's events mean, in any notation. */
 import { HistoryError } from "../history-error.ts";
 import type { History } from "../operation.ts";
-import type { Reading } from "../reading.ts";
+import type { ParseOptions } from "../reading.ts";
 import { withMissingAccounts } from "./bank-events.ts";
 import { inHistoryOrder } from "./event-order.ts";
 import { NEMESIS, operationsOf, type HistoryEvent } from "./events.ts";
@@ -18,7 +18,7 @@ const WITHOUT_MODEL = new Map([
 /** The history, and what its reader should know about how it was read. @throws HistoryError */
 export function historyOfEvents(
   written: readonly HistoryEvent[],
-  reading: Reading,
+  reading: ParseOptions,
 ): { readonly history: History; readonly remark: string } {
   const ordered = inHistoryOrder(written);
   let events = withTransactions(ordered.events);

@@ -1,18 +1,18 @@
 /** A file means what its makers mean. */
 import { describe, expect, test } from "vitest";
-import { inTurn, judged } from "../testing/logs.ts";
+import { inTurn, checked } from "../testing/logs.ts";
 import { readHistory } from "./read-history.ts";
 
 test("a read's answer counts also when its call carries it", () => {
-  expect(judged(inTurn("0 write 1", "0 read 1")).answer).toBe("yes");
-  expect(judged(inTurn("0 read 1")).answer).toBe("no");
+  expect(checked(inTurn("0 write 1", "0 read 1")).answer).toBe("yes");
+  expect(checked(inTurn("0 read 1")).answer).toBe("no");
 });
 
 test("a failed cas did not happen; it is a mismatch only by choice, and without an error", () => {
   const text = `${inTurn("0 write 1")}0 :invoke :cas [1 2]\n0 :fail :cas [1 2]`;
-  expect(judged(text).answer).toBe("yes");
-  expect(judged(text, { failedCas: "mismatch" }).answer).toBe("no");
-  expect(judged(`${text}\t:not-leader`, { failedCas: "mismatch" }).answer).toBe("yes");
+  expect(checked(text).answer).toBe("yes");
+  expect(checked(text, { failedCas: "mismatch" }).answer).toBe("no");
+  expect(checked(`${text}\t:not-leader`, { failedCas: "mismatch" }).answer).toBe("yes");
 });
 
 test.each([
@@ -26,29 +26,29 @@ test.each([
   ["set", inTurn("0 broadcast 1", "1 read [1]")],
   ["cas-register", inTurn("0 write [7 1]", "0 cas [7 [1 2]]", "0 read [7 2]")],
 ])("%s, by its shape: %j", (model, text) => {
-  expect(judged(text)).toMatchObject({ model, answer: "yes" });
+  expect(checked(text)).toMatchObject({ model, answer: "yes" });
 });
 
 test("a queue that only breaks the order is offered the model without order", () => {
   const text = inTurn("0 enqueue 1", "0 enqueue 2", "0 dequeue 2");
-  expect(judged(text)).toMatchObject({
+  expect(checked(text)).toMatchObject({
     answer: "no",
     suggestion: { reading: { model: "unordered-queue" } },
   });
-  expect(judged(text + inTurn("0 dequeue 2")).suggestion).toBe(null);
+  expect(checked(text + inTurn("0 dequeue 2")).suggestion).toBe(null);
 });
 
 test("lines are taken in the order of their indexes", () => {
   const text =
     "{:index 1 :process 0 :type :ok :f :write :value 1}\n{:index 0 :process 0 :type :invoke :f :write :value 1}";
-  expect(judged(text).answer).toBe("yes");
+  expect(checked(text).answer).toBe("yes");
 });
 
 test("without calls, only what no timing explains is a violation", () => {
   const text = "0 :ok :write 1\n1 :ok :read nil\n";
-  expect(() => judged(text)).toThrow("there are no :invoke lines");
-  expect(judged(text, { withoutCalls: true }).answer).toBe("yes");
-  expect(judged(`${text}1 :ok :read nil`, { withoutCalls: true }).answer).toBe("no");
+  expect(() => checked(text)).toThrow("there are no :invoke lines");
+  expect(checked(text, { withoutCalls: true }).answer).toBe("yes");
+  expect(checked(`${text}1 :ok :read nil`, { withoutCalls: true }).answer).toBe("no");
 });
 
 describe("an initial value", () => {
@@ -59,15 +59,15 @@ describe("an initial value", () => {
     ["10", ["0 txn [[:r 1 10] [:r 2 10]]"]],
     ['{"1":10,"2":20}', ["0 txn [[:r 1 10] [:r 2 20]]"]],
   ])("%s is offered for %j", (initial, operations) => {
-    const { suggestion } = judged(inTurn(...operations));
+    const { suggestion } = checked(inTurn(...operations));
     expect(suggestion?.reading).toEqual({ initial });
-    expect(judged(inTurn(...operations), { initial }).answer).toBe("yes");
+    expect(checked(inTurn(...operations), { initial }).answer).toBe("yes");
   });
 
   test("is no excuse for a value that comes later, nor for another violation", () => {
-    expect(judged(inTurn("0 write 1", "0 read 7")).suggestion).toBe(null);
+    expect(checked(inTurn("0 write 1", "0 read 7")).suggestion).toBe(null);
     expect(
-      judged(inTurn("0 read 0", "0 write 1", "0 write 2", "0 read 1")).suggestion?.sentence,
+      checked(inTurn("0 read 0", "0 write 1", "0 write 2", "0 read 1")).suggestion?.sentence,
     ).toContain("another violation remains");
   });
 
@@ -78,7 +78,7 @@ describe("an initial value", () => {
     ["10", "{0 10, 1 11}", ["0 read {0 10, 1 10}"]],
   ])("%s fits and %s does not: %j", (right, wrong, operations) => {
     expect(
-      [right, wrong].map((initial) => judged(inTurn(...operations), { initial }).answer),
+      [right, wrong].map((initial) => checked(inTurn(...operations), { initial }).answer),
     ).toEqual(["yes", "no"]);
   });
 });
@@ -112,22 +112,23 @@ test.each([
     ...timed(0, `:read :value ${value}`, called, 4),
     ...timed(1, ":write :value 1", 1, 2),
   ];
-  expect(judged(lines.join("\n")).answer).toBe(answer);
-  expect(judged(lines.toReversed().join("\n")).answer).toBe(answer);
+  expect(checked(lines.join("\n")).answer).toBe(answer);
+  expect(checked(lines.toReversed().join("\n")).answer).toBe(answer);
   expect(readHistory(lines.toReversed().join("\n")).remark).toContain("sorted by :time");
 });
 
 test("a call that was logged a little late keeps its place", () => {
   expect(
-    judged([...timed(1, ":write :value 1", 2, 3), ...timed(0, ":read :value nil", 1, 4)].join("\n"))
-      .answer,
+    checked(
+      [...timed(1, ":write :value 1", 2, 3), ...timed(0, ":read :value nil", 1, 4)].join("\n"),
+    ).answer,
   ).toBe("no");
 });
 
 test("independent groups of transactions have keys of their own", () => {
   const write = "0 write [1 [[:w :x 1]]]";
-  expect(judged(inTurn(write, "0 read [1 [[:r :x 1]]]")).answer).toBe("yes");
-  expect(judged(inTurn(write, "0 read [2 [[:r :x 1]]]")).answer).toBe("no");
+  expect(checked(inTurn(write, "0 read [1 [[:r :x 1]]]")).answer).toBe("yes");
+  expect(checked(inTurn(write, "0 read [2 [[:r :x 1]]]")).answer).toBe("no");
 });
 
 test.each(["linearizable", "snapshot-isolation"] as const)(
@@ -139,19 +140,19 @@ test.each(["linearizable", "snapshot-isolation"] as const)(
       "0 read {0 -2, 1 4}",
     );
     const reading = { model: "overdraft-bank" };
-    expect(judged(text, { consistency })).toMatchObject({ answer: "no", suggestion: { reading } });
-    expect(judged(text, { consistency, ...reading, initial: "1" }).answer).toBe("yes");
-    expect(judged(text + inTurn("0 read {0 -3, 1 5}"), { consistency, ...reading }).answer).toBe(
+    expect(checked(text, { consistency })).toMatchObject({ answer: "no", suggestion: { reading } });
+    expect(checked(text, { consistency, ...reading, initial: "1" }).answer).toBe("yes");
+    expect(checked(text + inTurn("0 read {0 -3, 1 5}"), { consistency, ...reading }).answer).toBe(
       "no",
     );
-    expect(judged(text + inTurn("0 read {0 -2, 1 5}"), { consistency }).anomaly).toBe(
+    expect(checked(text + inTurn("0 read {0 -2, 1 5}"), { consistency }).anomaly).toBe(
       "wrong total",
     );
   },
 );
 
 test("garbage after a transaction's write is not offered as an initial value", () => {
-  expect(judged(inTurn("0 txn [[:w x 2]]", "0 txn [[:r x 3]]")).suggestion).toBe(null);
+  expect(checked(inTurn("0 txn [[:w x 2]]", "0 txn [[:r x 3]]")).suggestion).toBe(null);
 });
 
 test("what Clojure prints into an error does not stop the reader", () => {

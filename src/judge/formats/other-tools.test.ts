@@ -1,6 +1,6 @@
 /** Files as other tools write them. */
 import { describe, expect, test } from "vitest";
-import { judged } from "../testing/logs.ts";
+import { checked } from "../testing/logs.ts";
 import { readHistory } from "./read-history.ts";
 
 const indented = (...items: readonly object[]) =>
@@ -55,7 +55,7 @@ test.each([
   const text = `[
     {"ClientId": 1, "Input": {"Op": 0, "Key": "x", "Value": ""}, "Call": 170000000000000000${call}, "Output": {"Value": ""}, "Return": 1700000000000000009},
     {"ClientId": 0, "Input": {"Op": 1, "Key": "x", "Value": "a"}, "Call": 1700000000000000001, "Output": {"Value": ""}, "Return": 1700000000000000002}]`;
-  expect(judged(text).answer).toBe(answer);
+  expect(checked(text).answer).toBe(answer);
 });
 
 const put = (
@@ -146,15 +146,15 @@ describe("etcd's robustness reports", () => {
       [grant, put("a", 2, { LeaseID: 7 }), revoke, get(null, 3)],
     ],
   ])("%s: %s", (_, answer, operations) => {
-    expect(judged(report(...operations))).toMatchObject({ model: "etcd", answer });
+    expect(checked(report(...operations))).toMatchObject({ model: "etcd", answer });
   });
 
   test("a lost put is proved by two operations, however many came before", () => {
     const puts = Array.from({ length: 30 }, (_, i) => put(`v${i}`, i + 2));
-    expect(judged(report(...puts, get(null, 31))).culprits).toEqual([29, 30]);
+    expect(checked(report(...puts, get(null, 31))).evidence).toEqual([29, 30]);
   });
 
   test("one client's file is not taken for the whole", () => {
-    expect(() => judged(report(get("a", 12)))).toThrow("cat client-*/operations.json");
+    expect(() => checked(report(get("a", 12)))).toThrow("cat client-*/operations.json");
   });
 });

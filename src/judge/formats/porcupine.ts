@@ -3,13 +3,16 @@
  * belong to the test. Understood are the key–value ones of Porcupine's own tests and MIT's 6.824, and etcd's.
  */
 import { HistoryError } from "../history-error.ts";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { processNamer } from "./client-operations.ts";
 import { nameOf } from "./jepsen-maps.ts";
 import { fieldsOf, type JsonItems } from "./json.ts";
 
 /** What an operation asked and heard. */
-export type Exchange = Pick<Operation, "f" | "key" | "input" | "output" | "outcome" | "label">;
+export type Exchange = Pick<
+  HistoryOperation,
+  "f" | "key" | "input" | "output" | "outcome" | "label"
+>;
 
 /** By their numbers in `Op`. */
 const FUNCTIONS = ["get", "put", "append"];

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { judge } from "../check.ts";
+import { check } from "../check.ts";
 import { HistoryError } from "../history-error.ts";
 import { fitModel } from "../models/for-history.ts";
 import { MODELS, modelNamed } from "../models/index.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { smallHistory } from "../testing/histories.ts";
 import { historyOf } from "./client-operations.ts";
 import { EdnReader } from "./edn.ts";
@@ -27,7 +27,7 @@ function ednOf(value: unknown): string {
 }
 
 /** An operation without its number and places. */
-function told(op: Operation): unknown[] {
+function told(op: HistoryOperation): unknown[] {
   return [op.process, op.f, op.key, op.input, op.output, op.outcome];
 }
 
@@ -64,8 +64,8 @@ describe("EDN", () => {
       list: fc.array(tie("any"), { maxLength: 4 }),
     })).any;
     fc.assert(
-      fc.property(value, (each) => {
-        expect(read(ednOf(each))).toEqual(each);
+      fc.property(value, (item) => {
+        expect(read(ednOf(item))).toEqual(item);
       }),
     );
   });
@@ -206,7 +206,7 @@ describe("formats", () => {
       "wrapped, over many lines",
       JSON.stringify({ netsplit: "history", operations: netsplit }, null, 2),
     ],
-    ["a line each", netsplit.map((each) => JSON.stringify(each)).join("\n")],
+    ["a line each", netsplit.map((item) => JSON.stringify(item)).join("\n")],
   ])("Netsplit's JSON: %s", (_, text) => {
     const { history, format } = readHistory(text);
     expect(format).toBe("Netsplit JSON");
@@ -219,7 +219,11 @@ describe("formats", () => {
 
   test("operations that touch are concurrent, those of one client are not", () => {
     const { operations } = historyOf(netsplit);
-    const [first, second, read] = operations as [Operation, Operation, Operation];
+    const [first, second, read] = operations as [
+      HistoryOperation,
+      HistoryOperation,
+      HistoryOperation,
+    ];
     expect(read.called).toBeLessThan(first.returned!);
     expect(second.called).toBeGreaterThan(first.returned!);
     expect(operations.map((op) => op.outcome)).toEqual(["ok", "unknown", "ok", "unknown"]);
@@ -259,11 +263,11 @@ describe("formats", () => {
                 .join(", ")}}`,
           )
           .join("\n");
-        const answer = judge({ operations }, { model }).answer;
+        const answer = check({ operations }, { model }).answer;
         for (const text of [edn, JSON.stringify(events)]) {
           const { history } = readHistory(text, { failedCas: "mismatch" });
           expect(history.operations.map(told)).toEqual(operations.map(told));
-          expect(judge(history, { model }).answer).toBe(answer);
+          expect(check(history, { model }).answer).toBe(answer);
         }
       }),
       { numRuns: 300 },

@@ -7,7 +7,7 @@ import { modelFor } from "../models/for-history.ts";
 import { modelNamed, MODELS } from "../models/index.ts";
 import type { AnyModel } from "../models/model.ts";
 import type { History } from "../operation.ts";
-import type { Reading } from "../reading.ts";
+import type { ParseOptions } from "../reading.ts";
 import { readClientOperations } from "./client-operations.ts";
 import { looksLikeCsv, readCsv } from "./csv.ts";
 import { EdnReader } from "./edn.ts";
@@ -35,13 +35,13 @@ type Parsed = Pick<ReadHistory, "history" | "format" | "remark">;
 
 /** Larger files are refused. In characters. */
 export const LARGEST = 50_000_000;
-const MOST_LINES = 1_000_000;
+const MAX_LINES = 1_000_000;
 
 export const FORMATS =
   "Jepsen's and Maelstrom's logs, EDN, JSON and CSV, Elle's transactions, Porcupine's key–value histories, etcd's robustness reports, and Netsplit's JSON";
 
 /** @throws HistoryError in one sentence, with the line where it is about one. */
-export function readHistory(text: string, reading: Reading = {}): ReadHistory {
+export function readHistory(text: string, reading: ParseOptions = {}): ReadHistory {
   if (text.length > LARGEST)
     throw new HistoryError(
       0,
@@ -50,10 +50,10 @@ export function readHistory(text: string, reading: Reading = {}): ReadHistory {
   if (text.trim() === "")
     throw new HistoryError(0, `there is nothing in it; understood are ${FORMATS}`);
   const lines = text.split("\n");
-  if (lines.length > MOST_LINES)
+  if (lines.length > MAX_LINES)
     throw new HistoryError(
       0,
-      `the history has ${lines.length} lines; at most ${MOST_LINES} are read`,
+      `the history has ${lines.length} lines; at most ${MAX_LINES} are read`,
     );
   const { history, format, remark } = readAs(text, lines, reading);
   const { model, note } =
@@ -77,12 +77,12 @@ function chosenModel(id: string): AnyModel {
     unknownWord(
       "model",
       id,
-      MODELS.map((each) => each.id),
+      MODELS.map((other) => other.id),
     ),
   );
 }
 
-function readAs(text: string, lines: readonly string[], reading: Reading): Parsed {
+function readAs(text: string, lines: readonly string[], reading: ParseOptions): Parsed {
   const first = lines.find((line) => line.trim() !== "")!;
   if (/^\s*(\{\s*"|\[\s*(\{\s*"|\]\s*$))/.test(text)) return readAsJson(text, reading);
   if (looksLikeLog(text, first))
@@ -99,7 +99,7 @@ function readAs(text: string, lines: readonly string[], reading: Reading): Parse
   );
 }
 
-function readAsJson(text: string, reading: Reading): Parsed {
+function readAsJson(text: string, reading: ParseOptions): Parsed {
   const json = readJson(text);
   const { items, lines } = json;
   const first = fieldsOf(items[0]);

@@ -58,8 +58,8 @@ function isActions(value: unknown): value is readonly (readonly unknown[])[] {
   return (
     Array.isArray(value) &&
     value.every(
-      (each) =>
-        Array.isArray(each) && ACTIONS.has(each[0]) && (each.length === 2 || each.length === 3),
+      (item) =>
+        Array.isArray(item) && ACTIONS.has(item[0]) && (item.length === 2 || item.length === 3),
     )
   );
 }

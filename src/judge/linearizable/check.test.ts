@@ -2,16 +2,16 @@ import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { propertyRuns } from "../../../build/test-tiers.ts";
-import { judge } from "../check.ts";
+import { check } from "../check.ts";
 import { MODELS } from "../models/index.ts";
-import { flawIn } from "../one-pass/index.ts";
-import type { Operation } from "../operation.ts";
+import { anomalyIn } from "../one-pass/index.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { unheard } from "../order/parts.ts";
 import { allKeys } from "../sequential/all-keys.ts";
 import { bruteForce, isWitness } from "../testing/oracle.ts";
 import { smallHistory } from "../testing/histories.ts";
 import { SEARCHES } from "../testing/searches.ts";
-import { AMPLE, type Verdict } from "../verdict.ts";
+import { DEFAULT_BUDGET, type Verdict } from "../verdict.ts";
 
 const RUNS = propertyRuns(3_000);
 const QUESTIONS = [
@@ -19,15 +19,15 @@ const QUESTIONS = [
   { consistency: "sequential", keeps: "programs" },
 ] as const;
 
-const drawn = new Map<string, readonly (readonly Operation[])[]>();
+const drawn = new Map<string, readonly (readonly HistoryOperation[])[]>();
 
 /** Random histories of a model, drawn once for both searches. Short ones repeat often, and are taken once. */
-function historiesOf(id: string): readonly (readonly Operation[])[] {
+function historiesOf(id: string): readonly (readonly HistoryOperation[])[] {
   const histories = drawn.get(id) ?? [
     ...new Map(
       fc
         .sample(smallHistory(id), RUNS)
-        .map((each) => [each.length > 3 ? each : JSON.stringify(each), each]),
+        .map((item) => [item.length > 3 ? item : JSON.stringify(item), item]),
     ).values(),
   ];
   drawn.set(id, histories);
@@ -35,7 +35,7 @@ function historiesOf(id: string): readonly (readonly Operation[])[] {
 }
 
 /** Names the history if the check fails. */
-function about(operations: readonly Operation[], check: () => void): void {
+function about(operations: readonly HistoryOperation[], check: () => void): void {
   try {
     check();
   } catch (cause) {
@@ -44,14 +44,17 @@ function about(operations: readonly Operation[], check: () => void): void {
 }
 
 /** Operations by themselves, as a history of their own. */
-function alone(operations: readonly Operation[], ids: readonly number[]): Operation[] {
+function alone(
+  operations: readonly HistoryOperation[],
+  ids: readonly number[],
+): HistoryOperation[] {
   return operations.filter((op) => ids.includes(op.id)).map((op, id) => ({ ...op, id }));
 }
 
 describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
   describe.each(MODELS.map((model) => ({ id: model.id, model })))("$id", ({ id, model }) => {
-    const ask = (operations: readonly Operation[], as = model): Verdict =>
-      SEARCHES[consistency]({ operations }, as, AMPLE);
+    const ask = (operations: readonly HistoryOperation[], as = model): Verdict =>
+      SEARCHES[consistency]({ operations }, as, DEFAULT_BUDGET);
 
     test("agrees with trying all orders, and proves what it says", () => {
       const seen = { yes: 0, no: 0, unknown: 0 };
@@ -60,26 +63,26 @@ describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
           const verdict = ask(operations);
           seen[verdict.answer]++;
           assert.equal(verdict.answer, bruteForce(operations, model, keeps) ? "yes" : "no");
-          const flaw = flawIn({ operations }, model, keeps === "real time");
+          const anomaly = anomalyIn({ operations }, model, keeps === "real time");
           if (verdict.answer === "yes") {
-            assert.equal(flaw, null);
-            assert.equal(verdict.simple + verdict.expert, "");
+            assert.equal(anomaly, null);
+            assert.equal(verdict.eli5 + verdict.expert, "");
             assert.equal(
               isWitness(operations, verdict.witness!, model, keeps === "real time"),
               true,
             );
             return;
           }
-          assert.match(verdict.simple, /\.$/);
-          assert.equal(bruteForce(alone(operations, verdict.culprits!), model, keeps), false);
+          assert.match(verdict.eli5, /\.$/);
+          assert.equal(bruteForce(alone(operations, verdict.evidence!), model, keeps), false);
           // Whatever the others did there is none; and none of them can be left out, but what answers come from.
           const { sources = [] } = verdict;
-          const culprits = new Set(verdict.culprits!.filter((each) => !sources.includes(each)));
+          const evidence = new Set(verdict.evidence!.filter((value) => !sources.includes(value)));
           const heard = (some: ReadonlySet<number>) =>
             operations.map((op) => (some.has(op.id) ? op : unheard(op)));
-          assert.equal(bruteForce(heard(culprits), model, keeps), false);
-          for (const each of culprits) {
-            const others = new Set([...culprits].filter((other) => other !== each));
+          assert.equal(bruteForce(heard(evidence), model, keeps), false);
+          for (const value of evidence) {
+            const others = new Set([...evidence].filter((other) => other !== value));
             assert.equal(bruteForce(heard(others), model, keeps), true);
           }
         });
@@ -120,8 +123,8 @@ describe("between the two", () => {
       fc.assert(
         fc.property(smallHistory(id, 8), (operations) => {
           const history = { operations };
-          if (judge(history, { model, consistency: "linearizable" }).answer === "yes")
-            assert.equal(judge(history, { model, consistency: "sequential" }).answer, "yes");
+          if (check(history, { model, consistency: "linearizable" }).answer === "yes")
+            assert.equal(check(history, { model, consistency: "sequential" }).answer, "yes");
         }),
         { numRuns: propertyRuns(500) },
       );
@@ -134,7 +137,7 @@ describe("the smallest prefix", () => {
     const model = MODELS[0]!;
     fc.assert(
       fc.property(smallHistory("register"), (operations) => {
-        const verdict = SEARCHES.linearizable({ operations }, model, AMPLE);
+        const verdict = SEARCHES.linearizable({ operations }, model, DEFAULT_BUDGET);
         if (verdict.answer !== "no") return;
         const places = operations
           .filter((op) => op.outcome !== "unknown" && op.returned !== null)
@@ -157,7 +160,7 @@ describe("the smallest prefix", () => {
 
 describe("a budget that is too small", () => {
   test("is spent, and nothing is guessed", () => {
-    const operations = Array.from({ length: 24 }, (_, i): Operation => {
+    const operations = Array.from({ length: 24 }, (_, i): HistoryOperation => {
       const read = i === 23;
       return {
         id: i,
@@ -172,14 +175,14 @@ describe("a budget that is too small", () => {
       };
     });
     const model = MODELS.find(({ id }) => id === "counter")!;
-    const verdict = judge({ operations }, { model, budget: { states: 5_000 } });
+    const verdict = check({ operations }, { model, budget: { states: 5_000 } });
     expect(verdict.answer).toBe("unknown");
     expect(verdict.explored).toBe(5_000);
     expect(
-      judge({ operations }, { model, budget: { states: Infinity, memory: 500_000 } }).expert,
+      check({ operations }, { model, budget: { states: Infinity, memory: 500_000 } }).expert,
     ).toContain("The memory limit was reached");
     let asked = 0;
-    const stopped = judge(
+    const stopped = check(
       { operations },
       { model, budget: { states: 1e9, stop: () => ++asked > 2 } },
     );

@@ -8,9 +8,9 @@ import type { AnyModel } from "../models/model.ts";
 import { initialState, startingAs } from "../models/starting.ts";
 import { orderOfIncrements } from "../one-pass/counter.ts";
 import { orderOfGrowingSet } from "../one-pass/set.ts";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { objectsOf } from "../order/parts.ts";
-import { Purse } from "../order/purse.ts";
+import { BudgetTracker } from "../order/purse.ts";
 import type { Found } from "../order/search.ts";
 import { StateSpace } from "../order/space.ts";
 import { outOfBudget } from "../telling.ts";
@@ -24,13 +24,13 @@ import { windowFrom, windowWithoutOrder } from "./window.ts";
  * within the budget.
  */
 export function orderOfAll(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   model: AnyModel,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): readonly number[] | null {
   const witness: Point[] = [];
   for (const object of objectsOf(operations, model)) {
-    const { answer, order } = orderOf(object, narrowed(model, object), purse);
+    const { answer, order } = orderOf(object, narrowed(model, object), tracker);
     if (answer !== "yes") return null;
     for (const point of pointsOf(order, operations)) witness.push(point);
   }
@@ -53,7 +53,7 @@ const SHORT = 7;
 const GRACES = [32, 512];
 
 export function checkLinearizable(history: History, kind: AnyModel, budget: Budget): Verdict {
-  const purse = new Purse(budget);
+  const tracker = new BudgetTracker(budget);
   const model = startingAs(kind, history);
   const witness: Point[] = [];
   const undecided = new Set(objectsOf(history.operations, model));
@@ -63,11 +63,11 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
     const again: typeof waiting = [];
     for (const object of waiting) {
       // What another object has after the first violation does not make a smaller prefix.
-      const operations: readonly Operation[] = violation
+      const operations: readonly HistoryOperation[] = violation
         ? upTo(object, violation.last.returned!)
         : object;
       const own = narrowed(model, operations);
-      const turn = purse.atMost(factor * (TURN.states + TURN.each * operations.length));
+      const turn = tracker.atMost(factor * (TURN.states + TURN.each * operations.length));
       const found = orderOf(operations, own, turn);
       if (found.answer === "yes") {
         undecided.delete(object);
@@ -75,66 +75,70 @@ export function checkLinearizable(history: History, kind: AnyModel, budget: Budg
         continue;
       }
       violation =
-        violationAt(found.stuckAt, operations, own, purse) ??
+        violationAt(found.stuckAt, operations, own, tracker) ??
         (found.answer === "no"
-          ? smallestPrefix(operations, own, found.stuckAt, purse)
-          : (staleReadAfter(found.stuckAt, operations, own, purse) ?? violation));
+          ? smallestPrefix(operations, own, found.stuckAt, tracker)
+          : (staleReadAfter(found.stuckAt, operations, own, tracker) ?? violation));
       // With states to spare it ran out of memory, and would again.
       if (turn.isEmpty()) again.push(object);
     }
-    if (violation) return proofOf(violation, history, model, purse);
-    waiting = purse.isEmpty() ? [] : again;
+    if (violation) return proofOf(violation, history, model, tracker);
+    waiting = tracker.isEmpty() ? [] : again;
   }
-  const [consistency, { explored }] = ["linearizable", purse] as const;
+  const [consistency, { explored }] = ["linearizable", tracker] as const;
   if (undecided.size === 0)
     return {
       consistency,
       explored,
       answer: "yes",
       witness: inOrder(witness),
-      simple: "",
+      eli5: "",
       expert: "",
     };
   const keys = model.partition === "by key" ? [...undecided].flatMap(([op]) => op!.key ?? []) : [];
-  return { consistency, explored, answer: "unknown", ...outOfBudget(!purse.isEmpty(), keys) };
+  return { consistency, explored, answer: "unknown", ...outOfBudget(!tracker.isEmpty(), keys) };
 }
 
-function narrowed(model: AnyModel, operations: readonly Operation[]): AnyModel {
+function narrowed(model: AnyModel, operations: readonly HistoryOperation[]): AnyModel {
   return model.narrowedTo ? { ...model, ...model.narrowedTo(operations) } : model;
 }
 
-function orderInOnePass(operations: readonly Operation[], model: AnyModel) {
+function orderInOnePass(operations: readonly HistoryOperation[], model: AnyModel) {
   if (model.id === "counter")
     return orderOfIncrements(operations, Number(initialState(model, operations[0]?.key ?? null)));
   return model.id === "set" && !model.initialOf ? orderOfGrowingSet(operations) : null;
 }
 
 /** Each search has states of its own, which are let go when it ends. */
-function orderOf(operations: readonly Operation[], model: AnyModel, purse: Purse): Found {
+function orderOf(
+  operations: readonly HistoryOperation[],
+  model: AnyModel,
+  tracker: BudgetTracker,
+): Found {
   const order = orderInOnePass(operations, model);
   if (order) return { answer: "yes", order, stuckAt: -1 };
   // Where effects add up, crashed operations combine in too many ways. Most took effect soon or never: that is tried first.
-  const addsUp = model.foresight?.makes === undefined;
+  const addsUp = model.pruningHints?.makes === undefined;
   if (addsUp && operations.filter((op) => op.outcome === "unknown").length > SHORT)
     for (const grace of GRACES) {
-      const soon = orderInRealTime(operations, new StateSpace(model), purse.share(0.4), grace);
+      const soon = orderInRealTime(operations, new StateSpace(model), tracker.share(0.4), grace);
       if (soon.answer === "yes") return soon;
       if (soon.answer === "unknown") break;
     }
-  return orderInRealTime(operations, new StateSpace(model), purse);
+  return orderInRealTime(operations, new StateSpace(model), tracker);
 }
 
 /** Where a search is stuck, a few operations mostly show why, long before it has tried all orders of the earlier ones. */
 function violationAt(
   place: number,
-  all: readonly Operation[],
+  all: readonly HistoryOperation[],
   model: AnyModel,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): Violation | null {
   const last = all.find((op) => op.returned === place);
   const operations = upTo(all, place);
   if (!last || operations.length <= SHORT) return null;
-  const window = windowWithoutOrder(operations, last, model, purse);
+  const window = windowWithoutOrder(operations, last, model, tracker);
   return window && { operations, last, isFirst: true, window };
 }
 
@@ -144,11 +148,11 @@ function violationAt(
  */
 function staleReadAfter(
   place: number,
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   model: AnyModel,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): Violation | null {
-  const { needs, makes } = model.foresight ?? {};
+  const { needs, makes } = model.pruningHints ?? {};
   if (!needs || !makes) return null;
   const pending = operations.filter(
     (op) => op.outcome === "unknown" || (op.outcome === "ok" && op.returned! >= place),
@@ -158,10 +162,10 @@ function staleReadAfter(
     (op) => op.outcome === "ok" && needs(op) !== null && !writable.has(needs(op)),
   );
   const read = suspects.find((op) => op.called > place) ?? suspects.at(-1);
-  const violation = read && violationAt(read.returned!, operations, model, purse);
+  const violation = read && violationAt(read.returned!, operations, model, tracker);
   if (!violation) return null;
   const before = upTo(operations, read.returned! - 1);
-  const { answer } = orderOf(before, model, purse.atMost(PREFIX + TURN.each * before.length));
+  const { answer } = orderOf(before, model, tracker.atMost(PREFIX + TURN.each * before.length));
   return { ...violation, isFirst: answer === "yes" };
 }
 
@@ -169,7 +173,7 @@ function staleReadAfter(
  * The moments at which the operations of one object happen, as places of the history: as early as their order allows.
  * Orders of several objects fall into one by them.
  */
-function pointsOf(order: readonly number[], all: readonly Operation[]): Point[] {
+function pointsOf(order: readonly number[], all: readonly HistoryOperation[]): Point[] {
   let point = -1;
   return order.map((id) => {
     point = Math.max(point, all[id]!.called);
@@ -186,10 +190,10 @@ function inOrder(points: readonly Point[]): number[] {
  * halving finds it; it is mostly the return at which the search got stuck.
  */
 function smallestPrefix(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   model: AnyModel,
   stuckAt: number,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): Violation {
   const returns = operations
     .filter((op) => op.outcome !== "unknown" && op.returned !== null)
@@ -197,12 +201,12 @@ function smallestPrefix(
   let low = returns.findIndex((op) => op.returned! >= stuckAt);
   let high = returns.length - 1;
   let sure = true;
-  const most = PREFIX + 2 * purse.explored;
+  const most = PREFIX + 2 * tracker.explored;
   for (let at = low; low < high; at = (low + high) >> 1) {
     const prefix = upTo(operations, returns[at]!.returned!);
-    const { answer, stuckAt: place } = orderOf(prefix, model, purse.atMost(most));
+    const { answer, stuckAt: place } = orderOf(prefix, model, tracker.atMost(most));
     const near =
-      answer === "yes" || place === stuckAt ? null : violationAt(place, operations, model, purse);
+      answer === "yes" || place === stuckAt ? null : violationAt(place, operations, model, tracker);
     if (near) return near;
     if (answer === "no") high = at;
     else low = at + 1;
@@ -213,6 +217,6 @@ function smallestPrefix(
   const window =
     prefix.length <= SHORT
       ? null
-      : (windowWithoutOrder(prefix, last, model, purse) ?? windowFrom(null, prefix, model));
+      : (windowWithoutOrder(prefix, last, model, tracker) ?? windowFrom(null, prefix, model));
   return { operations: prefix, last, isFirst: sure, window };
 }

@@ -4,14 +4,14 @@ import { expect, test } from "vitest";
 import { readHistory } from "../formats/read-history.ts";
 import { casRegister } from "../models/cas-register.ts";
 import { MODELS } from "../models/index.ts";
-import type { Operation } from "../operation.ts";
-import { Purse } from "../order/purse.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { BudgetTracker } from "../order/purse.ts";
 import { StateSpace } from "../order/space.ts";
 import { smallHistory } from "../testing/histories.ts";
-import { inTurn, judged } from "../testing/logs.ts";
+import { inTurn, checked } from "../testing/logs.ts";
 import { bruteForce } from "../testing/oracle.ts";
 import { rollsOf } from "../testing/rolled.ts";
-import { AMPLE } from "../verdict.ts";
+import { DEFAULT_BUDGET } from "../verdict.ts";
 import { checkLinearizable } from "./check.ts";
 import { orderInRealTime, upTo } from "./intervals.ts";
 import { windowFrom } from "./window.ts";
@@ -29,7 +29,8 @@ test.each(MODELS.filter((model) => model.stateAfter))(
           .map((anchor) => windowFrom(anchor, operations, own))
           .some(
             (window) =>
-              orderInRealTime(window.operations, window.space, new Purse(AMPLE)).answer === "no",
+              orderInRealTime(window.operations, window.space, new BudgetTracker(DEFAULT_BUDGET))
+                .answer === "no",
           );
         if (hasNone) refuted++;
         return !hasNone || !bruteForce(operations, model, "real time");
@@ -41,10 +42,10 @@ test.each(MODELS.filter((model) => model.stateAfter))(
 );
 
 /** A correct register of five values, but for one read near the end. Operation i takes effect at place 10 i. */
-function falsified(length: number, seed: number): readonly Operation[] {
+function falsified(length: number, seed: number): readonly HistoryOperation[] {
   const roll = rollsOf(seed);
   let held: number | null = null;
-  return Array.from({ length }, (_, i): Omit<Operation, "id"> => {
+  return Array.from({ length }, (_, i): Omit<HistoryOperation, "id"> => {
     const op = {
       process: `c${i % 5}`,
       key: null,
@@ -66,8 +67,9 @@ function falsified(length: number, seed: number): readonly Operation[] {
     .map((op, id) => ({ ...op, id }));
 }
 
-const hasOrder = (operations: readonly Operation[]) =>
-  orderInRealTime(operations, new StateSpace(casRegister), new Purse(AMPLE)).answer === "yes";
+const hasOrder = (operations: readonly HistoryOperation[]) =>
+  orderInRealTime(operations, new StateSpace(casRegister), new BudgetTracker(DEFAULT_BUDGET))
+    .answer === "yes";
 
 test.each([40, 320])(
   "the proof of one wrong read among %i operations is short and true",
@@ -75,17 +77,17 @@ test.each([40, 320])(
     const sizes: number[] = [];
     for (let seed = 1; seed <= 20; seed++) {
       const operations = falsified(length, seed);
-      const { answer, culprits, last, expert } = checkLinearizable(
+      const { answer, evidence, last, expert } = checkLinearizable(
         { operations },
         casRegister,
-        AMPLE,
+        DEFAULT_BUDGET,
       );
       expect(answer === "yes").toBe(hasOrder(operations));
-      if (!culprits) continue;
-      sizes.push(culprits.length);
+      if (!evidence) continue;
+      sizes.push(evidence.length);
       expect(
         bruteForce(
-          culprits.map((id) => operations[id]!),
+          evidence.map((id) => operations[id]!),
           casRegister,
           "real time",
         ),
@@ -105,16 +107,16 @@ test.each([40, 320])(
 test("a proof has the writers of what was seen and could be seen, and no idle failure", () => {
   const text = `${inTurn("0 write 4", "0 write 1").repeat(5)}${inTurn("0 write 2")}
     1 :invoke :cas [2 4]\n1 :fail :cas [2 4]\n2 :invoke :write 3\n${inTurn("3 read 4")}`;
-  const { culprits, last, simple } = judged(text);
-  expect([culprits, last]).toEqual([[8, 10, 12, 13], 13]);
-  expect(simple).toContain("During this read the register could hold only 2 or 3, not 4.");
+  const { evidence, last, eli5 } = checked(text);
+  expect([evidence, last]).toEqual([[8, 10, 12, 13], 13]);
+  expect(eli5).toContain("During this read the register could hold only 2 or 3, not 4.");
 });
 
 test("a crashed write explains its value once, and the proof shows both appearances", () => {
   const filler = inTurn("0 write 1", "0 read 1").repeat(40);
-  const { culprits } = judged(`9 :invoke :write 4\n${(filler + inTurn("1 read 4")).repeat(2)}`);
-  expect(culprits).toEqual(expect.arrayContaining([0, 81, 162]));
-  expect(culprits!.length).toBeLessThanOrEqual(8);
+  const { evidence } = checked(`9 :invoke :write 4\n${(filler + inTurn("1 read 4")).repeat(2)}`);
+  expect(evidence).toEqual(expect.arrayContaining([0, 81, 162]));
+  expect(evidence!.length).toBeLessThanOrEqual(8);
 });
 
 /** Operations of one key, all open at once. */
@@ -152,7 +154,7 @@ test("the orders of appends that nobody reads are not tried", () => {
 
 test("a crashed operation may take effect however late", () => {
   const crashed = Array.from({ length: 9 }, (_, i) => `${i + 1} :invoke :add 1\n`).join("");
-  expect(judged(crashed + inTurn("0 read 0").repeat(300) + inTurn("0 read 9")).answer).toBe("yes");
+  expect(checked(crashed + inTurn("0 read 0").repeat(300) + inTurn("0 read 9")).answer).toBe("yes");
 });
 
 test("a stale read of a value that is never written again is found without trying all earlier orders", () => {
@@ -168,10 +170,10 @@ test("a stale read of a value that is never written again is found without tryin
     );
   expect(
     checkLinearizable(readHistory(text).history, casRegister, { states: 50_000 }),
-  ).toMatchObject({ answer: "no", culprits: [816, 817, 818], last: 818 });
+  ).toMatchObject({ answer: "no", evidence: [816, 817, 818], last: 818 });
 });
 
 test("a value that only a crashed write makes possible is shown with that write", () => {
   const text = `9 :invoke :write 1\n${inTurn("0 write 1").repeat(7)}${inTurn("0 write 2", "0 write 3", "1 read 2")}`;
-  expect(judged(text).culprits).toEqual([0, 8, 9, 10]);
+  expect(checked(text).evidence).toEqual([0, 8, 9, 10]);
 });

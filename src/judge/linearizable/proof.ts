@@ -2,12 +2,12 @@
 import { seenBy, writtenBy } from "../models/cas-register.ts";
 import type { AnyModel } from "../models/model.ts";
 import { initialState } from "../models/starting.ts";
-import type { History, Operation } from "../operation.ts";
-import { culpritsOf } from "../order/culprits.ts";
+import type { History, HistoryOperation } from "../operation.ts";
+import { evidenceOf } from "../order/culprits.ts";
 import { deadEndsOf, triedOrders } from "../order/dead-ends.ts";
-import type { Purse } from "../order/purse.ts";
+import type { BudgetTracker } from "../order/purse.ts";
 import { StateSpace } from "../order/space.ts";
-import { accuse, tellPossible } from "../telling.ts";
+import { accuse, describePossible } from "../telling.ts";
 import { equal, textOf } from "../value.ts";
 import type { Verdict } from "../verdict.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
@@ -15,9 +15,9 @@ import { certainly, perhaps, windowFrom, type Window } from "./window.ts";
 
 /** Operations of one object that have no order. */
 export interface Violation {
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** The last of them to return. */
-  readonly last: Operation;
+  readonly last: HistoryOperation;
   /** Whether it is known that they have an order without its answer. */
   readonly isFirst: boolean;
   /** Null for a prefix that is short enough to be proved as a whole. */
@@ -25,7 +25,7 @@ export interface Violation {
 }
 
 /** More values or operations than these are not worth listing. */
-const MOST = 12;
+const MAX_LISTED = 12;
 /** States for finding out what a register could hold. */
 const STATES = 50_000;
 
@@ -33,18 +33,18 @@ export function proofOf(
   violation: Violation,
   history: History,
   model: AnyModel,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): Verdict {
   const { operations, last, isFirst, window } = violation;
   const space = window?.space ?? new StateSpace(model);
   const possible =
     isFirst && model.id.endsWith("register")
-      ? possibleValues(window ?? windowFrom(null, operations, model), last, purse.atMost(STATES))
+      ? possibleValues(window ?? windowFrom(null, operations, model), last, tracker.atMost(STATES))
       : [];
-  const ids = culpritsOf(
+  const ids = evidenceOf(
     window?.operations ?? operations,
     new Set(isFirst ? [last.id] : []),
-    purse,
+    tracker,
     (some, share) => orderInRealTime(some, space, share).answer === "no",
     window ? (op) => perhaps(op, space.model) : undefined,
   );
@@ -53,23 +53,23 @@ export function proofOf(
   );
   const { sources, tried } = window
     ? writersAround(needed, possible, violation, model)
-    : deadEndsOf(needed, history.operations, space, purse, precedes);
-  const held = possible.length === 0 ? "" : tellPossible(last, possible, seenBy(last));
-  const { simple, expert } = accuse(history, needed, isFirst ? last : null, sources, held);
+    : deadEndsOf(needed, history.operations, space, tracker, precedes);
+  const held = possible.length === 0 ? "" : describePossible(last, possible, seenBy(last));
+  const { eli5, expert } = accuse(history, needed, isFirst ? last : null, sources, held);
   return {
     consistency: "linearizable",
     answer: "no",
-    culprits: [...needed.map((op) => op.id), ...(sources ?? [])].sort((a, b) => a - b),
+    evidence: [...needed.map((op) => op.id), ...(sources ?? [])].sort((a, b) => a - b),
     ...(isFirst ? { last: last.id } : {}),
     ...(sources === null ? {} : { sources }),
     tried,
-    simple: possible.length > 1 ? `${simple} ${held}` : simple,
+    eli5: possible.length > 1 ? `${eli5} ${held}` : eli5,
     expert,
-    explored: purse.explored,
+    explored: tracker.explored,
   };
 }
 
-const asReadOf = (op: Operation, output: unknown): Operation => ({
+const asReadOf = (op: HistoryOperation, output: unknown): HistoryOperation => ({
   ...op,
   f: "read",
   input: null,
@@ -79,8 +79,8 @@ const asReadOf = (op: Operation, output: unknown): Operation => ({
 /** What a read in the place of the accused could have answered, at most. */
 function possibleValues(
   { operations, space }: Window,
-  last: Operation,
-  purse: Purse,
+  last: HistoryOperation,
+  tracker: BudgetTracker,
 ): readonly unknown[] {
   if (seenBy(last) === undefined) return [];
   const written = [
@@ -92,27 +92,29 @@ function possibleValues(
       .filter((value) => value !== undefined && !equal(value, seenBy(last)))
       .map((value) => [textOf(value), value]),
   );
-  if (values.size > MOST) return [];
+  if (values.size > MAX_LISTED) return [];
   const possible = [...values.keys()]
     .sort()
     .map((text) => values.get(text))
     .filter((value) => {
       const changed = operations.map((op) => (op.id === last.id ? asReadOf(op, value) : op));
-      return orderInRealTime(changed, space, purse).answer !== "no";
+      return orderInRealTime(changed, space, tracker).answer !== "no";
     });
   // A cas may have found its value, and be impossible for what it wrote.
   const asRead = operations.map((op) => (op.id === last.id ? asReadOf(op, seenBy(last)) : op));
-  return last.f === "read" || orderInRealTime(asRead, space, purse).answer === "no" ? possible : [];
+  return last.f === "read" || orderInRealTime(asRead, space, tracker).answer === "no"
+    ? possible
+    : [];
 }
 
 /** The writers of what the culprits saw, and of what the accused could have seen. */
 function writersAround(
-  needed: readonly Operation[],
+  needed: readonly HistoryOperation[],
   possible: readonly unknown[],
   { operations, last, window }: Violation,
   model: AnyModel,
 ) {
-  if (needed.length > MOST) return { sources: null, tried: [] };
+  if (needed.length > MAX_LISTED) return { sources: null, tried: [] };
   const shown = new Map(needed.map((op) => [op.id, op]));
   const current = new Set([window!.anchor?.id, ...window!.operations.map((op) => op.id)]);
   for (const look of [...needed, ...possible.map((value) => asReadOf(last, value))]) {
@@ -136,12 +138,12 @@ function writersAround(
   const changes = model.isSource
     ? []
     : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(certainly(op)));
-  if (changes.length > MOST) return { sources: null, tried: [] };
+  if (changes.length > MAX_LISTED) return { sources: null, tried: [] };
   for (const op of changes) shown.set(op.id, op);
   const all = [...shown.values()];
   // Only plain writes can be tried by hand without what came before them.
   const tried =
-    model.id === "register" && all.length <= MOST
+    model.id === "register" && all.length <= MAX_LISTED
       ? triedOrders(
           all.filter((op) => op.outcome !== "fail").sort((a, b) => a.id - b.id),
           new StateSpace(model),

@@ -5,17 +5,17 @@
  * history has none, and the proof does not grow with what came before.
  */
 import type { AnyModel } from "../models/model.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { partsOf, unheard } from "../order/parts.ts";
-import type { Purse } from "../order/purse.ts";
+import type { BudgetTracker } from "../order/purse.ts";
 import { StateSpace } from "../order/space.ts";
 import { orderInRealTime, precedes } from "./intervals.ts";
 
 export interface Window {
   /** Null where the window is the whole history. */
-  readonly anchor: Operation | null;
+  readonly anchor: HistoryOperation | null;
   /** What may take effect after the anchor. */
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** Begins in the anchor's state, and understands {@link perhaps}. */
   readonly space: StateSpace;
 }
@@ -27,14 +27,14 @@ const STATES = 100_000;
 const PERHAPS = "perhaps ";
 
 /** The operation as one that takes effect between its call and its return, or not at all. */
-export function perhaps(op: Operation, model: AnyModel): Operation {
+export function perhaps(op: HistoryOperation, model: AnyModel): HistoryOperation {
   if (op.outcome === "unknown" || op.f.startsWith(PERHAPS)) return op;
   if (op.outcome === "fail" || model.readsOnly(op)) return { ...unheard(op), outcome: "fail" };
   return { ...op, f: PERHAPS + op.f };
 }
 
 /** The operation as it is when it does take effect. */
-export function certainly(op: Operation): Operation {
+export function certainly(op: HistoryOperation): HistoryOperation {
   return { ...op, f: op.f.replace(PERHAPS, "") };
 }
 
@@ -44,12 +44,12 @@ export function certainly(op: Operation): Operation {
  * @param prefix one object's operations up to the return of `last`.
  */
 export function windowWithoutOrder(
-  prefix: readonly Operation[],
-  last: Operation,
+  prefix: readonly HistoryOperation[],
+  last: HistoryOperation,
   model: AnyModel,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): Window | null {
-  const share = purse.atMost(STATES);
+  const share = tracker.atMost(STATES);
   const anchors = prefix.filter(
     (op) => op.outcome === "ok" && precedes(op, last) && model.stateAfter?.(op) !== undefined,
   );
@@ -65,8 +65,8 @@ export function windowWithoutOrder(
 }
 
 export function windowFrom(
-  anchor: Operation | null,
-  prefix: readonly Operation[],
+  anchor: HistoryOperation | null,
+  prefix: readonly HistoryOperation[],
   model: AnyModel,
 ): Window {
   const { certain, optional } = partsOf(
@@ -77,7 +77,7 @@ export function windowFrom(
   const space = new StateSpace({
     ...model,
     ...(anchor && { initialOf: () => state }),
-    foresight: {},
+    pruningHints: {},
     step: (before: unknown, op): readonly unknown[] =>
       op.f.startsWith(PERHAPS)
         ? [...model.step(before, certainly(op)), before]

@@ -1,4 +1,4 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import type { Model } from "./model.ts";
 
 /**
@@ -61,7 +61,7 @@ export function isBank({ id }: { readonly id: string }): boolean {
 }
 
 /** @param floor the least that an account may hold. */
-function step(state: Accounts, op: Operation, floor: number): readonly Accounts[] {
+function step(state: Accounts, op: HistoryOperation, floor: number): readonly Accounts[] {
   switch (op.f) {
     case "transfer": {
       const { from, to, amount } = transferOf(op.input);
@@ -118,7 +118,7 @@ export function transferOf(input: unknown): { from: string; to: string; amount: 
   return { from: String(from), to: String(to), amount };
 }
 
-function isTransfer(input: Operation["input"]): boolean {
+function isTransfer(input: HistoryOperation["input"]): boolean {
   return (
     typeof input === "object" &&
     input !== null &&

@@ -1,5 +1,5 @@
 import { equal, textOf } from "../value.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import type { Model } from "./model.ts";
 import { register } from "./register.ts";
 
@@ -23,7 +23,7 @@ export const casRegister: Model<unknown> = {
   readsOnly: (op) => op.f === "read" || (op.f === "cas" && op.outcome !== "unknown" && refused(op)),
   stateAfter: (op) => (op.f === "read" ? seenBy(op) : writtenBy(op)),
   isSource: (op, look) => writtenBy(op) !== undefined && equal(writtenBy(op), seenBy(look)),
-  foresight: {
+  pruningHints: {
     needs: (op) =>
       op.f === "read"
         ? textOf(op.output ?? null)
@@ -45,26 +45,26 @@ export const casRegister: Model<unknown> = {
 };
 
 /** What an operation on a register writes if it takes effect; undefined for one that writes nothing. */
-export function writtenBy(op: Operation): unknown {
+export function writtenBy(op: HistoryOperation): unknown {
   if (op.f === "write") return op.input ?? null;
   return op.f === "cas" && op.output !== false ? setBy(op) : undefined;
 }
 
 /** What an operation found in a register; undefined where it does not tell. */
-export function seenBy(op: Operation): unknown {
+export function seenBy(op: HistoryOperation): unknown {
   if (op.outcome !== "ok") return undefined;
   if (op.f === "read") return op.output ?? null;
   return op.f === "cas" && !refused(op) ? expectedBy(op) : undefined;
 }
 
-function refused(op: Operation): boolean {
+function refused(op: HistoryOperation): boolean {
   return op.outcome === "fail" || op.output === false;
 }
 
-function expectedBy(op: Operation): unknown {
+function expectedBy(op: HistoryOperation): unknown {
   return (op.input as readonly unknown[])[0] ?? null;
 }
 
-function setBy(op: Operation): unknown {
+function setBy(op: HistoryOperation): unknown {
   return (op.input as readonly unknown[])[1] ?? null;
 }

@@ -1,4 +1,4 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import type { Model } from "./model.ts";
 
 const UP: readonly string[] = ["inc", "increment", "add"];
@@ -23,7 +23,7 @@ export const counter: Model<number> = {
   fingerprint: (state) => state,
   readsOnly: (op) => op.f === "read",
   stateAfter: (op) => (typeof op.output === "number" ? op.output : undefined),
-  foresight: {
+  pruningHints: {
     mayYet: (state, op) => state <= Number(op.output ?? 0),
     restarts: (op) => changeOf(op) < 0,
     begins: (look) => (op) => op.key === look.key,
@@ -37,7 +37,7 @@ export const counter: Model<number> = {
 };
 
 /** By how much an operation changes a counter. */
-export function changeOf({ f, input }: Operation): number {
+export function changeOf({ f, input }: HistoryOperation): number {
   if (f === "read") return 0;
   return (typeof input === "number" ? input : 1) * (DOWN.includes(f) ? -1 : 1);
 }

@@ -3,10 +3,10 @@ import type { Model } from "./model.ts";
 
 export type EtcdStep =
   /** One key where `end` is empty; all of them where `limit` is 0. */
-  | { readonly is: "range"; readonly key: string; readonly end: string; readonly limit: number }
-  | { readonly is: "put"; readonly key: string; readonly value: string; readonly lease: string }
-  | { readonly is: "delete"; readonly key: string }
-  | { readonly is: "grant" | "revoke"; readonly lease: string };
+  | { readonly type: "range"; readonly key: string; readonly end: string; readonly limit: number }
+  | { readonly type: "put"; readonly key: string; readonly value: string; readonly lease: string }
+  | { readonly type: "delete"; readonly key: string }
+  | { readonly type: "grant" | "revoke"; readonly lease: string };
 
 /** Every request as a transaction: `success` runs if all conditions hold, else `failure`. */
 export interface EtcdRequest {
@@ -72,7 +72,7 @@ export const etcd: Model<Store> = {
   fingerprint: ({ revision, entries, leases }) =>
     JSON.stringify([revision, entries.map(Object.values), leases]),
   readsOnly: (op) => op.f === "range",
-  foresight: {
+  pruningHints: {
     mayYet(store, op) {
       const { revision } = op.output as EtcdAnswer;
       return revision <= 0 || store.revision <= revision;
@@ -95,30 +95,30 @@ function execute(store: Store, { conditions, success, failure }: EtcdRequest): [
   };
   const succeeded = conditions.every(({ key, field, is }) => (entryOf(key)?.[field] ?? 0) === is);
   const results = (succeeded ? success : failure).map((step) => {
-    if (step.is === "range") {
+    if (step.type === "range") {
       const all = entries.filter(({ key }) =>
         step.end === "" ? key === step.key : key >= step.key && key < step.end,
       );
       const found = step.limit > 0 ? all.slice(0, step.limit) : all;
       return {
         count: all.length,
-        found: found.map((each) => [each.key, each.value, each.revision]),
+        found: found.map((entry) => [entry.key, entry.value, entry.revision]),
       };
     }
-    if (step.is === "delete") return remove(({ key }) => key === step.key);
+    if (step.type === "delete") return remove(({ key }) => key === step.key);
     const { lease } = step;
-    if (step.is !== "put") {
-      leases = leases.filter((each) => each !== lease);
-      if (step.is === "grant") leases = [...leases, lease].sort();
+    if (step.type !== "put") {
+      leases = leases.filter((candidate) => candidate !== lease);
+      if (step.type === "grant") leases = [...leases, lease].sort();
       else if (lease !== NO_LEASE) remove((entry) => entry.lease === lease);
     } else if (lease === NO_LEASE || leases.includes(lease)) {
       const { key, value } = step;
       revision = store.revision + 1;
       const entry = { key, value, lease, revision, version: (entryOf(key)?.version ?? 0) + 1 };
       entries = [
-        ...entries.filter((each) => each.key < key),
+        ...entries.filter((candidate) => candidate.key < key),
         entry,
-        ...entries.filter((each) => each.key > key),
+        ...entries.filter((candidate) => candidate.key > key),
       ];
     }
     return null;

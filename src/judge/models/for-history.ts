@@ -1,6 +1,6 @@
 import { nearest } from "../../kernel/words.ts";
 import { HistoryError } from "../history-error.ts";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { isMap } from "../value.ts";
 import { MODELS } from "./index.ts";
 import type { AnyModel } from "./model.ts";
@@ -18,7 +18,7 @@ export function modelFor(history: History): { readonly model: AnyModel; readonly
     const [best] = [...MODELS].sort((a, b) => knownTo(b, functions) - knownTo(a, functions));
     const op = all.find(({ f }) => !best!.functions.includes(f))!;
     const others = list(functions.filter((f) => f !== op.f));
-    const known = MODELS.flatMap((each) => [...each.functions]);
+    const known = MODELS.flatMap((other) => [...other.functions]);
     const near = known.includes(op.f) ? null : nearest(op.f, known, 1);
     const why =
       others === ""
@@ -33,11 +33,11 @@ export function modelFor(history: History): { readonly model: AnyModel; readonly
   return { model, note: noteOf(model, functions) };
 }
 
-function allIn({ initially = [], operations }: History): readonly Operation[] {
+function allIn({ initially = [], operations }: History): readonly HistoryOperation[] {
   return [...initially, ...operations];
 }
 
-function functionsOf(all: readonly Operation[]): readonly string[] {
+function functionsOf(all: readonly HistoryOperation[]): readonly string[] {
   return [...new Set(all.map((op) => op.f))];
 }
 
@@ -81,16 +81,16 @@ function knownTo(model: AnyModel, functions: readonly string[]): number {
   return functions.filter((f) => model.functions.includes(f)).length;
 }
 
-function looksLikeSet(operations: readonly Operation[]): boolean {
+function looksLikeSet(operations: readonly HistoryOperation[]): boolean {
   return operations.some(({ f, output }) => f === "read" && Array.isArray(output));
 }
 
-function looksLikeBank(operations: readonly Operation[]): boolean {
+function looksLikeBank(operations: readonly HistoryOperation[]): boolean {
   return operations.some(
     ({ f, output }) =>
       f === "read" &&
       isMap(output) &&
-      Object.values(output).every((each) => typeof each === "number"),
+      Object.values(output).every((item) => typeof item === "number"),
   );
 }
 

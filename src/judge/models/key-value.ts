@@ -1,4 +1,4 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { equal, textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
@@ -53,7 +53,7 @@ export const keyValue: Model<unknown> = {
       readsOnly: (op) => op.f === "get" || (op.f === "append" && !all.includes(plain(op.input))),
     };
   },
-  foresight: {
+  pruningHints: {
     restarts: (op) => op.f === "put" || op.f === "delete",
     mayYet: (state, op) => op.f !== "get" || plain(op.output ?? NOTHING).startsWith(plain(state)),
     begins(look) {
@@ -73,7 +73,7 @@ export const keyValue: Model<unknown> = {
 };
 
 /** What gets have answered, sorted, without texts that others begin with. */
-function textsRead(operations: readonly Operation[]): readonly string[] {
+function textsRead(operations: readonly HistoryOperation[]): readonly string[] {
   return operations
     .filter((op) => op.f === "get" && op.outcome === "ok")
     .map((op) => plain(op.output ?? NOTHING))
@@ -91,7 +91,7 @@ function beginsAny(sorted: readonly string[], start: string): boolean {
   return sorted[low]?.startsWith(start) === true;
 }
 
-function isText(value: Operation["input"]): boolean {
+function isText(value: HistoryOperation["input"]): boolean {
   return typeof value === "string" || typeof value === "number";
 }
 

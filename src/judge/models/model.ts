@@ -1,4 +1,4 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 
 /**
  * A kind of object, as a sequential specification: what each operation may answer in each state, one after another.
@@ -27,69 +27,72 @@ export interface Model<S> {
    * operation of unknown outcome: its effect, whatever it answered, so that every state after an ok one is among these.
    * A failed one: only asked where `failureTells`.
    */
-  step(state: S, op: Operation): readonly S[];
+  step(state: S, op: HistoryOperation): readonly S[];
   /** The same for equal states, different for different ones. */
   fingerprint(state: S): string | number;
   /**
    * Whether the operation, ended as it did, only looks: wherever it can have had its answer and leaves the state as it
    * is, it may as well happen there as later.
    */
-  readsOnly(op: Operation): boolean;
+  readsOnly(op: HistoryOperation): boolean;
   /** Whether a failed operation says something about the state; without it, none does, and it never happened. */
-  failureTells?(op: Operation): boolean;
+  failureTells?(op: HistoryOperation): boolean;
   /** Whether it matters who asked (a lock's owner). */
   readonly byProcess?: boolean;
   /** What lets a search end early; a model without it is judged as rightly, only slower. */
-  readonly foresight?: Foresight<S>;
+  readonly pruningHints?: PruningHints<S>;
   /** The state right after an ok operation, whatever was before; undefined where it does not tell. A proof can begin there. */
-  stateAfter?(this: void, op: Operation): S | undefined;
+  stateAfter?(this: void, op: HistoryOperation): S | undefined;
   /** Whether an operation writes what another one saw. Only proofs ask, to show where a value came from. */
-  isSource?(this: void, op: Operation, look: Operation): boolean;
+  isSource?(this: void, op: HistoryOperation, look: HistoryOperation): boolean;
   /** A model with fewer states that gives the same verdict on these operations of one object, and on any part of them. */
-  narrowedTo?(this: void, operations: readonly Operation[]): Pick<Model<S>, "step" | "readsOnly">;
+  narrowedTo?(
+    this: void,
+    operations: readonly HistoryOperation[],
+  ): Pick<Model<S>, "step" | "readsOnly">;
   /** What is wrong with the operation as somebody wrote it down; null when nothing is. */
-  validate?(op: Operation): string | null;
+  validate?(op: HistoryOperation): string | null;
 }
 
 /** What follows from how an object works, beyond single steps. */
-export interface Foresight<S> {
+export interface PruningHints<S> {
   /** Whether all this holds only for an object that began empty. */
   readonly assumesEmpty?: boolean;
   /**
    * The fingerprint of the only state in which the operation can have had its answer, and of the state that it leaves
    * whatever was before; null where there is no such one. Given by models whose every change leaves such a state.
    */
-  needs?(this: void, op: Operation): string | number | null;
-  makes?(this: void, op: Operation): string | number | null;
+  needs?(this: void, op: HistoryOperation): string | number | null;
+  makes?(this: void, op: HistoryOperation): string | number | null;
   /**
    * Whether the operation can still get its answer when the state is this and nothing comes before it that {@link begins}
    * what it saw. Only an operation that {@link restarts} can begin anything.
    */
-  mayYet?(this: void, state: S, op: Operation): boolean;
-  restarts?(this: void, op: Operation): boolean;
-  begins?(this: void, look: Operation): (op: Operation) => boolean;
+  mayYet?(this: void, state: S, op: HistoryOperation): boolean;
+  restarts?(this: void, op: HistoryOperation): boolean;
+  begins?(this: void, look: HistoryOperation): (op: HistoryOperation) => boolean;
   /** Whether an operation may, in real time, as well happen now as later wherever it can happen now. */
   eager?(
     this: void,
-    certain: readonly Operation[],
-    optional: readonly Operation[],
-  ): (op: Operation) => boolean;
+    certain: readonly HistoryOperation[],
+    optional: readonly HistoryOperation[],
+  ): (op: HistoryOperation) => boolean;
   /** Whether an operation of unknown outcome can help to explain what certainly happened; else it need not be tried. */
-  mayMatter?(this: void, certain: readonly Operation[]): (op: Operation) => boolean;
+  mayMatter?(this: void, certain: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
   /** Pairs of operations of which the first must come before the second, as follows from real time. */
   precedence?(
     this: void,
-    certain: readonly Operation[],
-    optional: readonly Operation[],
-  ): readonly (readonly [Operation, Operation])[];
+    certain: readonly HistoryOperation[],
+    optional: readonly HistoryOperation[],
+  ): readonly (readonly [HistoryOperation, HistoryOperation])[];
   /** Whether an operation of unknown outcome would, in this state, take away what one that certainly happened needs. */
   wastes?(
     this: void,
-    certain: readonly Operation[],
-    optional: readonly Operation[],
-  ): (state: S, op: Operation) => boolean;
+    certain: readonly HistoryOperation[],
+    optional: readonly HistoryOperation[],
+  ): (state: S, op: HistoryOperation) => boolean;
   /** Which of several operations that may come next is tried first: that with the least number. */
-  rank?(this: void, certain: readonly Operation[]): (op: Operation) => number;
+  rank?(this: void, certain: readonly HistoryOperation[]): (op: HistoryOperation) => number;
 }
 
 /** A model whose states nobody outside looks at. */

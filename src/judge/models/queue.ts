@@ -1,4 +1,4 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { textOf } from "../value.ts";
 import type { Model } from "./model.ts";
 
@@ -28,7 +28,7 @@ export const queue: Model<Waiting> = {
   stateAfter: (op) =>
     op.f === "drain" || (op.f === "dequeue" && takenBy(op).length === 0) ? [] : undefined,
   isSource: (op, look) => op.f === "enqueue" && takenBy(look)[0] === textOf(op.input),
-  foresight: {
+  pruningHints: {
     assumesEmpty: true,
     // Nobody else can take the head, and enqueues beside it make no difference.
     eager(certain, optional) {
@@ -66,26 +66,26 @@ export const queue: Model<Waiting> = {
 };
 
 /** Whether no value comes in twice: which of two equal ones was taken nobody can tell. */
-function areDifferent(operations: readonly Operation[]): boolean {
+function areDifferent(operations: readonly HistoryOperation[]): boolean {
   const values = operations.filter((op) => op.f === "enqueue").map((op) => textOf(op.input));
   return new Set(values).size === values.length;
 }
 
 /** The texts of what an operation took out. */
-export function takenBy(op: Operation): readonly string[] {
+export function takenBy(op: HistoryOperation): readonly string[] {
   if (op.f === "drain" && Array.isArray(op.output)) return op.output.map(textOf);
   return op.f === "dequeue" && (op.output ?? null) !== null ? [textOf(op.output)] : [];
 }
 
 /** Who took each value out. */
-function takersOf(certain: readonly Operation[]): ReadonlyMap<string, Operation> {
+function takersOf(certain: readonly HistoryOperation[]): ReadonlyMap<string, HistoryOperation> {
   return new Map(certain.flatMap((op) => takenBy(op).map((text) => [text, op] as const)));
 }
 
 /** A value's way through the queue; nobody is known to have taken it when there is no taker. */
 interface Passage {
-  readonly enqueue: Operation;
-  readonly taker: Operation | undefined;
+  readonly enqueue: HistoryOperation;
+  readonly taker: HistoryOperation | undefined;
 }
 
 /**
@@ -97,8 +97,8 @@ interface Passage {
 function precedenceOf(
   passages: readonly Passage[],
   othersTake: boolean,
-): (readonly [Operation, Operation])[] {
-  const pairs: (readonly [Operation, Operation])[] = [];
+): (readonly [HistoryOperation, HistoryOperation])[] {
+  const pairs: (readonly [HistoryOperation, HistoryOperation])[] = [];
   /** For each place, the passage from there on that was taken first. */
   const firstTaken: Passage[] = [];
   for (let i = passages.length - 1; i >= 0; i--) {

@@ -18,7 +18,7 @@ export const register: Model<unknown> = {
   stateAfter: (op) => (op.f === "write" ? op.input : op.output) ?? null,
   isSource: (op, look) =>
     op.f === "write" && look.f === "read" && equal(op.input, look.output ?? null),
-  foresight: {
+  pruningHints: {
     needs: (op) => (op.f === "read" ? textOf(op.output ?? null) : null),
     makes: (op) => (op.f === "write" ? textOf(op.input ?? null) : null),
   },

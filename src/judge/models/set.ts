@@ -25,11 +25,11 @@ export const set: Model<Elements> = {
     const changes = op.f === "add" ? !present : present;
     if (op.outcome === "ok" && typeof op.output === "boolean" && op.output !== changes) return [];
     if (!changes) return [state];
-    return [op.f === "add" ? [...state, element].sort() : state.filter((each) => each !== element)];
+    return [op.f === "add" ? [...state, element].sort() : state.filter((item) => item !== element)];
   },
   fingerprint: (state) => state.join(),
   stateAfter: (op) => (op.f === "read" ? elementsOf(op.output) : undefined),
-  foresight: {
+  pruningHints: {
     mayMatter(certain) {
       const named = new Set(certain.map((op) => textOf(op.input)));
       const listed = new Set(

@@ -1,5 +1,5 @@
 import { HistoryError } from "../history-error.ts";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import type { AnyModel } from "./model.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { AnyModel } from "./model.ts";
  */
 export function startingAs(kind: AnyModel, { initially = [] }: History): AnyModel {
   if (initially.length === 0) return kind;
-  const model = kind.foresight?.assumesEmpty === true ? { ...kind, foresight: {} } : kind;
+  const model = kind.pruningHints?.assumesEmpty === true ? { ...kind, pruningHints: {} } : kind;
   if (model.partition === "whole")
     return { ...model, initial: initially.reduce(stepOf(model), model.initial) };
   const states = new Map<string, unknown>();
@@ -26,7 +26,7 @@ export function initialState(model: AnyModel, key: string | null): unknown {
 
 const stepOf =
   (model: AnyModel) =>
-  (state: unknown, op: Operation): unknown => {
+  (state: unknown, op: HistoryOperation): unknown => {
     const [next, ...others] = model.step(state, op);
     if (next === undefined || others.length > 0)
       throw new HistoryError(op.line ?? 0, `a ${model.id} cannot begin with this ${op.f}`);

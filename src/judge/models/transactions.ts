@@ -30,13 +30,13 @@ export const transactions: Model<Store> = {
     return [store];
   },
   fingerprint: textOf,
-  foresight: {
+  pruningHints: {
     mayMatter(certain) {
       const seen = new Set(
         certain.flatMap((op) =>
           actionsOf(op).flatMap(([f, key, value]) =>
             f === "r"
-              ? [emptyIsNil(value), ...itemsOf(value)].map((each) => textOf([key, each]))
+              ? [emptyIsNil(value), ...itemsOf(value)].map((item) => textOf([key, item]))
               : [],
           ),
         ),

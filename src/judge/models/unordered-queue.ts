@@ -18,7 +18,7 @@ export const unorderedQueue: Model<readonly string[]> = {
     const at = state.indexOf(taken[0]!);
     return at < 0 ? [] : [state.toSpliced(at, 1)];
   },
-  foresight: {
+  pruningHints: {
     mayMatter(certain) {
       const taken = new Set(certain.flatMap(takenBy));
       return (op) => op.f !== "enqueue" || taken.has(textOf(op.input));

@@ -1,12 +1,12 @@
 import { transferOf, type Accounts } from "../models/bank.ts";
-import type { Operation } from "../operation.ts";
-import { nameOf, tellOperation } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { nameOf, describeHistoryOperation } from "../telling.ts";
 import { completed, type Pass } from "./flaw.ts";
 
 type Balances = Readonly<Record<string, number>>;
 
 const totalOf = (balances: Balances) =>
-  Object.values(balances).reduce((sum, each) => sum + each, 0);
+  Object.values(balances).reduce((sum, balance) => sum + balance, 0);
 
 /** What Jepsen's bank test checks: every balance is a number, and transfers keep the total. */
 export const wrongBalances: Pass = (operations, initial) => {
@@ -29,7 +29,7 @@ export const wrongBalances: Pass = (operations, initial) => {
   const hasTotal = (balances: Balances) =>
     isClosed && Object.values(balances).filter(Number.isInteger).length === accounts.size;
   let total = hasTotal(start) ? totalOf(start) : null;
-  let before: Operation | null = null;
+  let before: HistoryOperation | null = null;
   for (const accused of reads) {
     const balances = accused.output as Balances;
     if (hasTotal(balances)) {
@@ -39,7 +39,7 @@ export const wrongBalances: Pass = (operations, initial) => {
           anomaly: "wrong total",
           accused,
           others: before ? [before] : [],
-          sentence: `The total ${now < total ? "fell" : "rose"} from ${total} to ${now}: ${before ? `${tellOperation(before)}, then ` : ""}${tellOperation(accused)}. A transfer never changes the total.`,
+          sentence: `The total ${now < total ? "fell" : "rose"} from ${total} to ${now}: ${before ? `${describeHistoryOperation(before)}, then ` : ""}${describeHistoryOperation(accused)}. A transfer never changes the total.`,
         };
       [total, before] = [now, accused];
     }

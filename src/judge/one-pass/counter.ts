@@ -1,6 +1,6 @@
 import { changeOf } from "../models/counter.ts";
-import type { Operation } from "../operation.ts";
-import { tellOperation } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { describeHistoryOperation } from "../telling.ts";
 import { byReturn, completed, type Pass } from "./flaw.ts";
 
 /** A read counts every change that was acknowledged before its call, and at most those that began before its return. */
@@ -25,7 +25,7 @@ export const outOfBounds: Pass = (operations, initial) => {
       anomaly: "count out of bounds",
       accused,
       others: acknowledged.filter((op) => op.returned! < accused.called).slice(-1),
-      sentence: `${tellOperation(accused, true)}, but by the sum of all changes until then the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
+      sentence: `${describeHistoryOperation(accused, true)}, but by the sum of all changes until then the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
     };
   }
   return null;
@@ -33,9 +33,9 @@ export const outOfBounds: Pass = (operations, initial) => {
 
 /** For each read, the sums of the increments and of the decrements before it. Both lists are sorted as `isBefore` needs. */
 function sumsBefore(
-  reads: readonly Operation[],
-  changes: readonly Operation[],
-  isBefore: (change: Operation, read: Operation) => boolean,
+  reads: readonly HistoryOperation[],
+  changes: readonly HistoryOperation[],
+  isBefore: (change: HistoryOperation, read: HistoryOperation) => boolean,
 ) {
   let [up, down, next] = [0, 0, 0];
   return new Map(
@@ -55,7 +55,7 @@ function sumsBefore(
  * With other amounts a read poses a subset sum problem, which needs the search.
  */
 export function orderOfIncrements(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   initial: number,
 ): number[] | null {
   const relevant = operations.filter((op) =>
@@ -66,10 +66,10 @@ export function orderOfIncrements(
   )
     return null;
   const order = new Set<number>();
-  const running = new Set<Operation>();
-  const crashed: Operation[] = [];
+  const running = new Set<HistoryOperation>();
+  const crashed: HistoryOperation[] = [];
   let [count, next] = [initial, 0];
-  const place = (op: Operation) => {
+  const place = (op: HistoryOperation) => {
     running.delete(op);
     order.add(op.id);
     count += changeOf(op);

@@ -1,38 +1,39 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import type { Consistency, Verdict } from "../verdict.ts";
 
 /** A violation that shows without a search. */
-export interface Flaw {
+export interface Anomaly {
   readonly anomaly: string;
-  readonly accused: Operation;
+  readonly accused: HistoryOperation;
   /** The other operations that show it. */
-  readonly others: readonly Operation[];
+  readonly others: readonly HistoryOperation[];
   readonly sentence: string;
 }
 
 /** Looks through one object's operations, in the order of calls. @param initial the state in which it began. */
-export type Pass = (operations: readonly Operation[], initial: unknown) => Flaw | null;
+export type Pass = (operations: readonly HistoryOperation[], initial: unknown) => Anomaly | null;
 
 export function verdictOf(
-  { anomaly, accused, others, sentence }: Flaw,
+  { anomaly, accused, others, sentence }: Anomaly,
   consistency: Consistency,
 ): Verdict {
-  const culprits = [...new Set([accused, ...others].map((op) => op.id))].sort((a, b) => a - b);
+  const evidence = [...new Set([accused, ...others].map((op) => op.id))].sort((a, b) => a - b);
   return {
     consistency,
     answer: "no",
     anomaly,
-    culprits,
+    evidence,
     last: accused.id,
-    simple: sentence,
+    eli5: sentence,
     expert: sentence,
     explored: 0,
   };
 }
 
 /** The operations of a function that were ok. */
-export function completed(operations: readonly Operation[], f: string): Operation[] {
+export function completed(operations: readonly HistoryOperation[], f: string): HistoryOperation[] {
   return operations.filter((op) => op.f === f && op.outcome === "ok");
 }
 
-export const byReturn = (a: Operation, b: Operation): number => a.returned! - b.returned!;
+export const byReturn = (a: HistoryOperation, b: HistoryOperation): number =>
+  a.returned! - b.returned!;

@@ -6,7 +6,7 @@ import type { History } from "../operation.ts";
 import { objectsOf } from "../order/parts.ts";
 import { negativeBalance, wrongBalances } from "./bank.ts";
 import { outOfBounds } from "./counter.ts";
-import { verdictOf, type Flaw, type Pass } from "./flaw.ts";
+import { verdictOf, type Anomaly, type Pass } from "./flaw.ts";
 import { lostInQueue, takenTooOften } from "./queue.ts";
 import { lostPut, revisionGoesBack } from "./revisions.ts";
 import { misorderedSet, missingElement, strangeElement } from "./set.ts";
@@ -29,15 +29,15 @@ const PASSES: Readonly<
 };
 
 /** Of the flaws found in all keys, the one that came first. */
-export function flawIn(history: History, kind: AnyModel, realTime: boolean): Flaw | null {
+export function anomalyIn(history: History, kind: AnyModel, realTime: boolean): Anomaly | null {
   const { always, inRealTime = [] } = PASSES[kind.id] ?? {};
   const model = startingAs(kind, history);
-  let first: Flaw | null = null;
+  let first: Anomaly | null = null;
   for (const operations of objectsOf(history.operations, model)) {
     const initial = initialState(model, operations[0]?.key ?? null);
-    let flaw = always?.(operations, initial) ?? null;
-    if (realTime) for (const pass of inRealTime) flaw ??= pass(operations, initial);
-    if (flaw && (!first || flaw.accused.called < first.accused.called)) first = flaw;
+    let anomaly = always?.(operations, initial) ?? null;
+    if (realTime) for (const pass of inRealTime) anomaly ??= pass(operations, initial);
+    if (anomaly && (!first || anomaly.accused.called < first.accused.called)) first = anomaly;
   }
   return first;
 }
@@ -51,8 +51,8 @@ export function afterOnePass(
     consistency,
     applies: () => null,
     check(history, model, budget) {
-      const flaw = flawIn(history, model, consistency === "linearizable");
-      return flaw ? verdictOf(flaw, consistency) : search(history, model, budget);
+      const anomaly = anomalyIn(history, model, consistency === "linearizable");
+      return anomaly ? verdictOf(anomaly, consistency) : search(history, model, budget);
     },
   };
 }

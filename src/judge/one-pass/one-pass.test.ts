@@ -5,10 +5,10 @@ import { propertyRuns } from "../../../build/test-tiers.ts";
 import { counter } from "../models/counter.ts";
 import { set } from "../models/set.ts";
 import { smallHistory } from "../testing/histories.ts";
-import { inTurn, judged } from "../testing/logs.ts";
+import { inTurn, checked } from "../testing/logs.ts";
 import { bruteForce, isWitness } from "../testing/oracle.ts";
 import { orderOfIncrements } from "./counter.ts";
-import { flawIn } from "./index.ts";
+import { anomalyIn } from "./index.ts";
 import { orderOfGrowingSet } from "./set.ts";
 
 test.each([
@@ -30,9 +30,9 @@ test.each([
   ],
   ['"1" and 1 differ in type', [1], ["0 write 1", '0 read "1"']],
   ["read -1 in account 0", [0], ["1 read {0 -1, 1 20}"]],
-])("%s", (sentence, culprits, operations) => {
-  const verdict = judged(inTurn(...operations));
-  expect(verdict).toMatchObject({ answer: "no", culprits, explored: 0 });
+])("%s", (sentence, evidence, operations) => {
+  const verdict = checked(inTurn(...operations));
+  expect(verdict).toMatchObject({ answer: "no", evidence, explored: 0 });
   expect(verdict.expert).toContain(sentence);
 });
 
@@ -40,14 +40,17 @@ test("a set that only grows is decided as by trying all orders", () => {
   const seen = new Set<string | undefined>();
   fc.assert(
     fc.property(smallHistory("growing set", 7), (operations) => {
-      const [order, flaw] = [orderOfGrowingSet(operations), flawIn({ operations }, set, true)];
-      seen.add(flaw?.anomaly);
+      const [order, anomaly] = [
+        orderOfGrowingSet(operations),
+        anomalyIn({ operations }, set, true),
+      ];
+      seen.add(anomaly?.anomaly);
       if (bruteForce(operations, set, "real time"))
-        return !flaw && order !== null && isWitness(operations, order, set, true);
+        return !anomaly && order !== null && isWitness(operations, order, set, true);
       return (
         !order &&
-        flaw !== null &&
-        !bruteForce([...new Set([flaw.accused, ...flaw.others])], set, "real time")
+        anomaly !== null &&
+        !bruteForce([...new Set([anomaly.accused, ...anomaly.others])], set, "real time")
       );
     }),
     { numRuns: propertyRuns(3_000) },
@@ -60,12 +63,12 @@ test("a set that only grows is decided as by trying all orders", () => {
 test("2,000 adds and a read need no search", () => {
   const all = Array.from({ length: 2_000 }, (_, i) => i);
   const adds = inTurn(...all.map((i) => `0 add ${i}`));
-  expect(judged(adds + inTurn(`1 read [${all.join()}]`))).toMatchObject({
+  expect(checked(adds + inTurn(`1 read [${all.join()}]`))).toMatchObject({
     answer: "yes",
     explored: 0,
   });
-  expect(judged(adds + inTurn(`1 read [${all.toSpliced(700, 1).join()}]`))).toMatchObject({
-    culprits: [700, 2_000],
+  expect(checked(adds + inTurn(`1 read [${all.toSpliced(700, 1).join()}]`))).toMatchObject({
+    evidence: [700, 2_000],
     explored: 0,
   });
 });
@@ -75,8 +78,8 @@ test.each([
   ["0", "1"],
 ])("eventually, only the last read counts: %s, then %s", (stale, fresh) => {
   const text = inTurn("0 add 1", `1 read ${stale}`);
-  expect(judged(text, { consistency: "eventual" }).answer).toBe("no");
-  expect(judged(text + inTurn(`1 read ${fresh}`), { consistency: "eventual" }).answer).toBe("yes");
+  expect(checked(text, { consistency: "eventual" }).answer).toBe("no");
+  expect(checked(text + inTurn(`1 read ${fresh}`), { consistency: "eventual" }).answer).toBe("yes");
 });
 
 test("a counter that goes up by 1 is ordered without a search, whenever it has an order", () => {
@@ -89,5 +92,5 @@ test("a counter that goes up by 1 is ordered without a search, whenever it has a
     }),
     { numRuns: propertyRuns(3_000) },
   );
-  expect(judged(inTurn("0 add 1", "1 read 1"))).toMatchObject({ answer: "yes", explored: 0 });
+  expect(checked(inTurn("0 add 1", "1 read 1"))).toMatchObject({ answer: "yes", explored: 0 });
 });

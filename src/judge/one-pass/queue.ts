@@ -1,7 +1,7 @@
 /** What every queue promises, in order or not: what goes in comes out once. */
 import { takenBy } from "../models/queue.ts";
-import type { Operation } from "../operation.ts";
-import { tellOperation } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { describeHistoryOperation } from "../telling.ts";
 import { textOf } from "../value.ts";
 import { completed, type Pass } from "./flaw.ts";
 import { fromNowhere } from "./thin-air.ts";
@@ -24,13 +24,13 @@ export const takenTooOften: Pass = (operations, initial) => {
           ...enqueues.filter((op) => textOf(op.input) === text),
           ...operations.filter((op) => op.called < accused.called && takenBy(op).includes(text)),
         ],
-        sentence: `${tellOperation(accused, true)}, so ${text} came out more often than it was enqueued.`,
+        sentence: `${describeHistoryOperation(accused, true)}, so ${text} came out more often than it was enqueued.`,
       };
     }
   return null;
 };
 
-const leavesEmpty = (op: Operation) =>
+const leavesEmpty = (op: HistoryOperation) =>
   op.outcome === "ok" && (op.f === "drain" || (op.f === "dequeue" && takenBy(op).length === 0));
 
 export const lostInQueue: Pass = (operations) => {
@@ -44,6 +44,6 @@ export const lostInQueue: Pass = (operations) => {
     anomaly: "missing element",
     accused,
     others: [lost],
-    sentence: `The queue was empty once ${tellOperation(accused, true)}. But ${tellOperation(lost)} before, and that never came out.`,
+    sentence: `The queue was empty once ${describeHistoryOperation(accused, true)}. But ${describeHistoryOperation(lost)} before, and that never came out.`,
   };
 };

@@ -6,17 +6,17 @@ import {
   type EtcdRequest,
   type EtcdStep,
 } from "../models/etcd.ts";
-import type { Operation } from "../operation.ts";
-import { nameOf, tellOperation } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { nameOf, describeHistoryOperation } from "../telling.ts";
 import { byReturn, type Pass } from "./flaw.ts";
 
-const revisionOf = (op: Operation): number => (op.output as EtcdAnswer).revision;
+const revisionOf = (op: HistoryOperation): number => (op.output as EtcdAnswer).revision;
 
 /** etcd's revision never decreases. */
 export const revisionGoesBack: Pass = (operations) => {
   const answered = operations.filter((op) => op.outcome === "ok" && revisionOf(op) > 0);
   const returns = answered.toSorted(byReturn);
-  let highest: Operation | undefined;
+  let highest: HistoryOperation | undefined;
   let next = 0;
   for (const accused of answered) {
     for (; returns[next]!.returned! < accused.called; next++)
@@ -33,52 +33,57 @@ export const revisionGoesBack: Pass = (operations) => {
 };
 
 /** What a request did; where its outcome is unknown, all that it may have done. */
-function stepsOf(op: Operation): readonly EtcdStep[] {
+function stepsOf(op: HistoryOperation): readonly EtcdStep[] {
   const { success, failure } = op.input as EtcdRequest;
   if (op.outcome !== "ok") return [...success, ...failure];
   return (op.output as EtcdAnswer).succeeded ? success : failure;
 }
 
-const isRange = (op: Operation): number => (op.f === "range" ? 1 : 0);
+const isRange = (op: HistoryOperation): number => (op.f === "range" ? 1 : 0);
 
 /** In the order of revisions, no two puts share one, and a read of a key has its last put or something later. */
 export const lostPut: Pass = (operations) => {
-  const isPlaced = (op: Operation) => op.outcome === "ok" && revisionOf(op) > 0;
+  const isPlaced = (op: HistoryOperation) => op.outcome === "ok" && revisionOf(op) > 0;
   const mayRemove = operations
     .filter((op) => !isPlaced(op))
     .flatMap(stepsOf)
-    .some(({ is }) => is === "delete" || is === "revoke");
-  const puts = new Map<string, { readonly op: Operation; readonly value: string }>();
+    .some(({ type }) => type === "delete" || type === "revoke");
+  const puts = new Map<string, { readonly op: HistoryOperation; readonly value: string }>();
   /** The revision of the last request that may have removed any key, or each key. */
   const removed = new Map<string | null, number>();
-  let latest: Operation | undefined;
+  let latest: HistoryOperation | undefined;
   for (const op of operations
     .filter(isPlaced)
     .sort((a, b) => revisionOf(a) - revisionOf(b) || isRange(a) - isRange(b))) {
-    const flaw = (anomaly: string, other: Operation) => ({
+    const anomaly = (anomaly: string, other: HistoryOperation) => ({
       anomaly,
       accused: op,
       others: [other],
-      sentence: `${tellOperation(op)}, although ${tellOperation(other)}.`,
+      sentence: `${describeHistoryOperation(op)}, although ${describeHistoryOperation(other)}.`,
     });
     for (const step of stepsOf(op)) {
-      if (step.is === "delete" || step.is === "revoke")
-        removed.set(step.is === "delete" ? step.key : null, revisionOf(op));
+      if (step.type === "delete" || step.type === "revoke")
+        removed.set(step.type === "delete" ? step.key : null, revisionOf(op));
       // A put does nothing if its lease is gone.
-      else if (step.is === "put" && step.lease !== NO_LEASE) puts.delete(step.key);
-      else if (step.is === "put") {
+      else if (step.type === "put" && step.lease !== NO_LEASE) puts.delete(step.key);
+      else if (step.type === "put") {
         if (latest && latest !== op && revisionOf(latest) === revisionOf(op))
-          return flaw("duplicate revision", latest);
+          return anomaly("duplicate revision", latest);
         latest = op;
         puts.set(step.key, { op, value: step.value });
-      } else if (step.is === "range" && op.f === "range" && step.end === "" && puts.has(step.key)) {
+      } else if (
+        step.type === "range" &&
+        op.f === "range" &&
+        step.end === "" &&
+        puts.has(step.key)
+      ) {
         const put = puts.get(step.key)!;
         const since = revisionOf(put.op);
         const [entry] = ((op.output as EtcdAnswer).results[0] as EtcdRange).found;
         const fits = entry
           ? entry[2] > since || (entry[2] === since && entry[1] === put.value)
           : mayRemove || [step.key, null].some((key) => (removed.get(key) ?? 0) >= since);
-        if (!fits) return flaw("lost write", put.op);
+        if (!fits) return anomaly("lost write", put.op);
       }
     }
   }

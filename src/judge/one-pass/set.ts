@@ -3,10 +3,10 @@
  * before the first read that has its element. So it is linearizable exactly if that order keeps real time.
  */
 import { elementsOf } from "../models/set.ts";
-import type { Operation } from "../operation.ts";
-import { nameOf, tellOperation } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { nameOf, describeHistoryOperation } from "../telling.ts";
 import { textOf } from "../value.ts";
-import { byReturn, completed, type Flaw, type Pass } from "./flaw.ts";
+import { byReturn, completed, type Anomaly, type Pass } from "./flaw.ts";
 import { fromNowhere } from "./thin-air.ts";
 
 /** An element that a read has twice, or that was never added. */
@@ -15,15 +15,15 @@ export const strangeElement: Pass = (operations, initial) => {
   const atFirst = new Set(initial as string[]);
   for (const accused of completed(operations, "read")) {
     const elements = elementsOf(accused.output);
-    const twice = elements.find((each, i) => each === elements[i + 1]);
+    const twice = elements.find((element, i) => element === elements[i + 1]);
     if (twice !== undefined)
       return {
         anomaly: "duplicate elements",
         accused,
         others: adds.get(twice)?.slice(0, 1) ?? [],
-        sentence: `${tellOperation(accused, true)}, which has ${twice} twice. A set has each element once.`,
+        sentence: `${describeHistoryOperation(accused, true)}, which has ${twice} twice. A set has each element once.`,
       };
-    const strange = elements.find((each) => !adds.has(each) && !atFirst.has(each));
+    const strange = elements.find((element) => !adds.has(element) && !atFirst.has(element));
     if (strange === undefined) continue;
     const failed = operations.find((op) => op.f === "add" && textOf(op.input) === strange);
     return fromNowhere(
@@ -40,7 +40,7 @@ export const missingElement: Pass = (operations) => {
   const removed = new Set(
     operations.filter((op) => op.f === "remove").map((op) => textOf(op.input)),
   );
-  const lasting = new Map<string, Operation>();
+  const lasting = new Map<string, HistoryOperation>();
   for (const add of completed(operations, "add").sort(byReturn)) {
     const element = textOf(add.input);
     if (!removed.has(element) && !lasting.has(element)) lasting.set(element, add);
@@ -54,7 +54,7 @@ export const missingElement: Pass = (operations) => {
           anomaly: "missing element",
           accused,
           others: [add],
-          sentence: `${tellOperation(accused, true)}, without ${element}, although ${nameOf(add.process)}'s add of ${element} had been acknowledged.`,
+          sentence: `${describeHistoryOperation(accused, true)}, without ${element}, although ${nameOf(add.process)}'s add of ${element} had been acknowledged.`,
         };
     }
   }
@@ -69,21 +69,23 @@ export const misorderedSet: Pass = (operations, initial) => {
 };
 
 /** Operation ids in an order that keeps real time; null when there is none, or the set does not only grow from empty. */
-export function orderOfGrowingSet(operations: readonly Operation[]): readonly number[] | null {
+export function orderOfGrowingSet(
+  operations: readonly HistoryOperation[],
+): readonly number[] | null {
   const found =
     onlyGrows(operations) && !strangeElement(operations, []) ? arrange(operations) : null;
   return Array.isArray(found) ? found : null;
 }
 
-export function onlyGrows(operations: readonly Operation[]): boolean {
+export function onlyGrows(operations: readonly HistoryOperation[]): boolean {
   return operations.every(
     (op) => op.f === "read" || (op.f === "add" && typeof op.output !== "boolean"),
   );
 }
 
 /** Of each element, the adds that did not fail, in the order of calls. */
-function addsOf(operations: readonly Operation[]): Map<string, Operation[]> {
-  const adds = new Map<string, Operation[]>();
+function addsOf(operations: readonly HistoryOperation[]): Map<string, HistoryOperation[]> {
+  const adds = new Map<string, HistoryOperation[]>();
   for (const op of operations) {
     if (op.f !== "add" || op.outcome === "fail") continue;
     const known = adds.get(textOf(op.input));
@@ -93,24 +95,25 @@ function addsOf(operations: readonly Operation[]): Map<string, Operation[]> {
   return adds;
 }
 
-const sizeOf = (read: Operation): number => (Array.isArray(read.output) ? read.output.length : 0);
+const sizeOf = (read: HistoryOperation): number =>
+  Array.isArray(read.output) ? read.output.length : 0;
 
-function arrange(operations: readonly Operation[]): number[] | Flaw {
+function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
   const adds = addsOf(operations);
   const points: { id: number; point: number }[] = [];
   let held = new Set<string>();
-  let previous: Operation | undefined;
+  let previous: HistoryOperation | undefined;
   /** Of all that must come before the next operation, the last to be called, and the read that shows that it must. */
-  let floor: { readonly op: Operation; readonly read: Operation } | undefined;
-  const place = (op: Operation): boolean => {
+  let floor: { readonly op: HistoryOperation; readonly read: HistoryOperation } | undefined;
+  const place = (op: HistoryOperation): boolean => {
     const point = Math.max(op.called, floor?.op.called ?? -1);
     points.push({ id: op.id, point });
     return op.outcome !== "ok" || point < op.returned!;
   };
-  const raise = (op: Operation, read: Operation): void => {
+  const raise = (op: HistoryOperation, read: HistoryOperation): void => {
     if (!floor || op.called > floor.op.called) floor = { op, read };
   };
-  const placeAdds = (elements: readonly string[]): Flaw | undefined => {
+  const placeAdds = (elements: readonly string[]): Anomaly | undefined => {
     const late = elements.flatMap((element) => adds.get(element)!).find((add) => !place(add));
     return (
       late &&
@@ -123,22 +126,22 @@ function arrange(operations: readonly Operation[]): number[] | Flaw {
   };
   for (const read of completed(operations, "read").sort((a, b) => sizeOf(a) - sizeOf(b))) {
     const elements = new Set(elementsOf(read.output));
-    const fresh = [...elements].filter((each) => !held.has(each));
-    const gone = [...held].find((each) => !elements.has(each));
+    const fresh = [...elements].filter((element) => !held.has(element));
+    const gone = [...held].find((item) => !elements.has(item));
     if (gone !== undefined)
       return misordered(
         read,
         [previous!, adds.get(gone)![0]!, adds.get(fresh[0]!)![0]!],
         `with ${fresh[0]} and without ${gone}, but ${nameOf(previous!.process)} read ${gone} without ${fresh[0]}`,
       );
-    const flaw = placeAdds(fresh);
-    if (flaw) return flaw;
+    const anomaly = placeAdds(fresh);
+    if (anomaly) return anomaly;
     for (const element of fresh) raise(adds.get(element)![0]!, read);
     if (!place(read)) {
       const { op } = floor!;
       if (op.f === "add") return misordered(read, [op], `before anybody added ${textOf(op.input)}`);
       const later = new Set(elementsOf(op.output));
-      const lost = [...elements].find((each) => !later.has(each))!;
+      const lost = [...elements].find((element) => !later.has(element))!;
       return misordered(
         op,
         [read, adds.get(lost)![0]!],
@@ -149,16 +152,20 @@ function arrange(operations: readonly Operation[]): number[] | Flaw {
     [held, previous] = [elements, read];
   }
   return (
-    placeAdds([...adds.keys()].filter((each) => !held.has(each))) ??
+    placeAdds([...adds.keys()].filter((key) => !held.has(key))) ??
     points.sort((a, b) => a.point - b.point).map(({ id }) => id)
   );
 }
 
-function misordered(accused: Operation, others: readonly Operation[], why: string): Flaw {
+function misordered(
+  accused: HistoryOperation,
+  others: readonly HistoryOperation[],
+  why: string,
+): Anomaly {
   return {
     anomaly: "incompatible orders",
     accused,
     others,
-    sentence: `${tellOperation(accused, true)}, ${why}.`,
+    sentence: `${describeHistoryOperation(accused, true)}, ${why}.`,
   };
 }

@@ -1,18 +1,22 @@
 /** Values that were read and never written. */
 import { seenBy, writtenBy } from "../models/cas-register.ts";
 import { plain } from "../models/key-value.ts";
-import type { Operation } from "../operation.ts";
-import { tellOperation, tellValue } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { describeHistoryOperation, formatValue } from "../telling.ts";
 import { equal, textOf } from "../value.ts";
-import { completed, type Flaw, type Pass } from "./flaw.ts";
+import { completed, type Anomaly, type Pass } from "./flaw.ts";
 
 /** @param why ends the sentence. @param failed an operation that would have explained it. */
-export function fromNowhere(accused: Operation, why: string, failed?: Operation): Flaw {
+export function fromNowhere(
+  accused: HistoryOperation,
+  why: string,
+  failed?: HistoryOperation,
+): Anomaly {
   return {
     anomaly: failed ? "aborted read" : "value from nowhere",
     accused,
     others: failed ? [failed] : [],
-    sentence: `${tellOperation(accused, true)}, ${why}.`,
+    sentence: `${describeHistoryOperation(accused, true)}, ${why}.`,
   };
 }
 
@@ -28,18 +32,18 @@ export const valueFromNowhere: Pass = (operations, initial) => {
     (op) => op.called < accused.returned! && equal(writtenBy(op), seen),
   );
   if (failed)
-    return fromNowhere(accused, `although the write of ${tellValue(seen)} failed`, failed);
+    return fromNowhere(accused, `although the write of ${formatValue(seen)} failed`, failed);
   const lookalike = typeof seen === "string" ? seen : textOf(textOf(seen));
   if (written.has(lookalike))
     return fromNowhere(
       accused,
       `which nobody wrote: ${textOf(seen)} and ${lookalike} differ in type`,
     );
-  if (Array.isArray(seen) && seen.length > 1 && seen.every((each) => written.has(textOf(each))))
+  if (Array.isArray(seen) && seen.length > 1 && seen.every((item) => written.has(textOf(item))))
     return fromNowhere(accused, "several values at once, and a register has one");
   return fromNowhere(
     accused,
-    accused.f === "read" ? "which nobody wrote" : `but nobody wrote ${tellValue(seen)}`,
+    accused.f === "read" ? "which nobody wrote" : `but nobody wrote ${formatValue(seen)}`,
   );
 };
 

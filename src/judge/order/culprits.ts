@@ -1,10 +1,10 @@
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { unheard } from "./parts.ts";
-import type { Purse } from "./purse.ts";
+import type { BudgetTracker } from "./purse.ts";
 
 /** Of what is left of the budget, for finding out which operations are to blame; and never more states than that. */
 const SHARE = 0.5;
-const MOST = 200_000;
+const MAX_STATES = 200_000;
 /** One question may cost so many states: most cost few, and one that does not is not worth the others. */
 const QUESTION = 5_000;
 /** And so many more for each operation. */
@@ -22,17 +22,17 @@ const WINDOW = 8;
  * @param hasNone whether the operations have no order; null when that cannot be told.
  * @param weaken what stands for an operation that is left out.
  */
-export function culpritsOf(
-  operations: readonly Operation[],
+export function evidenceOf(
+  operations: readonly HistoryOperation[],
   known: ReadonlySet<number>,
-  purse: Purse,
-  hasNone: (operations: readonly Operation[], purse: Purse) => boolean,
-  weaken: (op: Operation) => Operation = unheard,
+  tracker: BudgetTracker,
+  hasNone: (operations: readonly HistoryOperation[], tracker: BudgetTracker) => boolean,
+  weaken: (op: HistoryOperation) => HistoryOperation = unheard,
 ): readonly number[] {
-  const share = purse.share(SHARE).atMost(MOST);
+  const share = tracker.share(SHARE).atMost(MAX_STATES);
   const weakened = operations.map(weaken);
   let kept = operations.filter((op) => op.outcome !== "unknown");
-  const standsWithout = (dropped: ReadonlySet<Operation>): boolean => {
+  const standsWithout = (dropped: ReadonlySet<HistoryOperation>): boolean => {
     if (share.isEmpty()) return false;
     const heard = new Set(kept.filter((op) => !dropped.has(op)).map((op) => op.id));
     const rest = operations.map((op, i) => (heard.has(op.id) ? op : weakened[i]!));

@@ -3,20 +3,20 @@ import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { propertyRuns, testSize } from "../../../build/test-tiers.ts";
-import { judge } from "../check.ts";
+import { check } from "../check.ts";
 import { readHistory } from "../formats/read-history.ts";
 import { MODELS } from "../models/index.ts";
 import type { AnyModel } from "../models/model.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { smallHistory } from "../testing/histories.ts";
 import { bruteForce } from "../testing/oracle.ts";
 import { SEARCHES } from "../testing/searches.ts";
-import { AMPLE } from "../verdict.ts";
+import { DEFAULT_BUDGET } from "../verdict.ts";
 import { partsOf, unheard } from "./parts.ts";
 
 type Question = "linearizable" | "sequential";
 
-function precedes(question: Question, a: Operation, b: Operation): boolean {
+function precedes(question: Question, a: HistoryOperation, b: HistoryOperation): boolean {
   if (a.outcome === "unknown") return false;
   return question === "linearizable"
     ? a.returned !== null && a.returned < b.called
@@ -25,13 +25,13 @@ function precedes(question: Question, a: Operation, b: Operation): boolean {
 
 /** Whether an order can be played through the model so that nothing can follow it. */
 function isDeadEnd(
-  order: readonly Operation[],
-  left: readonly Operation[],
+  order: readonly HistoryOperation[],
+  left: readonly HistoryOperation[],
   model: AnyModel,
   question: Question,
   states: ReadonlyMap<string | null, unknown> = new Map(),
 ): boolean {
-  const next = (op: Operation) => {
+  const next = (op: HistoryOperation) => {
     if (left.some((other) => other !== op && precedes(question, other, op))) return [];
     const object = model.partition === "by key" ? op.key : null;
     return model
@@ -52,7 +52,7 @@ function isDeadEnd(
 }
 
 /** The operations as if it did not matter when they happened. */
-function timeless(operations: readonly Operation[]): readonly Operation[] {
+function timeless(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
   return operations.map((op) => ({ ...op, called: 0, returned: null }));
 }
 
@@ -63,11 +63,11 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
       let pictures = 0;
       fc.assert(
         fc.property(smallHistory(id, 7), (operations) => {
-          const verdict = SEARCHES[question]({ operations }, model, AMPLE);
+          const verdict = SEARCHES[question]({ operations }, model, DEFAULT_BUDGET);
           if (verdict.answer !== "no") return;
-          const { culprits = [], sources = [], tried = [] } = verdict;
+          const { evidence = [], sources = [], tried = [] } = verdict;
           const shown = operations
-            .filter((op) => culprits.includes(op.id))
+            .filter((op) => evidence.includes(op.id))
             .map((op) => (sources.includes(op.id) ? unheard(op) : op));
           const keeps = question === "linearizable" ? "real time" : "programs";
           assert.equal(bruteForce(shown, model, keeps), false);
@@ -78,7 +78,7 @@ describe.each(["linearizable", "sequential"] as const)("%s", (question) => {
           const able = partsOf(shown, model);
           const placeable = [...able.certain, ...shown.filter((op) => op.outcome === "unknown")];
           for (const ids of tried) {
-            const order = ids.map((each) => shown.find((op) => op.id === each)!);
+            const order = ids.map((other) => shown.find((op) => op.id === other)!);
             assert.equal(isDeadEnd(order, placeable, model, question), true);
             pictures++;
           }
@@ -95,7 +95,7 @@ const log = (...lines: readonly string[]): string =>
 
 function triedIn(text: string, consistency: Question = "linearizable") {
   const { history } = readHistory(text);
-  const { answer, tried = [] } = judge(history, { consistency });
+  const { answer, tried = [] } = check(history, { consistency });
   expect(answer).toBe("no");
   return tried.map((order) =>
     order.map((id) => {

@@ -1,7 +1,7 @@
 import { initialState } from "../models/starting.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { partsOf, unheard } from "./parts.ts";
-import type { Purse } from "./purse.ts";
+import type { BudgetTracker } from "./purse.ts";
 import { findOrder } from "./search.ts";
 import type { StateSpace } from "./space.ts";
 
@@ -22,7 +22,7 @@ export interface DeadEnds {
 /** So many orders are kept for a picture. */
 const WANTED = 4;
 /** More operations than this make no picture that anybody reads. */
-const MOST = 12;
+const MAX_OPERATIONS = 12;
 /** Sources are looked for with so many states at most, and so many for each question. */
 const STATES = 50_000;
 const QUESTION = 5_000;
@@ -34,70 +34,70 @@ const STEPS = 20_000;
  * @param all the history that they come from. @param precedes whether one operation must come before another.
  */
 export function deadEndsOf(
-  culprits: readonly Operation[],
-  all: readonly Operation[],
+  evidence: readonly HistoryOperation[],
+  all: readonly HistoryOperation[],
   space: StateSpace,
-  purse: Purse,
-  precedes: (a: Operation, b: Operation) => boolean,
+  tracker: BudgetTracker,
+  precedes: (a: HistoryOperation, b: HistoryOperation) => boolean,
 ): DeadEnds {
   const nothing: DeadEnds = { sources: null, tried: [] };
-  if (culprits.length > MOST) return nothing;
-  const { certain } = partsOf(culprits, space.model);
-  const own = new Set(culprits.map((op) => op.id));
-  const keys = new Set(culprits.map((op) => op.key));
-  const isNear = (op: Operation) => space.model.partition === "whole" || keys.has(op.key);
+  if (evidence.length > MAX_OPERATIONS) return nothing;
+  const { certain } = partsOf(evidence, space.model);
+  const own = new Set(evidence.map((op) => op.id));
+  const keys = new Set(evidence.map((op) => op.key));
+  const isNear = (op: HistoryOperation) => space.model.partition === "whole" || keys.has(op.key);
   const others = all
     .filter((op) => !own.has(op.id) && op.outcome !== "fail" && isNear(op))
     .map(unheard);
-  const sources = sourcesOf(certain, others, space, purse.atMost(STATES));
-  if (sources === null || culprits.length + sources.length > MOST) return nothing;
+  const sources = sourcesOf(certain, others, space, tracker.atMost(STATES));
+  if (sources === null || evidence.length + sources.length > MAX_OPERATIONS) return nothing;
   const shown = [...certain, ...sources].sort((a, b) => a.called - b.called);
   return { sources: sources.map((op) => op.id), tried: triedOrders(shown, space, precedes) };
 }
 
 /** The fewest others found that explain as many of the answers as can be explained when time does not matter. */
 function sourcesOf(
-  certain: readonly Operation[],
-  others: readonly Operation[],
+  certain: readonly HistoryOperation[],
+  others: readonly HistoryOperation[],
   space: StateSpace,
-  purse: Purse,
-): readonly Operation[] | null {
-  const found = explain(certain, others, space, purse);
-  const explained = found ? certain : explainable(certain, others, space, purse);
+  tracker: BudgetTracker,
+): readonly HistoryOperation[] | null {
+  const found = explain(certain, others, space, tracker);
+  const explained = found ? certain : explainable(certain, others, space, tracker);
   const rest = certain.filter((op) => !explained.includes(op)).map(unheard);
-  let sources = found ?? explain(explained, [...others, ...rest], space, purse) ?? [];
+  let sources = found ?? explain(explained, [...others, ...rest], space, tracker) ?? [];
   sources = sources.filter((op) => !rest.includes(op));
-  if (sources.length > 4 * MOST) return null;
-  for (const each of sources) {
-    const fewer: readonly Operation[] = sources.filter((other) => other !== each);
-    if (explain(explained, [...fewer, ...rest], space, purse) !== null) sources = fewer;
+  if (sources.length > 4 * MAX_OPERATIONS) return null;
+  for (const source of sources) {
+    const fewer: readonly HistoryOperation[] = sources.filter((other) => other !== source);
+    if (explain(explained, [...fewer, ...rest], space, tracker) !== null) sources = fewer;
   }
-  return purse.isEmpty() ? null : sources;
+  return tracker.isEmpty() ? null : sources;
 }
 
 /** As many of the operations as have an order, when not all of them do even if time does not matter. */
 function explainable(
-  certain: readonly Operation[],
-  others: readonly Operation[],
+  certain: readonly HistoryOperation[],
+  others: readonly HistoryOperation[],
   space: StateSpace,
-  purse: Purse,
-): readonly Operation[] {
-  let explained: readonly Operation[] = [];
+  tracker: BudgetTracker,
+): readonly HistoryOperation[] {
+  let explained: readonly HistoryOperation[] = [];
   for (const op of certain) {
     const more = [...explained, op];
-    const rest = certain.filter((each) => !more.includes(each)).map(unheard);
-    if (explain(more, [...others, ...rest], space, purse) !== null) explained = more;
+    const rest = certain.filter((operation) => !more.includes(operation)).map(unheard);
+    if (explain(more, [...others, ...rest], space, tracker) !== null) explained = more;
   }
   return explained;
 }
 
 /** Those of the others that an order of the operations needs, when time does not matter; null when none is found. */
 function explain(
-  certain: readonly Operation[],
-  others: readonly Operation[],
+  certain: readonly HistoryOperation[],
+  others: readonly HistoryOperation[],
   space: StateSpace,
-  purse: Purse,
-): readonly Operation[] | null {
+  tracker: BudgetTracker,
+): readonly HistoryOperation[] | null {
   if (certain.length === 0) return [];
   const { optional } = partsOf([...certain, ...others], space.model);
   const problem = {
@@ -106,18 +106,18 @@ function explain(
     optional: optional.map((op) => ({ op, chain: 0, after: 0 })),
     realTime: false,
   };
-  const { answer, order } = findOrder(problem, purse.atMost(QUESTION));
+  const { answer, order } = findOrder(problem, tracker.atMost(QUESTION));
   return answer === "yes" ? others.filter((op) => order.includes(op.id)) : null;
 }
 
 /** Orders as one would try them by hand, each until it is stuck; the longest first. */
 export function triedOrders(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   { model }: StateSpace,
-  precedes: (a: Operation, b: Operation) => boolean,
+  precedes: (a: HistoryOperation, b: HistoryOperation) => boolean,
 ): readonly (readonly number[])[] {
   const tried: number[][] = [];
-  const path: Operation[] = [];
+  const path: HistoryOperation[] = [];
   const states = new Map<string | null, unknown>();
   let steps = 0;
 

@@ -1,5 +1,5 @@
-import type { Foresight } from "../models/model.ts";
-import type { Operation } from "../operation.ts";
+import type { PruningHints } from "../models/model.ts";
+import type { HistoryOperation } from "../operation.ts";
 import type { StateSpace } from "./space.ts";
 
 const NONE = -1;
@@ -23,9 +23,9 @@ export class Demand {
 
   constructor(
     private readonly space: StateSpace,
-    ops: readonly Operation[],
+    ops: readonly HistoryOperation[],
     private readonly certain: number,
-    { needs, makes }: Foresight<unknown>,
+    { needs, makes }: PruningHints<unknown>,
   ) {
     this.needs = ops.map((op) => this.slotOf(needs?.(op) ?? null));
     this.makes = ops.map((op) => this.slotOf(makes?.(op) ?? null));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { judge } from "../check.ts";
+import { check } from "../check.ts";
 import { register } from "../models/register.ts";
 import { registerHistories, renamed } from "../testing/register-histories.ts";
 
@@ -12,9 +12,9 @@ test.each(["linearizable", "sequential"] as const)("%s does not care for names",
     fc.property(
       registerHistories({ most: 12, processes: 3, keys: 2, repeated: true }),
       (history) => {
-        const { answer } = judge(history, { consistency, model: register });
+        const { answer } = check(history, { consistency, model: register });
         seen[answer]++;
-        assert.equal(judge(renamed(history), { consistency, model: register }).answer, answer);
+        assert.equal(check(renamed(history), { consistency, model: register }).answer, answer);
       },
     ),
     { numRuns: 500 },

@@ -4,14 +4,14 @@ import { MEMORY, type Budget } from "../verdict.ts";
 const INTERVAL = 1024;
 
 /** What is left of a budget, shared by the searches that one verdict takes. */
-export class Purse {
+export class BudgetTracker {
   explored = 0;
   private ended = false;
 
   /** @param from whose share this is: what it pays, both pay. */
   constructor(
     private readonly budget: Budget,
-    private readonly from: Purse | null = null,
+    private readonly from: BudgetTracker | null = null,
   ) {}
 
   /** Bytes that one search may use. */
@@ -35,15 +35,15 @@ export class Purse {
   }
 
   /** A purse for something that is nice to have: a share of what is left. */
-  share(part: number): Purse {
+  share(part: number): BudgetTracker {
     return this.atMost(Math.ceil((this.budget.states - this.explored) * part));
   }
 
   /** A purse with at most so many states of what is left. */
-  atMost(states: number): Purse {
+  atMost(states: number): BudgetTracker {
     const { budget } = this;
     const left = this.ended ? 0 : Math.min(states, budget.states - this.explored);
-    return new Purse({ ...budget, states: left }, this);
+    return new BudgetTracker({ ...budget, states: left }, this);
   }
 
   progress(placed: number, of: number): void {

@@ -10,15 +10,15 @@
  * - an operation of unknown outcome that leaves the state as it is, or is undone by the next without having been seen,
  *   may as well not happen;
  * - a configuration that was visited before with fewer operations of unknown outcome used up;
- * - what a model foresees ({@link Foresight}): a state that is left while an answer needs it that nothing can bring back;
+ * - what a model foresees ({@link PruningHints}): a state that is left while an answer needs it that nothing can bring back;
  *   writes that nobody sees go along with the next one; a state out of which an answer that is still to come can never
  *   follow; operations whose order can be told by others.
  */
-import type { Foresight } from "../models/model.ts";
-import type { Operation } from "../operation.ts";
+import type { PruningHints } from "../models/model.ts";
+import type { HistoryOperation } from "../operation.ts";
 import type { Answer } from "../verdict.ts";
 import { Demand } from "./demand.ts";
-import type { Purse } from "./purse.ts";
+import type { BudgetTracker } from "./purse.ts";
 import { SeenRows } from "./seen.ts";
 import type { StateSpace } from "./space.ts";
 
@@ -27,10 +27,10 @@ export interface Problem {
   /** The model's states, shared by the searches that one verdict takes. */
   readonly space: StateSpace;
   /** Chains of operations that all must be placed, each chain in its order. */
-  readonly chains: readonly (readonly Operation[])[];
+  readonly chains: readonly (readonly HistoryOperation[])[];
   /** Operations that may be placed or not, in the order of their calls, each after so much of a chain. */
   readonly optional: readonly {
-    readonly op: Operation;
+    readonly op: HistoryOperation;
     readonly chain: number;
     readonly after: number;
   }[];
@@ -63,14 +63,14 @@ interface Fork {
   next: number;
 }
 
-export function findOrder(problem: Problem, purse: Purse): Found {
-  return new OrderSearch(problem, purse).run();
+export function findOrder(problem: Problem, tracker: BudgetTracker): Found {
+  return new OrderSearch(problem, tracker).run();
 }
 
 class OrderSearch {
   private readonly space: StateSpace;
   /** Moves: certain operations first, chain by chain; then optional ones. */
-  private readonly ops: Operation[] = [];
+  private readonly ops: HistoryOperation[] = [];
   private readonly kinds: readonly number[];
   private readonly called: readonly number[];
   private readonly returned: readonly number[];
@@ -93,7 +93,7 @@ class OrderSearch {
   /** In which order moves are tried. */
   private readonly rank: readonly number[];
   private readonly demand: Demand | null;
-  private readonly wastes: ((state: unknown, op: Operation) => boolean) | undefined;
+  private readonly wastes: ((state: unknown, op: HistoryOperation) => boolean) | undefined;
   /** Optional moves that do the same, in the order of calls. */
   private readonly alike: readonly (readonly number[])[];
 
@@ -113,7 +113,7 @@ class OrderSearch {
 
   constructor(
     private readonly problem: Problem,
-    private readonly purse: Purse,
+    private readonly tracker: BudgetTracker,
   ) {
     const { space, chains, optional, realTime } = problem;
     const { model } = space;
@@ -132,19 +132,24 @@ class OrderSearch {
     this.called = ops.map((op) => (realTime ? op.called : -1));
     this.returned = ops.map((op) => (realTime ? (op.returned ?? Infinity) : Infinity));
     this.looks = ops.map((_, move) => (space.readsOnly(this.kinds[move]!) ? 1 : 0));
-    const { foresight = {} } = model as { readonly foresight?: Foresight<unknown> };
-    this.foresees = foresight.mayYet !== undefined;
+    const { pruningHints = {} } = model as { readonly pruningHints?: PruningHints<unknown> };
+    this.foresees = pruningHints.mayYet !== undefined;
     const certainOps = ops.slice(0, this.certain);
     const optionalOps = ops.slice(this.certain);
-    const isEager = realTime ? foresight.eager?.(certainOps, optionalOps) : undefined;
+    const isEager = realTime ? pruningHints.eager?.(certainOps, optionalOps) : undefined;
     this.eager = ops.map((op) => (isEager?.(op) === true ? 1 : 0));
-    this.before = this.precedence(realTime ? foresight.precedence?.(certainOps, optionalOps) : []);
-    const rank = foresight.rank?.(certainOps) ?? ((op: Operation) => op.returned ?? Infinity);
+    this.before = this.precedence(
+      realTime ? pruningHints.precedence?.(certainOps, optionalOps) : [],
+    );
+    const rank =
+      pruningHints.rank?.(certainOps) ?? ((op: HistoryOperation) => op.returned ?? Infinity);
     this.rank = ops.map(rank);
-    this.wastes = foresight.wastes?.(certainOps, optionalOps);
-    this.demand = foresight.needs ? new Demand(this.space, ops, this.certain, foresight) : null;
+    this.wastes = pruningHints.wastes?.(certainOps, optionalOps);
+    this.demand = pruningHints.needs
+      ? new Demand(this.space, ops, this.certain, pruningHints)
+      : null;
     this.nextLook = this.nextInChain((move) => this.looks[move] === 1);
-    const restarts = (move: number) => foresight.restarts?.(ops[move]!) === true;
+    const restarts = (move: number) => pruningHints.restarts?.(ops[move]!) === true;
     this.nextRestart = this.nextInChain(restarts);
     this.optionalRestarts = optional.map((_, i) => this.certain + i).filter(restarts);
     this.beginning = certainOps.map(() => -1);
@@ -176,7 +181,7 @@ class OrderSearch {
         this.waiting -= fork.choices.length;
         continue;
       }
-      if (!this.purse.pay() || this.bytes > this.purse.memory) return this.found("unknown");
+      if (!this.tracker.pay() || this.bytes > this.tracker.memory) return this.found("unknown");
       this.choose(fork.choices[fork.next]!, fork.choices[fork.next + 1]!);
       fork.next += 2;
       if (this.enter()) return this.found("yes");
@@ -230,7 +235,7 @@ class OrderSearch {
     if (due > this.stuckAt && due < Infinity) this.stuckAt = due;
     if (this.placedCertain > this.most) {
       this.most = this.placedCertain;
-      this.purse.progress(this.most, this.certain);
+      this.tracker.progress(this.most, this.certain);
     }
     if (!this.firstVisit()) return false;
     const choices = this.leadsNowhere() ? [] : this.choices(due);
@@ -263,7 +268,7 @@ class OrderSearch {
   private isReady(move: number, due: number): boolean {
     if (this.called[move]! > due) return false;
     const before = this.before[move];
-    return before === undefined || before.every((each) => this.isPlaced(each));
+    return before === undefined || before.every((value) => this.isPlaced(value));
   }
 
   private isPlaced(move: number): boolean {
@@ -313,7 +318,7 @@ class OrderSearch {
       this.addMoves(move, choices);
     }
     for (const same of this.alike) {
-      const move = same.find((each) => !this.isUsed(each) && this.isEnabled(each, due));
+      const move = same.find((value) => !this.isUsed(value) && this.isEnabled(value, due));
       if (move === undefined || this.demand?.isUnseen(move) === true) continue;
       if (this.wastes?.(this.space.stateOf(this.state), this.ops[move]!) === true) continue;
       if (!this.standsIn(choices, move)) this.addMoves(move, choices);
@@ -420,7 +425,7 @@ class OrderSearch {
 
   /** A move that is not placed, may come before a look, and may begin what it saw; -1 when there is none. */
   private beginningOf(look: number): number {
-    const begins = this.space.model.foresight?.begins?.(this.ops[look]!);
+    const begins = this.space.model.pruningHints?.begins?.(this.ops[look]!);
     if (!begins) return -1;
     const isInTime = (move: number) => this.called[move]! < this.returned[look]!;
     for (let chain = 0; chain < this.heads.length; chain++) {
@@ -438,7 +443,7 @@ class OrderSearch {
 
   /** What must come before each move, by moves. */
   private precedence(
-    pairs: readonly (readonly [Operation, Operation])[] = [],
+    pairs: readonly (readonly [HistoryOperation, HistoryOperation])[] = [],
   ): readonly (readonly number[] | undefined)[] {
     if (pairs.length === 0) return [];
     const moves = new Map(this.ops.map((op, move) => [op, move]));

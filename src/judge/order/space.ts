@@ -1,6 +1,6 @@
 import type { AnyModel } from "../models/model.ts";
 import { initialState } from "../models/starting.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { textOf } from "../value.ts";
 
 /** What it costs to remember a step, a state, and a character of its fingerprint (with the state itself), in bytes. */
@@ -16,8 +16,8 @@ export class StateSpace {
   private readonly texts: (string | number)[] = [];
   private readonly classes = new Map<string, number>();
   /** A proof asks many questions about the same operations. */
-  private readonly classified = new Map<Operation, number>();
-  private readonly samples: Operation[] = [];
+  private readonly classified = new Map<HistoryOperation, number>();
+  private readonly samples: HistoryOperation[] = [];
   /** By class, then by state. */
   private readonly steps: (Map<number, readonly number[]> | undefined)[] = [];
   private readonly chances: (Map<number, boolean> | undefined)[] = [];
@@ -36,7 +36,7 @@ export class StateSpace {
   }
 
   /** Operations with the same number do the same, whenever they happen. */
-  classOf(op: Operation): number {
+  classOf(op: HistoryOperation): number {
     const known = this.classified.get(op);
     if (known !== undefined) return known;
     const { f, key, input, output, outcome } = op;
@@ -74,7 +74,7 @@ export class StateSpace {
       const before = this.states[state];
       next = this.model
         .step(before, this.samples[kind]!)
-        .map((each) => (each === before ? state : this.numberOf(each)));
+        .map((item) => (item === before ? state : this.numberOf(item)));
       if (next.length < 2) next = next.length === 0 ? NONE : this.alone[next[0]!]!;
       else this.bytes += BYTES.step + 8 * next.length;
       row.set(state, next);
@@ -87,7 +87,7 @@ export class StateSpace {
     const row = (this.chances[kind] ??= new Map<number, boolean>());
     let may = row.get(state);
     if (may === undefined) {
-      may = this.model.foresight?.mayYet?.(this.states[state], this.samples[kind]!) ?? true;
+      may = this.model.pruningHints?.mayYet?.(this.states[state], this.samples[kind]!) ?? true;
       row.set(state, may);
       this.bytes += BYTES.step;
     }

@@ -2,8 +2,8 @@
 import { numeral, plural } from "../../text/plural.ts";
 import { excerptOf, quotesOf } from "../excerpt.ts";
 import type { ReadHistory } from "../formats/read-history.ts";
-import type { Reading } from "../reading.ts";
-import { tellOperation } from "../telling.ts";
+import type { ParseOptions } from "../reading.ts";
+import { describeHistoryOperation } from "../telling.ts";
 import type { Verdict } from "../verdict.ts";
 import { markup } from "./html.ts";
 import { timelineOf } from "./timeline.ts";
@@ -43,11 +43,11 @@ pre { padding: 10px; white-space: pre-wrap }
 /** @param file the text that was read. */
 export function reportOf(
   { history, format, model, remark }: ReadHistory,
-  reading: Reading,
+  reading: ParseOptions,
   verdict: Verdict,
   file: string,
 ): string {
-  const { answer, consistency, anomaly, simple, expert, cycle = [] } = verdict;
+  const { answer, consistency, anomaly, eli5, expert, cycle = [] } = verdict;
   const title = `${{ yes: "Yes:", no: "No: not", unknown: "Not known whether" }[answer]} ${consistency.replaceAll("-", " ")}${anomaly === undefined ? "" : ` (${anomaly})`}`;
   const excerpt = excerptOf(history, [verdict], answer === "no" ? 0 : LAST);
   const quotes = quotesOf(history, verdict, file).map(
@@ -56,7 +56,7 @@ export function reportOf(
   );
   const arrows = cycle.map(
     ({ from, to, kind, reason }, i) =>
-      markup`<li><p><b>T${from}</b> ${tellOperation(history.operations[from]!)}</p><div><b>${i + 1 < cycle.length ? `↓ ${kind}` : `↺ ${kind}, back to T${to}`}</b> ${reason}</div></li>`,
+      markup`<li><p><b>T${from}</b> ${describeHistoryOperation(history.operations[from]!)}</p><div><b>${i + 1 < cycle.length ? `↓ ${kind}` : `↺ ${kind}, back to T${to}`}</b> ${reason}</div></li>`,
   );
   const assumptions = [
     `${format}, ${plural(excerpt.of, "{n} operation", "{n} operations")}. Model: ${model.title}.`,
@@ -73,7 +73,7 @@ export function reportOf(
 <style>${STYLE}</style>
 <main>
 <h1 style="color:var(--${answer})">${title}</h1>
-<p>${(cycle.length > 0 ? simple : expert) || "Every answer can be explained."}</p>
+<p>${(cycle.length > 0 ? eli5 : expert) || "Every answer can be explained."}</p>
 ${arrows.length > 0 && markup`<h2>The cycle</h2><ol class="cycle">${arrows}</ol>`}
 ${excerpt.operations.length <= DRAWN && markup`<h2>From call to return</h2>${timelineOf(excerpt, verdict)}<small>${excerpt.operations.length} of ${numeral(excerpt.of)} operations. Bars show the order of calls and returns, not durations.</small>`}
 ${quotes.length > 0 && markup`<h2>The lines in the file</h2><pre>${quotes}</pre>`}

@@ -1,6 +1,6 @@
 import type { Excerpt } from "../excerpt.ts";
-import type { Operation } from "../operation.ts";
-import { tellWithOutcome } from "../telling.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { describeWithOutcome } from "../telling.ts";
 import type { Verdict } from "../verdict.ts";
 import { markup, type Html } from "./html.ts";
 
@@ -10,13 +10,13 @@ import { markup, type Html } from "./html.ts";
  */
 export function timelineOf(
   { operations, faults = [] }: Excerpt,
-  { culprits = [], witness = [], last }: Verdict,
+  { evidence = [], witness = [], last }: Verdict,
 ): Html {
   const places = operations
     .flatMap(({ called, returned }) => (returned === null ? [called] : [called, returned]))
     .sort((a, b) => a - b);
   const rankOf = (place: number): number => {
-    const rank = places.findLastIndex((each) => each <= place);
+    const rank = places.findLastIndex((candidate) => candidate <= place);
     return places[rank] === place ? rank : rank + 0.5;
   };
   const accused = operations.find((op) => op.id === last);
@@ -31,10 +31,10 @@ export function timelineOf(
   const bands = faults
     .filter(({ from, to }) => from < places.at(-1)! && (to ?? Infinity) > places[0]!)
     .map(({ label, from, to }) => markup`<span style="${span(from, to)}">${label}</span>`);
-  const row = (op: Operation): Html => {
-    const number = (culprits.length > 0 ? culprits : witness).indexOf(op.id) + 1;
-    const role = op === accused ? "culprit accused" : culprits.includes(op.id) ? "culprit" : "";
-    return markup`<li class="${role} ${op.outcome}"><span><b>${number > 0 && number}</b>${tellWithOutcome(op)}</span><div><i style="${span(op.called, op.outcome === "unknown" ? null : op.returned)}"></i></div></li>`;
+  const row = (op: HistoryOperation): Html => {
+    const number = (evidence.length > 0 ? evidence : witness).indexOf(op.id) + 1;
+    const role = op === accused ? "culprit accused" : evidence.includes(op.id) ? "culprit" : "";
+    return markup`<li class="${role} ${op.outcome}"><span><b>${number > 0 && number}</b>${describeWithOutcome(op)}</span><div><i style="${span(op.called, op.outcome === "unknown" ? null : op.returned)}"></i></div></li>`;
   };
   return markup`<div class="timeline"><div class="bands">${bands}</div><ol>${operations.map(row)}</ol></div>`;
 }

@@ -1,6 +1,6 @@
 import type { AnyModel, Model } from "../models/model.ts";
 import { initialState } from "../models/starting.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 
 /** What a key holds, and the text that says so. */
 interface Held {
@@ -21,10 +21,10 @@ export function allKeys(model: AnyModel): AnyModel {
     untouched.set(key, held);
     return held;
   };
-  const heldBy = (states: States, { key }: Operation): Held =>
+  const heldBy = (states: States, { key }: HistoryOperation): Held =>
     states.get(key ?? "") ?? untouchedOf(key ?? "");
-  const { foresight, initialOf: _, stateAfter: _after, narrowedTo: _narrowed, ...rest } = model;
-  const { mayYet, restarts, begins, mayMatter } = foresight ?? {};
+  const { pruningHints, initialOf: _, stateAfter: _after, narrowedTo: _narrowed, ...rest } = model;
+  const { mayYet, restarts, begins, mayMatter } = pruningHints ?? {};
   const whole: Model<States> = {
     ...rest,
     id: `${model.id} of all keys`,
@@ -44,7 +44,7 @@ export function allKeys(model: AnyModel): AnyModel {
           text += `${key.length}:${key}=${held.text.length}:${held.text};`;
       return text;
     },
-    foresight: {
+    pruningHints: {
       ...(mayYet && restarts && begins
         ? { mayYet: (states, op) => mayYet(heldBy(states, op).state, op), restarts, begins }
         : {}),

@@ -8,11 +8,11 @@
  */
 import type { AnyModel } from "../models/model.ts";
 import { startingAs } from "../models/starting.ts";
-import { culpritsOf } from "../order/culprits.ts";
-import { Purse } from "../order/purse.ts";
+import { evidenceOf } from "../order/culprits.ts";
+import { BudgetTracker } from "../order/purse.ts";
 import { StateSpace } from "../order/space.ts";
 import { findOrder, type Found } from "../order/search.ts";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { deadEndsOf } from "../order/dead-ends.ts";
 import { accuseWithoutTime, outOfBudget } from "../telling.ts";
 import type { Budget, Verdict } from "../verdict.ts";
@@ -25,68 +25,72 @@ const SHORTCUT = 0.1;
 
 export function checkSequential(history: History, kind: AnyModel, budget: Budget): Verdict {
   const model = startingAs(kind, history);
-  const purse = new Purse(budget);
+  const tracker = new BudgetTracker(budget);
   const { operations } = history;
   // What keeps real time keeps the order of each process, and is mostly found sooner.
-  const strict = orderOfAll(operations, model, purse.share(SHORTCUT));
-  if (strict !== null) return accepted(strict, purse);
+  const strict = orderOfAll(operations, model, tracker.share(SHORTCUT));
+  if (strict !== null) return accepted(strict, tracker);
   // A key that has no order by itself has none among others.
   for (const own of objectsOf(operations, model)) {
     if (own.length === operations.length) break;
     const space = new StateSpace(model);
-    if (orderInPrograms(own, space, purse.share(SHORTCUT)).answer === "no")
-      return convict(own, history, space, purse);
+    if (orderInPrograms(own, space, tracker.share(SHORTCUT)).answer === "no")
+      return reproduce(own, history, space, tracker);
   }
   const space = new StateSpace(allKeys(model));
-  const found = orderInPrograms(operations, space, purse);
-  if (found.answer === "yes") return accepted(found.order, purse);
-  if (found.answer === "no") return convict(operations, history, space, purse);
+  const found = orderInPrograms(operations, space, tracker);
+  if (found.answer === "yes") return accepted(found.order, tracker);
+  if (found.answer === "no") return reproduce(operations, history, space, tracker);
   return {
     consistency: "sequential",
     answer: "unknown",
-    ...outOfBudget(!purse.isEmpty()),
-    explored: purse.explored,
+    ...outOfBudget(!tracker.isEmpty()),
+    explored: tracker.explored,
   };
 }
 
-function accepted(witness: readonly number[], { explored }: Purse): Verdict {
-  return { consistency: "sequential", answer: "yes", witness, simple: "", expert: "", explored };
+function accepted(witness: readonly number[], { explored }: BudgetTracker): Verdict {
+  return { consistency: "sequential", answer: "yes", witness, eli5: "", expert: "", explored };
 }
 
-function convict(
-  operations: readonly Operation[],
+function reproduce(
+  operations: readonly HistoryOperation[],
   history: History,
   space: StateSpace,
-  purse: Purse,
+  tracker: BudgetTracker,
 ): Verdict {
-  const culprits = culpritsOf(
+  const evidence = evidenceOf(
     operations,
     new Set(),
-    purse,
+    tracker,
     (some, share) => orderInPrograms(some, space, share).answer === "no",
   );
-  const alone = culprits.map((id) => history.operations[id]!);
+  const alone = evidence.map((id) => history.operations[id]!);
   const { sources, tried } = deadEndsOf(
     alone,
     history.operations,
     space,
-    purse,
+    tracker,
     (a, b) => a.outcome !== "unknown" && a.process === b.process && a.id < b.id,
   );
   return {
     consistency: "sequential",
     answer: "no",
-    culprits: [...culprits, ...(sources ?? [])].sort((a, b) => a - b),
+    evidence: [...evidence, ...(sources ?? [])].sort((a, b) => a - b),
     ...(sources === null ? {} : { sources }),
     tried,
     ...accuseWithoutTime(history, alone, sources),
-    explored: purse.explored,
+    explored: tracker.explored,
   };
 }
 
-function orderInPrograms(operations: readonly Operation[], space: StateSpace, purse: Purse): Found {
+function orderInPrograms(
+  operations: readonly HistoryOperation[],
+  space: StateSpace,
+  tracker: BudgetTracker,
+): Found {
   const { certain, optional } = partsOf(operations, space.model);
-  const programs = new Map<string, { chain: number; ops: Operation[] }>();
+  const programs = new Map<string, { chain: number; ops: HistoryOperation[] }>();
   const programOf = (process: string) => {
     let program = programs.get(process);
     if (!program) programs.set(process, (program = { chain: programs.size, ops: [] }));
@@ -105,5 +109,5 @@ function orderInPrograms(operations: readonly Operation[], space: StateSpace, pu
   });
   placeUntil(Infinity);
   const chains = [...programs.values()].map(({ ops }) => ops);
-  return findOrder({ space, chains, optional: placed, realTime: false }, purse);
+  return findOrder({ space, chains, optional: placed, realTime: false }, tracker);
 }

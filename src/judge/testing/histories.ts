@@ -1,10 +1,10 @@
 /** Small random histories of every model, for comparing a checker with the definition. */
 import fc from "fast-check";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 import { rolled } from "./rolled.ts";
 
 /** What a model's operations may be in a random history: few values, so that they collide. */
-interface Vocabulary {
+interface ScriptSchema {
   readonly keys: readonly (string | null)[];
   /** Each function with what it may be given and what it may answer. */
   readonly functions: readonly {
@@ -19,7 +19,7 @@ interface Vocabulary {
 const NOTHING = [undefined];
 const KEYS = ["x", "y"];
 
-const PUT = { is: "put", key: "x", value: "a", lease: "0" };
+const PUT = { type: "put", key: "x", value: "a", lease: "0" };
 const etcdRequest = (step: object, ...conditions: object[]) => ({
   conditions,
   success: [step],
@@ -31,7 +31,7 @@ const etcdAnswer = (revision: number, ...results: unknown[]) => ({
   results,
 });
 
-export const VOCABULARIES: Readonly<Record<string, Vocabulary>> = {
+export const SCHEMAS: Readonly<Record<string, ScriptSchema>> = {
   register: {
     keys: KEYS,
     functions: [
@@ -139,7 +139,7 @@ export const VOCABULARIES: Readonly<Record<string, Vocabulary>> = {
       },
       {
         f: "range",
-        inputs: [etcdRequest({ is: "range", key: "x", end: "", limit: 0 })],
+        inputs: [etcdRequest({ type: "range", key: "x", end: "", limit: 0 })],
         outputs: [
           etcdAnswer(1, { count: 0, found: [] }),
           etcdAnswer(2, { count: 1, found: [["x", "a", 2]] }),
@@ -228,33 +228,33 @@ function pick<T>(list: readonly T[], number: number): T {
  * A well-formed history of a few operations of three processes. Most are ok; some fail, some are of unknown outcome,
  * and of those some never return.
  */
-export function smallHistory(model: string, most = 6): fc.Arbitrary<readonly Operation[]> {
-  const vocabulary = VOCABULARIES[model.replace(/^(unordered|overdraft)-/, "")]!;
+export function smallHistory(model: string, most = 6): fc.Arbitrary<readonly HistoryOperation[]> {
+  const schema = SCHEMAS[model.replace(/^(unordered|overdraft)-/, "")]!;
   return fc.array(draw, { minLength: 1, maxLength: most }).map((draws) => {
     // A call takes an even moment, a return an odd one after so many further calls.
     const freeFrom = [0, 0, 0];
     const stuck = new Set<number>();
-    const drafts: { -readonly [K in keyof Operation]: Operation[K] }[] = [];
+    const drafts: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }[] = [];
     let clock = 0;
-    for (const each of draws) {
-      if (stuck.has(each.process)) continue;
-      const { f, inputs, outputs, refusals = NOTHING } = pick(vocabulary.functions, each.which);
-      const outcome = each.fate < 14 ? "ok" : each.fate < 18 ? "unknown" : "fail";
-      const from = Math.max((clock += 2), freeFrom[each.process]! + 1);
-      const to = each.fate === 14 || each.fate === 15 ? null : from + each.length * 2 + 1;
-      if (to === null) stuck.add(each.process);
-      else freeFrom[each.process] = to;
+    for (const other of draws) {
+      if (stuck.has(other.process)) continue;
+      const { f, inputs, outputs, refusals = NOTHING } = pick(schema.functions, other.which);
+      const outcome = other.fate < 14 ? "ok" : other.fate < 18 ? "unknown" : "fail";
+      const from = Math.max((clock += 2), freeFrom[other.process]! + 1);
+      const to = other.fate === 14 || other.fate === 15 ? null : from + other.length * 2 + 1;
+      if (to === null) stuck.add(other.process);
+      else freeFrom[other.process] = to;
       drafts.push({
         id: 0,
-        process: `c${each.process}`,
+        process: `c${other.process}`,
         f,
-        key: pick(vocabulary.keys, each.key),
-        input: pick(inputs, each.input),
+        key: pick(schema.keys, other.key),
+        input: pick(inputs, other.input),
         output:
           outcome === "ok"
-            ? pick(outputs, each.output)
+            ? pick(outputs, other.output)
             : outcome === "fail"
-              ? pick(refusals, each.output)
+              ? pick(refusals, other.output)
               : undefined,
         outcome,
         called: from,

@@ -1,5 +1,5 @@
 import type { AnyModel } from "../models/model.ts";
-import type { Operation } from "../operation.ts";
+import type { HistoryOperation } from "../operation.ts";
 
 /**
  * Whether operations have an order, written straight from the definition: every order of everything that happened and
@@ -9,19 +9,22 @@ import type { Operation } from "../operation.ts";
  *   another was called comes before it. An operation of unknown outcome has no end that anything could come after.
  */
 export function bruteForce(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   model: AnyModel,
   keeps: "real time" | "programs",
 ): boolean {
   const happened = operations.filter(
     (op) => op.outcome !== "fail" || model.failureTells?.(op) === true,
   );
-  const mustPrecede = (a: Operation, b: Operation): boolean =>
+  const mustPrecede = (a: HistoryOperation, b: HistoryOperation): boolean =>
     a.outcome !== "unknown" &&
     (keeps === "real time"
       ? a.returned !== null && a.returned < b.called
       : a.process === b.process && a.called < b.called);
-  const explains = (states: ReadonlyMap<string, unknown>, left: readonly Operation[]): boolean => {
+  const explains = (
+    states: ReadonlyMap<string, unknown>,
+    left: readonly HistoryOperation[],
+  ): boolean => {
     if (left.every((op) => op.outcome === "unknown")) return true;
     return left.some((op) => {
       const rest = left.filter((other) => other !== op);
@@ -39,7 +42,7 @@ export function bruteForce(
 
 /** Whether an order that was given as a witness is one. */
 export function isWitness(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   order: readonly number[],
   model: AnyModel,
   realTime: boolean,

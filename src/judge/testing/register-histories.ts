@@ -1,6 +1,6 @@
 /** Small random histories of registers, and the plain ways to ask them things, for property tests. */
 import fc from "fast-check";
-import type { History, Operation } from "../operation.ts";
+import type { History, HistoryOperation } from "../operation.ts";
 import { outcomeOf, rolled } from "./rolled.ts";
 
 interface Draw {
@@ -8,7 +8,7 @@ interface Draw {
   readonly writes: boolean;
   readonly key: number;
   readonly value: number;
-  readonly outcome: Operation["outcome"];
+  readonly outcome: HistoryOperation["outcome"];
 }
 
 export interface Shape {
@@ -37,18 +37,20 @@ export function registerHistories({
     .array(draw, { minLength: Math.min(5, most), maxLength: most, size: "max" })
     .map((draws) => {
       const valueOf = (id: number) => (repeated ? 1 + (draws[id]!.value % 2) : id + 1);
-      const operations = draws.map(({ process, writes, key, value, outcome }, id): Operation => ({
-        id,
-        process: `c${process + 1}`,
-        f: writes ? "write" : "read",
-        key: "xyz"[key]!,
-        input: writes ? valueOf(id) : null,
-        output:
-          writes || outcome !== "ok" ? undefined : readable(draws, key, value, valueOf, repeated),
-        outcome,
-        called: 2 * id,
-        returned: outcome === "unknown" ? null : 2 * id + 1,
-      }));
+      const operations = draws.map(
+        ({ process, writes, key, value, outcome }, id): HistoryOperation => ({
+          id,
+          process: `c${process + 1}`,
+          f: writes ? "write" : "read",
+          key: "xyz"[key]!,
+          input: writes ? valueOf(id) : null,
+          output:
+            writes || outcome !== "ok" ? undefined : readable(draws, key, value, valueOf, repeated),
+          outcome,
+          called: 2 * id,
+          returned: outcome === "unknown" ? null : 2 * id + 1,
+        }),
+      );
       return { operations };
     });
 }
@@ -69,7 +71,7 @@ function readable(
 
 /** What counts of a history, for one choice of the unknown writes that took effect. */
 export interface Taken {
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** Places of operations; program order, in which an unknown write comes before nothing. */
   readonly program: readonly (readonly [number, number])[];
 }
@@ -95,14 +97,14 @@ export function choicesOf(history: History): readonly Taken[] {
 }
 
 /**
- * Whether these operations have an order that keeps the pairs and in which each of the `judged` reads returns the last
+ * Whether these operations have an order that keeps the pairs and in which each of the `checked` reads returns the last
  * write of its key; `sources` also says which write, where given.
  */
 export function hasSerialization(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   places: readonly number[],
   before: (a: number, b: number) => boolean,
-  judged: (place: number) => boolean,
+  checked: (place: number) => boolean,
   sources?: readonly (number | null)[],
 ): boolean {
   const holds = new Map<string | null, number>();
@@ -114,7 +116,7 @@ export function hasSerialization(
       if (places.some((other) => !placed.has(other) && before(other, place))) return false;
       const op = operations[place]!;
       const held = holds.get(op.key);
-      if (op.f === "read" && judged(place)) {
+      if (op.f === "read" && checked(place)) {
         const value = held === undefined ? null : operations[held]!.input;
         if (value !== op.output) return false;
         if (sources && sources[place] !== (held ?? null)) return false;

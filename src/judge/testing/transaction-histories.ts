@@ -1,7 +1,7 @@
 /** Small random histories of transactions, mostly such as a careless database would give. */
 import fc from "fast-check";
 import { processNamer } from "../formats/client-operations.ts";
-import type { Action, History, Operation } from "../operation.ts";
+import type { MicroOperation, History, HistoryOperation } from "../operation.ts";
 import { outcomeOf, rolled } from "./rolled.ts";
 
 /** Reads what the key holds in the end, though that is yet to come. */
@@ -17,7 +17,7 @@ interface Step {
 interface Draw {
   readonly process: number;
   readonly steps: readonly Step[];
-  readonly outcome: Operation["outcome"];
+  readonly outcome: HistoryOperation["outcome"];
   /** Whether it reads all of one snapshot, and which. */
   readonly snapshot: number | null;
   readonly length: number;
@@ -55,16 +55,16 @@ type Store = Readonly<Record<string, unknown>>;
 
 const EMPTY: Store = { x: undefined, y: undefined };
 
-function played(draws: readonly Draw[], lists: boolean, repeated: boolean): Operation[] {
+function played(draws: readonly Draw[], lists: boolean, repeated: boolean): HistoryOperation[] {
   let value = 0;
   const numbered = draws.map((draw) => ({
     ...draw,
-    steps: draw.steps.map((each) => {
-      if (!each.reads) value++;
+    steps: draw.steps.map((step) => {
+      if (!step.reads) value++;
       return {
-        reads: each.reads,
-        key: each.key,
-        back: each.back,
+        reads: step.reads,
+        key: step.key,
+        back: step.back,
         written: repeated ? 1 + (value % 2) : value,
       };
     }),
@@ -78,7 +78,7 @@ function played(draws: readonly Draw[], lists: boolean, repeated: boolean): Oper
   const processOf = processNamer();
   return numbered.map(({ process, steps, outcome, snapshot, length }, id) => {
     let own = EMPTY;
-    const actions = steps.map((step): Action => {
+    const actions = steps.map((step): MicroOperation => {
       const name = "xy"[step.key]!;
       if (!step.reads) {
         if (lists && own[name] === undefined) own = { ...own, [name]: versions[id]![name] ?? [] };
@@ -92,7 +92,11 @@ function played(draws: readonly Draw[], lists: boolean, repeated: boolean): Oper
       const held = own[name] !== undefined && step.back < 9 ? own[name] : base[name];
       return ["r", name, held ?? (lists ? [] : null)];
     });
-    const asked = actions.map(([f, key, what]): Action => [f, key, f === "r" ? null : what]);
+    const asked = actions.map(([f, key, what]): MicroOperation => [
+      f,
+      key,
+      f === "r" ? null : what,
+    ]);
     return {
       id,
       process: processOf(`c${process + 1}`, 10 * id, 10 * (id + length) + 5),

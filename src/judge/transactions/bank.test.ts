@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { inTurn, judged } from "../testing/logs.ts";
+import { inTurn, checked } from "../testing/logs.ts";
 
 const LEVELS = [
   "strict-serializable",
@@ -24,6 +24,6 @@ test.each([
 ])("%s: %s", (_, answers, reads) => {
   const text = TRANSFERS + inTurn(...reads);
   expect(
-    LEVELS.map((consistency) => judged(text, { consistency, initial: "5" }).answer).join(" "),
+    LEVELS.map((consistency) => checked(text, { consistency, initial: "5" }).answer).join(" "),
   ).toBe(answers);
 });

@@ -7,9 +7,9 @@ import { checkLinearizable, orderOfAll } from "../linearizable/check.ts";
 import type { AnyModel } from "../models/model.ts";
 import { startingAs } from "../models/starting.ts";
 import { verdictOf } from "../one-pass/flaw.ts";
-import { flawIn } from "../one-pass/index.ts";
+import { anomalyIn } from "../one-pass/index.ts";
 import type { History } from "../operation.ts";
-import { Purse } from "../order/purse.ts";
+import { BudgetTracker } from "../order/purse.ts";
 import { checkSequential } from "../sequential/check.ts";
 import type { Budget, Consistency, Verdict } from "../verdict.ts";
 
@@ -18,14 +18,14 @@ const AGES = [0, 32, 512];
 /** States for each such attempt, for each operation. */
 const EACH = 100;
 
-export function judgeBank(
+export function checkBank(
   history: History,
   bank: AnyModel,
   consistency: Consistency,
   budget: Budget,
 ): Verdict {
-  const flaw = flawIn(history, bank, false);
-  if (flaw) return verdictOf(flaw, consistency);
+  const anomaly = anomalyIn(history, bank, false);
+  if (anomaly) return verdictOf(anomaly, consistency);
   const verdict =
     consistency === "strict-serializable"
       ? checkLinearizable(history, bank, budget)
@@ -37,7 +37,7 @@ export function judgeBank(
   return {
     ...verdict,
     consistency,
-    simple: `${known} ${verdict.simple}`,
+    eli5: `${known} ${verdict.eli5}`,
     expert: `${known} ${verdict.expert}`,
   };
 }
@@ -48,7 +48,7 @@ function inAnyOrder(
   budget: Budget,
 ): Omit<Verdict, "consistency"> {
   const { operations } = history;
-  const purse = new Purse(budget);
+  const tracker = new BudgetTracker(budget);
   for (const age of AGES) {
     const earlier = operations.map((op) =>
       bank.readsOnly(op) ? { ...op, called: op.called - age - 0.5 } : op,
@@ -56,21 +56,21 @@ function inAnyOrder(
     const witness = orderOfAll(
       earlier,
       startingAs(bank, history),
-      purse.atMost(EACH * operations.length),
+      tracker.atMost(EACH * operations.length),
     );
     if (witness)
-      return { answer: "yes", witness, simple: "", expert: "", explored: purse.explored };
+      return { answer: "yes", witness, eli5: "", expert: "", explored: tracker.explored };
   }
   const unrelated = operations.map((op) => ({ ...op, process: String(op.id) }));
   const verdict = checkSequential({ ...history, operations: unrelated }, bank, {
     ...budget,
-    states: budget.states - purse.explored,
+    states: budget.states - tracker.explored,
   });
   const sentence =
     "No order of the transfers, whenever they took place, gives the balances that these operations need.";
   return {
     ...verdict,
-    explored: verdict.explored + purse.explored,
-    ...(verdict.answer === "no" && { simple: sentence, expert: sentence }),
+    explored: verdict.explored + tracker.explored,
+    ...(verdict.answer === "no" && { eli5: sentence, expert: sentence }),
   };
 }

@@ -5,7 +5,7 @@
  */
 import type { Dependency, Kind } from "./dependencies.ts";
 import type { DependencyGraph } from "./dependency-graph.ts";
-import type { Finding, Level } from "./finding.ts";
+import type { AnomalyProof, Level } from "./finding.ts";
 import type { Transactions } from "./transaction.ts";
 
 interface Phenomenon {
@@ -65,7 +65,7 @@ export function firstCycle(
   graph: DependencyGraph,
   levels: readonly Level[],
   phenomena = PHENOMENA,
-): Finding | null {
+): AnomalyProof | null {
   if (graph.serialOrder([...list.keys()])) return null;
   for (const { anomaly, level, find } of phenomena) {
     if (!levels.includes(level)) continue;

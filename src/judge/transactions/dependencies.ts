@@ -6,9 +6,9 @@
  * - of registers it is known that the initial value comes first, and that what a transaction writes to a key comes after
  *   what it had read there.
  */
-import { tellValue } from "../telling.ts";
+import { formatValue } from "../telling.ts";
 import { textOf } from "../value.ts";
-import type { Finding } from "./finding.ts";
+import type { AnomalyProof } from "./finding.ts";
 import { nameOf } from "./phenomena.ts";
 import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
 
@@ -32,12 +32,12 @@ export interface Dependency {
 export interface Dependencies {
   readonly edges: readonly Dependency[];
   /** Reads of one list of which neither is a prefix of the other. */
-  readonly findings: readonly Finding[];
+  readonly results: readonly AnomalyProof[];
 }
 
 export function dependenciesOf(transactions: Transactions): Dependencies {
   const edges: Dependency[] = [];
-  const findings: Finding[] = [];
+  const results: AnomalyProof[] = [];
   const keys = new Map<string, { readers: [Transaction, number, unknown][] }>();
   const of = (key: string) => {
     const known = keys.get(key);
@@ -62,7 +62,7 @@ export function dependenciesOf(transactions: Transactions): Dependencies {
       if (from !== to) edges.push({ kind, from, to, key, proof, old, value });
     };
     if (transactions.lists.has(key))
-      ofList(transactions, key, readers, writers.get(key) ?? [], add, findings);
+      ofList(transactions, key, readers, writers.get(key) ?? [], add, results);
     else
       ofRegister(
         transactions,
@@ -72,7 +72,7 @@ export function dependenciesOf(transactions: Transactions): Dependencies {
         add,
       );
   }
-  return { edges, findings };
+  return { edges, results };
 }
 
 /** Session order as dependencies; none where it does not count. */
@@ -97,7 +97,7 @@ function ofList(
   readers: readonly [Transaction, number, unknown][],
   writers: readonly number[],
   add: Add,
-  findings: Finding[],
+  results: AnomalyProof[],
 ): void {
   let longest: readonly unknown[] = [];
   let by: Transaction | null = null;
@@ -109,12 +109,12 @@ function ofList(
   const texts = longest.map(textOf);
   for (const [transaction, , value] of readers) {
     if (listOf(value).every((element, i) => textOf(element) === texts[i])) continue;
-    findings.push({
+    results.push({
       anomaly: "incompatible orders",
       level: "read-committed",
       ids: [by!.id, transaction.id],
-      simple: `${nameOf(by!)} and ${nameOf(transaction)} saw ${key} in orders that do not fit together`,
-      expert: `${nameOf(by!)} read ${key} = ${tellValue(longest)} and ${nameOf(transaction)} read ${tellValue(listOf(value))}: neither is a prefix of the other, so that one of them read what was never committed`,
+      eli5: `${nameOf(by!)} and ${nameOf(transaction)} saw ${key} in orders that do not fit together`,
+      expert: `${nameOf(by!)} read ${key} = ${formatValue(longest)} and ${nameOf(transaction)} read ${formatValue(listOf(value))}: neither is a prefix of the other, so that one of them read what was never committed`,
     });
     return;
   }

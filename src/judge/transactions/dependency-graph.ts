@@ -41,7 +41,7 @@ export class DependencyGraph {
     });
     let i = 0;
     for (const { called, place } of list
-      .map((each, place) => ({ called: each.called, place }))
+      .map((transaction, place) => ({ called: transaction.called, place }))
       .sort((a, b) => a.called - b.called)) {
       while (i < returns.length && returns[i]!.returned < called) i++;
       if (i > 0) add(base + i - 1, place);
@@ -104,7 +104,11 @@ export class DependencyGraph {
       for (const edge of edges) {
         if (!inside(edge) || !first(edge)) continue;
         if (best && ++starts > STARTS) return this.#withoutReturns(best);
-        const back = this.#path(edge.to, edge.from, (each) => inside(each) && others(each));
+        const back = this.#path(
+          edge.to,
+          edge.from,
+          (dependency) => inside(dependency) && others(dependency),
+        );
         if (!back || (best && back.length + 1 >= best.length)) continue;
         best = [edge, ...back];
         if (best.length === 2) return this.#withoutReturns(best);

@@ -5,7 +5,7 @@
  *
  * A snapshot may be older than the transaction's call (generalised snapshot isolation: Elnikety, Pedone & Zwaenepoel 2005).
  */
-import type { Action } from "../operation.ts";
+import type { MicroOperation } from "../operation.ts";
 import { textOf } from "../value.ts";
 import { listOf, type Transactions } from "./transaction.ts";
 
@@ -21,7 +21,7 @@ interface Held {
 export class Execution {
   readonly order: number[] = [];
   readonly #held = new Map<string, Held>();
-  readonly #reads: readonly (readonly Action[])[];
+  readonly #reads: readonly (readonly MicroOperation[])[];
   readonly #writes: readonly ReadonlyMap<string, readonly unknown[]>[];
   readonly #lists: ReadonlySet<string>;
   readonly #serial: boolean;
@@ -34,8 +34,8 @@ export class Execution {
     this.#initialOf = initialOf;
     this.#previous = previous;
     this.#committed = list.map(() => Infinity);
-    this.#reads = list.map((each) => each.reads);
-    this.#writes = list.map((each) => each.writes);
+    this.#reads = list.map((transaction) => transaction.reads);
+    this.#writes = list.map((transaction) => transaction.writes);
     this.#lists = lists;
     this.#serial = serial;
   }

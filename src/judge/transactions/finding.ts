@@ -13,7 +13,7 @@ export const LEVELS = [
 export type Level = (typeof LEVELS)[number];
 
 /** An anomaly by its name in the literature, and what proves it. */
-export interface Finding {
+export interface AnomalyProof {
   readonly anomaly: string;
   /** The weakest level that forbids it. */
   readonly level: Level;
@@ -22,6 +22,6 @@ export interface Finding {
   /** A cycle of dependencies, where it is one. */
   readonly cycle?: readonly Dependency[];
   /** Otherwise what happened, in both tongues, without a full stop. */
-  readonly simple?: string;
+  readonly eli5?: string;
   readonly expert?: string;
 }

@@ -2,10 +2,10 @@ import type { Checker } from "../checker.ts";
 import { isBank } from "../models/bank.ts";
 import { actionsOf, type History } from "../operation.ts";
 import type { Budget, Consistency, Verdict } from "../verdict.ts";
-import { judgeBank } from "./bank.ts";
+import { checkBank } from "./bank.ts";
 import type { Level } from "./finding.ts";
 import { isolation, type Isolation } from "./isolation.ts";
-import { tellFinding } from "./telling.ts";
+import { describeAnomalyProof } from "./telling.ts";
 import {
   inSessions,
   transactionsOf,
@@ -42,8 +42,8 @@ export const TRANSACTIONS: readonly Checker[] = QUESTIONS.map((question) => ({
   },
   check: (history, model, budget) =>
     isBank(model)
-      ? judgeBank(history, model, question.consistency, budget)
-      : judge(history, question, budget),
+      ? checkBank(history, model, question.consistency, budget)
+      : check(history, question, budget),
 }));
 
 function transactionsFor(
@@ -55,18 +55,18 @@ function transactionsFor(
   return sessions === true ? inSessions(transactions) : transactions;
 }
 
-function judge(history: History, question: Question, budget: Budget): Verdict {
+function check(history: History, question: Question, budget: Budget): Verdict {
   const { consistency, level } = question;
   if (history.operations.length === 0)
-    return { consistency, simple: "", expert: "", answer: "yes", explored: 0 };
+    return { consistency, eli5: "", expert: "", answer: "yes", explored: 0 };
   const whole = transactionsFor(question, history);
-  const judged = isolation(whole, level, budget);
-  const { answer, order, explored } = judged;
+  const checked = isolation(whole, level, budget);
+  const { answer, order, explored } = checked;
   if (answer === "yes") {
     const witness = order?.map((place) => whole.list[place]!.id);
     return {
       consistency,
-      simple: "",
+      eli5: "",
       expert: "",
       answer,
       explored,
@@ -77,18 +77,17 @@ function judge(history: History, question: Question, budget: Budget): Verdict {
     return {
       consistency,
       answer,
-      simple:
-        "The reads do not tell in which order things were written, and trying all would take too long.",
+      eli5: "The reads do not tell in which order things were written, and trying all would take too long.",
       expert: `No forbidden dependency was found, but the version orders are not known and no order that satisfies ${consistency} was found within the budget (${explored} states).`,
       explored,
     };
-  const { ids, alone, left } = smallest(history, question, budget, whole, judged);
-  const told = tellFinding(alone, left.finding, consistency);
+  const { ids, alone, left } = smallest(history, question, budget, whole, checked);
+  const told = describeAnomalyProof(alone, left.result, consistency);
   // The last answer completes the proof.
   const last = alone.list
     .filter(({ returned }) => returned < Infinity)
     .sort((a, b) => b.returned - a.returned)[0];
-  return { consistency, answer, culprits: ids, ...(last && { last: last.id }), ...told, explored };
+  return { consistency, answer, evidence: ids, ...(last && { last: last.id }), ...told, explored };
 }
 
 interface Smallest {
@@ -103,17 +102,17 @@ function smallest(
   question: Question,
   budget: Budget,
   whole: Transactions,
-  judged: Isolation,
+  checked: Isolation,
 ): Smallest {
-  let near = judged.finding ? around(history, new Set(judged.finding.ids)) : history;
+  let near = checked.result ? around(history, new Set(checked.result.ids)) : history;
   const fails = (only: ReadonlySet<number>): Smallest | null => {
     const alone = transactionsFor(question, near, only);
     const left = isolation(alone, question.level, budget);
     return left.answer === "no" ? { ids: [...only], alone, left } : null;
   };
   const all = history.operations.map((op) => op.id);
-  let kept = judged.finding && fails(new Set(judged.finding.ids));
-  if (!kept) [kept, near] = [{ ids: all, alone: whole, left: judged }, history];
+  let kept = checked.result && fails(new Set(checked.result.ids));
+  if (!kept) [kept, near] = [{ ids: all, alone: whole, left: checked }, history];
   const candidates = kept.ids;
   for (let size = 1 << (31 - Math.clz32(candidates.length)); size >= 1; size >>= 1) {
     for (let i = 0; i < candidates.length; i += size) {

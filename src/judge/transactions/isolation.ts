@@ -16,7 +16,7 @@ import type { Answer, Budget } from "../verdict.ts";
 import { firstCycle, IN_SESSIONS } from "./cycles.ts";
 import { dependenciesOf, sessionOrderOf, type Dependency } from "./dependencies.ts";
 import { DependencyGraph } from "./dependency-graph.ts";
-import { LEVELS, type Finding, type Level } from "./finding.ts";
+import { LEVELS, type AnomalyProof, type Level } from "./finding.ts";
 import { canRun, searchOrder, type Found } from "./order-search.ts";
 import { phenomena } from "./phenomena.ts";
 import { isInitial, type Transaction, type Transactions } from "./transaction.ts";
@@ -26,45 +26,44 @@ export interface Isolation {
   /** Yes, where one order explains everything: places in the list. */
   readonly order: readonly number[] | null;
   /** No: the anomaly that the weakest level forbids; null when no order was found among all. */
-  readonly finding: Finding | null;
+  readonly result: AnomalyProof | null;
   readonly explored: number;
 }
 
 /** A search through orders is not begun for more transactions than this. */
-const MOST_SEARCHED = 1_000;
+const MAX_SEARCHED = 1_000;
 
 export function isolation(transactions: Transactions, level: Level, budget: Budget): Isolation {
   const { list } = transactions;
   const rank = (each: Level) => LEVELS.indexOf(each);
-  const { edges, findings } = dependenciesOf(transactions);
+  const { edges, results } = dependenciesOf(transactions);
   let graph = new DependencyGraph(transactions, edges, level === "strict-serializable");
   const levels = LEVELS.slice(0, rank(level) + 1);
-  let finding: Finding | null = null;
-  for (const each of [...phenomena(transactions), ...findings])
-    if (levels.includes(each.level) && (!finding || rank(each.level) < rank(finding.level)))
-      finding = each;
-  const weaker = finding ? levels.slice(0, rank(finding.level)) : levels;
-  finding = firstCycle(transactions, graph, weaker) ?? finding;
+  let result: AnomalyProof | null = null;
+  for (const proof of [...phenomena(transactions), ...results])
+    if (levels.includes(proof.level) && (!result || rank(proof.level) < rank(result.level)))
+      result = proof;
+  const weaker = result ? levels.slice(0, rank(result.level)) : levels;
+  result = firstCycle(transactions, graph, weaker) ?? result;
   const sessions = sessionOrderOf(transactions);
-  if (!finding && sessions.length > 0) {
+  if (!result && sessions.length > 0) {
     graph = new DependencyGraph(transactions, [...edges, ...sessions], false);
-    finding = firstCycle(transactions, graph, levels, IN_SESSIONS);
+    result = firstCycle(transactions, graph, levels, IN_SESSIONS);
   }
   let explored = list.length + edges.length;
-  if (finding) return { answer: "no", order: null, finding, explored };
+  if (result) return { answer: "no", order: null, result, explored };
 
   const weak = level === "read-uncommitted" || level === "read-committed";
   if (weak && !isAmbiguous(transactions))
-    return { answer: "yes", order: null, finding: null, explored };
+    return { answer: "yes", order: null, result: null, explored };
   const serial = rank(level) >= rank("serializable");
   const sure = [...list.keys()].filter((place) => !list[place]!.optional);
   const end = ({ called, returned }: Transaction) => (returned < Infinity ? returned : called);
   const byReturn = sure.toSorted((a, b) => end(list[a]!) - end(list[b]!));
   const likely = serial ? graph.serialOrder(byReturn) : graph.commitOrder(byReturn);
   if (likely && canRun(transactions, likely, serial))
-    return { answer: "yes", order: serial ? likely : null, finding: null, explored };
-  if (list.length > MOST_SEARCHED)
-    return { answer: "unknown", order: null, finding: null, explored };
+    return { answer: "yes", order: serial ? likely : null, result: null, explored };
+  if (list.length > MAX_SEARCHED) return { answer: "unknown", order: null, result: null, explored };
   const states = Math.min(budget.states, Math.ceil(20_000_000 / (list.length + 1)));
   const first = constraints(transactions, edges, level);
   const found: Found = searchOrder(transactions, first, serial, { ...budget, states });
@@ -73,7 +72,7 @@ export function isolation(transactions: Transactions, level: Level, budget: Budg
   return {
     answer,
     order: serial && answer === "yes" ? found.order : null,
-    finding: null,
+    result: null,
     explored,
   };
 }

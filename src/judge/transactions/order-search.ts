@@ -58,7 +58,7 @@ export function searchOrder(
       if (!list[last]!.optional) missing++;
       continue;
     }
-    if (done[place] || [...before[place]!].some((each) => !done[each] && !list[each]!.optional))
+    if (done[place] || [...before[place]!].some((value) => !done[value] && !list[value]!.optional))
       continue;
     if (++explored > budget.states || budget.stop?.()) {
       spent = true;

@@ -1,7 +1,7 @@
 /** What is wrong with single reads, before any order is looked at. */
-import { nameOf as processNamed, tellValue } from "../telling.ts";
+import { nameOf as processNamed, formatValue } from "../telling.ts";
 import { equal, textOf } from "../value.ts";
-import type { Finding, Level } from "./finding.ts";
+import type { AnomalyProof, Level } from "./finding.ts";
 import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
 
 /** How sentences call a transaction. */
@@ -14,20 +14,20 @@ export function nameOf({ id, operation }: Pick<Transaction, "id" | "operation">)
  * Liskov & O'Neil 2000), internal inconsistency (Cerone, Bernardi & Gotsman 2015), lost update (Berenson et al. 1995),
  * and Elle's future read, a G1c cycle of one transaction.
  */
-export function phenomena(transactions: Transactions): readonly Finding[] {
-  const findings: Finding[] = [];
+export function phenomena(transactions: Transactions): readonly AnomalyProof[] {
+  const results: AnomalyProof[] = [];
   for (const transaction of transactions.list)
     for (const find of [wrongValues, internal])
-      for (const finding of find(transactions, transaction)) findings.push(finding);
-  return [...findings, ...lostUpdates(transactions)];
+      for (const result of find(transactions, transaction)) results.push(result);
+  return [...results, ...lostUpdates(transactions)];
 }
 
-function wrongValues(transactions: Transactions, transaction: Transaction): Finding[] {
-  const findings: Finding[] = [];
+function wrongValues(transactions: Transactions, transaction: Transaction): AnomalyProof[] {
+  const results: AnomalyProof[] = [];
   const { id } = transaction;
   const name = nameOf(transaction);
-  const add = (anomaly: string, level: Level, ids: number[], simple: string, expert: string) =>
-    findings.push({ anomaly, level, ids: [...new Set(ids)], simple, expert });
+  const add = (anomaly: string, level: Level, ids: number[], eli5: string, expert: string) =>
+    results.push({ anomaly, level, ids: [...new Set(ids)], eli5, expert });
   for (const [at, [f, key, value]] of transaction.actions.entries()) {
     if (f !== "r") continue;
     const wroteBefore = (item: unknown) =>
@@ -37,18 +37,18 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Find
     const isList = transactions.lists.has(key);
     const values = isList ? listOf(value) : isInitial(transactions, key, value) ? [] : [value];
     const seen = new Set<string>();
-    values.forEach((each, i) => {
-      const writers = transactions.writersOf(key, each);
-      const what = () => `${tellValue(each)} from ${key}`;
-      if (seen.has(textOf(each)) && writers.length < 2)
+    values.forEach((other, i) => {
+      const writers = transactions.writersOf(key, other);
+      const what = () => `${formatValue(other)} from ${key}`;
+      if (seen.has(textOf(other)) && writers.length < 2)
         add(
           "duplicate elements",
           "read-uncommitted",
           [id, ...writers.map((writer) => writer.id)],
-          `${name} found ${tellValue(each)} in ${key} twice, although it was put there once`,
-          `${name} read ${key} = ${tellValue(value)}, with ${tellValue(each)} twice, which was appended once`,
+          `${name} found ${formatValue(other)} in ${key} twice, although it was put there once`,
+          `${name} read ${key} = ${formatValue(value)}, with ${formatValue(other)} twice, which was appended once`,
         );
-      seen.add(textOf(each));
+      seen.add(textOf(other));
       if (writers.length === 0) {
         add(
           "value from nowhere",
@@ -67,7 +67,7 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Find
           `${name} read ${what()}, which a transaction had written that failed`,
           `${name} read ${what()}, which T${writers[0]!.id} had written, which aborted: an aborted read`,
         );
-      if (writers.every((writer) => writer.id === id) && !wroteBefore(each))
+      if (writers.every((writer) => writer.id === id) && !wroteBefore(other))
         add(
           "future read",
           "read-committed",
@@ -86,11 +86,11 @@ function wrongValues(transactions: Transactions, transaction: Transaction): Find
         );
     });
   }
-  return findings;
+  return results;
 }
 
 /** A transaction's reads agree with its own earlier reads and writes. */
-function internal({ lists }: Transactions, transaction: Transaction): Finding[] {
+function internal({ lists }: Transactions, transaction: Transaction): AnomalyProof[] {
   /** What the key must hold; of a list that was appended to unread, only its end is known. */
   const held = new Map<string, { known: boolean; value: unknown }>();
   for (const [f, key, value] of transaction.actions) {
@@ -107,14 +107,14 @@ function internal({ lists }: Transactions, transaction: Transaction): Finding[] 
           : equal(listOf(now).slice(-listOf(before.value).length), before.value));
       if (!fits) {
         const name = nameOf(transaction);
-        const expected = `${before.known ? "" : "… "}${tellValue(before.value)}`;
+        const expected = `${before.known ? "" : "… "}${formatValue(before.value)}`;
         return [
           {
             anomaly: "internal",
             level: "snapshot-isolation",
             ids: [transaction.id],
-            simple: `${name} read ${key} = ${tellValue(value)}, which does not fit what it had read or written there itself`,
-            expert: `${name} read ${key} = ${tellValue(value)} where its own earlier actions leave ${expected}`,
+            eli5: `${name} read ${key} = ${formatValue(value)}, which does not fit what it had read or written there itself`,
+            expert: `${name} read ${key} = ${formatValue(value)} where its own earlier actions leave ${expected}`,
           },
         ];
       }
@@ -125,8 +125,8 @@ function internal({ lists }: Transactions, transaction: Transaction): Finding[] 
 }
 
 /** Two transactions read the same version and both wrote: whichever came later did not build on the other. */
-function lostUpdates(transactions: Transactions): Finding[] {
-  const findings: Finding[] = [];
+function lostUpdates(transactions: Transactions): AnomalyProof[] {
+  const results: AnomalyProof[] = [];
   const first = new Map<string, Transaction>();
   for (const transaction of transactions.list) {
     const writes = transaction.writes;
@@ -141,14 +141,14 @@ function lostUpdates(transactions: Transactions): Finding[] {
       const other = first.get(version);
       if (!other) first.set(version, transaction);
       else if (other !== transaction)
-        findings.push({
+        results.push({
           anomaly: "lost update",
           level: "snapshot-isolation",
           ids: [other.id, transaction.id, ...source.map((writer) => writer.id)],
-          simple: `${nameOf(other)} and ${nameOf(transaction)} both changed ${key} starting from ${tellValue(value)}: one of the changes was lost`,
-          expert: `${nameOf(other)} and ${nameOf(transaction)} both read ${key} = ${tellValue(value)} and wrote ${key}: whichever is later in its version order did not see the other`,
+          eli5: `${nameOf(other)} and ${nameOf(transaction)} both changed ${key} starting from ${formatValue(value)}: one of the changes was lost`,
+          expert: `${nameOf(other)} and ${nameOf(transaction)} both read ${key} = ${formatValue(value)} and wrote ${key}: whichever is later in its version order did not see the other`,
         });
     }
   }
-  return findings;
+  return results;
 }

@@ -1,67 +1,66 @@
 /** What is wrong with transactions, in sentences. */
-import { tellTime } from "../../kernel/time.ts";
-import { tellValue } from "../telling.ts";
+import { formatSeconds } from "../../kernel/time.ts";
+import { formatValue } from "../telling.ts";
 import type { Arrow, Consistency } from "../verdict.ts";
 import type { Dependency } from "./dependencies.ts";
-import type { Finding } from "./finding.ts";
+import type { AnomalyProof } from "./finding.ts";
 import { nameOf } from "./phenomena.ts";
 import type { Transaction, Transactions } from "./transaction.ts";
 
 export interface Told {
   readonly anomaly: string;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   readonly cycle?: readonly Arrow[];
 }
 
 const KINDS = { ww: "ww", wr: "wr", rw: "rw", rt: "real time", so: "session" } as const;
 
-export function tellFinding(
+export function describeAnomalyProof(
   { list }: Transactions,
-  finding: Finding | null,
+  result: AnomalyProof | null,
   level: Consistency,
 ): Told {
-  if (!finding) {
+  if (!result) {
     const names = [...list.map(nameOf)].join(", ");
     return {
       anomaly: "no order",
-      simple: `No order of ${names} explains what they read.`,
+      eli5: `No order of ${names} explains what they read.`,
       expert: `All orders of ${names} were tried: none is ${level} with what they read.`,
     };
   }
-  const { anomaly, cycle } = finding;
-  if (!cycle)
-    return { anomaly, simple: `${finding.simple}.`, expert: `${finding.expert} (${anomaly}).` };
+  const { anomaly, cycle } = result;
+  if (!cycle) return { anomaly, eli5: `${result.eli5}.`, expert: `${result.expert} (${anomaly}).` };
   const names = [...new Set(cycle.map(({ from }) => from))].map((place) => nameOf(list[place]!));
   const arrows = cycle.map((edge): Arrow => ({
     from: list[edge.from]!.id,
     to: list[edge.to]!.id,
     kind: KINDS[edge.kind],
-    reason: tellEdge(list, edge),
+    reason: describeEdge(list, edge),
   }));
   const edges = arrows.map(({ kind, reason }) => `${reason} (${kind})`).join("; ");
   return {
     anomaly,
     cycle: arrows,
-    simple: `${simply(anomaly, names)}.`,
+    eli5: `${simply(anomaly, names)}.`,
     expert: `${anomaly}, a cycle of dependencies: ${edges}. So each would have to come before itself.`,
   };
 }
 
 /** Why one transaction comes after another, with the later one first. */
-function tellEdge(
+function describeEdge(
   list: readonly Transaction[],
   { kind, from, to, key, old, value }: Dependency,
 ): string {
   const [earlier, later] = [list[from]!, list[to]!];
   const wrote = later.actions.some(([f, other]) => f === "append" && other === key)
-    ? `${nameOf(later)} appended ${tellValue(value)} to ${key}`
-    : `${nameOf(later)} wrote ${key} = ${tellValue(value)}`;
+    ? `${nameOf(later)} appended ${formatValue(value)} to ${key}`
+    : `${nameOf(later)} wrote ${key} = ${formatValue(value)}`;
   switch (kind) {
     case "ww":
-      return `${wrote} after ${nameOf(earlier)}'s ${tellValue(old)}`;
+      return `${wrote} after ${nameOf(earlier)}'s ${formatValue(old)}`;
     case "wr":
-      return `${nameOf(later)} read ${nameOf(earlier)}'s ${tellValue(old)} from ${key}`;
+      return `${nameOf(later)} read ${nameOf(earlier)}'s ${formatValue(old)} from ${key}`;
     case "rw":
       return `${wrote}, which ${nameOf(earlier)} did not see`;
     case "so":
@@ -73,7 +72,7 @@ function tellEdge(
 }
 
 function at(time: number | null | undefined): string {
-  return time === null || time === undefined ? "" : ` at ${tellTime(time)}`;
+  return time === null || time === undefined ? "" : ` at ${formatSeconds(time)}`;
 }
 
 function simply(anomaly: string, names: readonly string[]): string {

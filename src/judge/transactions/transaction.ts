@@ -1,16 +1,21 @@
 /** A history of transactions, as its judges see it. */
-import { actionsOf, type Action, type History, type Operation } from "../operation.ts";
+import {
+  actionsOf,
+  type MicroOperation,
+  type History,
+  type HistoryOperation,
+} from "../operation.ts";
 import { equal, textOf } from "../value.ts";
 
 /** A transaction that took effect, or may have. */
 export interface Transaction {
   /** Its operation's id in the history. */
   readonly id: number;
-  readonly operation: Operation;
+  readonly operation: HistoryOperation;
   /** What it did. Reads whose answer nobody knows are left out. */
-  readonly actions: readonly Action[];
+  readonly actions: readonly MicroOperation[];
   /** What it reads of others: a register before it has written it, of a list what stands before its own. */
-  readonly reads: readonly Action[];
+  readonly reads: readonly MicroOperation[];
   /** The last that it writes to each register, and all that it appends to each list. */
   readonly writes: ReadonlyMap<string, readonly unknown[]>;
   /** Places among all calls and returns; Infinity where it may have taken effect at any time since the call. */
@@ -97,7 +102,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
   const chosen = all
     .filter((op) => !only || only.has(op.id))
     .map((operation) => {
-      const actions = actionsOf(operation).map((action): Action | null => {
+      const actions = actionsOf(operation).map((action): MicroOperation | null => {
         const [f, key, value] = action;
         if (f !== "r") return action;
         if (operation.outcome !== "ok") return null;
@@ -105,7 +110,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
           const whole = listOf(value);
           const elements = only ? whole.filter((element) => left(key, element)) : whole;
           // Of equal elements nobody knows which was another's.
-          if (whole.some((each) => !left(key, each) && authorsOf(key, each) > 1)) return null;
+          if (whole.some((item) => !left(key, item) && authorsOf(key, item) > 1)) return null;
           if (unsureKeys.has(key)) for (const element of elements) read.add(slotOf(key, element));
           return ["r", key, elements];
         }
@@ -118,7 +123,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
 
   const writers = new Map<string, Map<string, Writer[]>>();
   const list: Transaction[] = [];
-  const note = (id: number, place: number, actions: readonly Action[]) => {
+  const note = (id: number, place: number, actions: readonly MicroOperation[]) => {
     actions.forEach(([f, key, value], i) => {
       if (f === "r") return;
       const final = !actions.some(([g, other], j) => j > i && g !== "r" && other === key);
@@ -129,7 +134,7 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
       else ofKey.set(textOf(value), [{ place, id, final }]);
     });
   };
-  const wrote = (actions: readonly Action[], which: (slot: string) => boolean) =>
+  const wrote = (actions: readonly MicroOperation[], which: (slot: string) => boolean) =>
     actions.some(([f, key, value]) => f !== "r" && which(slotOf(key, value)));
   for (const { operation, actions } of chosen) {
     const { id, called, returned, outcome } = operation;
@@ -165,9 +170,12 @@ export function transactionsOf(history: History, only?: ReadonlySet<number>): Tr
   };
 }
 
-function outerReads(actions: readonly Action[], lists: ReadonlySet<string>): readonly Action[] {
+function outerReads(
+  actions: readonly MicroOperation[],
+  lists: ReadonlySet<string>,
+): readonly MicroOperation[] {
   const own = new Map<string, number>();
-  const reads: Action[] = [];
+  const reads: MicroOperation[] = [];
   for (const action of actions) {
     const [f, key, value] = action;
     const mine = own.get(key) ?? 0;
@@ -178,7 +186,7 @@ function outerReads(actions: readonly Action[], lists: ReadonlySet<string>): rea
   return reads;
 }
 
-function writesOf(actions: readonly Action[]): ReadonlyMap<string, readonly unknown[]> {
+function writesOf(actions: readonly MicroOperation[]): ReadonlyMap<string, readonly unknown[]> {
   const writes = new Map<string, readonly unknown[]>();
   for (const [f, key, value] of actions) {
     if (f === "append") writes.set(key, [...(writes.get(key) ?? []), value]);

@@ -5,21 +5,21 @@ import { propertyRuns, testSize } from "../../../build/test-tiers.ts";
 import { withInitial } from "../formats/initial.ts";
 import { weakerThan } from "../lattice.ts";
 import { transactions } from "../models/transactions.ts";
-import type { Action, History, Operation } from "../operation.ts";
+import type { MicroOperation, History, HistoryOperation } from "../operation.ts";
 import { transactionHistories } from "../testing/transaction-histories.ts";
-import { AMPLE, type Answer, type Consistency } from "../verdict.ts";
+import { DEFAULT_BUDGET, type Answer, type Consistency } from "../verdict.ts";
 import { TRANSACTIONS } from "./index.ts";
 
 // ── The definitions, the plain way ────────────────────────────────────────────────────────────────────────────
 
 type Store = Readonly<Record<string, unknown>>;
 
-function actionsOf(op: Operation): readonly Action[] {
-  return (op.outcome === "ok" ? op.output : op.input) as readonly Action[];
+function actionsOf(op: HistoryOperation): readonly MicroOperation[] {
+  return (op.outcome === "ok" ? op.output : op.input) as readonly MicroOperation[];
 }
 
 /** What the store holds after the transaction; null when it cannot have read what it read. */
-function run(op: Operation, store: Store): Store | null {
+function run(op: HistoryOperation, store: Store): Store | null {
   let now = store;
   for (const [f, key, value] of actionsOf(op)) {
     if (f === "w") now = { ...now, [key]: value };
@@ -32,12 +32,15 @@ function run(op: Operation, store: Store): Store | null {
   return now;
 }
 
-function written(op: Operation): Set<string> {
+function written(op: HistoryOperation): Set<string> {
   return new Set(actionsOf(op).flatMap(([f, key]) => (f === "r" ? [] : [key])));
 }
 
 /** Every choice of the unknown transactions that took effect. */
-function someChoice(history: History, holds: (taken: readonly Operation[]) => boolean): boolean {
+function someChoice(
+  history: History,
+  holds: (taken: readonly HistoryOperation[]) => boolean,
+): boolean {
   const sure = history.operations.filter((op) => op.outcome === "ok");
   const unsure = history.operations.filter((op) => op.outcome === "unknown");
   for (let bits = 0; bits < 1 << unsure.length; bits++)
@@ -45,7 +48,7 @@ function someChoice(history: History, holds: (taken: readonly Operation[]) => bo
   return false;
 }
 
-function serial(left: readonly Operation[], store: Store, realTime: boolean): boolean {
+function serial(left: readonly HistoryOperation[], store: Store, realTime: boolean): boolean {
   if (left.length === 0) return true;
   return left.some((op) => {
     if (realTime && left.some((other) => other.returned !== null && other.returned < op.called))
@@ -54,7 +57,7 @@ function serial(left: readonly Operation[], store: Store, realTime: boolean): bo
     return (
       after !== null &&
       serial(
-        left.filter((each) => each !== op),
+        left.filter((operation) => operation !== op),
         after,
         realTime,
       )
@@ -64,9 +67,9 @@ function serial(left: readonly Operation[], store: Store, realTime: boolean): bo
 
 /** Snapshot isolation as it runs: each commit has a snapshot of before, and nobody has written its keys since. */
 function snapshots(
-  left: readonly Operation[],
-  commits: readonly { store: Store; wrote: ReadonlySet<string>; by?: Operation }[],
-  follows: (later: Operation, earlier: Operation) => boolean = () => false,
+  left: readonly HistoryOperation[],
+  commits: readonly { store: Store; wrote: ReadonlySet<string>; by?: HistoryOperation }[],
+  follows: (later: HistoryOperation, earlier: HistoryOperation) => boolean = () => false,
 ): boolean {
   if (left.length === 0) return true;
   return left.some((op) => {
@@ -81,7 +84,7 @@ function snapshots(
       const next = { ...commits.at(-1)!.store };
       for (const key of wrote) next[key] = end[key];
       return snapshots(
-        left.filter((each) => each !== op),
+        left.filter((operation) => operation !== op),
         [...commits, { store: next, wrote, by: op }],
         follows,
       );
@@ -93,8 +96,8 @@ function snapshots(
  * Read committed of lists, by Adya: for some order of the versions of each key nothing is read that was aborted,
  * intermediate or not yet written, and no transactions depend on each other in a circle by ww and wr.
  */
-function readCommitted(taken: readonly Operation[]): boolean {
-  const readsAhead = (op: Operation) =>
+function readCommitted(taken: readonly HistoryOperation[]): boolean {
+  const readsAhead = (op: HistoryOperation) =>
     actionsOf(op).some(
       ([f, , list], i, all) =>
         f === "r" &&
@@ -102,9 +105,9 @@ function readCommitted(taken: readonly Operation[]): boolean {
     );
   if (taken.some((op) => op.outcome === "ok" && readsAhead(op))) return false;
   const keys = [...new Set(taken.flatMap((op) => actionsOf(op).map(([, key]) => key)))];
-  const appends = (op: Operation, key: string) =>
+  const appends = (op: HistoryOperation, key: string) =>
     actionsOf(op).flatMap(([f, other, value]) => (f === "append" && other === key ? [value] : []));
-  const reads = (op: Operation, key: string) =>
+  const reads = (op: HistoryOperation, key: string) =>
     op.outcome === "ok"
       ? actionsOf(op).flatMap(([f, other, value], i) =>
           f === "r" && other === key
@@ -181,11 +184,11 @@ function someOrder<T>(
   );
 }
 
-const inSession = (later: Operation, earlier: Operation) =>
+const inSession = (later: HistoryOperation, earlier: HistoryOperation) =>
   earlier.outcome === "ok" && earlier.process === later.process && earlier.id < later.id;
 
 const ORACLES: Partial<
-  Record<Consistency, (taken: readonly Operation[], store: Store) => boolean>
+  Record<Consistency, (taken: readonly HistoryOperation[], store: Store) => boolean>
 > = {
   "strict-serializable": (taken, store) => serial(taken, store, true),
   serializable: (taken, store) => serial(taken, store, false),
@@ -197,10 +200,10 @@ const ORACLES: Partial<
 // ── The properties ────────────────────────────────────────────────────────────────────────────────────────────
 
 function verdict(consistency: Consistency, history: History) {
-  return TRANSACTIONS.find((each) => each.consistency === consistency)!.check(
+  return TRANSACTIONS.find((transaction) => transaction.consistency === consistency)!.check(
     history,
     transactions,
-    AMPLE,
+    DEFAULT_BUDGET,
   );
 }
 
@@ -268,21 +271,21 @@ describe("read-committed", () => {
 const DISTINCT = TRANSACTIONS.filter(({ consistency }) => consistency !== "repeatable-read");
 
 describe.each(DISTINCT)("$consistency", (checker) => {
-  const check = (given: History) => checker.check(given, transactions, AMPLE);
+  const check = (given: History) => checker.check(given, transactions, DEFAULT_BUDGET);
 
   it.each(SHAPES)(
     "names culprits that have the anomaly by themselves, none of which can be left out: $lists $repeated",
     (shape) => {
       fc.assert(
         fc.property(transactionHistories({ ...shape, most: 7 }), (history) => {
-          const { answer, culprits, simple, expert } = check(history);
+          const { answer, evidence, eli5, expert } = check(history);
           if (answer !== "no") return;
-          assert.equal(check(part(history, culprits!)).answer, "no");
-          for (const out of culprits!) {
-            const rest = culprits!.filter((id) => id !== out);
+          assert.equal(check(part(history, evidence!)).answer, "no");
+          for (const out of evidence!) {
+            const rest = evidence!.filter((id) => id !== out);
             assert.notEqual(check(part(history, rest)).answer, "no", `without ${out}`);
           }
-          assert.match(simple, /\.$/);
+          assert.match(eli5, /\.$/);
           assert.match(expert, /\.$/);
         }),
         { numRuns: propertyRuns(500) },
@@ -316,10 +319,12 @@ describe.each(DISTINCT)("$consistency", (checker) => {
 it.each(SHAPES)("each level follows from every stronger one: $lists $repeated", (shape) => {
   fc.assert(
     fc.property(transactionHistories({ ...shape, most: 6 }), (given) => {
-      const kept = TRANSACTIONS.map((each) => each.consistency).filter(
-        (each) => verdict(each, given).answer === "yes",
+      const kept = TRANSACTIONS.map((transaction) => transaction.consistency).filter(
+        (consistency) => verdict(consistency, given).answer === "yes",
       );
-      expect(kept.flatMap(weakerThan).filter((each) => !kept.includes(each))).toEqual([]);
+      expect(kept.flatMap(weakerThan).filter((consistency) => !kept.includes(consistency))).toEqual(
+        [],
+      );
     }),
     { numRuns: propertyRuns(300) },
   );
@@ -329,7 +334,7 @@ it.each(SHAPES)("each level follows from every stronger one: $lists $repeated", 
 function part(history: History, ids: readonly number[]): History {
   const kept = history.operations.filter((op) => ids.includes(op.id));
   const slot = (key: string, value: unknown) => `${key} ${JSON.stringify(value)}`;
-  const writtenBy = (operations: readonly Operation[]) =>
+  const writtenBy = (operations: readonly HistoryOperation[]) =>
     new Set(
       operations.flatMap((op) =>
         actionsOf(op).flatMap(([f, key, value]) => (f === "r" ? [] : [slot(key, value)])),
@@ -343,7 +348,7 @@ function part(history: History, ids: readonly number[]): History {
       ...op,
       output:
         op.outcome === "ok"
-          ? actionsOf(op).flatMap(([f, key, value]): Action[] => {
+          ? actionsOf(op).flatMap(([f, key, value]): MicroOperation[] => {
               if (f !== "r") return [[f, key, value]];
               if (!Array.isArray(value)) return gone.has(slot(key, value)) ? [] : [[f, key, value]];
               const twice = (element: unknown) =>
@@ -361,7 +366,11 @@ function renamed(history: History): History {
     Array.isArray(old) ? old.map(value) : typeof old === "number" ? `v${97 - old}` : old;
   const actions = (old: unknown) =>
     Array.isArray(old)
-      ? (old as Action[]).map(([f, key, what]): Action => [f, `key ${key}`, value(what)])
+      ? (old as MicroOperation[]).map(([f, key, what]): MicroOperation => [
+          f,
+          `key ${key}`,
+          value(what),
+        ])
       : old;
   return {
     operations: history.operations.map((op) => ({
@@ -375,10 +384,10 @@ function renamed(history: History): History {
 
 // ── Anomalies by their names ──────────────────────────────────────────────────────────────────────────────────
 
-type Written = readonly [actions: readonly Action[], called: number, returned: number];
+type Written = readonly [actions: readonly MicroOperation[], called: number, returned: number];
 
 function history(
-  ...written: readonly (Written | readonly [...Written, Operation["outcome"]])[]
+  ...written: readonly (Written | readonly [...Written, HistoryOperation["outcome"]])[]
 ): History {
   return {
     operations: written.map(([actions, called, returned, outcome = "ok"], id) => ({

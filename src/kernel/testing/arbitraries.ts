@@ -16,13 +16,13 @@ const share = fc.integer({ min: 0, max: 1_000 }).map((n) => n / 1_000);
 const timeout = fc.integer({ min: 1, max: 2 * SECOND });
 const message = fc.integer({ min: 1, max: 400 });
 const latency = fc.oneof(
-  time(SECOND).map((value) => ({ kind: "fixed" as const, value })),
+  time(SECOND).map((value) => ({ type: "fixed" as const, value })),
   fc
     .tuple(time(SECOND), time(SECOND))
-    .map(([a, b]) => ({ kind: "uniform" as const, low: Math.min(a, b), high: Math.max(a, b) })),
+    .map(([a, b]) => ({ type: "uniform" as const, low: Math.min(a, b), high: Math.max(a, b) })),
   fc
     .tuple(time(SECOND), time(SECOND))
-    .map(([floor, mean]) => ({ kind: "exponential" as const, floor, mean })),
+    .map(([floor, mean]) => ({ type: "exponential" as const, floor, mean })),
 );
 const groups = fc
   .tuple(fc.shuffledSubarray([...NODES], { minLength: 2 }), fc.integer({ min: 1, max: 3 }))
@@ -32,64 +32,67 @@ const groups = fc
   ]);
 
 export const intervention: fc.Arbitrary<Intervention> = fc.oneof(
-  fc.record({ do: fc.constantFrom("crash" as const, "pause" as const, "resume" as const), node }),
-  fc.record({ do: fc.constant("restart" as const), node, wiped: fc.boolean() }),
-  fc.record({ do: fc.constant("cut" as const), link }),
-  fc.record({ do: fc.constant("stall" as const), link, timeout }, { requiredKeys: ["do", "link"] }),
+  fc.record({ type: fc.constantFrom("crash" as const, "pause" as const, "resume" as const), node }),
+  fc.record({ type: fc.constant("restart" as const), node, wiped: fc.boolean() }),
+  fc.record({ type: fc.constant("cut" as const), link }),
   fc.record(
-    { do: fc.constant("stall" as const), groups, timeout },
-    { requiredKeys: ["do", "groups"] },
+    { type: fc.constant("stall" as const), link, timeout },
+    { requiredKeys: ["type", "link"] },
   ),
-  fc.record({ do: fc.constant("heal" as const), link: linkOrAll }),
-  fc.record({ do: fc.constant("partition" as const), groups }),
+  fc.record(
+    { type: fc.constant("stall" as const), groups, timeout },
+    { requiredKeys: ["type", "groups"] },
+  ),
+  fc.record({ type: fc.constant("heal" as const), link: linkOrAll }),
+  fc.record({ type: fc.constant("partition" as const), groups }),
   fc.record({
-    do: fc.constantFrom("hold" as const, "release" as const),
+    type: fc.constantFrom("hold" as const, "release" as const),
     link: fc.oneof(linkOrAll, fc.constant("timers" as const)),
   }),
-  fc.record({ do: fc.constant("slow" as const), node, by: time(100 * MILLISECOND) }),
+  fc.record({ type: fc.constant("slow" as const), node, by: time(100 * MILLISECOND) }),
   fc.record({
-    do: fc.constant("traitor" as const),
+    type: fc.constant("traitor" as const),
     node,
     as: fc.constantFrom(null, "silent", "mumbles"),
   }),
-  fc.record({ do: fc.constant("move" as const), message, to: share }),
-  fc.record({ do: fc.constant("latency" as const), link: linkOrAll, latency }),
+  fc.record({ type: fc.constant("move" as const), message, to: share }),
+  fc.record({ type: fc.constant("latency" as const), link: linkOrAll, latency }),
   fc.record({
-    do: fc.constantFrom("loss" as const, "duplication" as const),
+    type: fc.constantFrom("loss" as const, "duplication" as const),
     link: linkOrAll,
     share,
   }),
   fc.record({
-    do: fc.constant("order" as const),
+    type: fc.constant("order" as const),
     link: linkOrAll,
     order: fc.constantFrom("any" as const, "fifo" as const),
   }),
   fc.record({
-    do: fc.constantFrom("drop" as const, "duplicate" as const, "deliver" as const),
+    type: fc.constantFrom("drop" as const, "duplicate" as const, "deliver" as const),
     message,
   }),
   fc.record({
-    do: fc.constant("delay" as const),
+    type: fc.constant("delay" as const),
     message,
     by: fc.integer({ min: -SECOND, max: SECOND }),
   }),
   fc.record({
-    do: fc.constant("clock" as const),
+    type: fc.constant("clock" as const),
     node,
     offset: fc.integer({ min: -SECOND, max: SECOND }),
   }),
   fc.record({
-    do: fc.constant("drift" as const),
+    type: fc.constant("drift" as const),
     node,
     rate: fc.integer({ min: 100_000, max: 10_000_000 }),
   }),
-  fc.record({ do: fc.constant("fire" as const), node, timer: fc.constantFrom(null, "chat") }),
+  fc.record({ type: fc.constant("fire" as const), node, timer: fc.constantFrom(null, "chat") }),
   fc.record({
-    do: fc.constant("set" as const),
-    knob: fc.constant("mood"),
+    type: fc.constant("set" as const),
+    parameter: fc.constant("mood"),
     value: fc.constantFrom("good", "bad"),
   }),
-  fc.record({ do: fc.constant("rule" as const), rule: fc.constant("manners"), on: fc.boolean() }),
+  fc.record({ type: fc.constant("rule" as const), rule: fc.constant("manners"), on: fc.boolean() }),
 );
 
 /** Interventions in the order of time, within the first `span`. */
@@ -110,7 +113,7 @@ export function steps(span: Micros, most = 20): fc.Arbitrary<TimedIntervention[]
 
 /** What a run may begin with. */
 const conditions = fc.array(
-  intervention.filter((what) => INITIAL.includes(what.do)),
+  intervention.filter((what) => INITIAL.includes(what.type)),
   { minLength: 1, maxLength: 4 },
 );
 
@@ -119,7 +122,7 @@ export function scripts(span: Micros, most = 20): fc.Arbitrary<Script> {
   const all = {
     scenario: fc.constant("chatter"),
     seed: fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER }),
-    knobs: fc.constantFrom<Record<string, string>>({}, { mood: "bad" }),
+    parameters: fc.constantFrom<Record<string, string>>({}, { mood: "bad" }),
     rules: fc.constantFrom<Record<string, boolean>>({}, { manners: false }),
     steps: steps(span, most),
   };

@@ -1,15 +1,15 @@
 import type { Scenario } from "../scenario.ts";
-import type { Knob, Rule } from "../settings.ts";
+import type { Parameter, Rule } from "../settings.ts";
 
 /** A scenario for tests: what is given, neutral links, and nothing else. */
 export function bareScenario(given: Pick<Scenario, "id" | "nodes"> & Partial<Scenario>): Scenario {
   return {
     version: 1,
     links: () => ({}),
-    knobs: [],
+    parameters: [],
     rules: [],
     monitors: [],
-    meters: [],
+    metrics: [],
     faults: {
       crash: false,
       cut: false,
@@ -29,11 +29,11 @@ export function bareScenario(given: Pick<Scenario, "id" | "nodes"> & Partial<Sce
 }
 
 /** A knob without words. */
-export function bareKnob(id: string, ...values: readonly string[]): Knob {
+export function bareParameter(id: string, ...values: readonly string[]): Parameter {
   return { id, label: id, help: "", values: values.map((value) => ({ value, label: value })) };
 }
 
 /** A rule without words. */
 export function bareRule(id: string): Rule {
-  return { id, label: id, simple: "", expert: "", source: "" };
+  return { id, label: id, eli5: "", expert: "", source: "" };
 }

@@ -1,6 +1,6 @@
 /** A scenario without a protocol, for the kernel's own laws: nodes that talk at random, count, and write some of it down. */
 import { between, drawAgain, happens, pick } from "../chance.ts";
-import type { Behavior, Boot, Effect, NodeId, Stimulus } from "../behavior.ts";
+import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../behavior.ts";
 import type { Scenario } from "../scenario.ts";
 import { MILLISECOND } from "../time.ts";
 import { bareScenario } from "./bare.ts";
@@ -36,44 +36,44 @@ const chatter: Behavior<ChatterState> = {
       woke: boot.disk,
       wakes: [boot.now],
     };
-    return { state, effects: [chat("chat", between(boot.luck, 1, 40 * MILLISECOND))] };
+    return { state, effects: [chat("chat", between(boot.random, 1, 40 * MILLISECOND))] };
   },
-  react(state: ChatterState, stimulus: Stimulus) {
+  react(state: ChatterState, event: NodeEvent) {
     const steps = state.steps + 1;
-    if (stimulus.type === "chat") {
-      const to = pick(drawAgain(stimulus.luck, 1), state.peers);
+    if (event.type === "chat") {
+      const to = pick(drawAgain(event.random, 1), state.peers);
       const said = state.said + 1;
-      const all = happens(drawAgain(stimulus.luck, 2), 0.2);
+      const all = happens(drawAgain(event.random, 2), 0.2);
       const message = { type: "Talk", number: said };
       const effects: Effect[] = [
         { type: "persist", params: { said } },
         all
           ? { type: "broadcast", params: { to: state.peers, message } }
           : { type: "send", params: { to, message } },
-        chat("chat", between(stimulus.luck, 5 * MILLISECOND, 60 * MILLISECOND)),
+        chat("chat", between(event.random, 5 * MILLISECOND, 60 * MILLISECOND)),
       ];
       return {
-        state: { ...state, steps, said, wakes: [...state.wakes, stimulus.now].slice(-8) },
+        state: { ...state, steps, said, wakes: [...state.wakes, event.now].slice(-8) },
         effects,
       };
     }
-    if (stimulus.type === "Talk") {
-      const { number } = stimulus as Stimulus & { number: number };
+    if (event.type === "Talk") {
+      const { number } = event as NodeEvent & { number: number };
       if (
         number === 13 &&
-        (stimulus as Stimulus & { from: string }).from === "n3" &&
+        (event as NodeEvent & { from: string }).from === "n3" &&
         state.id === "bad"
       )
         throw new Error("thirteen");
-      const heard = [...state.heard, `${stimulus.from}:${number}`].slice(-64);
+      const heard = [...state.heard, `${event.from}:${number}`].slice(-64);
       return {
         state: { ...state, steps, heard },
-        effects: [{ type: "note", params: { note: "heard", about: { number } } }],
+        effects: [{ type: "log", params: { name: "heard", data: { number } } }],
       };
     }
     return { state: { ...state, steps }, effects: [] };
   },
-  mode: (state) => (state.said % 10 < 5 ? "calm" : "lively"),
+  stateName: (state) => (state.said % 10 < 5 ? "calm" : "lively"),
   data: (state) => state,
 };
 
@@ -85,7 +85,7 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
   return bareScenario({
     id: "chatter",
     nodes: ids.map((id) => ({ id, kind: "talker", behavior: chatter })),
-    knobs: [
+    parameters: [
       {
         id: "mood",
         label: "mood",
@@ -96,7 +96,7 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
         ],
       },
     ],
-    rules: [{ id: "manners", label: "manners", simple: "", expert: "", source: "" }],
+    rules: [{ id: "manners", label: "manners", eli5: "", expert: "", source: "" }],
     faults: {
       crash: true,
       cut: true,
@@ -108,7 +108,7 @@ export function chatterScenario(count = 4, last: NodeId | null = null): Scenario
       down: 2,
     },
     timers: ["chat"],
-    treacheries: [
+    byzantineBehaviors: [
       { id: "silent", label: "silent", help: "", kinds: ["talker"], says: () => null },
       {
         id: "mumbles",
@@ -130,7 +130,7 @@ export function chosenScenario(): Scenario {
   return {
     ...chatterScenario(3),
     id: "chosen",
-    knobs: [
+    parameters: [
       { id: "talkers", label: "talkers", help: "", atStart: true, values: values("3", "2", "5") },
       { id: "disk", label: "disk", help: "", atStart: true, values: values("empty", "notes") },
       { id: "mood", label: "mood", help: "", values: values("good", "bad") },

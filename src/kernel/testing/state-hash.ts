@@ -18,7 +18,7 @@ function nodeJson(node: NodeState): string {
   const { state, disk, clock } = node;
   const parts = [
     json(node.status),
-    json(node.mode),
+    json(node.stateName),
     typeof state === "object" && state !== null
       ? jsonOf(state, () => node.spec.behavior.data(state))
       : json(state === undefined ? null : node.spec.behavior.data(state)),
@@ -41,7 +41,7 @@ export function stateHash(world: World): string {
     json(world.time),
     json(world.lastEvent),
     `[${world.nodes.map(nodeJson).join(",")}]`,
-    json([...world.flights.values()].map((flight) => [flight.id, flight.time, flight.message])),
+    json([...world.packets.values()].map((packet) => [packet.id, packet.time, packet.message])),
   ];
   if (world.holdTimers) parts.push(json("timers held"));
   for (const { from, to, time } of world.connections.values()) parts.push(json([from, to, time]));

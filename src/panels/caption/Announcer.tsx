@@ -39,9 +39,9 @@ export function AnnouncementRate() {
     <label>
       Screen readers read the caption{" "}
       <select value={rate} onChange={({ target }) => choose(target.value)}>
-        {RATES.map((each) => (
-          <option key={each} value={each}>
-            {each === "paused" ? "only while paused" : `every ${each} seconds`}
+        {RATES.map((other) => (
+          <option key={other} value={other}>
+            {other === "paused" ? "only while paused" : `every ${other} seconds`}
           </option>
         ))}
       </select>

@@ -13,7 +13,7 @@ export function Caption() {
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
   const level = usePage((page) => page.level);
   const wording = useWording();
-  const promise = usePage((page) => page.manifest?.recording?.what ?? page.card?.promise);
+  const invariant = usePage((page) => page.manifest?.recording?.what ?? page.card?.summary);
   // Where stage, caption and transport stand alone there is no log to answer in.
   const alone = usePage((page) => page.presenter || page.embed !== null);
   const sentence = caption?.[wording] ?? "";
@@ -45,7 +45,7 @@ export function Caption() {
         </p>
       ) : (
         <p className={styles.quiet}>
-          {alone && promise}
+          {alone && invariant}
           <HowToBegin />
         </p>
       )}
@@ -66,7 +66,7 @@ function HowToBegin() {
   );
 }
 
-type Said = Pick<CaptionFrame, "event" | "time" | "simple" | "expert" | "source">;
+type Said = Pick<CaptionFrame, "event" | "time" | "eli5" | "expert" | "source">;
 const said = new WeakMap<TraceRow, Said>();
 
 /** The frame's caption; after a long leap it may have none, and then the log's last sentence is the caption. */

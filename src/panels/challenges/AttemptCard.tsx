@@ -29,7 +29,7 @@ export function AttemptCard() {
   const unfit = standing?.unfit ?? null;
   const met = unfit === null ? (standing?.met ?? null) : null;
   const star = met !== null && met.actions <= best;
-  const trouble =
+  const faults =
     unfit === null
       ? null
       : `This run doesn’t count toward the challenge because ${unfit}. Try again from the start.`;
@@ -69,7 +69,7 @@ export function AttemptCard() {
         ) : (
           <>
             <p>{text.goal}</p>
-            {trouble !== null && <p className={styles.wrong}>{trouble}</p>}
+            {faults !== null && <p className={styles.wrong}>{faults}</p>}
             {hints > 0 && (
               <ol className={styles.hints}>
                 {text.hints.slice(0, hints).map((hint) => (
@@ -109,9 +109,9 @@ export function AttemptCard() {
             </Button>
           )
         )}
-        {(trouble !== null || (standing?.actions ?? 0) > 0) && (
+        {(faults !== null || (standing?.actions ?? 0) > 0) && (
           <Button
-            look={trouble === null ? "plain" : "outlined"}
+            look={faults === null ? "plain" : "outlined"}
             onClick={() => void challenges.begin(rule)}
           >
             <RotateCcw aria-hidden="true" />
@@ -133,7 +133,7 @@ export function AttemptCard() {
         </span>
       </div>
       <p aria-live="polite" className="hidden">
-        {met ? `${verdict} ${text.done[wording]}` : (trouble ?? "")}
+        {met ? `${verdict} ${text.done[wording]}` : (faults ?? "")}
       </p>
     </section>
   );

@@ -33,7 +33,7 @@ export function Challenges() {
       <ul className={styles.list}>
         {rules.map(({ id, label }) => {
           const record = records.find(({ rule }) => rule === id);
-          const entry = done.find((each) => each.id === achievementOf(id));
+          const entry = done.find((candidate) => candidate.id === achievementOf(id));
           return (
             <li key={id}>
               <button type="button" onClick={() => begin(id, record)}>

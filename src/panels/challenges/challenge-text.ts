@@ -7,18 +7,18 @@ interface ChallengeText {
   /** One after the other, each tells more. */
   readonly hints: readonly string[];
   /** Why it worked, at both levels. */
-  readonly done: { readonly simple: string; readonly expert: string };
+  readonly done: { readonly eli5: string; readonly expert: string };
 }
 
 /** The words of an attempt to break a promise without a rule, and so to beat the search. */
 export function challengeText(record: SearchRecord, manifest: Manifest): ChallengeText {
   const {
     label,
-    simple,
+    eli5,
     expert,
-    known = "",
+    realWorld = "",
   } = manifest.rules.find(({ id }) => id === record.rule)!;
-  const promise = manifest.promises.find(({ id }) => id === record.breaks);
+  const invariant = manifest.invariants.find(({ id }) => id === record.breaks);
   return {
     title: `Turn off “${label}”`,
     goal: plural(
@@ -27,13 +27,13 @@ export function challengeText(record: SearchRecord, manifest: Manifest): Challen
       `The rule “${label}” is off. Try to violate a guarantee. The best known solution takes {n} actions.`,
     ),
     hints: [
-      simple,
-      `The best known solution violates “${promise?.title ?? record.breaks}”: ${promise?.simple ?? ""}`,
+      eli5,
+      `The best known solution violates “${invariant?.title ?? record.breaks}”: ${invariant?.eli5 ?? ""}`,
       ...record.actions.slice(0, 1).map((action) => `The solution starts like this: ${action}`),
     ],
     done: {
-      simple: `You broke a guarantee! The rule would have stopped that. ${simple}`,
-      expert: [expert, known].filter(Boolean).join(" "),
+      eli5: `You broke a guarantee! The rule would have stopped that. ${eli5}`,
+      expert: [expert, realWorld].filter(Boolean).join(" "),
     },
   };
 }

@@ -12,9 +12,9 @@ export function CompareDialog() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const settings = useRun((run) => run.settings);
-  const lanes = useRun((run) => run.lanes);
+  const branches = useRun((run) => run.branches);
   if (!manifest) return null;
-  const choices = choicesOf(manifest, settings, lanes, lessons);
+  const choices = choicesOf(manifest, settings, branches, lessons);
   const start = (compared: Compared): void => {
     lab.comparison.compare(compared);
     lab.overlays.setOverlay(null);
@@ -44,13 +44,13 @@ export function CompareDialog() {
           </div>
         </dl>
         <h3>Different branch</h3>
-        {choices.lanes.length === 0 ? (
+        {choices.branches.length === 0 ? (
           <p className={styles.quiet}>
             There are no other branches yet. Rewind and do something different to create one, then
             compare it with the original.
           </p>
         ) : (
-          <Choices choices={choices.lanes} onChoose={start} />
+          <Choices choices={choices.branches} onChoose={start} />
         )}
         {choices.lessons.length > 0 && (
           <>

@@ -39,7 +39,7 @@ export function CompareTable(props: {
                 <td key={label}>{of(left.counters)}</td>
               ))}
               <td>
-                <Promises run={left} />
+                <Invariants run={left} />
               </td>
             </tr>
             <tr>
@@ -50,7 +50,7 @@ export function CompareTable(props: {
                 </td>
               ))}
               <td>
-                <Promises run={right} />
+                <Invariants run={right} />
               </td>
             </tr>
           </tbody>
@@ -60,7 +60,7 @@ export function CompareTable(props: {
   );
 }
 
-function Promises({ run }: { readonly run: Run }) {
+function Invariants({ run }: { readonly run: Run }) {
   const broken = brokenBy(run);
   const nameOf = (id: string): string => id.replaceAll("-", " ");
   if (broken.length === 0) {
@@ -72,10 +72,10 @@ function Promises({ run }: { readonly run: Run }) {
   }
   return (
     <ul>
-      {broken.map(({ id, promised }) => (
-        <li key={id} className={promised ? styles.broken : styles.given}>
-          {promised ? <X aria-hidden="true" /> : null}
-          {promised ? "violated" : "violated (expected in this mode)"}: {nameOf(id)}
+      {broken.map(({ id, guaranteed }) => (
+        <li key={id} className={guaranteed ? styles.broken : styles.given}>
+          {guaranteed ? <X aria-hidden="true" /> : null}
+          {guaranteed ? "violated" : "violated (expected in this mode)"}: {nameOf(id)}
         </li>
       ))}
     </ul>
@@ -83,9 +83,9 @@ function Promises({ run }: { readonly run: Run }) {
 }
 
 /** The promises that a run has broken: those that the system makes under its settings first. */
-function brokenBy(run: Run): readonly { readonly id: string; readonly promised: boolean }[] {
+function brokenBy(run: Run): readonly { readonly id: string; readonly guaranteed: boolean }[] {
   return run.verdicts
-    .filter((verdict) => verdict.finding.verdict === "violated")
-    .map(({ id, promised }) => ({ id, promised }))
-    .toSorted((a, b) => Number(b.promised) - Number(a.promised));
+    .filter((verdict) => verdict.result.verdict === "violated")
+    .map(({ id, guaranteed }) => ({ id, guaranteed }))
+    .toSorted((a, b) => Number(b.guaranteed) - Number(a.guaranteed));
 }

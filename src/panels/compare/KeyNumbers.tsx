@@ -7,9 +7,9 @@ import styles from "./Compare.module.css";
 const SHOWN = 3;
 
 /** Under one of two presented runs: the lesson's first readings, as the largest text on the screen. */
-export function KeyNumbers({ run: { readings, counters } }: { readonly run: Run }) {
+export function KeyNumbers({ run: { metricValues, counters } }: { readonly run: Run }) {
   const numbers = [
-    ...readings.map(({ label, value, unit, tone }) =>
+    ...metricValues.map(({ label, value, unit, tone }) =>
       value === null
         ? { label, tone, text: "–", unit: "" }
         : { label, tone, text: shortNumber(value), unit },

@@ -4,7 +4,7 @@ import { choicesOf } from "./choices.ts";
 
 const manifest = {
   scenario: "cap",
-  knobs: [
+  parameters: [
     {
       id: "mode",
       label: "mode",
@@ -24,17 +24,17 @@ const manifest = {
       ],
     },
   ],
-  rules: [{ id: "write-back", label: "write-back", simple: "", expert: "", source: "" }],
+  rules: [{ id: "write-back", label: "write-back", eli5: "", expert: "", source: "" }],
 } as unknown as Manifest;
 
 test("a run can stand beside each other setting, each of its futures and each other lesson", () => {
-  const lane = { parent: null, from: 0, end: 9, interventions: [], name: null };
+  const branch = { parent: null, from: 0, end: 9, interventions: [], name: null };
   const choices = choicesOf(
     manifest,
-    { knobs: { mode: "AP" }, rules: { "write-back": false } },
+    { parameters: { mode: "AP" }, rules: { "write-back": false } },
     [
-      { ...lane, id: 1, label: "before you crash n1", current: false },
-      { ...lane, id: 2, label: "after you crash n1", current: true },
+      { ...branch, id: 1, label: "before you crash n1", current: false },
+      { ...branch, id: 2, label: "after you crash n1", current: true },
     ],
     [
       { id: "cap", title: "CAP" },
@@ -42,9 +42,9 @@ test("a run can stand beside each other setting, each of its futures and each ot
     ] as never,
   );
   expect(choices.settings.flatMap((group) => group.choices)).toEqual([
-    { beside: { changes: { knobs: { mode: "CP" } } }, left: "AP", right: "CP" },
+    { beside: { changes: { parameters: { mode: "CP" } } }, left: "AP", right: "CP" },
     {
-      beside: { changes: { knobs: { patience: "5s" } } },
+      beside: { changes: { parameters: { patience: "5s" } } },
       left: "patience: 1 s",
       right: "patience: 5 s",
     },
@@ -54,8 +54,8 @@ test("a run can stand beside each other setting, each of its futures and each ot
       right: "with write-back",
     },
   ]);
-  expect(choices.lanes).toEqual([
-    { beside: { lane: 1 }, left: "this branch", right: "before you crash n1" },
+  expect(choices.branches).toEqual([
+    { beside: { branch: 1 }, left: "this branch", right: "before you crash n1" },
   ]);
   expect(choices.lessons).toEqual([
     { beside: { changes: { scenario: "raft-election" } }, left: "CAP", right: "Raft" },

@@ -1,13 +1,13 @@
 import type { Compared } from "../../store/slices/comparison.ts";
-import type { LessonCard } from "../../catalog/card.ts";
-import type { LaneFrame } from "../../wire/frame.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
+import type { BranchFrame } from "../../wire/frame.ts";
 import type { Manifest } from "../../wire/manifest.ts";
 
 /** What a run may be compared with. */
 export interface Choices {
   /** Each knob with its other values, each rule with its other position. */
   readonly settings: readonly { readonly label: string; readonly choices: readonly Compared[] }[];
-  readonly lanes: readonly Compared[];
+  readonly branches: readonly Compared[];
   readonly lessons: readonly Compared[];
 }
 
@@ -15,21 +15,21 @@ export interface Choices {
 export function choicesOf(
   manifest: Manifest,
   settings: {
-    readonly knobs: Readonly<Record<string, string>>;
+    readonly parameters: Readonly<Record<string, string>>;
     readonly rules: Readonly<Record<string, boolean>>;
   },
-  lanes: readonly LaneFrame[],
-  lessons: readonly LessonCard[],
+  branches: readonly BranchFrame[],
+  lessons: readonly LessonMeta[],
 ): Choices {
-  const knobs = manifest.knobs.map(({ id, label, values }) => {
-    const now = settings.knobs[id] ?? values[0]?.value;
-    const left = values.find((each) => each.value === now)?.label ?? now ?? "";
+  const parameters = manifest.parameters.map(({ id, label, values }) => {
+    const now = settings.parameters[id] ?? values[0]?.value;
+    const left = values.find((value) => value.value === now)?.label ?? now ?? "";
     return {
       label,
       choices: values
         .filter(({ value }) => value !== now)
         .map((other) => ({
-          beside: { changes: { knobs: { [id]: other.value } } },
+          beside: { changes: { parameters: { [id]: other.value } } },
           left: named(label, left),
           right: named(label, other.label),
         })),
@@ -45,23 +45,27 @@ export function choicesOf(
     };
   });
   return {
-    settings: [...knobs, { label: "Protocol rules", choices: rules }].filter(
+    settings: [...parameters, { label: "Protocol rules", choices: rules }].filter(
       (group) => group.choices.length > 0,
     ),
-    lanes: lanes
-      .filter((lane) => !lane.current)
-      .map((lane) => ({ beside: { lane: lane.id }, left: "this branch", right: lane.label })),
+    branches: branches
+      .filter((branch) => !branch.current)
+      .map((branch) => ({
+        beside: { branch: branch.id },
+        left: "this branch",
+        right: branch.label,
+      })),
     lessons: lessons
       .filter((card) => card.id !== manifest.scenario)
       .map((card) => ({
         beside: { changes: { scenario: card.id } },
-        left: lessons.find((each) => each.id === manifest.scenario)?.title ?? manifest.scenario,
+        left: lessons.find((lesson) => lesson.id === manifest.scenario)?.title ?? manifest.scenario,
         right: card.title,
       })),
   };
 }
 
 /** `CP` speaks for itself; `5 s` does not. */
-function named(knob: string, value: string): string {
-  return /^[A-Z]{2}/.test(value) ? value : `${knob}: ${value}`;
+function named(parameter: string, value: string): string {
+  return /^[A-Z]{2}/.test(value) ? value : `${parameter}: ${value}`;
 }

@@ -17,7 +17,7 @@ export function draw(text: string, dark: boolean): Promise<string> {
 }
 
 function settings(dark: boolean): Parameters<typeof mermaid.initialize>[0] {
-  const token = (name: string): string => colour(`--${name}`);
+  const token = (name: string): string => color(`--${name}`);
   return {
     startOnLoad: false,
     securityLevel: "strict",
@@ -64,7 +64,7 @@ function settings(dark: boolean): Parameters<typeof mermaid.initialize>[0] {
 }
 
 /** A token as the colour that it is just now: `light-dark()` is resolved by an element that wears it. */
-function colour(name: string): string {
+function color(name: string): string {
   const probe = document.createElement("span");
   probe.style.color = `var(${name})`;
   document.body.append(probe);

@@ -69,7 +69,7 @@ const SCENE_KEYS: Keys = [
 /** Every key of the page, and the lesson's own. */
 export function KeysDialog() {
   const lab = useLab();
-  const taught = usePage((page) => page.place.is === "scenes");
+  const taught = usePage((page) => page.place.type === "scenes");
   const presets = usePage((page) => page.manifest?.presets) ?? [];
   const own = presets.flatMap(({ key, label }) =>
     key === undefined ? [] : [[key.toUpperCase(), label] as const],

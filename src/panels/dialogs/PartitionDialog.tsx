@@ -97,19 +97,19 @@ function ReadyMade({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const run = usePage((page) => page.shown);
-  const chosen = usePage((page) => (page.selected?.is === "node" ? page.selected.id : null));
+  const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
   const ids = manifest?.nodes.map((card) => card.id) ?? [];
-  const [centre, setCentre] = useState(chosen ?? leaderOf(run) ?? ids[0] ?? "");
+  const [center, setCenter] = useState(chosen ?? leaderOf(run) ?? ids[0] ?? "");
   const [other, setOther] = useState<string | null>(null);
   if (!manifest) return null;
-  const splits = splitsOf(manifest, run, centre, other);
+  const splits = splitsOf(manifest, run, center, other);
   return (
     <section aria-label="Partition presets" className={styles.ready}>
       <h3>Partition presets</h3>
       <div className={styles.about}>
         <label>
           Nodes{" "}
-          <select value={centre} onChange={(event) => setCentre(event.target.value)}>
+          <select value={center} onChange={(event) => setCenter(event.target.value)}>
             {ids.map((id) => (
               <option key={id}>{id}</option>
             ))}
@@ -118,11 +118,11 @@ function ReadyMade({ onDone }: { readonly onDone: () => void }) {
         <label>
           and{" "}
           <select
-            value={other ?? ids.find((id) => id !== centre)}
+            value={other ?? ids.find((id) => id !== center)}
             onChange={(event) => setOther(event.target.value)}
           >
             {ids
-              .filter((id) => id !== centre)
+              .filter((id) => id !== center)
               .map((id) => (
                 <option key={id}>{id}</option>
               ))}

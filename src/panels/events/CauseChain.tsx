@@ -4,7 +4,7 @@ import { seconds } from "../times.ts";
 import styles from "./Events.module.css";
 
 /** Longer chains show their ends; the middle opens by walking. */
-const LONGEST = 200;
+const MAX_CHAIN_LENGTH = 200;
 
 /** Everything that led to an event, back to the beginning; every line leads to its moment. */
 export function CauseChain({ event }: { readonly event: number }) {
@@ -13,7 +13,7 @@ export function CauseChain({ event }: { readonly event: number }) {
   const rows = useRun((run) => run.rows);
   const recording = useRecording();
   const chain = rows.chain(event);
-  const shown = chain.slice(0, LONGEST);
+  const shown = chain.slice(0, MAX_CHAIN_LENGTH);
   return (
     <ol className={styles.chain}>
       {shown.map((row, at) => (
@@ -28,9 +28,9 @@ export function CauseChain({ event }: { readonly event: number }) {
         </li>
       ))}
       <li className={styles.beginning}>
-        {chain.length > LONGEST
+        {chain.length > MAX_CHAIN_LENGTH
           ? plural(
-              chain.length - LONGEST,
+              chain.length - MAX_CHAIN_LENGTH,
               "and {n} more step back to the start",
               "and {n} more steps back to the start",
             )

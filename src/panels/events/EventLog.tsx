@@ -36,7 +36,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): boolean {
   ];
   const at = buttons.indexOf(event.target as HTMLElement);
   const next =
-    at < 0 ? buttons.find((each) => each.getBoundingClientRect().top >= top) : buttons[at + by];
+    at < 0 ? buttons.find((button) => button.getBoundingClientRect().top >= top) : buttons[at + by];
   next?.focus();
   return true;
 }
@@ -49,7 +49,7 @@ export function EventLog() {
   const now = useRun((run) => run.event);
   const why = usePage((page) => page.why);
   const [follow, setFollow] = useState(why === null);
-  const selected = usePage((page) => (page.selected?.is === "event" ? page.selected.id : null));
+  const selected = usePage((page) => (page.selected?.type === "event" ? page.selected.id : null));
   const pointed = usePage((page) => page.pointed);
   const chosen = selected === null ? null : rows.find(selected);
   // A reader who comes here with a detail chosen in another view wants to see it.

@@ -30,7 +30,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
       data-future={props.future}
       data-selected={props.selected}
       data-pointed={props.pointed}
-      onPointerEnter={() => lab.selection.point({ is: "event", id: row.id })}
+      onPointerEnter={() => lab.selection.point({ type: "event", id: row.id })}
       onPointerLeave={() => lab.selection.point(null)}
     >
       <button

@@ -7,13 +7,13 @@ function row(changes: Partial<TraceRow>): TraceRow {
   return {
     id: ++ids,
     time: 0,
-    kind: "send",
+    type: "send",
     node: "n1",
     peer: "n2",
     message: 1,
     cause: 0,
     label: "RequestVote 3",
-    simple: "n1 asks for votes.",
+    eli5: "n1 asks for votes.",
     expert: "n1 sent RequestVote.",
     weight: "detail",
     ...changes,
@@ -34,20 +34,20 @@ describe("narrowing the log", () => {
   test("to a node at either end, and to a sort of event", () => {
     expect(only({ node: "n2" })(row({}))).toBe(true);
     expect(only({ node: "n3" })(row({}))).toBe(false);
-    expect(only({ sort: "messages" })(row({ kind: "drop" }))).toBe(true);
-    expect(only({ sort: "clients" })(row({ kind: "drop" }))).toBe(false);
+    expect(only({ sort: "messages" })(row({ type: "drop" }))).toBe(true);
+    expect(only({ sort: "clients" })(row({ type: "drop" }))).toBe(false);
   });
 
   test("a list that grows, is cut by a fork, or is asked for by other words, gives what a fresh look gives", () => {
     const filtered = new Filtered();
-    const list = [row({}), row({ kind: "timer" }), row({})];
+    const list = [row({}), row({ type: "timer" }), row({})];
     const messages: Filter = { ...NO_FILTER, sort: "messages" };
     const fresh = (filter: Filter) => list.filter(passes(filter));
     expect(filtered.of(list, messages)).toEqual(fresh(messages));
-    list.push(row({}), row({ kind: "mode" }));
+    list.push(row({}), row({ type: "stateName" }));
     expect(filtered.of(list, messages)).toEqual(fresh(messages));
     list.length = 2;
-    list.push(row({ kind: "deliver" }), row({ kind: "timer" }), row({}));
+    list.push(row({ type: "deliver" }), row({ type: "timer" }), row({}));
     expect(filtered.of(list, messages)).toEqual(fresh(messages));
     const timers: Filter = { ...NO_FILTER, sort: "timers" };
     expect(filtered.of(list, timers)).toEqual(fresh(timers));

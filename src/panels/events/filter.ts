@@ -11,16 +11,16 @@ export const SORTS = [
   {
     id: "states",
     label: "State changes",
-    kinds: ["boot", "mode", "persist", "crash", "restart", "pause", "resume"],
+    kinds: ["boot", "stateName", "persist", "crash", "restart", "pause", "resume"],
   },
   { id: "timers", label: "Timers", kinds: ["timer"] },
   { id: "clients", label: "Clients", kinds: ["call", "return"] },
   { id: "hands", label: "Your actions", kinds: ["intervention"] },
-  { id: "judges", label: "Checks", kinds: ["verdict", "remark", "fault"] },
+  { id: "judges", label: "Checks", kinds: ["verdict", "remark", "error"] },
 ] as const satisfies readonly {
   readonly id: string;
   readonly label: string;
-  readonly kinds: readonly TraceRow["kind"][] | null;
+  readonly kinds: readonly TraceRow["type"][] | null;
 }[];
 
 export type Sort = (typeof SORTS)[number]["id"];
@@ -42,17 +42,17 @@ export function isNarrow(filter: Filter): boolean {
 
 /** Whether a row passes. */
 export function passes(filter: Filter): (row: TraceRow) => boolean {
-  const kinds: readonly TraceRow["kind"][] | null =
+  const kinds: readonly TraceRow["type"][] | null =
     SORTS.find((sort) => sort.id === filter.sort)?.kinds ?? null;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   const { node } = filter;
   return (row) => {
-    if (kinds !== null && !kinds.includes(row.kind)) return false;
+    if (kinds !== null && !kinds.includes(row.type)) return false;
     if (node !== null && row.node !== node && row.peer !== node) return false;
     if (words.length === 0) return true;
     const message = row.message > 0 ? `m${row.message}` : "";
     const text =
-      `${row.label} ${row.simple} ${row.expert} ${row.node ?? ""} ${row.peer ?? ""} ${row.kind}`.toLowerCase();
+      `${row.label} ${row.eli5} ${row.expert} ${row.node ?? ""} ${row.peer ?? ""} ${row.type}`.toLowerCase();
     // A message's number is meant whole: m1 is not m17.
     return words.every((word) => word === message || text.includes(word));
   };

@@ -26,7 +26,7 @@ export function AfterText({ lesson }: { readonly lesson: string }) {
             {next.title}
             <ArrowRight aria-hidden="true" />
           </strong>
-          <span>{next.promise}</span>
+          <span>{next.summary}</span>
         </a>
       )}
       <p>

@@ -45,7 +45,9 @@ interface RecordedRunProps {
 
 /** Leads to the recorded run in which a promise is broken because this rule is off. */
 export function RecordedRun({ rule, children }: RecordedRunProps) {
-  const record = usePage((page) => page.manifest?.records.find((each) => each.rule === rule));
+  const record = usePage((page) =>
+    page.manifest?.records.find((candidate) => candidate.rule === rule),
+  );
   if (!record) return <span>{children}</span>;
   return (
     <MomentLink moment={[...record.opens, ...record.actions].join("; ")} plays>

@@ -20,17 +20,17 @@ export function ExportMenu() {
     >
       {(close) => (
         <ul className={styles.exports}>
-          {EXPORTS.map((each) => (
-            <li key={each.id}>
+          {EXPORTS.map((item) => (
+            <li key={item.id}>
               <button
                 type="button"
                 onClick={() => {
                   close();
-                  exportNow(lab, each);
+                  exportNow(lab, item);
                 }}
               >
-                <strong>{each.label}</strong>
-                <span>{each.help}</span>
+                <strong>{item.label}</strong>
+                <span>{item.help}</span>
               </button>
             </li>
           ))}

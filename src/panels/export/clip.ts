@@ -7,7 +7,7 @@ export interface Recording {
 }
 
 /** The longest recording, in ms. There's a limit because the video is held in memory. */
-const LONGEST_CLIP = 120_000;
+const MAX_CLIP_DURATION = 120_000;
 /** Frames per second. */
 const RATE = 30;
 
@@ -62,7 +62,7 @@ export function record(
     };
     // One-second slices let the browser move the video out of memory as it grows.
     recorder.start(1_000);
-    limit = window.setTimeout(stop, LONGEST_CLIP);
+    limit = window.setTimeout(stop, MAX_CLIP_DURATION);
     return { stop };
   } catch {
     end(failed);

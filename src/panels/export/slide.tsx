@@ -58,13 +58,13 @@ const SVG = "http://www.w3.org/2000/svg";
 
 function captionNow(lab: Lab): string {
   const { place, captions, level, card, manifest } = lab.page.getState();
-  if (place.is === "scenes") return readingOf(lab).caption;
+  if (place.type === "scenes") return readingOf(lab).caption;
   const run = lab.live.getState();
   const caption = captions[run.time] ?? captionOf(run)?.[wordingFor(level)];
   const recording = manifest?.recording;
   return recording
     ? `${caption ?? recording.what} (Recorded: ${systemOf(recording)})`
-    : (caption ?? card?.promise ?? "");
+    : (caption ?? card?.summary ?? "");
 }
 
 /** A word or a mark, where and as the browser shows it. */

@@ -113,10 +113,10 @@ function Entry({ term, words, named }: EntryProps) {
         {related.length > 0 && (
           <>
             See{" "}
-            {related.map((each, i) => (
-              <span key={each.id}>
+            {related.map((other, i) => (
+              <span key={other.id}>
                 {i > 0 && ", "}
-                <a href={linkToTerm(each.id)}>{each.term}</a>
+                <a href={linkToTerm(other.id)}>{other.term}</a>
               </span>
             ))}
             .{" "}

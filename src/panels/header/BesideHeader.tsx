@@ -16,13 +16,13 @@ export function BesideHeader() {
   const place = usePage((page) => page.place);
   const Theme = THEME_ICON[theme];
   const links = [
-    { href: "#/", label: "Lessons", here: place.is === "home" },
+    { href: "#/", label: "Lessons", here: place.type === "home" },
     {
       href: linkTo(GLOSSARY, null),
       label: "Glossary",
-      here: place.is === "glossary" && place.term === null,
+      here: place.type === "glossary" && place.term === null,
     },
-    { href: linkTo(CHECK, null), label: "Consistency checker", here: place.is === "check" },
+    { href: linkTo(CHECK, null), label: "Consistency checker", here: place.type === "check" },
   ];
   return (
     <header className={styles.header}>
@@ -38,7 +38,7 @@ export function BesideHeader() {
         ))}
       </nav>
       <div className={styles.actions}>
-        {place.is === "glossary" && <LevelSwitch />}
+        {place.type === "glossary" && <LevelSwitch />}
         <Button
           look="plain"
           aria-label={`Theme: ${themeName(theme)}`}

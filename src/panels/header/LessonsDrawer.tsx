@@ -35,7 +35,7 @@ export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
                     {card.title}
                     {card.id === open && <Check aria-hidden="true" />}
                   </strong>
-                  <span>{card.promise}</span>
+                  <span>{card.summary}</span>
                   {card.realWorld.length > 0 && (
                     <small>{`Used in: ${card.realWorld.slice(0, 4).join(", ")}`}</small>
                   )}

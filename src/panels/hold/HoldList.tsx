@@ -10,7 +10,7 @@ import styles from "./Hold.module.css";
 import { timerName } from "../../text/timer-name.ts";
 
 /** More rows than this are only counted. */
-const MOST = 100;
+const MAX_ROWS = 100;
 
 /**
  * The adversary's seat: everything that waits for a hand, in the order in which it would come by itself. One stop of
@@ -28,7 +28,7 @@ export function HoldList() {
   const heading = useId();
 
   const all = deliverablesOf(run, about);
-  const rows = all.slice(0, MOST);
+  const rows = all.slice(0, MAX_ROWS);
   const current = Math.max(
     0,
     rows.findIndex((row) => row.key === chosen),
@@ -66,7 +66,7 @@ export function HoldList() {
   }, []);
 
   const act = (row: Deliverable, does: "deliver" | "drop" | "duplicate"): void => {
-    if (row.is === "message") void lab.interventions.tryTo(`${does} m${row.flight.id}`);
+    if (row.type === "message") void lab.interventions.tryTo(`${does} m${row.packet.id}`);
     else if (does === "deliver")
       void lab.interventions.tryTo(`fire ${row.node} ${row.timer.label}`);
   };
@@ -118,7 +118,7 @@ export function HoldList() {
         ))}
       </ol>
       {rows.length === 0 && <p>No messages are in flight. Resume playback or fire a timer.</p>}
-      {all.length > MOST && <p>{`And ${all.length - MOST} more.`}</p>}
+      {all.length > MAX_ROWS && <p>{`And ${all.length - MAX_ROWS} more.`}</p>}
     </section>
   );
 }
@@ -137,11 +137,13 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
   const lab = useLab();
   const point = (): void =>
     lab.selection.point(
-      row.is === "message" ? { is: "message", id: row.flight.id } : { is: "node", id: row.node },
+      row.type === "message"
+        ? { type: "message", id: row.packet.id }
+        : { type: "node", id: row.node },
     );
   const tabIndex = stop ? 0 : -1;
   const due = row.at - time;
-  if (row.is === "timer") {
+  if (row.type === "timer") {
     const { waits } = row.timer;
     const label = timerName(row.timer.label);
     const when = waits ? `overdue ${brief(-due)}` : `due in ${brief(Math.max(0, due))}`;
@@ -176,7 +178,7 @@ function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
       </li>
     );
   }
-  const { id, from, to, view, waits, sent } = row.flight;
+  const { id, from, to, view, waits, sent } = row.packet;
   const when = waits === "hand" ? `${brief(time - sent)} old` : `in ${brief(Math.max(0, due))}`;
   const name = `${view.label} from ${from} to ${to}, m${id}`;
   return (

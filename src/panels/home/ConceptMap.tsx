@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from "react";
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 import { linkTo } from "../../store/address.ts";
 import type { Done } from "../../store/progress.ts";
 import {
@@ -7,7 +7,7 @@ import {
   buildingOn,
   conceptMap,
   leadingTo,
-  neighbour,
+  neighbor,
   type Arrow,
   type Direction,
   type Spot,
@@ -17,7 +17,7 @@ import { ProgressMark } from "./ProgressMark.tsx";
 import { markOf } from "./marks.ts";
 
 interface ConceptMapProps {
-  readonly cards: readonly LessonCard[];
+  readonly cards: readonly LessonMeta[];
   readonly done: readonly Done[];
   /** The lesson that is offered as the next one. */
   readonly next: string | null;
@@ -35,7 +35,7 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
   );
   const walk = (event: KeyboardEvent, from: Spot): void => {
     if (!event.key.startsWith("Arrow")) return;
-    const to = neighbour(map, from.card.id, event.key as Direction);
+    const to = neighbor(map, from.card.id, event.key as Direction);
     event.preventDefault();
     if (!to) return;
     setStop(to.card.id);
@@ -75,11 +75,11 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
               data-next={card.id === next ? "yes" : undefined}
               data-dim={dim(card.id) ? "yes" : undefined}
               tabIndex={card.id === stop ? 0 : -1}
-              title={card.promise}
+              title={card.summary}
               aria-label={[
                 `${card.title}.`,
                 ...afterWhat(card, cards),
-                card.promise,
+                card.summary,
                 `${mark.says}.`,
               ].join(" ")}
               className={styles.spot}
@@ -104,8 +104,10 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
 }
 
 /** What screen readers hear in the place of the arrows. */
-function afterWhat(card: LessonCard, cards: readonly LessonCard[]): readonly string[] {
-  const before = card.prerequisites.flatMap((id) => cards.find((each) => each.id === id) ?? []);
+function afterWhat(card: LessonMeta, cards: readonly LessonMeta[]): readonly string[] {
+  const before = card.prerequisites.flatMap(
+    (id) => cards.find((candidate) => candidate.id === id) ?? [],
+  );
   return before.length === 0
     ? []
     : [`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`];

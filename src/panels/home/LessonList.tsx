@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 import { glossary, type Glossary } from "../../catalog/glossary/glossary.ts";
 import { pictureOf } from "../../catalog/pictures.ts";
 import { termsOfLessons } from "../../catalog/term-uses.ts";
@@ -11,7 +11,7 @@ import { markOf } from "./marks.ts";
 import { ProgressMark } from "./ProgressMark.tsx";
 
 interface LessonListProps {
-  readonly cards: readonly LessonCard[];
+  readonly cards: readonly LessonMeta[];
   readonly done: readonly Done[];
 }
 
@@ -79,13 +79,13 @@ export function LessonList({ cards, done }: LessonListProps) {
                         <a href={linkTo(card.id, null)}>{card.title}</a>
                       </h4>
                       <span className="hidden">, {mark.says}</span>
-                      <p>{card.promise}</p>
+                      <p>{card.summary}</p>
                       <small>
                         {card.realWorld.length > 0 &&
                           `${`Used in: ${card.realWorld.join(", ")}.`} `}
                         {because.length > 0 && `${`Covers: ${because.join(", ")}.`} `}
                         <span aria-hidden="true">
-                          {mark.is !== "new" && `${`Progress: ${mark.says}.`} `}
+                          {mark.type !== "new" && `${`Progress: ${mark.says}.`} `}
                         </span>
                         <a href={linkToSheet(card.id)}>Teaching notes</a>
                       </small>

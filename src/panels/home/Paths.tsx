@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 import { pathsOf, type WalkablePath } from "../../catalog/paths/paths.ts";
 import { plural } from "../../text/plural.ts";
 import { linkTo, linkToSheet } from "../../store/address.ts";
@@ -9,7 +9,7 @@ import { markOf } from "./marks.ts";
 import { ProgressMark } from "./ProgressMark.tsx";
 
 interface PathsProps {
-  readonly cards: readonly LessonCard[];
+  readonly cards: readonly LessonMeta[];
   readonly done: readonly Done[];
   /** The path that was asked for stands first. */
   readonly first: string | null;
@@ -34,7 +34,7 @@ export function Paths({ cards, done, first }: PathsProps) {
         .map((path) => (
           <section key={path.id} className={styles.path}>
             <h3>{path.title}</h3>
-            <p>{path.promise}</p>
+            <p>{path.summary}</p>
             <ol>
               {path.steps.map((step) => (
                 <li key={step.title}>

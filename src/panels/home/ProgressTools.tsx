@@ -1,6 +1,6 @@
 import { useRef, useState } from "react";
 import { plural } from "../../text/plural.ts";
-import { printProgress, ProgressFileError, readProgress } from "../../store/progress-file.ts";
+import { formatProgress, ProgressFileError, readProgress } from "../../store/progress-file.ts";
 import { progress, type Done } from "../../store/progress.ts";
 import { save } from "../files/save.ts";
 import { Button } from "../parts/Button.tsx";
@@ -46,7 +46,7 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
         <Button
           disabled={done.length === 0}
           onClick={() => {
-            save(FILE, printProgress(done));
+            save(FILE, formatProgress(done));
             setStatus(`Saved as ${FILE}.`);
           }}
         >

@@ -1,21 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 import { lessons } from "../../catalog/lessons.ts";
-import {
-  BOX,
-  buildingOn,
-  conceptMap,
-  leadingTo,
-  neighbour,
-  type Direction,
-} from "./concept-map.ts";
+import { BOX, buildingOn, conceptMap, leadingTo, neighbor, type Direction } from "./concept-map.ts";
 import { seventy } from "./testing/seventy.ts";
 
 const KEYS: readonly Direction[] = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"];
 
 /** Catalogues of any shape whose prerequisites come earlier in the list. */
-const catalogue: fc.Arbitrary<readonly LessonCard[]> = fc
+const catalog: fc.Arbitrary<readonly LessonMeta[]> = fc
   .array(
     fc.record({
       chapter: fc.integer({ min: 0, max: 5 }),
@@ -28,13 +21,13 @@ const catalogue: fc.Arbitrary<readonly LessonCard[]> = fc
       id: `l${i}`,
       title: `Lesson ${i}`,
       chapter: `Chapter ${chapter}`,
-      promise: "",
+      summary: "",
       realWorld: [],
-      prerequisites: i === 0 ? [] : [...new Set(before.map((each) => `l${each % i}`))],
+      prerequisites: i === 0 ? [] : [...new Set(before.map((value) => `l${value % i}`))],
     })),
   );
 
-function expectReadable(cards: readonly LessonCard[]): void {
+function expectReadable(cards: readonly LessonMeta[]): void {
   const map = conceptMap(cards);
   expect(map.spots.map(({ card }) => card.id).toSorted()).toEqual(
     cards.map(({ id }) => id).toSorted(),
@@ -50,12 +43,12 @@ function expectReadable(cards: readonly LessonCard[]): void {
   }
 }
 
-function expectWalkable(cards: readonly LessonCard[]): void {
+function expectWalkable(cards: readonly LessonMeta[]): void {
   const map = conceptMap(cards);
   const reached = new Set([cards[0]!.id]);
   for (const id of reached)
     for (const key of KEYS) {
-      const to = neighbour(map, id, key);
+      const to = neighbor(map, id, key);
       if (to) reached.add(to.card.id);
     }
   expect(reached.size).toBe(cards.length);
@@ -78,7 +71,7 @@ describe("the concept map", () => {
 
   it("is readable and walkable whatever the catalogue", () => {
     fc.assert(
-      fc.property(catalogue, (cards) => {
+      fc.property(catalog, (cards) => {
         expectReadable(cards);
         expectWalkable(cards);
       }),
@@ -87,7 +80,7 @@ describe("the concept map", () => {
 
   it("lights exactly what comes before and after, also where the arrow is left out", () => {
     fc.assert(
-      fc.property(catalogue, (cards) => {
+      fc.property(catalog, (cards) => {
         const map = conceptMap(cards);
         for (const card of cards) {
           const before = leadingTo(map, card.id);
@@ -102,8 +95,8 @@ describe("the concept map", () => {
   });
 
   it("survives prerequisites that run in a circle or lead nowhere", () => {
-    const card = (id: string, ...prerequisites: string[]): LessonCard => ({
-      ...{ id, title: id, chapter: "One", promise: "", realWorld: [] },
+    const card = (id: string, ...prerequisites: string[]): LessonMeta => ({
+      ...{ id, title: id, chapter: "One", summary: "", realWorld: [] },
       prerequisites,
     });
     const map = conceptMap([card("a", "b"), card("b", "a"), card("c", "gone"), card("d", "d")]);

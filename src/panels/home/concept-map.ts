@@ -2,11 +2,11 @@
  * Where the lessons stand on the concept map. A column for each step of prerequisites, a band for each chapter: every
  * arrow points to the right, lessons of a chapter stay together, and nothing overlaps, with five lessons or seventy.
  */
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 
 /** A lesson's box, in px from the map's upper left corner. */
 export interface Spot {
-  readonly card: LessonCard;
+  readonly card: LessonMeta;
   readonly x: number;
   readonly y: number;
 }
@@ -38,7 +38,7 @@ const BAND = { head: 30, foot: 16 };
 const MARGIN = 16;
 
 /** @param cards in the order in which lessons are listed; prerequisites that are not among them are left out */
-export function conceptMap(cards: readonly LessonCard[]): ConceptMap {
+export function conceptMap(cards: readonly LessonMeta[]): ConceptMap {
   const before = directly(cards);
   const column = columns(cards, before);
   const spots: Spot[] = [];
@@ -62,7 +62,7 @@ export function conceptMap(cards: readonly LessonCard[]): ConceptMap {
     bands.push({ title, y, height });
     y += height;
   }
-  const spot = new Map(spots.map((each) => [each.card.id, each]));
+  const spot = new Map(spots.map((other) => [other.card.id, other]));
   const arrows = cards.flatMap((card) =>
     (before.get(card.id) ?? []).map((id) => ({ from: spot.get(id)!, to: spot.get(card.id)! })),
   );
@@ -90,7 +90,7 @@ export type Direction = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
  * Where an arrow key leads from a lesson. Up and down walk the column, across the bands; left and right go to the
  * nearest column that has a box, along an arrow where one leads there. Null at the map's edge.
  */
-export function neighbour(map: ConceptMap, id: string, key: Direction): Spot | null {
+export function neighbor(map: ConceptMap, id: string, key: Direction): Spot | null {
   const here = map.spots.find(({ card }) => card.id === id);
   if (!here) return null;
   const upright = key === "ArrowUp" || key === "ArrowDown";
@@ -110,10 +110,13 @@ export function neighbour(map: ConceptMap, id: string, key: Direction): Spot | n
 }
 
 /** What comes right before each lesson, without what comes before that anyway. */
-function directly(cards: readonly LessonCard[]): ReadonlyMap<string, readonly string[]> {
+function directly(cards: readonly LessonMeta[]): ReadonlyMap<string, readonly string[]> {
   const known = new Map(cards.map((card) => [card.id, card]));
   const named = (id: string): readonly string[] =>
-    known.get(id)?.prerequisites.filter((each) => known.has(each) && each !== id) ?? [];
+    known
+      .get(id)
+      ?.prerequisites.filter((prerequisite) => known.has(prerequisite) && prerequisite !== id) ??
+    [];
   return new Map(
     cards.map((card) => {
       const all = named(card.id);
@@ -125,7 +128,7 @@ function directly(cards: readonly LessonCard[]): ReadonlyMap<string, readonly st
 
 /** The longest way to each lesson, in steps. */
 function columns(
-  cards: readonly LessonCard[],
+  cards: readonly LessonMeta[],
   before: ReadonlyMap<string, readonly string[]>,
 ): ReadonlyMap<string, number> {
   const known = new Map<string, number>();
@@ -134,8 +137,8 @@ function columns(
     if (found !== undefined) return found;
     // A circle would be a mistake in the cards; it must not hang the page.
     const deeper = (before.get(id) ?? [])
-      .filter((each) => !above.has(each))
-      .map((each) => 1 + depth(each, new Set([...above, id])));
+      .filter((item) => !above.has(item))
+      .map((item) => 1 + depth(item, new Set([...above, id])));
     const longest = Math.max(0, ...deeper);
     known.set(id, longest);
     return longest;
@@ -145,17 +148,17 @@ function columns(
 
 /** A chapter's lessons, so that each stands about as high as what comes before it: fewer arrows cross. */
 function calm(
-  cards: readonly LessonCard[],
+  cards: readonly LessonMeta[],
   before: ReadonlyMap<string, readonly string[]>,
   placed: readonly Spot[],
-): readonly LessonCard[] {
+): readonly LessonMeta[] {
   const height = new Map(placed.map(({ card, y }) => [card.id, y]));
   const order = new Map(cards.map((card, i) => [card.id, 1e6 + i]));
-  const weight = (card: LessonCard): number => {
+  const weight = (card: LessonMeta): number => {
     const above = (before.get(card.id) ?? []).map((id) => height.get(id) ?? order.get(id) ?? 0);
     return above.length === 0
       ? order.get(card.id)!
-      : above.reduce((sum, each) => sum + each, 0) / above.length;
+      : above.reduce((sum, value) => sum + value, 0) / above.length;
   };
   return cards.toSorted((a, b) => weight(a) - weight(b));
 }

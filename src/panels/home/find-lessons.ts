@@ -1,21 +1,21 @@
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 
 /** A lesson that was found. */
 export interface Found {
-  readonly card: LessonCard;
+  readonly card: LessonMeta;
   /** Terms for whose sake it was found; none when its card already says it. */
   readonly because: readonly string[];
 }
 
 /** The lessons in whose card or terms all words occur, in the order given. @param terms the names of a lesson's terms */
 export function found(
-  cards: readonly LessonCard[],
+  cards: readonly LessonMeta[],
   words: string,
   terms: (lesson: string) => readonly string[],
 ): readonly Found[] {
   const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
   return cards.flatMap((card) => {
-    const said = [card.id, card.title, card.chapter, card.promise, ...card.realWorld]
+    const said = [card.id, card.title, card.chapter, card.summary, ...card.realWorld]
       .join(" ")
       .toLowerCase();
     const rest = wanted.filter((word) => !said.includes(word));

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 import { byChapter } from "../../catalog/chapters.ts";
 import { lessons } from "../../catalog/lessons.ts";
 import { pathsOf, walkable } from "../../catalog/paths/paths.ts";
@@ -9,8 +9,8 @@ import { found } from "./find-lessons.ts";
 import { markOf } from "./marks.ts";
 import { lessonAfter, nextLesson } from "./next-lesson.ts";
 
-const card = (id: string, ...prerequisites: string[]): LessonCard => ({
-  ...{ id, title: `About ${id}`, chapter: "One", promise: "Learn it.", realWorld: ["etcd"] },
+const card = (id: string, ...prerequisites: string[]): LessonMeta => ({
+  ...{ id, title: `About ${id}`, chapter: "One", summary: "Learn it.", realWorld: ["etcd"] },
   prerequisites,
 });
 const cards = [card("a"), card("b", "a"), card("c", "b")];
@@ -46,7 +46,7 @@ describe("what is offered next", () => {
 });
 
 test("chapters stand in the order in which one begins, unknown ones at the end, and lessons keep theirs", () => {
-  const of = (id: string, chapter: string): LessonCard => ({ ...card(id), chapter });
+  const of = (id: string, chapter: string): LessonMeta => ({ ...card(id), chapter });
   const mixed = [
     of("x", "Elsewhere"),
     of("c", "Consensus and commit"),
@@ -61,19 +61,19 @@ test("chapters stand in the order in which one begins, unknown ones at the end, 
 });
 
 test("marks say in words what they show", () => {
-  expect(markOf([], "a")).toEqual({ is: "new", says: "Not started" });
-  expect(markOf([opened("a")], "a")).toEqual({ is: "begun", says: "opened" });
+  expect(markOf([], "a")).toEqual({ type: "new", says: "Not started" });
+  expect(markOf([opened("a")], "a")).toEqual({ type: "begun", says: "opened" });
   expect(markOf([opened("a"), met("a")], "a")).toEqual({
-    is: "done",
+    type: "done",
     says: "1 challenge, 2 stars",
   });
-  expect(markOf([met("b")], "a").is).toBe("new");
+  expect(markOf([met("b")], "a").type).toBe("new");
   const scene: Done = { lesson: "a", what: "scene", id: "1" };
-  expect(markOf([scene], "a")).toEqual({ is: "begun", says: "1 scene" });
+  expect(markOf([scene], "a")).toEqual({ type: "begun", says: "1 scene" });
   const all: Done = { lesson: "a", what: "lesson", id: "a" };
   const turn: Done = { lesson: "a", what: "turn", id: "1" };
   expect(markOf([scene, turn, all], "a")).toEqual({
-    is: "done",
+    type: "done",
     says: "finished, 1 exercise completed",
   });
 });
@@ -82,7 +82,7 @@ test("lessons are found by words of their card and by terms of their texts", () 
   const terms = (id: string) => (id === "b" ? ["quorum", "lease"] : []);
   expect(found(cards, "", terms)).toHaveLength(3);
   expect(found(cards, "ETCD about", terms)).toHaveLength(3);
-  expect(found(cards, "about b", terms).map((each) => each.card.id)).toContain("b");
+  expect(found(cards, "about b", terms).map((other) => other.card.id)).toContain("b");
   expect(found(cards, "lease", terms)).toEqual([{ card: cards[1], because: ["lease"] }]);
   expect(found(cards, "lease etcd", terms)).toHaveLength(1);
   expect(found(cards, "nonsense", terms)).toEqual([]);
@@ -94,7 +94,7 @@ describe("learning paths", () => {
       expect(path.steps.length, path.id).toBeGreaterThan(0);
       for (const step of path.steps) {
         expect(step.lessons.length).toBeGreaterThan(0);
-        for (const each of step.lessons) expect(lessons).toContain(each);
+        for (const lesson of step.lessons) expect(lessons).toContain(lesson);
       }
       const whole = paths.find(({ id }) => id === path.id)!;
       expect(path.steps.length + path.missing).toBe(whole.steps.length);

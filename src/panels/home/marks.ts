@@ -3,7 +3,7 @@ import { doneIn, type Achievement, type Done } from "../../store/progress.ts";
 
 /** How far somebody has come in a lesson. */
 export interface Mark {
-  readonly is: "new" | "begun" | "done";
+  readonly type: "new" | "begun" | "done";
   /** In words, for anyone who cannot see the mark. */
   readonly says: string;
 }
@@ -11,7 +11,8 @@ export interface Mark {
 /** Begun when it was opened; done when all its scenes were seen, or a challenge was met. */
 export function markOf(list: readonly Done[], lesson: string): Mark {
   const done = doneIn(list, lesson);
-  const count = (what: Achievement): number => done.filter((each) => each.what === what).length;
+  const count = (what: Achievement): number =>
+    done.filter((candidate) => candidate.what === what).length;
   const scenes = count("scene");
   const turns = count("turn");
   const finished = count("lesson") > 0;
@@ -20,9 +21,9 @@ export function markOf(list: readonly Done[], lesson: string): Mark {
     ...(turns > 0 ? [plural(turns, "{n} exercise completed", "{n} exercises completed")] : []),
     ...challengesIn(done),
   ];
-  if (done.length === 0) return { is: "new", says: "Not started" };
+  if (done.length === 0) return { type: "new", says: "Not started" };
   return {
-    is: finished || count("challenge") > 0 ? "done" : "begun",
+    type: finished || count("challenge") > 0 ? "done" : "begun",
     says: parts.length === 0 ? "opened" : parts.join(", "),
   };
 }
@@ -30,7 +31,7 @@ export function markOf(list: readonly Done[], lesson: string): Mark {
 /** The challenges that were met, and their stars, in words; what there is none of is left out. */
 export function challengesIn(done: readonly Done[]): readonly string[] {
   const challenges = done.filter(({ what }) => what === "challenge");
-  const stars = challenges.reduce((sum, each) => sum + (each.stars ?? 0), 0);
+  const stars = challenges.reduce((sum, challenge) => sum + (challenge.stars ?? 0), 0);
   return [
     ...(challenges.length > 0
       ? [plural(challenges.length, "{n} challenge", "{n} challenges")]

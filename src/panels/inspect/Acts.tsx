@@ -1,17 +1,23 @@
-import type { Act } from "../../store/acts.ts";
+import type { MenuAction } from "../../store/acts.ts";
 import { useLab } from "../lab-context.ts";
-import { ACT_ICONS } from "../parts/act-icons.ts";
+import { ACTION_ICONS } from "../parts/act-icons.ts";
 import { Button } from "../parts/Button.tsx";
 import styles from "./Inspect.module.css";
 
 /** What hands can do, as buttons. */
-export function Acts({ name, acts }: { readonly name: string; readonly acts: readonly Act[] }) {
+export function Acts({
+  name,
+  acts,
+}: {
+  readonly name: string;
+  readonly acts: readonly MenuAction[];
+}) {
   const lab = useLab();
   if (acts.length === 0) return null;
   return (
     <div role="group" aria-label={name} className={styles.buttons}>
-      {acts.map(({ kind, label, line, help }) => {
-        const Icon = ACT_ICONS[kind];
+      {acts.map(({ type, label, line, help }) => {
+        const Icon = ACTION_ICONS[type];
         return (
           <Button key={line} small title={help} onClick={() => void lab.interventions.tryTo(line)}>
             <Icon aria-hidden="true" />

@@ -31,7 +31,7 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
     value: first?.value || "1",
   });
   const set = (change: Partial<ClientRequest>): void => setRequest({ ...request, ...change });
-  const operation = operations.find((each) => each.f === request.f) ?? operations[0];
+  const operation = operations.find((candidate) => candidate.f === request.f) ?? operations[0];
   if (!operation)
     return <p className={styles.quiet}>Clients in this lesson send their own requests.</p>;
   const takes = (name: "key" | "value"): boolean => operation.arguments.includes(name);
@@ -56,8 +56,8 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
         <label>
           <span>Client</span>
           <select value={request.client} onChange={(event) => set({ client: event.target.value })}>
-            {clients.map((each) => (
-              <option key={each}>{each}</option>
+            {clients.map((client) => (
+              <option key={client}>{client}</option>
             ))}
           </select>
         </label>
@@ -65,9 +65,9 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
       <label>
         <span>Operation</span>
         <select value={operation.f} onChange={(event) => set({ f: event.target.value })}>
-          {operations.map((each) => (
-            <option key={each.f} value={each.f}>
-              {each.label}
+          {operations.map((other) => (
+            <option key={other.f} value={other.f}>
+              {other.label}
             </option>
           ))}
         </select>
@@ -76,8 +76,8 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
         <label>
           <span>Key</span>
           <select value={request.key} onChange={(event) => set({ key: event.target.value })}>
-            {keys.map((each) => (
-              <option key={each}>{each}</option>
+            {keys.map((key) => (
+              <option key={key}>{key}</option>
             ))}
           </select>
         </label>

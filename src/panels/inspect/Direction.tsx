@@ -29,7 +29,9 @@ interface LatencyProps {
 export function Latency({ from, to, label }: LatencyProps) {
   const lab = useLab();
   const is = usePage((page) =>
-    page.shown.network.conditions.find((each) => each.from === from && each.to === to),
+    page.shown.network.conditions.find(
+      (condition) => condition.from === from && condition.to === to,
+    ),
   );
   if (!is) return null;
   const { delay } = is;
@@ -54,7 +56,9 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
   const cut = isCut(run, from, to);
   const stalls = usePage((page) => page.manifest?.stalls === true);
   const held = isHeld(run, from, to);
-  const is = run.network.conditions.find((each) => each.from === from && each.to === to);
+  const is = run.network.conditions.find(
+    (condition) => condition.from === from && condition.to === to,
+  );
   const latency = is?.delay ?? { middle: 0, jitter: 0, tail: false };
   const reset = is ? resetLines(is) : null;
   const act = (line: string): void => void lab.interventions.tryTo(line);

@@ -13,7 +13,7 @@ export function EventInspector({ id }: { readonly id: number }) {
   return (
     <>
       <header className={styles.head}>
-        <h2>{row.kind === "note" ? row.label.replaceAll("-", " ") : row.label}</h2>
+        <h2>{row.type === "log" ? row.label.replaceAll("-", " ") : row.label}</h2>
         <span className={styles.badge}>{seconds(row.time)}</span>
       </header>
       <p>
@@ -24,7 +24,7 @@ export function EventInspector({ id }: { readonly id: number }) {
           Jump to event
         </Button>
         {row.node !== null && (
-          <Button small onClick={() => lab.selection.select({ is: "node", id: row.node ?? "" })}>
+          <Button small onClick={() => lab.selection.select({ type: "node", id: row.node ?? "" })}>
             {`Inspect ${row.node}`}
           </Button>
         )}

@@ -14,18 +14,18 @@ export function Inspect() {
   return (
     <ScrollRegion label="Inspector" className={styles.inspect}>
       {selected === null && <Overview />}
-      {selected?.is === "node" && (
+      {selected?.type === "node" && (
         <NodeInspector key={selected.id} id={selected.id} acts={!recording} />
       )}
-      {selected?.is === "link" && (
+      {selected?.type === "link" && (
         <LinkInspector
           key={`${selected.from}>${selected.to}`}
           from={selected.from}
           to={selected.to}
         />
       )}
-      {selected?.is === "message" && <MessageInspector key={selected.id} id={selected.id} />}
-      {selected?.is === "event" && <EventInspector key={selected.id} id={selected.id} />}
+      {selected?.type === "message" && <MessageInspector key={selected.id} id={selected.id} />}
+      {selected?.type === "event" && <EventInspector key={selected.id} id={selected.id} />}
     </ScrollRegion>
   );
 }

@@ -15,7 +15,7 @@ export function LieForm({ only }: LieFormProps) {
   const all = usePage((page) => page.manifest?.topics) ?? [];
   const offered = (ids: readonly string[]): readonly string[] =>
     ids.some((id) => only.includes(id)) ? ids.filter((id) => only.includes(id)) : ids;
-  const open = all.filter(({ id }) => offered(all.map((each) => each.id)).includes(id));
+  const open = all.filter(({ id }) => offered(all.map((info) => info.id)).includes(id));
   const liars = offered([...new Set(open.flatMap(({ from }) => from))]);
   const [chosen, choose] = useState({ liar: "", topic: "" });
   /** The claims that wait to be sent, by the line up to the claim. */

@@ -1,6 +1,6 @@
 import { useState } from "react";
-import { actsOn } from "../../store/acts.ts";
-import { isInReach, type FlightFrame, type TraceRow } from "../../wire/frame.ts";
+import { actionsFor } from "../../store/acts.ts";
+import { isInReach, type PacketFrame, type TraceRow } from "../../wire/frame.ts";
 import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Mark } from "../parts/Mark.tsx";
@@ -12,15 +12,15 @@ import styles from "./Inspect.module.css";
 /** A message: what it says, where it is, and what hands can do to it while it is on its way. */
 export function MessageInspector({ id }: { readonly id: number }) {
   const lab = useLab();
-  const flight = useRun((run) => run.flights.get(id));
+  const packet = useRun((run) => run.packets.get(id));
   const time = useRun((run) => run.time);
   const [delay, setDelay] = useState(200_000);
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
   // The stage shows a recording's message for longer than it took; its story has the true times.
-  if (!flight || manifest?.recording) return <Gone id={id} />;
-  const { view, from, to, waits } = flight;
-  const far = Math.round(shareOf(flight, time) * 100);
+  if (!packet || manifest?.recording) return <Gone id={id} />;
+  const { view, from, to, waits } = packet;
+  const far = Math.round(shareOf(packet, time) * 100);
   return (
     <>
       <header className={styles.head}>
@@ -37,18 +37,18 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </div>
         <div>
           <dt>Sent</dt>
-          <dd>{seconds(flight.sent)}</dd>
+          <dd>{seconds(packet.sent)}</dd>
         </div>
         <div>
           <dt>{waits === null ? "Arrives" : "Waiting for"}</dt>
           <dd>
             {waits === null
-              ? `${seconds(flight.arrives)} (in ${brief(Math.max(0, flight.arrives - time))})`
+              ? `${seconds(packet.arrives)} (in ${brief(Math.max(0, packet.arrives - time))})`
               : { hand: "you to deliver it", node: to, retransmission: "a retransmission" }[waits]}
           </dd>
         </div>
       </dl>
-      {isInReach(flight) && (
+      {isInReach(packet) && (
         <div className={styles.amounts}>
           <Amount
             label="Progress"
@@ -67,9 +67,9 @@ export function MessageInspector({ id }: { readonly id: number }) {
       )}
       <Acts
         name="Actions for this message"
-        acts={manifest ? actsOn({ is: "message", id }, run, manifest) : []}
+        acts={manifest ? actionsFor({ type: "message", id }, run, manifest) : []}
       />
-      {isInReach(flight) && (
+      {isInReach(packet) && (
         <div role="group" aria-label="Delay this message" className={styles.buttons}>
           <Button
             small
@@ -82,9 +82,9 @@ export function MessageInspector({ id }: { readonly id: number }) {
             value={delay}
             onChange={(event) => setDelay(Number(event.target.value))}
           >
-            {[50_000, 100_000, 200_000, 500_000, 1_000_000].map((each) => (
-              <option key={each} value={each}>
-                {brief(each)}
+            {[50_000, 100_000, 200_000, 500_000, 1_000_000].map((value) => (
+              <option key={value} value={value}>
+                {brief(value)}
               </option>
             ))}
           </select>
@@ -102,7 +102,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </dl>
       </section>
       <div className={styles.buttons}>
-        <Button small onClick={() => lab.explanations.askWhy(flight.cause)}>
+        <Button small onClick={() => lab.explanations.askWhy(packet.cause)}>
           Show cause
         </Button>
       </div>
@@ -113,7 +113,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
 const asShare = (value: number): string => `${value}%`;
 
 /** How far along its link a message is, 0 to 1. */
-function shareOf({ progress, since, arrives, waits }: FlightFrame, time: number): number {
+function shareOf({ progress, since, arrives, waits }: PacketFrame, time: number): number {
   if (waits !== null) return waits === "retransmission" ? 0 : 1;
   const span = arrives - since;
   const gone = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - since) / span));

@@ -1,4 +1,4 @@
-import { actsOn } from "../../store/acts.ts";
+import { actionsFor } from "../../store/acts.ts";
 import { usePage, useRun } from "../lab-context.ts";
 import { Mark } from "../parts/Mark.tsx";
 import { Acts } from "./Acts.tsx";
@@ -33,7 +33,7 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
         <Mark
           tone={status === "crashed" ? "crashed" : view.tone}
           shape={view.shape}
-          crown={view.crown}
+          isLeader={view.isLeader}
         />
         <h2>{id}</h2>
         <span>{status === "crashed" ? "down" : view.role}</span>
@@ -61,8 +61,8 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
       {acts && (
         <Acts
           name={`Actions for ${id}`}
-          acts={actsOn({ is: "node", id }, run, manifest).filter(
-            ({ kind }) => kind !== "fire" && kind !== "slow",
+          acts={actionsFor({ type: "node", id }, run, manifest).filter(
+            ({ type }) => type !== "fire" && type !== "slow",
           )}
         />
       )}

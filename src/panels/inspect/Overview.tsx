@@ -27,7 +27,7 @@ export function Overview() {
             <li key={card.id}>
               <button
                 type="button"
-                onClick={() => lab.selection.select({ is: "node", id: card.id })}
+                onClick={() => lab.selection.select({ type: "node", id: card.id })}
               >
                 {node && (
                   <Mark

@@ -7,7 +7,10 @@ export function statusWord(status: NodeFrame["status"]): string {
 }
 
 /** How a node betrays: `traitor: says the opposite`. */
-export function traitorWord(as: string, { treacheries }: Pick<Manifest, "treacheries">): string {
-  const label = treacheries.find(({ id }) => id === as)?.label;
+export function traitorWord(
+  as: string,
+  { byzantineBehaviors }: Pick<Manifest, "byzantineBehaviors">,
+): string {
+  const label = byzantineBehaviors.find(({ id }) => id === as)?.label;
   return label === undefined ? "traitor" : `traitor: ${label}`;
 }

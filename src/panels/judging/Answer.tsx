@@ -1,16 +1,16 @@
 import { useWording } from "../lab-context.ts";
-import type { Operation, Standpoint } from "../../wire/judging.ts";
+import type { HistoryOperation, LatticeResult } from "../../wire/judging.ts";
 import { provenBy, SIGN, wordFor } from "./answers.ts";
 import styles from "./Answer.module.css";
-import { Culprits } from "./Culprits.tsx";
+import { Evidence } from "./Culprits.tsx";
 
 interface AnswerProps {
-  readonly of: Standpoint;
-  readonly lattice: readonly Standpoint[];
-  readonly operations: readonly Operation[];
+  readonly of: LatticeResult;
+  readonly lattice: readonly LatticeResult[];
+  readonly operations: readonly HistoryOperation[];
   readonly running: boolean;
   /** Shows one of the operations that prove it. */
-  readonly onShow: (op: Operation) => void;
+  readonly onShow: (op: HistoryOperation) => void;
 }
 
 /** What one consistency means, whether the history has it, and what proves that it has not. */
@@ -44,7 +44,7 @@ export function Answer({ of, lattice, operations, running, onShow }: AnswerProps
         </p>
       )}
       {verdict?.answer === "no" && (
-        <Culprits verdict={verdict} operations={operations} onShow={onShow} />
+        <Evidence verdict={verdict} operations={operations} onShow={onShow} />
       )}
     </section>
   );

@@ -1,23 +1,23 @@
-import type { Operation, Verdict } from "../../wire/judging.ts";
+import type { HistoryOperation, Verdict } from "../../wire/judging.ts";
 import { Button } from "../parts/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Answer.module.css";
 import { operationText, ending, lineOf, nameOf } from "./words.ts";
 
-interface CulpritsProps {
+interface EvidenceProps {
   readonly verdict: Verdict;
-  readonly operations: readonly Operation[];
-  readonly onShow: (op: Operation) => void;
+  readonly operations: readonly HistoryOperation[];
+  readonly onShow: (op: HistoryOperation) => void;
 }
 
 /** The operations that together have no order, numbered as in the picture. */
-export function Culprits({ verdict, operations, onShow }: CulpritsProps) {
-  const culprits = (verdict.culprits ?? []).flatMap(
+export function Evidence({ verdict, operations, onShow }: EvidenceProps) {
+  const evidence = (verdict.evidence ?? []).flatMap(
     (id) => operations.find((op) => op.id === id) ?? [],
   );
   return (
     <ol aria-label="Evidence" className={styles.culprits}>
-      {culprits.map((op) => (
+      {evidence.map((op) => (
         <li key={op.id} data-accused={op.id === verdict.last}>
           <Button small title="Show this operation" onClick={() => onShow(op)}>
             <strong>{nameOf(op.process)}</strong>
@@ -32,7 +32,7 @@ export function Culprits({ verdict, operations, onShow }: CulpritsProps) {
 }
 
 /** When it was, or on which line. */
-function whereabouts(op: Operation): string {
+function whereabouts(op: HistoryOperation): string {
   if (lineOf(op) > 0) return `line ${lineOf(op)}`;
   return op.time ? seconds(op.time.returned ?? op.time.called) : "";
 }

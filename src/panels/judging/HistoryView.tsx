@@ -6,23 +6,23 @@ import styles from "./HistoryView.module.css";
 import { OperationBars } from "./OperationBars.tsx";
 import bars from "./OperationBars.module.css";
 import { Tried } from "./Tried.tsx";
-import { useRunJudge } from "./use-run-judge.ts";
+import { useRunChecker } from "./use-run-judge.ts";
 
 /** The run's client operations as bars under the run's own time, and what they prove. */
 export function HistoryView() {
   const lab = useLab();
-  const { standing, failed } = useRunJudge();
+  const { standing, failed } = useRunChecker();
   const wording = useWording();
   const question = usePage((page) => page.question);
   const time = useRun((run) => run.time);
   const recording = useRecording();
   const [shown, setShown] = useState<number | null>(null);
   const here = useRef<HTMLDivElement>(null);
-  const judged = standing !== null;
+  const checked = standing !== null;
   // In a small window the proof that was asked for may lie below.
   useEffect(() => {
-    if (judged && question !== null) here.current?.scrollIntoView({ block: "nearest" });
-  }, [judged, question]);
+    if (checked && question !== null) here.current?.scrollIntoView({ block: "nearest" });
+  }, [checked, question]);
   const lattice = standing?.lattice ?? [];
   const chosen = chosenOf(lattice, question);
   if (failed !== null) return <p className={styles.empty}>{failed}</p>;
@@ -47,9 +47,9 @@ export function HistoryView() {
                   lab.explanations.setQuestion(event.target.value as Consistency)
                 }
               >
-                {lattice.map((each) => (
-                  <option key={each.consistency} value={each.consistency}>
-                    {each.title}: {wordFor(each.answer, each.consistency, true)}
+                {lattice.map((result) => (
+                  <option key={result.consistency} value={result.consistency}>
+                    {result.title}: {wordFor(result.answer, result.consistency, true)}
                   </option>
                 ))}
               </select>

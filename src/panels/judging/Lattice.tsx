@@ -1,10 +1,10 @@
-import type { Consistency, Standpoint } from "../../wire/judging.ts";
+import type { Consistency, LatticeResult } from "../../wire/judging.ts";
 import { SIGN, wordFor } from "./answers.ts";
 import styles from "./Lattice.module.css";
 import { COLUMNS, heightOf, implicationsIn, placeOf } from "./places.ts";
 
 interface LatticeProps {
-  readonly lattice: readonly Standpoint[];
+  readonly lattice: readonly LatticeResult[];
   readonly chosen: Consistency | null;
   /** More may still happen in the history. */
   readonly running: boolean;
@@ -26,24 +26,24 @@ export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
         ))}
       </svg>
       <ul aria-label="Consistency models, strongest first">
-        {lattice.map((each) => {
-          const { left, top } = placeOf(each);
-          const Sign = SIGN[each.answer];
-          const word = wordFor(each.answer, each.consistency, running);
+        {lattice.map((result) => {
+          const { left, top } = placeOf(result);
+          const Sign = SIGN[result.answer];
+          const word = wordFor(result.answer, result.consistency, running);
           return (
             <li
-              key={each.consistency}
+              key={result.consistency}
               style={{ left: `${left * 100}%`, top, width: `${100 / COLUMNS}%` }}
             >
               <button
                 type="button"
-                data-answer={each.answer}
-                data-consistency={each.consistency}
-                aria-pressed={each.consistency === chosen}
-                aria-label={`${each.title}: ${word}`}
-                onClick={() => onChoose(each.consistency)}
+                data-answer={result.answer}
+                data-consistency={result.consistency}
+                aria-pressed={result.consistency === chosen}
+                aria-label={`${result.title}: ${word}`}
+                onClick={() => onChoose(result.consistency)}
               >
-                <span className={styles.title}>{each.title}</span>
+                <span className={styles.title}>{result.title}</span>
                 <span className={styles.word}>
                   <Sign aria-hidden="true" />
                   {word}

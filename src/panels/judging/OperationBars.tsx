@@ -6,14 +6,14 @@ import {
   type KeyboardEvent,
   type ReactNode,
 } from "react";
-import type { Fault, Operation, Verdict } from "../../wire/judging.ts";
+import type { Fault, HistoryOperation, Verdict } from "../../wire/judging.ts";
 import { seconds } from "../times.ts";
 import { bandsOf, barsOf, type Bar } from "./bars.ts";
 import styles from "./OperationBars.module.css";
 import { operationText, ending, lineOf, nameOf } from "./words.ts";
 
 interface OperationBarsProps {
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** Drawn as bands behind the bars. */
   readonly faults?: readonly Fault[] | undefined;
   /** Whose culprits are outlined, or whose order is numbered. */
@@ -22,7 +22,7 @@ interface OperationBarsProps {
   readonly until: number | null;
   /** Lit by whatever else speaks of it. */
   readonly shown: number | null;
-  readonly onShow: (op: Operation) => void;
+  readonly onShow: (op: HistoryOperation) => void;
   /** Over the bars: gets the scale. */
   readonly cursor?: (scale: { readonly from: number; readonly to: number }) => ReactNode;
 }
@@ -42,8 +42,8 @@ export function OperationBars(props: OperationBarsProps) {
   const width = Math.min(WIDEST, Math.max(320, ROOM / Math.max(bars.narrow, 1e-6)));
   const scroller = useRef<HTMLDivElement>(null);
   const [stop, setStop] = useState<number | null>(null);
-  const proves = verdict?.answer === "no" && (verdict.culprits?.length ?? 0) > 0;
-  const target = shown ?? (proves ? (verdict.last ?? verdict.culprits!.at(-1)!) : null);
+  const proves = verdict?.answer === "no" && (verdict.evidence?.length ?? 0) > 0;
+  const target = shown ?? (proves ? (verdict.last ?? verdict.evidence!.at(-1)!) : null);
   const earliest = operations[0]?.id ?? null;
   const latest = operations.at(-1)?.id ?? null;
   // What is spoken of comes into the middle; of a run that goes on, its latest part.

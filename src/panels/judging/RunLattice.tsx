@@ -5,12 +5,12 @@ import { Answer } from "./Answer.tsx";
 import { chosenOf } from "./answers.ts";
 import { Lattice } from "./Lattice.tsx";
 import styles from "./RunLattice.module.css";
-import { useRunJudge } from "./use-run-judge.ts";
+import { useRunChecker } from "./use-run-judge.ts";
 
 /** Which consistency models the run's history has so far, as its operations complete. */
 export function RunLattice() {
   const lab = useLab();
-  const { standing, failed } = useRunJudge();
+  const { standing, failed } = useRunChecker();
   const question = usePage((page) => page.question);
   const lattice = standing?.lattice ?? [];
   const chosen = chosenOf(lattice, question);

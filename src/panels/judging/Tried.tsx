@@ -1,31 +1,31 @@
-import type { Operation, Verdict } from "../../wire/judging.ts";
+import type { HistoryOperation, Verdict } from "../../wire/judging.ts";
 import styles from "./Tried.module.css";
 import { operationText, nameOf } from "./words.ts";
 
 interface TriedProps {
   readonly verdict: Verdict;
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
 }
 
 /** Orders that were tried, each as far as it went; or the one that explains everything. */
 export function Tried({ verdict, operations }: TriedProps) {
   const byId = new Map(operations.map((op) => [op.id, op]));
-  const culprits = new Map((verdict.culprits ?? []).map((id, i) => [id, i + 1]));
+  const evidence = new Map((verdict.evidence ?? []).map((id, i) => [id, i + 1]));
   const tried = verdict.tried?.filter((order) => order.length > 0) ?? [];
   if (tried.length === 0) return null;
   return (
     <section aria-label="Orders tried" className={styles.tried}>
       {tried.map((order, i) => {
-        const left = (verdict.culprits ?? []).filter((id) => !order.includes(id));
+        const left = (verdict.evidence ?? []).filter((id) => !order.includes(id));
         return (
           <ol key={order.join(" ")} aria-label={`Order ${i + 1}`}>
             <li className={styles.word}>{i === 0 ? "tried:" : "or:"}</li>
             {order.map((id) => (
-              <Chip key={id} op={byId.get(id)} number={culprits.get(id)} />
+              <Chip key={id} op={byId.get(id)} number={evidence.get(id)} />
             ))}
             <li className={styles.stuck}>
               {left.length === 1
-                ? `then stuck, no place for ${culprits.get(left[0]!)}`
+                ? `then stuck, no place for ${evidence.get(left[0]!)}`
                 : "then stuck"}
             </li>
           </ol>
@@ -39,7 +39,7 @@ function Chip({
   op,
   number,
 }: {
-  readonly op: Operation | undefined;
+  readonly op: HistoryOperation | undefined;
   readonly number: number | undefined;
 }) {
   if (!op) return null;

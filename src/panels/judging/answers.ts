@@ -1,5 +1,5 @@
 import { Check, CircleHelp, X, type LucideIcon } from "lucide-react";
-import type { Answer, Consistency, Standpoint, Verdict } from "../../wire/judging.ts";
+import type { Answer, Consistency, LatticeResult, Verdict } from "../../wire/judging.ts";
 
 /** Beside its colour each answer has a sign and a word. */
 export const SIGN: Readonly<Record<Answer, LucideIcon>> = {
@@ -16,14 +16,17 @@ export function wordFor(answer: Answer, question: Consistency, running: boolean)
 
 /** What is most worth asking: the strongest consistency. */
 export function chosenOf(
-  lattice: readonly Standpoint[],
+  lattice: readonly LatticeResult[],
   question: Consistency | null,
-): Standpoint | undefined {
+): LatticeResult | undefined {
   return lattice.find(({ consistency }) => consistency === question) ?? lattice[0];
 }
 
 /** What a verdict that was not needed follows from, for a no: the strongest of what it implies that was judged and broken. */
-export function provenBy(lattice: readonly Standpoint[], of: Standpoint): Standpoint | null {
+export function provenBy(
+  lattice: readonly LatticeResult[],
+  of: LatticeResult,
+): LatticeResult | null {
   const seen = new Set<Consistency>();
   const open = [...of.implies];
   for (let next = open.shift(); next !== undefined; next = open.shift()) {
@@ -37,6 +40,6 @@ export function provenBy(lattice: readonly Standpoint[], of: Standpoint): Standp
 }
 
 /** The verdict that proves an answer: its own, or the one that it follows from. */
-export function proofOf(lattice: readonly Standpoint[], of: Standpoint): Verdict | null {
+export function proofOf(lattice: readonly LatticeResult[], of: LatticeResult): Verdict | null {
   return of.verdict ?? (of.answer === "no" ? (provenBy(lattice, of)?.verdict ?? null) : null);
 }

@@ -1,9 +1,14 @@
 import { describe, expect, test } from "vitest";
-import type { Operation } from "../../wire/judging.ts";
+import type { HistoryOperation } from "../../wire/judging.ts";
 import { barsOf } from "./bars.ts";
 import { operationText, ending } from "./words.ts";
 
-function op(id: number, process: string, called: number, returned: number | null): Operation {
+function op(
+  id: number,
+  process: string,
+  called: number,
+  returned: number | null,
+): HistoryOperation {
   return {
     id,
     process,
@@ -35,17 +40,17 @@ describe("bars", () => {
   });
 
   test("that are culprits are numbered, and so is the order that explains everything", () => {
-    const silent = { consistency: "linearizable", simple: "", expert: "", explored: 0 } as const;
-    const no = barsOf(operations, { ...silent, answer: "no", culprits: [2, 0] }, null);
+    const silent = { consistency: "linearizable", eli5: "", expert: "", explored: 0 } as const;
+    const no = barsOf(operations, { ...silent, answer: "no", evidence: [2, 0] }, null);
     expect(no.lines.flatMap((line) => line.bars.map((bar) => bar.culprit))).toEqual([null, 1, 2]);
     const yes = barsOf(operations, { ...silent, answer: "yes", witness: [0, 2, 1] }, null);
     expect(yes.lines.flatMap((line) => line.bars.map((bar) => bar.order))).toEqual([3, 2, 1]);
   });
 
   test("of a run stand at their times, and reach as far as the run", () => {
-    const timed = operations.map((each) => ({
-      ...each,
-      time: { called: each.called * 10, returned: each.returned === null ? null : 10 },
+    const timed = operations.map((operation) => ({
+      ...operation,
+      time: { called: operation.called * 10, returned: operation.returned === null ? null : 10 },
     }));
     const { from, to, timed: isTimed } = barsOf(timed, null, 200);
     expect(isTimed).toBe(true);

@@ -1,8 +1,8 @@
-import type { Fault, Operation, Verdict } from "../../wire/judging.ts";
+import type { Fault, HistoryOperation, Verdict } from "../../wire/judging.ts";
 
 /** One operation as a bar on its process's line. Places are shares of the whole width, 0 to 1. */
 export interface Bar {
-  readonly op: Operation;
+  readonly op: HistoryOperation;
   readonly from: number;
   readonly to: number;
   /** Where its words have to end. */
@@ -30,13 +30,13 @@ export interface Bars {
 
 /** @param until how far the run has come, in simulated µs; what is still open is drawn up to there. */
 export function barsOf(
-  operations: readonly Operation[],
+  operations: readonly HistoryOperation[],
   verdict: Verdict | null,
   until: number | null,
 ): Bars {
   const timed = operations.every((op) => op.time !== undefined);
-  const began = (op: Operation): number => (timed ? op.time!.called : op.called);
-  const ended = (op: Operation): number | null => (timed ? op.time!.returned : op.returned);
+  const began = (op: HistoryOperation): number => (timed ? op.time!.called : op.called);
+  const ended = (op: HistoryOperation): number | null => (timed ? op.time!.returned : op.returned);
   const from = Math.min(...operations.map(began));
   const last = Math.max(
     ...operations.map((op) => ended(op) ?? began(op)),
@@ -44,7 +44,7 @@ export function barsOf(
   );
   const span = Math.max(1, last - from) * 1.12;
   const share = (at: number): number => (at - from) / span;
-  const culprits = new Map((verdict?.culprits ?? []).map((id, i) => [id, i + 1]));
+  const evidence = new Map((verdict?.evidence ?? []).map((id, i) => [id, i + 1]));
   const orders = new Map((verdict?.witness ?? []).map((id, i) => [id, i + 1]));
   const processes = [...new Set(operations.map((op) => op.process))];
   const lines = processes.map((process): Line => {
@@ -62,7 +62,7 @@ export function barsOf(
           from: share(began(op)),
           to: end === null ? room : share(end),
           room,
-          culprit: culprits.get(op.id) ?? null,
+          culprit: evidence.get(op.id) ?? null,
           order: orders.get(op.id) ?? null,
         };
       }),

@@ -1,4 +1,4 @@
-import type { Consistency, Standpoint } from "../../wire/judging.ts";
+import type { Consistency, LatticeResult } from "../../wire/judging.ts";
 
 /** Where a question stands in the picture's width, in columns from 0: the left edge of its box, which is one wide. */
 const COLUMN: Readonly<Record<Consistency, number>> = {
@@ -24,7 +24,7 @@ const COLUMN: Readonly<Record<Consistency, number>> = {
 export const COLUMNS = 4;
 
 /** A line that goes past a row does so here, between that row's boxes. */
-const LANES: Readonly<Record<string, number>> = {
+const BRANCHES: Readonly<Record<string, number>> = {
   "linearizable eventual": 3.5,
   "causal-memory writes-follow-reads": 1,
   "causal read-your-writes": 1,
@@ -37,41 +37,41 @@ export const BOX = 40;
 const GAP = 22;
 
 /** The box's place: its left edge as a share of the width, its top in pixels. */
-export function placeOf({ consistency, row }: Standpoint): { left: number; top: number } {
+export function placeOf({ consistency, row }: LatticeResult): { left: number; top: number } {
   return { left: COLUMN[consistency] / COLUMNS, top: row * (BOX + GAP) };
 }
 
-export function heightOf(lattice: readonly Standpoint[]): number {
+export function heightOf(lattice: readonly LatticeResult[]): number {
   return Math.max(0, ...lattice.map(({ row }) => row)) * (BOX + GAP) + BOX;
 }
 
 /** A line from a consistency to what it implies. */
 export interface Implication {
-  readonly strong: Standpoint;
-  readonly weak: Standpoint;
+  readonly strong: LatticeResult;
+  readonly weak: LatticeResult;
   /** An SVG path; its x are shares of 100, its y pixels. */
   readonly path: string;
 }
 
-export function implicationsIn(lattice: readonly Standpoint[]): readonly Implication[] {
+export function implicationsIn(lattice: readonly LatticeResult[]): readonly Implication[] {
   return lattice.flatMap((strong) =>
-    strong.implies.flatMap((each) => {
-      const weak = lattice.find(({ consistency }) => consistency === each);
+    strong.implies.flatMap((other) => {
+      const weak = lattice.find(({ consistency }) => consistency === other);
       return weak ? [{ strong, weak, path: pathBetween(strong, weak) }] : [];
     }),
   );
 }
 
-function pathBetween(strong: Standpoint, weak: Standpoint): string {
-  const middle = (each: Standpoint): number => COLUMN[each.consistency] + 0.5;
+function pathBetween(strong: LatticeResult, weak: LatticeResult): string {
+  const middle = (each: LatticeResult): number => COLUMN[each.consistency] + 0.5;
   const bottom = placeOf(strong).top + BOX;
   const top = placeOf(weak).top;
   const start = `M${x(middle(strong))} ${bottom}`;
   if (weak.row === strong.row + 1)
     return `${start}${bend(middle(strong), bottom, middle(weak), top)}`;
-  const lane = LANES[`${strong.consistency} ${weak.consistency}`] ?? middle(weak);
-  const into = bend(middle(strong), bottom, lane, bottom + GAP);
-  return `${start}${into}V${top - GAP}${bend(lane, top - GAP, middle(weak), top)}`;
+  const branch = BRANCHES[`${strong.consistency} ${weak.consistency}`] ?? middle(weak);
+  const into = bend(middle(strong), bottom, branch, bottom + GAP);
+  return `${start}${into}V${top - GAP}${bend(branch, top - GAP, middle(weak), top)}`;
 }
 
 /** From a place straight down, over, and straight down into another. */

@@ -1,4 +1,4 @@
-import type { Action, Consistency, Operation } from "../../wire/judging.ts";
+import type { MicroOperation, Consistency, HistoryOperation } from "../../wire/judging.ts";
 
 /** As much of a value as there is room for. */
 const LONG = 24;
@@ -30,7 +30,7 @@ export function consistencyName(consistency: Consistency): string {
 }
 
 /** What was asked and answered, in as few words as there are: `write x 2`, `read x → 1`. */
-export function operationText(op: Operation): string {
+export function operationText(op: HistoryOperation): string {
   if (op.label !== undefined) return op.label;
   if (op.f === "txn") return transaction(op);
   const asked = [op.f, op.key, op.input === null ? null : input(op)].filter(
@@ -41,14 +41,14 @@ export function operationText(op: Operation): string {
 }
 
 /** How it ended, where that is not as one hopes. */
-export function ending(op: Operation): string {
+export function ending(op: HistoryOperation): string {
   if (op.outcome === "ok") return "";
   if (op.outcome === "fail") return "failed";
   return op.returned === null && op.line === undefined ? "no answer yet" : "outcome unknown";
 }
 
 /** The line of a file that says how the operation ended, else that of its call; 0 where it has none. */
-export function lineOf(op: Operation): number {
+export function lineOf(op: HistoryOperation): number {
   return op.endLine ?? op.line ?? 0;
 }
 
@@ -57,17 +57,17 @@ export function nameOf(process: string): string {
   return /^\d+$/.test(process) ? `process ${process}` : process;
 }
 
-function transaction(op: Operation): string {
+function transaction(op: HistoryOperation): string {
   const actions = (op.outcome === "ok" && op.output !== undefined ? op.output : op.input) as
-    | readonly Action[]
+    | readonly MicroOperation[]
     | null;
   if (!Array.isArray(actions)) return "txn";
-  return (actions as readonly Action[])
+  return (actions as readonly MicroOperation[])
     .map(([f, key, of]) => (f === "r" ? `r ${key} ${value(of)}` : `${f} ${key} ${value(of)}`))
     .join(", ");
 }
 
-function input({ f, input: given }: Operation): string {
+function input({ f, input: given }: HistoryOperation): string {
   if (f === "cas" && Array.isArray(given)) return given.map(value).join(" to ");
   return value(given);
 }

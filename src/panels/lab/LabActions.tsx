@@ -29,7 +29,7 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
 export function UndoButton({ onlyWhenUseful = false }: { readonly onlyWhenUseful?: boolean }) {
   const lab = useLab();
   const undo = usePage((page) =>
-    page.trouble > 0
+    page.chaosLevel > 0
       ? "chaos mode"
       : (page.shown.undo.undo ?? page.replacedRuns.at(-1)?.change ?? null),
   );

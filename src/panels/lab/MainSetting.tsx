@@ -8,7 +8,7 @@ import styles from "./MainSetting.module.css";
 interface Setting {
   readonly label: string;
   readonly help: string;
-  readonly choices: Manifest["knobs"][number]["values"];
+  readonly choices: Manifest["parameters"][number]["values"];
   readonly captions: Readonly<Record<string, string>>;
   /** The script line that changes it, without the value. */
   readonly command: string;
@@ -30,7 +30,7 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
   const main = manifest?.lab?.mainSetting;
   const value = useRun(({ settings }) => {
     if (!main) return "";
-    if ("knob" in main) return settings.knobs[main.knob] ?? "";
+    if ("parameter" in main) return settings.parameters[main.parameter] ?? "";
     return settings.rules[main.rule] === false ? "off" : "on";
   });
   const setting = manifest && settingOf(manifest);
@@ -73,7 +73,7 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
   );
 }
 
-function settingOf({ lab, knobs, rules }: Manifest): Setting | null {
+function settingOf({ lab, parameters, rules }: Manifest): Setting | null {
   const main = lab?.mainSetting;
   if (!main) return null;
   if ("rule" in main) {
@@ -87,7 +87,13 @@ function settingOf({ lab, knobs, rules }: Manifest): Setting | null {
       command: `rule ${main.rule}`,
     };
   }
-  const { label, help, values } = knobs.find(({ id }) => id === main.knob)!;
+  const { label, help, values } = parameters.find(({ id }) => id === main.parameter)!;
   const { captions = {} } = main;
-  return { label, help, choices: inDisplayOrder(values), captions, command: `set ${main.knob}` };
+  return {
+    label,
+    help,
+    choices: inDisplayOrder(values),
+    captions,
+    command: `set ${main.parameter}`,
+  };
 }

@@ -6,21 +6,23 @@ import styles from "./LabActions.module.css";
 export function TrafficSlider() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
-  const knobs = useRun((run) => run.settings.knobs);
-  const { knob = "", values = [], gate, unit } = manifest?.lab?.traffic ?? {};
-  const choices = manifest?.knobs.find(({ id }) => id === knob)?.values ?? [];
-  const isGated = gate !== undefined && knobs[gate] === "off";
+  const parameters = useRun((run) => run.settings.parameters);
+  const { parameter = "", values = [], gate, unit } = manifest?.lab?.traffic ?? {};
+  const choices = manifest?.parameters.find(({ id }) => id === parameter)?.values ?? [];
+  const isGated = gate !== undefined && parameters[gate] === "off";
   const stops = [
     ...(gate === undefined ? [] : [{ label: "Off", lines: [`set ${gate} off`] }]),
     ...values.map((value) => ({
       label: withUnit(choices.find((choice) => choice.value === value)?.label ?? value, unit),
       lines: [
         ...(isGated ? [`set ${gate} on`] : []),
-        ...(isGated && knobs[knob] === value ? [] : [`set ${knob} ${value}`]),
+        ...(isGated && parameters[parameter] === value ? [] : [`set ${parameter} ${value}`]),
       ],
     })),
   ];
-  const actual = isGated ? 0 : values.indexOf(knobs[knob] ?? "") + (gate === undefined ? 0 : 1);
+  const actual = isGated
+    ? 0
+    : values.indexOf(parameters[parameter] ?? "") + (gate === undefined ? 0 : 1);
   const [position, choose] = useEager(actual);
   const label = stops[position]?.label;
   if (label === undefined) return null;

@@ -3,9 +3,9 @@ import { useLab, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 
 /** How many futures this run has, once it has more than one; opens the list of them. */
-export function LanesButton() {
+export function BranchesButton() {
   const lab = useLab();
-  const count = useRun((run) => run.lanes.length);
+  const count = useRun((run) => run.branches.length);
   if (count < 2) return null;
   return (
     <Button
@@ -14,7 +14,7 @@ export function LanesButton() {
       aria-haspopup="dialog"
       aria-label={`Branches (${count})`}
       title="Switch, rename, compare, or delete branches"
-      onClick={() => lab.overlays.setOverlay("lanes")}
+      onClick={() => lab.overlays.setOverlay("branches")}
     >
       <GitFork aria-hidden="true" />
       {count}

@@ -1,6 +1,6 @@
 import { Columns2, Trash2 } from "lucide-react";
 import { useState } from "react";
-import type { LaneFrame } from "../../wire/frame.ts";
+import type { BranchFrame } from "../../wire/frame.ts";
 import { useLab, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Dialog } from "../parts/Dialog.tsx";
@@ -9,13 +9,13 @@ import styles from "./Lanes.module.css";
 import { plural } from "../../text/plural.ts";
 
 /** Every future of this run: go over to it, name it, compare it, let it go. */
-export function LanesDialog() {
+export function BranchesDialog() {
   const lab = useLab();
   const played = useRun((run) => run.end);
-  const told = useRun((run) => run.lanes);
+  const told = useRun((run) => run.branches);
   // How far a lane has been played is told when the lanes change; the present one plays on meanwhile.
-  const lanes = told.map((lane) => (lane.current ? { ...lane, end: played } : lane));
-  const end = Math.max(1, ...lanes.map((lane) => lane.end));
+  const branches = told.map((branch) => (branch.current ? { ...branch, end: played } : branch));
+  const end = Math.max(1, ...branches.map((branch) => branch.end));
   return (
     <Dialog title="Branches" onClose={() => lab.overlays.setOverlay(null)}>
       <div className={styles.lanes}>
@@ -24,8 +24,8 @@ export function LanesDialog() {
           to the old one at any time.
         </p>
         <ul>
-          {lanes.toReversed().map((lane) => (
-            <LaneLine key={lane.id} lane={lane} end={end} />
+          {branches.toReversed().map((branch) => (
+            <BranchLine key={branch.id} branch={branch} end={end} />
           ))}
         </ul>
       </div>
@@ -33,36 +33,36 @@ export function LanesDialog() {
   );
 }
 
-function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: number }) {
+function BranchLine({ branch, end }: { readonly branch: BranchFrame; readonly end: number }) {
   const lab = useLab();
-  const count = lane.interventions.length;
+  const count = branch.interventions.length;
   return (
-    <li aria-current={lane.current} aria-label={lane.label}>
-      <Name key={lane.label} lane={lane} />
+    <li aria-current={branch.current} aria-label={branch.label}>
+      <Name key={branch.label} branch={branch} />
       <span className={styles.about}>
         {[
-          lane.parent === null ? "from the start" : `branched at ${seconds(lane.from)}`,
-          `played to ${seconds(lane.end)}`,
+          branch.parent === null ? "from the start" : `branched at ${seconds(branch.from)}`,
+          `played to ${seconds(branch.end)}`,
           count === 0 ? "no actions" : plural(count, "{n} action", "{n} actions"),
         ].join(", ")}
       </span>
       <span className={styles.bar} aria-hidden="true">
         <span
           style={{
-            left: `${(lane.from / end) * 100}%`,
-            width: `${((lane.end - lane.from) / end) * 100}%`,
+            left: `${(branch.from / end) * 100}%`,
+            width: `${((branch.end - branch.from) / end) * 100}%`,
           }}
         />
       </span>
       <span className={styles.buttons}>
-        {lane.current ? (
+        {branch.current ? (
           <strong>Current branch</strong>
         ) : (
           <>
             <Button
               small
               onClick={() => {
-                void lab.lanes.switchLane(lane.id);
+                void lab.branches.switchBranch(branch.id);
                 lab.overlays.setOverlay(null);
               }}
             >
@@ -72,9 +72,9 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
               small
               onClick={() => {
                 lab.comparison.compare({
-                  beside: { lane: lane.id },
+                  beside: { branch: branch.id },
                   left: "this branch",
-                  right: lane.label,
+                  right: branch.label,
                 });
                 lab.overlays.setOverlay(null);
               }}
@@ -85,9 +85,9 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
             <Button
               small
               look="plain"
-              aria-label={`Delete branch: ${lane.label}`}
+              aria-label={`Delete branch: ${branch.label}`}
               title="Delete branch"
-              onClick={() => void lab.lanes.dropLane(lane.id)}
+              onClick={() => void lab.branches.dropBranch(branch.id)}
             >
               <Trash2 aria-hidden="true" />
             </Button>
@@ -99,11 +99,11 @@ function LaneLine({ lane, end }: { readonly lane: LaneFrame; readonly end: numbe
 }
 
 /** Its name, to be written over; empty, it goes back to what started it. */
-function Name({ lane }: { readonly lane: LaneFrame }) {
+function Name({ branch }: { readonly branch: BranchFrame }) {
   const lab = useLab();
-  const [name, setName] = useState(lane.label);
+  const [name, setName] = useState(branch.label);
   const save = (): void => {
-    if (name !== lane.label) void lab.lanes.nameLane(lane.id, name);
+    if (name !== branch.label) void lab.branches.nameBranch(branch.id, name);
   };
   return (
     <form
@@ -113,7 +113,7 @@ function Name({ lane }: { readonly lane: LaneFrame }) {
       }}
     >
       <input
-        aria-label={`Branch name: ${lane.label}`}
+        aria-label={`Branch name: ${branch.label}`}
         title="Type to rename this branch"
         maxLength={60}
         value={name}

@@ -2,7 +2,7 @@ import { Copy } from "lucide-react";
 import { useState } from "react";
 import { useStore } from "zustand";
 import { ownCaption } from "../../store/lecture.ts";
-import { LONGEST_CAPTION } from "../../store/presentation.ts";
+import { MAX_CAPTION_LENGTH } from "../../store/presentation.ts";
 import { readingOf } from "../../store/reading.ts";
 import { copied } from "../files/copy.ts";
 import { useLab, usePage } from "../lab-context.ts";
@@ -17,7 +17,7 @@ import { useLink } from "./use-link.ts";
 export function PrepareDialog() {
   const lab = useLab();
   const reading = readingOf(lab);
-  const inScenes = usePage((page) => page.place.is === "scenes");
+  const inScenes = usePage((page) => page.place.type === "scenes");
   const playList = useStore(reading.state, (state) => state.playList);
   const [status, setStatus] = useState(
     "This link opens the presentation at this step, with your captions. You can also bookmark it.",
@@ -40,7 +40,7 @@ export function PrepareDialog() {
             Your caption for this step
             <input
               data-first
-              maxLength={LONGEST_CAPTION}
+              maxLength={MAX_CAPTION_LENGTH}
               defaultValue={caption.text}
               onChange={({ target }) => ownCaption(lab)?.set(target.value)}
             />

@@ -1,10 +1,10 @@
 import { ScanSearch } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef } from "react";
-import { actsOn } from "../../store/acts.ts";
+import { actionsFor } from "../../store/acts.ts";
 import type { Menu } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
 import { useLab, usePage } from "../lab-context.ts";
-import { ACT_ICONS } from "../parts/act-icons.ts";
+import { ACTION_ICONS } from "../parts/act-icons.ts";
 import { positionPopover } from "../parts/position-popover.ts";
 import styles from "./StageMenu.module.css";
 
@@ -19,12 +19,12 @@ function Open({ target, at }: Menu) {
   const lab = useLab();
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
-  const inLesson = usePage((page) => page.place.is === "scenes");
+  const inLesson = usePage((page) => page.place.type === "scenes");
   const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
   const list = useRef<HTMLDivElement>(null);
   // The tap that opens the menu ends in a click, which must not choose what has come to lie under the finger.
   const pressed = useRef(false);
-  const acts = manifest ? actsOn(target, run, manifest) : [];
+  const acts = manifest ? actionsFor(target, run, manifest) : [];
 
   useLayoutEffect(() => {
     const element = list.current;
@@ -77,8 +77,8 @@ function Open({ target, at }: Menu) {
       onContextMenu={(event) => event.preventDefault()}
     >
       <strong aria-hidden="true">{nameOf(target)}</strong>
-      {acts.map(({ kind, label, line, help }) => {
-        const Icon = ACT_ICONS[kind];
+      {acts.map(({ type, label, line, help }) => {
+        const Icon = ACTION_ICONS[type];
         return (
           <button
             key={line}
@@ -116,6 +116,6 @@ function Open({ target, at }: Menu) {
 }
 
 function nameOf(target: Target): string {
-  if (target.is === "link") return `${target.from} – ${target.to}`;
-  return target.is === "message" ? `m${target.id}` : String(target.id);
+  if (target.type === "link") return `${target.from} – ${target.to}`;
+  return target.type === "message" ? `m${target.id}` : String(target.id);
 }

@@ -2,7 +2,7 @@ import type { Lab } from "../../store/lab.ts";
 import type { Page } from "../../store/page.ts";
 
 /** So long the host may take to answer, in wall ms. */
-const PATIENCE = 5_000;
+const TIMEOUT = 5_000;
 
 /** Loads the page anew, a waiting version if there is one, and opens the present run again at the present moment. */
 export async function reloadIntoRun(lab: Lab): Promise<void> {
@@ -10,7 +10,7 @@ export async function reloadIntoRun(lab: Lab): Promise<void> {
   const link = await lab.queries.link("lecturer").catch(() => null);
   const { place, embed, moreTools, panel, drawer, sheet } = lab.page.getState();
   const framed = embed ? `&embed=1&theme=${embed.theme}` : "";
-  const hash = link !== null && place.is === "lesson" ? link + framed : location.hash;
+  const hash = link !== null && place.type === "lesson" ? link + framed : location.hash;
   history.replaceState({ panels: { moreTools, panel, drawer, sheet } }, "", hash);
   await dismissServiceWorker();
   location.reload();
@@ -40,7 +40,7 @@ export async function hostAnswers(): Promise<boolean> {
       await fetch(location.pathname, {
         method: "HEAD",
         cache: "no-store",
-        signal: AbortSignal.timeout(PATIENCE),
+        signal: AbortSignal.timeout(TIMEOUT),
       })
     ).ok;
   } catch {

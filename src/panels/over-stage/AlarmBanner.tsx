@@ -1,22 +1,22 @@
 import { OctagonAlert, TriangleAlert } from "lucide-react";
 import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
-import { accusedBy, brokenPromise } from "./accused.ts";
+import { accusedBy, brokenInvariant } from "./accused.ts";
 import styles from "./OverStage.module.css";
 
 /** Why the run has stopped by itself, and the ways on. */
 export function AlarmBanner() {
   const lab = useLab();
-  const alarm = useRun((run) => run.alarm);
+  const breakReason = useRun((run) => run.breakReason);
   const run = usePage((page) => page.shown);
   const wording = useWording();
-  const promises = usePage((page) => page.manifest?.promises) ?? [];
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const alone = usePage((page) => page.embed !== null);
-  if (!alarm) return null;
-  const broken = brokenPromise(run);
-  const title = promises.find((promise) => promise.id === broken?.id)?.title;
+  if (!breakReason) return null;
+  const broken = brokenInvariant(run);
+  const title = invariants.find((invariant) => invariant.id === broken?.id)?.title;
   const accused = accusedBy(run);
-  const violation = alarm.kind === "violation";
+  const violation = breakReason.type === "violation";
   const Icon = violation ? OctagonAlert : TriangleAlert;
   const head = violation
     ? title === undefined
@@ -24,9 +24,9 @@ export function AlarmBanner() {
       : `Guarantee violated: ${title}.`
     : "A node’s program threw an error.";
   // The log's line says which promise it was; here the heading does.
-  const sentence = alarm[wording].startsWith(`${head} `)
-    ? alarm[wording].slice(head.length + 1)
-    : alarm[wording];
+  const sentence = breakReason[wording].startsWith(`${head} `)
+    ? breakReason[wording].slice(head.length + 1)
+    : breakReason[wording];
   return (
     <section role="alert" aria-label="The run has stopped" className={styles.banner}>
       <Icon aria-hidden="true" />
@@ -43,8 +43,8 @@ export function AlarmBanner() {
             small
             onClick={() =>
               broken
-                ? lab.explanations.explainPromise(broken.id)
-                : lab.explanations.askWhy(alarm.event)
+                ? lab.explanations.explainInvariant(broken.id)
+                : lab.explanations.askWhy(breakReason.event)
             }
           >
             Why?

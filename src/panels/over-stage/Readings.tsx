@@ -7,19 +7,19 @@ const IN_THE_CORNER = 3;
 
 /** The numbers worth watching of the run on the stage. */
 export function Readings() {
-  return <ReadingsOf readings={useRun((run) => run.readings)} />;
+  return <ReadingsOf metricValues={useRun((run) => run.metricValues)} />;
 }
 
 /** A few in the corner of the stage, many in a line above it. */
-export function ReadingsOf({ readings: all }: { readonly readings: Run["readings"] }) {
+export function ReadingsOf({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
   const many = large || all.length > IN_THE_CORNER;
   // In a line that wraps, what is not measured yet only takes room.
-  const readings = many ? all.filter((reading) => reading.value !== null) : all;
+  const metricValues = many ? all.filter((reading) => reading.value !== null) : all;
   return (
     <dl aria-label="Metrics" className={many ? styles.line : styles.readings}>
-      {readings.map((reading) => (
+      {metricValues.map((reading) => (
         <div key={reading.id}>
           <dt>{reading.label}</dt>
           <dd data-tone={reading.tone}>

@@ -17,7 +17,7 @@ export function Palette() {
     [...commandsOf(lab, manifest, run, settings, selected), ...panelCommands(lab)],
     words,
   );
-  const groups = [...new Set(commands.map((each) => each.group))];
+  const groups = [...new Set(commands.map((command) => command.group))];
   const line = words.trim();
   const asLine = isLine(line, manifest);
   const choose = (command: PaletteCommand): void => {
@@ -52,7 +52,7 @@ export function Palette() {
           {groups.map((group) => (
             <Command.Group key={group} heading={group}>
               {commands
-                .filter((each) => each.group === group)
+                .filter((command) => command.group === group)
                 .map((command) => (
                   <Command.Item
                     key={command.id}

@@ -19,13 +19,13 @@ describe("the palette", () => {
       command("Writes: keep both"),
       command("Heal"),
     ];
-    expect(found(all, "both").map((each) => each.label)).toEqual(["Writes: keep both", "Split"]);
-    expect(found(all, "KEEP writes").map((each) => each.label)).toEqual(["Writes: keep both"]);
+    expect(found(all, "both").map((other) => other.label)).toEqual(["Writes: keep both", "Split"]);
+    expect(found(all, "KEEP writes").map((other) => other.label)).toEqual(["Writes: keep both"]);
     expect(found(all, "")).toEqual(all);
   });
 
   test("offers what acts on the run, found by any of its words", () => {
-    const page = { trouble: 0, compared: null, card: null, installable: false };
+    const page = { faults: 0, compared: null, card: null, installable: false };
     const lab = { page: { getState: () => page } } as unknown as Lab;
     const ids = (words: string): readonly string[] => {
       const run = emptyRun();

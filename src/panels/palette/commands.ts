@@ -3,7 +3,7 @@ import { CHECK, GLOSSARY, linkTo, linkToSheet, wayToScenes } from "../../store/a
 import { fewOf } from "../../store/few.ts";
 import type { Lab } from "../../store/lab.ts";
 import type { Run } from "../../store/run.ts";
-import { actsOn } from "../../store/acts.ts";
+import { actionsFor } from "../../store/acts.ts";
 import { holdOrRelease, isHolding, makeWell } from "../../store/scripts.ts";
 import { inDisplayOrder } from "../../store/setting-order.ts";
 import { splitsOf } from "../../store/splits.ts";
@@ -47,7 +47,7 @@ export function commandsOf(
       group: "Lessons",
       label: card.title,
       aside: card.chapter,
-      keywords: [card.promise, ...card.realWorld],
+      keywords: [card.summary, ...card.realWorld],
       run: () => {
         location.hash = linkTo(card.id, null);
       },
@@ -93,7 +93,7 @@ function runCommands(
     },
     ...wellCommand(lab, run),
     ...splitCommands(lab, manifest, run, selected),
-    ...troubleCommands(lab),
+    ...faultCommands(lab),
     ...undoCommands(lab, run),
     {
       id: "partition by list",
@@ -114,7 +114,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
   const { lesson, left, place } = lab.page.getState();
   const scenes = manifest && wayToScenes(lesson, left);
   if (scenes === null) return [];
-  if (place.is === "scenes")
+  if (place.type === "scenes")
     return [
       {
         id: "laboratory",
@@ -178,27 +178,27 @@ function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
       keywords: ["beside setting rule seed lesson future"],
       run: () => (compared ? lab.comparison.compare(null) : lab.overlays.setOverlay("compare")),
     },
-    ...(run.lanes.length < 2
+    ...(run.branches.length < 2
       ? []
       : [
           {
             id: "futures",
             group: "Runs",
-            label: `Branches (${run.lanes.length})…`,
+            label: `Branches (${run.branches.length})…`,
             keywords: ["lanes branches fork name delete return"],
-            run: () => lab.overlays.setOverlay("lanes"),
+            run: () => lab.overlays.setOverlay("branches"),
           },
         ]),
   ];
 }
 
 function exportCommands(lab: Lab): readonly PaletteCommand[] {
-  return EXPORTS.map((each) => ({
-    id: `export ${each.id}`,
+  return EXPORTS.map((item) => ({
+    id: `export ${item.id}`,
     group: "Export",
-    label: `Save: ${each.label}`,
-    keywords: ["export download", each.help],
-    run: () => exportNow(lab, each),
+    label: `Save: ${item.label}`,
+    keywords: ["export download", item.help],
+    run: () => exportNow(lab, item),
   }));
 }
 
@@ -222,12 +222,12 @@ function chosenCommands(
 ): readonly PaletteCommand[] {
   if (!manifest || !selected) return [];
   const name = {
-    node: () => (selected.is === "node" ? selected.id : ""),
-    link: () => (selected.is === "link" ? `${selected.from}–${selected.to}` : ""),
-    message: () => (selected.is === "message" ? `m${selected.id}` : ""),
+    node: () => (selected.type === "node" ? selected.id : ""),
+    link: () => (selected.type === "link" ? `${selected.from}–${selected.to}` : ""),
+    message: () => (selected.type === "message" ? `m${selected.id}` : ""),
     event: () => "",
-  }[selected.is]();
-  return actsOn(selected, run, manifest).map(({ label, line, help }) => ({
+  }[selected.type]();
+  return actionsFor(selected, run, manifest).map(({ label, line, help }) => ({
     ...act(lab, `Actions for ${name}`, line, label),
     keywords: [name, help ?? ""],
   }));
@@ -252,8 +252,8 @@ function splitCommands(
   selected: Target | null,
 ): readonly PaletteCommand[] {
   if (!manifest) return [];
-  const centre = selected?.is === "node" ? selected.id : null;
-  return splitsOf(manifest, run, centre, null).map(({ id, label, help, script }) => ({
+  const center = selected?.type === "node" ? selected.id : null;
+  return splitsOf(manifest, run, center, null).map(({ id, label, help, script }) => ({
     id: `split ${id}`,
     group: "Partition presets",
     label,
@@ -262,8 +262,8 @@ function splitCommands(
   }));
 }
 
-function troubleCommands(lab: Lab): readonly PaletteCommand[] {
-  const now = lab.page.getState().trouble;
+function faultCommands(lab: Lab): readonly PaletteCommand[] {
+  const now = lab.page.getState().chaosLevel;
   return levels()
     .filter(({ level }) => level !== now)
     .map(({ level, label }) => ({
@@ -271,7 +271,7 @@ function troubleCommands(lab: Lab): readonly PaletteCommand[] {
       group: "Chaos mode",
       label: `Chaos mode: ${label}`,
       keywords: ["random faults"],
-      run: () => void lab.interventions.setTrouble(level),
+      run: () => void lab.interventions.setChaosLevel(level),
     }));
 }
 
@@ -296,7 +296,7 @@ function undoCommands(lab: Lab, { undo }: Run): readonly PaletteCommand[] {
 
 function nodeCommands(lab: Lab, manifest: Manifest | null, run: Run): readonly PaletteCommand[] {
   const { selected } = lab.page.getState();
-  const chosen = selected?.is === "node" ? selected.id : null;
+  const chosen = selected?.type === "node" ? selected.id : null;
   return fewOf(manifest?.nodes ?? [], 20, chosen).flatMap(({ id }) => {
     const down = run.nodes.get(id)?.status === "crashed";
     const command = act(lab, "Faults", down ? `restart ${id}` : `crash ${id}`);
@@ -315,14 +315,19 @@ function settingCommands(
     const label = on ? `Turn off ${rule.label}` : `Turn on ${rule.label}`;
     return act(lab, "Protocol rules", line, label);
   });
-  const knobs = (manifest?.knobs ?? []).flatMap((knob) =>
-    inDisplayOrder(knob.values)
-      .filter((each) => each.value !== settings.knobs[knob.id])
-      .map((each) =>
-        act(lab, "Settings", `set ${knob.id} ${each.value}`, `${knob.label}: ${each.label}`),
+  const parameters = (manifest?.parameters ?? []).flatMap((parameter) =>
+    inDisplayOrder(parameter.values)
+      .filter((value) => value.value !== settings.parameters[parameter.id])
+      .map((value) =>
+        act(
+          lab,
+          "Settings",
+          `set ${parameter.id} ${value.value}`,
+          `${parameter.label}: ${value.label}`,
+        ),
       ),
   );
-  return [...knobs, ...rules];
+  return [...parameters, ...rules];
 }
 
 /** The sheet of the lesson that is open. */
@@ -342,7 +347,7 @@ function sheetCommand(
 /** The lab's panels and views, whether or not “More tools” is open. Choosing one opens it and moves focus to its tab. */
 export function panelCommands(lab: Lab): readonly PaletteCommand[] {
   const { manifest, place, embed } = lab.page.getState();
-  if (!manifest || place.is !== "lesson" || embed !== null) return [];
+  if (!manifest || place.type !== "lesson" || embed !== null) return [];
   const command = (id: string, label: string, open: () => void): PaletteCommand => ({
     id: `panel ${id}`,
     group: "Panels",
@@ -429,6 +434,6 @@ export function found(
   const rank = (each: PaletteCommand): number =>
     wanted.every((word) => label(each).includes(word)) ? 0 : 1;
   return commands
-    .filter((each) => wanted.every((word) => text(each).includes(word)))
+    .filter((command) => wanted.every((word) => text(command).includes(word)))
     .toSorted((a, b) => rank(a) - rank(b));
 }

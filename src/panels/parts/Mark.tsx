@@ -10,7 +10,7 @@ interface MarkProps {
   readonly tone: Tone;
   readonly shape?: Shape | undefined;
   readonly glyph?: Glyph | undefined;
-  readonly crown?: boolean | undefined;
+  readonly isLeader?: boolean | undefined;
 }
 
 const GLYPHS: Readonly<Record<Glyph, string>> = {
@@ -25,12 +25,12 @@ const GLYPHS: Readonly<Record<Glyph, string>> = {
 };
 
 /** A role's outline or a message kind's glyph, as the stage draws them, in text size. */
-export function Mark({ tone, shape, glyph, crown }: MarkProps) {
-  const colour = `var(--${tone === "plain" ? "ink-3" : tone})`;
+export function Mark({ tone, shape, glyph, isLeader }: MarkProps) {
+  const color = `var(--${tone === "plain" ? "ink-3" : tone})`;
   return (
-    <svg className={styles.mark} viewBox="0 0 16 16" style={{ color: colour }} aria-hidden="true">
+    <svg className={styles.mark} viewBox="0 0 16 16" style={{ color }} aria-hidden="true">
       {glyph ? <path d={GLYPHS[glyph]} fill="currentColor" /> : outline(shape ?? "circle", tone)}
-      {crown && (
+      {isLeader && (
         <path d="M4.500 10V6.200L6.300 8 8 5.400 9.700 8l1.800-1.800V10Z" fill="currentColor" />
       )}
     </svg>

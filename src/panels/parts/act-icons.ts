@@ -21,10 +21,10 @@ import {
   VenetianMask,
   Zap,
 } from "lucide-react";
-import type { Act } from "../../store/acts.ts";
+import type { MenuAction } from "../../store/acts.ts";
 
 /** A picture for each sort of act. */
-export const ACT_ICONS: Readonly<Record<Act["kind"], LucideIcon>> = {
+export const ACTION_ICONS: Readonly<Record<MenuAction["type"], LucideIcon>> = {
   crash: Zap,
   restart: Power,
   wipe: HardDrive,

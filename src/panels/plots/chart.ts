@@ -72,7 +72,7 @@ interface ChartLayout {
 }
 
 /** Most names that stand side by side under the axis. */
-const MOST_NAMES = 14;
+const MAX_NAMES = 14;
 
 /** @param area the place between the axes. */
 export function chartOf(plot: Plot, area: Area): ChartLayout {
@@ -84,21 +84,21 @@ export function chartOf(plot: Plot, area: Area): ChartLayout {
   if (plot.y.to === undefined) y.nice(4);
   const step = barred.length > 0 ? Math.abs(x(1) - x(0)) : 0;
   const width = Math.max(2, (step * 0.72) / Math.max(1, barred.length));
-  const series = plot.series.map((each): Drawn => {
-    const drawn = each.points.map(([a, b]) => ({ x: x(a), y: y(clamped(b, y.domain())) }));
-    const nth = barred.indexOf(each);
-    const curve = each.shape === "steps" ? curveStepAfter : curveLinear;
-    const lined = each.shape === "line" || each.shape === "steps";
+  const series = plot.series.map((other): Drawn => {
+    const drawn = other.points.map(([a, b]) => ({ x: x(a), y: y(clamped(b, y.domain())) }));
+    const nth = barred.indexOf(other);
+    const curve = other.shape === "steps" ? curveStepAfter : curveLinear;
+    const lined = other.shape === "line" || other.shape === "steps";
     const path = line<Mark>(
       (mark) => mark.x,
       (mark) => mark.y,
     ).curve(curve)(drawn);
     return {
-      series: each,
+      series: other,
       path: lined && drawn.length > 1 ? path : null,
       // A line of one point would not be seen.
       end: drawn.at(-1) ?? null,
-      points: each.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
+      points: other.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
       bars:
         nth < 0
           ? []
@@ -124,8 +124,8 @@ export function chartOf(plot: Plot, area: Area): ChartLayout {
     nearest: (place) => {
       const value = x.invert(place);
       return known.reduce<number | null>(
-        (best, each) =>
-          best === null || Math.abs(each - value) < Math.abs(best - value) ? each : best,
+        (best, other) =>
+          best === null || Math.abs(other - value) < Math.abs(best - value) ? other : best,
         null,
       );
     },
@@ -192,6 +192,6 @@ function extent(axis: Axis, values: readonly number[], room: number): [number, n
 }
 
 function namesOf(names: readonly string[]): { readonly at: number; readonly text: string }[] {
-  const every = Math.ceil(names.length / MOST_NAMES);
+  const every = Math.ceil(names.length / MAX_NAMES);
   return names.map((text, at) => ({ at, text })).filter(({ at }) => at % every === 0);
 }

@@ -8,7 +8,7 @@ import { usePage, useRun } from "../lab-context.ts";
 export function Dials({ tools }: { readonly tools: readonly string[] }) {
   const chosen = usePage((page) => page.selected);
   const links = usePage((page) => page.manifest?.links) ?? [];
-  const node = useRun((run) => (chosen?.is === "node" ? run.nodes.get(chosen.id) : undefined));
+  const node = useRun((run) => (chosen?.type === "node" ? run.nodes.get(chosen.id) : undefined));
   const may = (verb: string): boolean => tools.includes(verb);
   if (node && (may("clock") || may("drift")))
     return (
@@ -17,7 +17,7 @@ export function Dials({ tools }: { readonly tools: readonly string[] }) {
         {may("drift") && <ClockSpeed node={node} label={`Clock rate for ${node.id}`} />}
       </div>
     );
-  if (chosen?.is !== "link" || !may("latency")) return null;
+  if (chosen?.type !== "link" || !may("latency")) return null;
   const { from, to } = chosen;
   const ways = [
     { from, to },

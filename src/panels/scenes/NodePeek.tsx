@@ -16,7 +16,7 @@ interface NodePeekProps {
 /** A look into a node: over the stage, so that the text stays where it is, or in one's own turn below the task. */
 export function NodePeek({ acts }: NodePeekProps) {
   const lab = useLab();
-  const node = usePage(({ selected }) => (selected?.is === "node" ? selected.id : null));
+  const node = usePage(({ selected }) => (selected?.type === "node" ? selected.id : null));
   const place = usePage(({ staged }) => staged?.places?.find(({ id }) => id === node));
   if (node === null) return null;
   return (

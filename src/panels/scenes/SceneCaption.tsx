@@ -21,7 +21,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   if (!lesson) return null;
   if (turn) return <TurnSteps />;
   const here = parts?.[part];
-  const asks = here?.is === "question" && answer === null;
+  const asks = here?.type === "question" && answer === null;
   const over = !parts;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;

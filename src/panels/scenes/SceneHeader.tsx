@@ -50,7 +50,7 @@ function SceneBars() {
   const { id, lesson, scene, part } = useStore(reading.state);
   const list = useStore(progress.list);
   if (!lesson || id === null) return null;
-  const done = new Set(doneIn(list, id, "scene").map((each) => each.id));
+  const done = new Set(doneIn(list, id, "scene").map((other) => other.id));
   return (
     <ol className={styles.bars} aria-label="Scenes">
       {lesson.scenes.map(({ title, parts }, i) => {

@@ -45,7 +45,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
       </aside>
     );
   const last = part === whole.parts.length - 1;
-  if (brief && !turn && here.is === "beat")
+  if (brief && !turn && here.type === "beat")
     return (
       <aside ref={pane} className={styles.pane} aria-label="Explanation" data-brief="true">
         <Text html={here.texts.student ?? ""} />
@@ -54,7 +54,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
     );
   return (
     <aside ref={pane} className={styles.pane} aria-label="Explanation">
-      {turn ? null : here.is === "question" ? (
+      {turn ? null : here.type === "question" ? (
         <QuestionCard question={here} />
       ) : (
         <>

@@ -1,13 +1,13 @@
 import { Check } from "lucide-react";
 import { lazy, useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import type { Turn } from "../../catalog/lesson-scenes.ts";
+import type { Exercise } from "../../catalog/lesson-scenes.ts";
 import { clientRequests } from "../../store/scripts.ts";
 import { ClientForm } from "../inspect/ClientForm.tsx";
 import { useLab, usePage, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Switch } from "../parts/Switch.tsx";
-import { Knobs } from "../toolbar/Knobs.tsx";
+import { Parameters } from "../toolbar/Knobs.tsx";
 import { Part } from "../parts/Part.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
@@ -43,7 +43,7 @@ const HOW: Readonly<Record<string, string>> = {
 };
 
 /** The reader's own turn: one line that says what to bring about, and the tools that it takes. */
-export function TurnCard({ turn }: { readonly turn: Turn }) {
+export function TurnCard({ turn }: { readonly turn: Exercise }) {
   const reading = useReading();
   const state = useStore(reading.state, (all) => all.turn);
   const opening = usePage((page) => page.staged === null);
@@ -96,7 +96,7 @@ function Clock() {
   );
 }
 
-function Tools({ turn: { tools, solution } }: { readonly turn: Turn }) {
+function Tools({ turn: { tools, solution } }: { readonly turn: Exercise }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const places = usePage((page) => page.staged?.places);
@@ -121,7 +121,10 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Turn }) {
   });
   return (
     <div ref={box} tabIndex={-1} role="group" aria-label="Tools" className={styles.tools}>
-      <Knobs knobs={manifest.knobs.filter(({ id }) => named("set").includes(id))} roomy={false} />
+      <Parameters
+        parameters={manifest.parameters.filter(({ id }) => named("set").includes(id))}
+        roomy={false}
+      />
       {manifest.rules
         .filter(({ id }) => named("rule").includes(id))
         .map(({ id, label }) => (

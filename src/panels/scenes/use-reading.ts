@@ -1,6 +1,6 @@
-import { readingOf, type Reading } from "../../store/reading.ts";
+import { readingOf, type LessonPlayer } from "../../store/reading.ts";
 import { useLab } from "../lab-context.ts";
 
-export function useReading(): Reading {
+export function useReading(): LessonPlayer {
   return readingOf(useLab());
 }

@@ -11,7 +11,7 @@ import { useSearching } from "./use-search.ts";
 /** Looks for a run in which a promise breaks, and tells it step by step. */
 export function FindBadRun() {
   const searching = useSearching();
-  const promises = usePage((page) => page.manifest?.promises) ?? [];
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const heading = useRef<HTMLHeadingElement>(null);
   // Who came by a button or a key reads from the heading on; who came along the tabs stays there.
   useEffect(() => {
@@ -24,7 +24,7 @@ export function FindBadRun() {
         Find a counterexample
       </h2>
       <p className={styles.quiet}>
-        {`Tries thousands of runs with different faults and timing until one violates a guarantee: ${promises.map(({ title }) => title).join(", ")}.`}
+        {`Tries thousands of runs with different faults and timing until one violates a guarantee: ${invariants.map(({ title }) => title).join(", ")}.`}
       </p>
       <Settings />
       {found === null || phase !== "over" ? (

@@ -39,7 +39,8 @@ export function FoundRun({ found, searching }: FoundRunProps) {
     <section aria-label="Counterexample" className={styles.found}>
       <h3>
         <OctagonAlert aria-hidden="true" />
-        {found.promised ? "Guarantee violated" : "Violated (expected in this mode)"}: {found.title}
+        {found.guaranteed ? "Guarantee violated" : "Violated (expected in this mode)"}:{" "}
+        {found.title}
       </h3>
       <p className={styles.verdict}>{found[wording]}</p>
       <p className={styles.quiet}>
@@ -136,7 +137,7 @@ interface StepProps {
 
 function Step({ step, sentence, current, onShow }: StepProps) {
   return (
-    <li data-kind={step.kind}>
+    <li data-kind={step.type}>
       <button type="button" aria-current={current ? "step" : undefined} onClick={onShow}>
         <time>{seconds(step.at, 2)}</time>
         <span>

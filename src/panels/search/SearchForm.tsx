@@ -1,12 +1,12 @@
 import { Search as SearchIcon, Square } from "lucide-react";
 import { useId, useState, type FormEvent } from "react";
 import type { Searching } from "../../store/searching.ts";
-import type { Allowance, Method } from "../../wire/searching.ts";
+import type { FaultBudget, Method } from "../../wire/searching.ts";
 import { usePage, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { Segmented } from "../parts/Segmented.tsx";
 import { seconds } from "../times.ts";
-import { ALLOWANCES, tellAllowance } from "./allowances.ts";
+import { FAULT_BUDGETS, describeFaultBudget } from "./allowances.ts";
 import { readNumbers, type Draft } from "./numbers.ts";
 import styles from "./Search.module.css";
 import { useSearch } from "./use-search.ts";
@@ -40,7 +40,7 @@ const methods = (): Readonly<Record<Method, MethodCard>> => ({
 export function SearchForm({ searching }: { readonly searching: Searching }) {
   const search = useSearch();
   const time = useRun((run) => run.time);
-  const traitors = usePage((page) => (page.manifest?.treacheries.length ?? 0) > 0);
+  const traitors = usePage((page) => (page.manifest?.byzantineBehaviors.length ?? 0) > 0);
   const { choices, phase } = searching;
   const [draft, setDraft] = useState<Draft>({});
   const [wrong, setWrong] = useState<string | null>(null);
@@ -91,12 +91,12 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
         />
         <details>
           <summary>
-            <span>Allowed faults</span> <small>{tellAllowance(choices.allowance)}</small>
+            <span>Allowed faults</span> <small>{describeFaultBudget(choices.allowance)}</small>
           </summary>
           <div role="group" aria-label="Maximum" className={styles.numbers}>
-            {ALLOWANCES.filter(({ key }) => traitors || key !== "betrayals").map(
+            {FAULT_BUDGETS.filter(({ key }) => traitors || key !== "betrayals").map(
               ({ key, label, help }) =>
-                field(key, label, choices.allowance[key as keyof Allowance], help),
+                field(key, label, choices.allowance[key as keyof FaultBudget], help),
             )}
           </div>
         </details>

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { numeral, plural } from "../../text/plural.ts";
 import type { Searching } from "../../store/searching.ts";
-import { tellAllowance } from "./allowances.ts";
+import { describeFaultBudget } from "./allowances.ts";
 import styles from "./Search.module.css";
 
 /** Screen readers get the progress so often at most, in wall ms. */
@@ -74,8 +74,8 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
             <p>
               {plural(
                 explored.runs,
-                `Explored {n} run and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${tellAllowance(choices.allowance)}.`,
-                `Explored {n} runs and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${tellAllowance(choices.allowance)}.`,
+                `Explored {n} run and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${describeFaultBudget(choices.allowance)}.`,
+                `Explored {n} runs and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${describeFaultBudget(choices.allowance)}.`,
               )}
               {explored.depth > 0 &&
                 ` ${`Every order of events was tried to a depth of ${numeral(explored.depth)}.`}`}

@@ -15,10 +15,12 @@ export function Settings() {
   const { settings } = search;
   if (!manifest) return null;
   const off = manifest.rules.filter((rule) => settings.rules[rule.id] === false);
-  const changed = manifest.knobs.flatMap((knob) => {
-    const now = settings.knobs[knob.id];
-    const value = knob.values.find((each) => each.value === now);
-    return value === undefined || value === knob.values[0] ? [] : [`${knob.label}: ${value.label}`];
+  const changed = manifest.parameters.flatMap((parameter) => {
+    const now = settings.parameters[parameter.id];
+    const value = parameter.values.find((candidate) => candidate.value === now);
+    return value === undefined || value === parameter.values[0]
+      ? []
+      : [`${parameter.label}: ${value.label}`];
   });
   return (
     <div className={styles.settings}>

@@ -1,16 +1,16 @@
 /** What may happen in a search, as the page speaks of it. */
 import { plural } from "../../text/plural.ts";
-import type { Allowance } from "../../wire/searching.ts";
+import type { FaultBudget } from "../../wire/searching.ts";
 
-export interface AllowanceCard {
-  readonly key: keyof Allowance;
+export interface FaultBudgetCard {
+  readonly key: keyof FaultBudget;
   readonly label: string;
   readonly help: string;
   /** So many of them, within a sentence. */
   readonly text: (count: number) => string;
 }
 
-export const ALLOWANCES: readonly AllowanceCard[] = [
+export const FAULT_BUDGETS: readonly FaultBudgetCard[] = [
   {
     key: "crashes",
     label: "Crashes",
@@ -80,8 +80,8 @@ export const ALLOWANCES: readonly AllowanceCard[] = [
 ];
 
 /** `at most 3 crashes, 2 cuts and 1 partition`; what may not happen is left out. */
-export function tellAllowance(allowance: Allowance): string {
-  const parts = ALLOWANCES.filter(({ key }) => allowance[key] > 0).map(({ key, text }) =>
+export function describeFaultBudget(allowance: FaultBudget): string {
+  const parts = FAULT_BUDGETS.filter(({ key }) => allowance[key] > 0).map(({ key, text }) =>
     text(allowance[key]),
   );
   const last = parts.pop();

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { SearchChoices } from "../../store/searching.ts";
-import { ALLOWANCES, tellAllowance } from "./allowances.ts";
+import { FAULT_BUDGETS, describeFaultBudget } from "./allowances.ts";
 import { readNumbers } from "./numbers.ts";
 
 const NONE = Object.fromEntries(
-  ALLOWANCES.map(({ key }) => [key, 0]),
+  FAULT_BUDGETS.map(({ key }) => [key, 0]),
 ) as unknown as SearchChoices["allowance"];
 const CHOICES: SearchChoices = {
   from: "start",
@@ -45,9 +45,9 @@ describe("the numbers of a search", () => {
 });
 
 test("an allowance is told in words, what may not happen left out", () => {
-  expect(tellAllowance(NONE)).toBe("no faults or extra requests");
-  expect(tellAllowance({ ...NONE, crashes: 1 })).toBe("at most 1 crash");
-  expect(tellAllowance({ ...NONE, crashes: 1, cuts: 2, fires: 3 })).toBe(
+  expect(describeFaultBudget(NONE)).toBe("no faults or extra requests");
+  expect(describeFaultBudget({ ...NONE, crashes: 1 })).toBe("at most 1 crash");
+  expect(describeFaultBudget({ ...NONE, crashes: 1, cuts: 2, fires: 3 })).toBe(
     "at most 1 crash, 2 cuts, and 3 early timers",
   );
 });

@@ -1,18 +1,18 @@
 /** The search's numbers, as they are written by hand. */
 import type { SearchChoices } from "../../store/searching.ts";
-import type { Allowance } from "../../wire/searching.ts";
-import { ALLOWANCES } from "./allowances.ts";
+import type { FaultBudget } from "../../wire/searching.ts";
+import { FAULT_BUDGETS } from "./allowances.ts";
 
 /** Fields that have been written over, as they stand there. */
-export type Draft = Partial<Record<keyof Allowance | "seconds" | "seed", string>>;
+export type Draft = Partial<Record<keyof FaultBudget | "seconds" | "seed", string>>;
 
 /** The longest search, in wall seconds. */
-const LONGEST = 3_600;
+const MAX_SEARCH_SECONDS = 3_600;
 
 /** The choices with what has been written; or what is wrong with it, in a sentence. Whether so many faults are possible the search itself knows. */
 export function readNumbers(choices: SearchChoices, draft: Draft): Partial<SearchChoices> | string {
   const allowance: Record<string, number> = { ...choices.allowance };
-  for (const { key, label } of ALLOWANCES) {
+  for (const { key, label } of FAULT_BUDGETS) {
     const text = draft[key]?.trim();
     if (text === undefined) continue;
     // Negative numbers are numbers: the search says itself why they are none for it.
@@ -21,12 +21,12 @@ export function readNumbers(choices: SearchChoices, draft: Draft): Partial<Searc
     allowance[key] = Number(text);
   }
   const seconds = draft.seconds === undefined ? choices.seconds : Number(draft.seconds);
-  if (!(seconds > 0 && seconds <= LONGEST) || draft.seconds?.trim() === "")
-    return `Time limit: “${clip(draft.seconds ?? "")}” isn’t valid. Enter 1 to ${LONGEST} seconds.`;
+  if (!(seconds > 0 && seconds <= MAX_SEARCH_SECONDS) || draft.seconds?.trim() === "")
+    return `Time limit: “${clip(draft.seconds ?? "")}” isn’t valid. Enter 1 to ${MAX_SEARCH_SECONDS} seconds.`;
   const seed = draft.seed === undefined ? choices.seed : Number(draft.seed);
   if (!Number.isSafeInteger(seed) || seed < 0 || draft.seed?.trim() === "")
     return `Seed: “${clip(draft.seed ?? "")}” isn’t valid. Enter a whole number like 7.`;
-  return { allowance: allowance as unknown as Allowance, seconds, seed };
+  return { allowance: allowance as unknown as FaultBudget, seconds, seed };
 }
 
 function clip(text: string): string {

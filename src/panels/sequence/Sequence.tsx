@@ -4,7 +4,7 @@ import { plural } from "../../text/plural.ts";
 import { draw } from "../diagrams/draw.ts";
 import { useLab, usePage, useRun } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
-import { MOST, rowsOf, sequenceText } from "./sequence-text.ts";
+import { MAX_ARROWS, rowsOf, sequenceText } from "./sequence-text.ts";
 import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import styles from "./Sequence.module.css";
 
@@ -49,8 +49,8 @@ export function Sequence() {
           Last 3 seconds
         </Button>
         <span className={styles.quiet}>
-          {count > MOST
-            ? `the first ${MOST} of ${count} events`
+          {count > MAX_ARROWS
+            ? `the first ${MAX_ARROWS} of ${count} events`
             : plural(count, "{n} event", "{n} events")}
         </span>
         <Button small className={styles.copy ?? ""} onClick={copy}>

@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import type { TraceRow } from "../../wire/frame.ts";
 import { sequenceText } from "./sequence-text.ts";
 
-function row(changes: Partial<TraceRow> & Pick<TraceRow, "id" | "kind" | "time">): TraceRow {
+function row(changes: Partial<TraceRow> & Pick<TraceRow, "id" | "type" | "time">): TraceRow {
   return {
     node: "n1",
     peer: null,
     message: 0,
     cause: 0,
     label: "",
-    simple: "",
+    eli5: "",
     expert: "",
     weight: "detail",
     ...changes,
@@ -17,12 +17,12 @@ function row(changes: Partial<TraceRow> & Pick<TraceRow, "id" | "kind" | "time">
 }
 
 const ROWS: readonly TraceRow[] = [
-  row({ id: 1, kind: "send", time: 10, peer: "n2", label: "RequestVote 2" }),
-  row({ id: 2, kind: "deliver", time: 20, node: "n2", peer: "n1", label: "RequestVote 2" }),
-  row({ id: 3, kind: "drop", time: 30, node: "n1", peer: "n3", label: "RequestVote 2; lost #1" }),
-  row({ id: 4, kind: "note", time: 40, node: "n1", label: "n1 leads", weight: "turn" }),
-  row({ id: 5, kind: "crash", time: 50, node: "n3", label: "crash" }),
-  row({ id: 6, kind: "deliver", time: 99, node: "n2", peer: "n1", label: "too late" }),
+  row({ id: 1, type: "send", time: 10, peer: "n2", label: "RequestVote 2" }),
+  row({ id: 2, type: "deliver", time: 20, node: "n2", peer: "n1", label: "RequestVote 2" }),
+  row({ id: 3, type: "drop", time: 30, node: "n1", peer: "n3", label: "RequestVote 2; lost #1" }),
+  row({ id: 4, type: "log", time: 40, node: "n1", label: "n1 leads", weight: "turn" }),
+  row({ id: 5, type: "crash", time: 50, node: "n3", label: "crash" }),
+  row({ id: 6, type: "deliver", time: 99, node: "n2", peer: "n1", label: "too late" }),
 ];
 
 describe("a sequence diagram's text", () => {
@@ -49,7 +49,7 @@ describe("a sequence diagram's text", () => {
 });
 
 test("a value cannot become a directive", () => {
-  const rows = [row({ id: 1, kind: "deliver", time: 1, peer: "n2", label: "x = %#%{wrap}%%" })];
+  const rows = [row({ id: 1, type: "deliver", time: 1, peer: "n2", label: "x = %#%{wrap}%%" })];
   expect(sequenceText(["n1", "n2"], rows, { from: 0, to: 9 })).toContain(
     "x = #37;#37;{wrap}#37;#37;",
   );

@@ -1,27 +1,27 @@
 import type { TraceRow } from "../../wire/frame.ts";
 
 /** More arrows than this make no picture that anybody reads. */
-export const MOST = 120;
+export const MAX_ARROWS = 120;
 
-export interface Stretch {
+export interface TimeRange {
   /** Simulated µs, both included. */
   readonly from: number;
   readonly to: number;
 }
 
 /** The rows of a stretch that a sequence diagram shows: what arrived, what was lost, and the turns of the story. */
-export function rowsOf(rows: readonly TraceRow[], { from, to }: Stretch): readonly TraceRow[] {
+export function rowsOf(rows: readonly TraceRow[], { from, to }: TimeRange): readonly TraceRow[] {
   return rows.filter((row) => row.time >= from && row.time <= to && isDrawn(row));
 }
 
 function isDrawn(row: TraceRow): boolean {
-  if (row.kind === "deliver" || row.kind === "drop") return row.peer !== null && row.node !== null;
+  if (row.type === "deliver" || row.type === "drop") return row.peer !== null && row.node !== null;
   if (row.node === null) return false;
   return (
-    row.kind === "crash" ||
-    row.kind === "restart" ||
-    row.kind === "pause" ||
-    row.kind === "resume" ||
+    row.type === "crash" ||
+    row.type === "restart" ||
+    row.type === "pause" ||
+    row.type === "resume" ||
     row.weight === "turn"
   );
 }
@@ -30,9 +30,9 @@ function isDrawn(row: TraceRow): boolean {
 export function sequenceText(
   nodes: readonly string[],
   rows: readonly TraceRow[],
-  stretch: Stretch,
+  stretch: TimeRange,
 ): string {
-  const drawn = rowsOf(rows, stretch).slice(0, MOST);
+  const drawn = rowsOf(rows, stretch).slice(0, MAX_ARROWS);
   const present = new Set(drawn.flatMap((row) => [row.node, row.peer]));
   const lines = ["sequenceDiagram"];
   for (const node of nodes) if (present.has(node)) lines.push(`  participant ${node}`);
@@ -43,8 +43,8 @@ export function sequenceText(
 function line(row: TraceRow): string {
   const label = clean(row.label);
   // A delivery happens at the receiver, a loss is told of the sender.
-  if (row.kind === "deliver") return `${row.peer}->>${row.node}: ${label}`;
-  if (row.kind === "drop") return `${row.node}-x${row.peer}: ${label}`;
+  if (row.type === "deliver") return `${row.peer}->>${row.node}: ${label}`;
+  if (row.type === "drop") return `${row.node}-x${row.peer}: ${label}`;
   return `Note over ${row.node}: ${label}`;
 }
 

@@ -71,7 +71,7 @@ function SceneOnPaper({ scene: { title, parts, turn }, number, id }: SceneOnPape
       <QrCode hash={linkToScene(id, `${number}.1`)} label={`QR code for scene ${number}`} />
       <h3>{`${number}. ${title}`}</h3>
       {parts.map((part) => {
-        if (part.is === "question") return <Asked key={part.ask} question={part} />;
+        if (part.type === "question") return <Asked key={part.ask} question={part} />;
         const place = `${number}.${++beats}`;
         return (
           <p key={place} className={styles.beat}>

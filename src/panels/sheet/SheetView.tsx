@@ -28,7 +28,7 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
     );
   }
   const before = card.prerequisites.flatMap((id) => lessonOf(id) ?? []);
-  const after = lessons.filter((each) => each.prerequisites.includes(lesson));
+  const after = lessons.filter((candidate) => candidate.prerequisites.includes(lesson));
   return (
     <main className={styles.sheet} data-answers={answers}>
       <div className={styles.page}>
@@ -36,7 +36,7 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
           <div>
             <p className={styles.small}>{`Teaching notes · ${card.chapter}`}</p>
             <h1>{card.title}</h1>
-            <p>{card.promise}</p>
+            <p>{card.summary}</p>
           </div>
           <div className={styles.acts}>
             <a href={linkTo(lesson, null)}>Open lesson</a>
@@ -63,9 +63,9 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
         </div>
         <nav aria-label="Related pages" className={styles.after}>
           <a href={linkTo(lesson, null)}>Open lesson</a>
-          {after.map((each) => (
-            <a key={each.id} href={linkTo(each.id, null)}>
-              {`Next: ${each.title}`}
+          {after.map((meta) => (
+            <a key={meta.id} href={linkTo(meta.id, null)}>
+              {`Next: ${meta.title}`}
             </a>
           ))}
           <a href="#/">All lessons</a>

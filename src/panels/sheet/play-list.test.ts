@@ -3,7 +3,7 @@ import type { SceneLesson } from "../../catalog/lesson-scenes.ts";
 import { playList } from "./play-list.ts";
 
 test("a lecture's places are links, where there is such a beat", () => {
-  const scenes = [{ parts: [{ is: "beat" }, { is: "question" }, { is: "beat" }] }];
+  const scenes = [{ parts: [{ type: "beat" }, { type: "question" }, { type: "beat" }] }];
   const row = (minute: string, play: string): string =>
     `<tr>\n<td>${minute}</td>\n<td>${play}</td>\n<td>1.1 of them?</td>\n</tr>`;
   const link = (at: string): string => `<a href="#/cap?scene=${at}">${at}</a>`;

@@ -9,7 +9,7 @@ export function playList(
 ): Html {
   const stands = (place: string): boolean => {
     const [scene = 0, beat = 0] = place.split(".").map(Number);
-    const beats = scenes[scene - 1]?.parts.filter(({ is }) => is === "beat").length ?? 0;
+    const beats = scenes[scene - 1]?.parts.filter(({ type }) => type === "beat").length ?? 0;
     return beat >= 1 && beat <= beats;
   };
   return lecture.replace(

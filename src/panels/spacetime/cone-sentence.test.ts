@@ -14,11 +14,11 @@ test("a cone is told in a sentence", () => {
 });
 
 test("an event is called by where it happened", () => {
-  expect(nameOf({ node: "n2", kind: "send", label: "RequestVote 4" })).toBe("n2’s RequestVote 4");
-  expect(nameOf({ node: "n3", kind: "deliver", label: "RequestVote 4" })).toBe(
+  expect(nameOf({ node: "n2", type: "send", label: "RequestVote 4" })).toBe("n2’s RequestVote 4");
+  expect(nameOf({ node: "n3", type: "deliver", label: "RequestVote 4" })).toBe(
     "RequestVote 4 at n3",
   );
-  expect(nameOf({ node: null, kind: "intervention", label: "you: crash n1" })).toBe(
+  expect(nameOf({ node: null, type: "intervention", label: "you: crash n1" })).toBe(
     "you: crash n1",
   );
 });

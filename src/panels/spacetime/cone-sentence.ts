@@ -17,7 +17,7 @@ export function coneSentence({ past, future, concurrent }: ConeCounts): string {
 }
 
 /** `n2’s RequestVote 4`; what hands did and judges saw has no owner. */
-export function nameOf({ node, kind, label }: Pick<TraceRow, "node" | "kind" | "label">): string {
+export function nameOf({ node, type, label }: Pick<TraceRow, "node" | "type" | "label">): string {
   if (node === null) return label;
-  return kind === "deliver" ? `${label} at ${node}` : `${node}’s ${label}`;
+  return type === "deliver" ? `${label} at ${node}` : `${node}’s ${label}`;
 }

@@ -14,7 +14,7 @@ import { timerName } from "../../text/timer-name.ts";
 export function StateTables() {
   const cards = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
-  const chosen = usePage((page) => (page.selected?.is === "node" ? page.selected.id : null));
+  const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
   const few = fewOf(cards, 50, chosen);
   const before = useBefore();
   return (
@@ -96,11 +96,11 @@ function KindTable({ table }: { readonly table: Table }) {
 function NodeRow({ row, table }: { readonly row: Row; readonly table: Table }) {
   const lab = useLab();
   const { node } = row;
-  const is = (target: { readonly is: string; readonly id?: unknown } | null): boolean =>
-    target?.is === "node" && target.id === node.id;
+  const is = (target: { readonly type: string; readonly id?: unknown } | null): boolean =>
+    target?.type === "node" && target.id === node.id;
   const pointed = usePage((page) => is(page.pointed));
   const selected = usePage((page) => is(page.selected));
-  const target = { is: "node", id: node.id } as const;
+  const target = { type: "node", id: node.id } as const;
   return (
     <tr
       data-pointed={pointed}

@@ -16,7 +16,7 @@ function node(
   return {
     id,
     status: "up",
-    mode: "follower",
+    stateName: "follower",
     view: {
       role: "follower",
       tone: "follower",
@@ -35,14 +35,14 @@ function node(
       })),
     },
     timers: [],
-    remark: null,
+    annotation: null,
     slow: 0,
     traitor: null,
     clock: { local: 0, since: 0, rate: 1_000_000 },
   };
 }
 
-const mapOf = (...nodes: readonly NodeFrame[]) => new Map(nodes.map((each) => [each.id, each]));
+const mapOf = (...nodes: readonly NodeFrame[]) => new Map(nodes.map((other) => [other.id, other]));
 
 describe("state tables", () => {
   test("stand logs side by side by their indexes, what is on disk apart from what is in memory", () => {

@@ -1,5 +1,5 @@
 import type { NodeFrame } from "../../wire/frame.ts";
-import type { NodeCard } from "../../wire/manifest.ts";
+import type { NodeInfo } from "../../wire/manifest.ts";
 
 type Cell = NodeFrame["view"]["cells"][number];
 
@@ -42,7 +42,7 @@ export interface Table {
  * @param before the nodes one step earlier; null where no difference is to be marked.
  */
 export function tablesOf(
-  cards: readonly NodeCard[],
+  cards: readonly NodeInfo[],
   nodes: ReadonlyMap<string, NodeFrame>,
   before: ReadonlyMap<string, NodeFrame> | null,
 ): readonly Table[] {

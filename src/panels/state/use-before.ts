@@ -8,7 +8,7 @@ export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
   const still = usePhase() !== "playing";
   // Two branches can have the same run hash but different private state, so the key includes the branch.
   const hash = useRun(
-    (run) => `${run.hash} ${run.step} ${run.lanes.find(({ current }) => current)?.id}`,
+    (run) => `${run.hash} ${run.step} ${run.branches.find(({ current }) => current)?.id}`,
   );
   const [found, setFound] = useState<{
     readonly hash: string;

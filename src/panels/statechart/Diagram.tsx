@@ -7,12 +7,12 @@ import styles from "./Statechart.module.css";
 
 interface DiagramProps {
   readonly text: string;
-  readonly mode: string;
+  readonly stateName: string;
   readonly name: string;
 }
 
 /** A statechart as a picture, with the present state lit. */
-export function Diagram({ text, mode, name }: DiagramProps) {
+export function Diagram({ text, stateName, name }: DiagramProps) {
   const dark = usePage((page) => page.dark);
   const place = useRef<HTMLDivElement>(null);
   const [svg, setSvg] = useState<string | null>(null);
@@ -30,9 +30,9 @@ export function Diagram({ text, mode, name }: DiagramProps) {
   // The picture is drawn once; living in it is a class on the state's group.
   useEffect(() => {
     const element = place.current;
-    if (!element || mode === "") return;
+    if (!element || stateName === "") return;
     // `up.leader` is in `up` too: what is not drawn as a leaf simply does not match. Regions of a parallel state are joined by `+`.
-    const states = mode.split("+").map((state) => `-state-${nameOf(state)}-`);
+    const states = stateName.split("+").map((state) => `-state-${nameOf(state)}-`);
     const lit = [...element.querySelectorAll("g[id]")].filter(({ id }) =>
       states.some((state) => id.includes(state)),
     );
@@ -41,7 +41,7 @@ export function Diagram({ text, mode, name }: DiagramProps) {
     return () => {
       for (const group of lit) group.classList.remove(styles.live ?? "");
     };
-  }, [mode, svg]);
+  }, [stateName, svg]);
   if (failed) return <p className={styles.quiet}>Couldn’t draw this diagram.</p>;
   if (svg === null) return <p className={styles.quiet}>Drawing…</p>;
   return (

@@ -22,13 +22,13 @@ export function Statechart() {
   const charts = usePage((page) => page.manifest?.charts) ?? {};
   const chosen = usePage((page) => nodeOf(page.shown, page.selected));
   const drawn = cards.filter((card) => charts[card.kind]);
-  const card = drawn.find((each) => each.id === chosen) ?? drawn[0];
+  const card = drawn.find((info) => info.id === chosen) ?? drawn[0];
   const chart = card && charts[card.kind];
   const node = useRun((run) => (card ? run.nodes.get(card.id) : undefined));
   const [trying, setTrying] = useState(false);
   if (!card || !chart)
     return <p className={styles.quiet}>No node in this lab has a state machine diagram.</p>;
-  const mode = node?.mode ?? "";
+  const stateName = node?.stateName ?? "";
   return (
     <div className={styles.chart}>
       <div className={styles.bar}>
@@ -36,16 +36,18 @@ export function Statechart() {
           <span>State machine for</span>
           <select
             value={card.id}
-            onChange={(event) => lab.selection.select({ is: "node", id: event.target.value })}
+            onChange={(event) => lab.selection.select({ type: "node", id: event.target.value })}
           >
-            {drawn.map((each) => (
-              <option key={each.id}>{each.id}</option>
+            {drawn.map((info) => (
+              <option key={info.id}>{info.id}</option>
             ))}
           </select>
         </label>
         <span>
           is in{" "}
-          <strong>{node && (mode === "" ? "no state (crashed)" : modeName(chart, mode))}</strong>
+          <strong>
+            {node && (stateName === "" ? "no state (crashed)" : modeName(chart, stateName))}
+          </strong>
         </span>
         <Button
           small
@@ -62,8 +64,8 @@ export function Statechart() {
       <Diagram
         key={card.kind}
         text={chartText(chart)}
-        mode={mode}
-        name={`State machine, now in ${mode === "" ? "no state" : modeName(chart, mode)}`}
+        stateName={stateName}
+        name={`State machine, now in ${stateName === "" ? "no state" : modeName(chart, stateName)}`}
       />
       {trying && (
         <Dialog title={`${card.id} in isolation`} from="wide" onClose={() => setTrying(false)}>
@@ -109,8 +111,9 @@ function LastTransition({ node }: { readonly node: string }) {
   const wording = useWording();
   const last = useMemo(
     () =>
-      rows.all.findLast((row) => row.id <= event && row.kind === "mode" && row.node === node) ??
-      null,
+      rows.all.findLast(
+        (row) => row.id <= event && row.type === "stateName" && row.node === node,
+      ) ?? null,
     [rows, event, node],
   );
   if (!last) return null;

@@ -4,7 +4,7 @@ import { use, useState } from "react";
 import { fromTransition, type ActorSystem, type ActorSystemInfo } from "xstate";
 import type { Chart } from "../../wire/manifest.ts";
 import { nodeAlone } from "../../trial/load.ts";
-import type { Alone, Offer, Reaction, Trial } from "../../trial/trial.ts";
+import type { MachinePlayground, Offer, Reaction, PlaygroundState } from "../../trial/trial.ts";
 import { useLab, usePage } from "../lab-context.ts";
 import { Button } from "../parts/Button.tsx";
 import { chartText, modeName } from "./chart-text.ts";
@@ -14,14 +14,14 @@ import { Part } from "../parts/Part.tsx";
 import styles from "./TryMachine.module.css";
 
 interface Tried {
-  readonly alone: Alone;
-  readonly trial: Trial;
+  readonly alone: MachinePlayground;
+  readonly trial: PlaygroundState;
 }
 
 type Hand = { readonly type: "begin" } | { readonly type: "press"; readonly offer: Offer };
 
 /** The node’s own program as an actor that a person drives. (XState sends it events of its own, such as its end.) */
-const tried = fromTransition<Tried, Hand, ActorSystem<ActorSystemInfo>, Alone>(
+const tried = fromTransition<Tried, Hand, ActorSystem<ActorSystemInfo>, MachinePlayground>(
   (now, event) => {
     const { alone, trial } = now;
     if (event.type === "begin") return { alone, trial: alone.begin() };
@@ -56,13 +56,16 @@ const GROUPS: readonly { readonly by: Offer["by"]; readonly title: string }[] = 
 ];
 
 interface BenchProps extends TryMachineProps {
-  readonly fetched: Promise<Alone>;
+  readonly fetched: Promise<MachinePlayground>;
 }
 
 function Bench({ fetched, node, chart }: BenchProps) {
   const actor = useActorRef(tried, { input: use(fetched) });
-  const { mode, knows, offers, reactions } = useSelector(actor, ({ context }) => context.trial);
-  const state = modeName(chart, mode);
+  const { stateName, knows, offers, reactions } = useSelector(
+    actor,
+    ({ context }) => context.trial,
+  );
+  const state = modeName(chart, stateName);
   return (
     <section aria-label={`State machine for ${node}, in isolation`} className={styles.trial}>
       <div className={styles.bar}>
@@ -79,7 +82,11 @@ function Bench({ fetched, node, chart }: BenchProps) {
       </div>
       <div className={styles.bench}>
         <div className={styles.chart}>
-          <Diagram text={chartText(chart)} mode={mode} name={`State machine, now in ${state}`} />
+          <Diagram
+            text={chartText(chart)}
+            stateName={stateName}
+            name={`State machine, now in ${state}`}
+          />
         </div>
         <ScrollRegion label="Inputs" className={styles.offers}>
           {GROUPS.map(({ by, title }) => {

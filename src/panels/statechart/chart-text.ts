@@ -6,9 +6,9 @@ export function nameOf(state: string): string {
 }
 
 /** A mode as the chart names its states: `up.leader`. */
-export function modeName({ states }: Chart, mode: string): string {
+export function modeName({ states }: Chart, stateName: string): string {
   const names = new Map(states.map(({ id, name }) => [id.split(".").at(-1), name]));
-  return mode.replaceAll(/[^.+]+/g, (state) => names.get(state) ?? state);
+  return stateName.replaceAll(/[^.+]+/g, (state) => names.get(state) ?? state);
 }
 
 /** What may happen in every state is drawn from here. */
@@ -30,7 +30,7 @@ export function chartText(chart: Chart): string {
     }
   };
   write(null, "  ");
-  if (chart.transitions.some((each) => each.from === "" && !each.internal)) {
+  if (chart.transitions.some((transition) => transition.from === "" && !transition.internal)) {
     lines.push(`  state "${escape("in any state")}" as ${ANYWHERE}`);
   }
   for (const [ends, labels] of arrows(chart)) lines.push(`  ${ends}: ${labels.join("<br/>")}`);
@@ -38,7 +38,7 @@ export function chartText(chart: Chart): string {
 }
 
 function hasChildren(chart: Chart, state: ChartState): boolean {
-  return chart.states.some((each) => each.parent === state.id);
+  return chart.states.some((candidate) => candidate.parent === state.id);
 }
 
 /** What comes back to its own state is left out of the picture: the log has it, and here it would only hide arrows. */

@@ -9,11 +9,11 @@ import styles from "./Toolbar.module.css";
 /** The dial for random trouble, and the way out of all of it. */
 export function Chaos({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
-  const trouble = usePage((page) => page.trouble);
+  const faults = usePage((page) => page.chaosLevel);
   const ill = useRun((run) => makeWell(run) !== null);
   const mend = (): void => {
     const lines = makeWell(lab.live.getState());
-    if (trouble > 0) void lab.interventions.setTrouble(0);
+    if (faults > 0) void lab.interventions.setChaosLevel(0);
     if (lines === null) lab.notifications.toast("No active faults");
     else void lab.interventions.tryTo(lines);
     onDone();
@@ -25,17 +25,17 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
         wide
         name="Chaos mode"
         choices={levels().map(({ level, label }) => ({ value: String(level), label }))}
-        value={String(trouble)}
+        value={String(faults)}
         onChange={(value) => {
           const found = levels().find(({ level }) => String(level) === value);
-          if (found) void lab.interventions.setTrouble(found.level);
+          if (found) void lab.interventions.setChaosLevel(found.level);
         }}
       />
       <p className={styles.help}>
         Injects random crashes, cuts, message loss, and pauses while the simulation runs, within
         this lesson’s fault model.
       </p>
-      <Button disabled={!ill && trouble === 0} onClick={mend}>
+      <Button disabled={!ill && faults === 0} onClick={mend}>
         <HeartPulse aria-hidden="true" />
         Clear all faults
       </Button>

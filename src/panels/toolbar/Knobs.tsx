@@ -8,39 +8,49 @@ import { Select } from "../parts/Select.tsx";
 import { Switch } from "../parts/Switch.tsx";
 import styles from "./Toolbar.module.css";
 
-type Knob = Manifest["knobs"][number];
+type Parameter = Manifest["parameters"][number];
 
 /** The Settings panel has room for this many characters of choices side by side, padding included. */
 const MAX_SEGMENTED_WIDTH = 40;
 
-interface KnobsProps {
-  readonly knobs: readonly Knob[];
+interface ParametersProps {
+  readonly parameters: readonly Parameter[];
   /** With what they do, in words. */
   readonly roomy: boolean;
 }
 
 /** The lesson's choices: on and off as a switch, few values side by side, many as a list. */
-export function Knobs({ knobs, roomy }: KnobsProps) {
-  return knobs.map((knob) => <KnobControl key={knob.id} knob={knob} roomy={roomy} />);
+export function Parameters({ parameters, roomy }: ParametersProps) {
+  return parameters.map((parameter) => (
+    <ParameterControl key={parameter.id} parameter={parameter} roomy={roomy} />
+  ));
 }
 
-function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boolean }) {
+function ParameterControl({
+  parameter,
+  roomy,
+}: {
+  readonly parameter: Parameter;
+  readonly roomy: boolean;
+}) {
   const lab = useLab();
-  const now = useRun((run) => run.settings.knobs[knob.id]) ?? knob.values[0]?.value ?? "";
-  const set = (value: string): void => void lab.interventions.tryTo(`set ${knob.id} ${value}`);
-  const choice = knob.values.find((each) => each.value === now);
-  const help = choice?.help ?? knob.help;
-  const isSwitch = knob.values.length === 2 && knob.values.every((v) => /^(on|off)$/.test(v.value));
-  const choices = inDisplayOrder(knob.values);
+  const now =
+    useRun((run) => run.settings.parameters[parameter.id]) ?? parameter.values[0]?.value ?? "";
+  const set = (value: string): void => void lab.interventions.tryTo(`set ${parameter.id} ${value}`);
+  const choice = parameter.values.find((value) => value.value === now);
+  const help = choice?.help ?? parameter.help;
+  const isSwitch =
+    parameter.values.length === 2 && parameter.values.every((v) => /^(on|off)$/.test(v.value));
+  const choices = inDisplayOrder(parameter.values);
   const width = choices.reduce((sum, { label }) => sum + label.length + 4, 0);
   const fitsSideBySide = choices.length <= 4 && (!roomy || width <= MAX_SEGMENTED_WIDTH);
   const choose = isSwitch ? (
     <Switch on={now === "on"} onChange={(on) => set(on ? "on" : "off")}>
-      {knob.label}
+      {parameter.label}
     </Switch>
   ) : fitsSideBySide ? (
     <Segmented
-      name={knob.label}
+      name={parameter.label}
       showName
       choices={choices.map(({ value, label }) => ({ value, label }))}
       value={now}
@@ -48,11 +58,11 @@ function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boo
     />
   ) : (
     <label className={styles.select}>
-      <span>{knob.label}</span>
+      <span>{parameter.label}</span>
       <Select choices={choices} value={now} onChange={set} />
     </label>
   );
-  const control = knob.atStart ? (
+  const control = parameter.atStart ? (
     <span className={styles.anew}>
       {choose}
       <RotateCcw role="img" aria-label="Starts a new run" />
@@ -60,7 +70,7 @@ function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boo
   ) : (
     choose
   );
-  const anew = knob.atStart && "Changing it starts a new run with the same seed.";
+  const anew = parameter.atStart && "Changing it starts a new run with the same seed.";
   if (roomy) {
     return (
       <div className={styles.setting}>
@@ -75,7 +85,7 @@ function KnobControl({ knob, roomy }: { readonly knob: Knob; readonly roomy: boo
     <Hint
       text={
         <>
-          <p>{knob.help}</p>
+          <p>{parameter.help}</p>
           {choice?.help !== undefined && (
             <p>
               {choice.label}: {choice.help}

@@ -4,7 +4,7 @@ import { Switch } from "../parts/Switch.tsx";
 /** Whether cuts and partitions are stalls; nothing in a lesson that offers none, or where a turn decides it. */
 export function OverTcp() {
   const lab = useLab();
-  const offered = usePage((page) => page.manifest?.stalls === true && page.place.is !== "scenes");
+  const offered = usePage((page) => page.manifest?.stalls === true && page.place.type !== "scenes");
   const overTcp = usePage((page) => page.overTcp);
   if (!offered) return null;
   return (

@@ -9,13 +9,13 @@ type Preset = Manifest["presets"][number];
 export function Presets({ onDone }: { readonly onDone: () => void }) {
   const presets = usePage((page) => page.manifest?.presets) ?? [];
   const setUps = presets.filter((preset) => preset.opens);
-  const troubles = presets.filter((preset) => !preset.opens);
+  const faultPresets = presets.filter((preset) => !preset.opens);
   return (
     <>
-      {troubles.length > 0 && (
+      {faultPresets.length > 0 && (
         <section aria-label="Presets" className={styles.part}>
           <h2>Presets for this lesson</h2>
-          <List presets={troubles} onDone={onDone} />
+          <List presets={faultPresets} onDone={onDone} />
         </section>
       )}
       {setUps.length > 0 && (

@@ -31,9 +31,9 @@ export function RuleList() {
           </Button>
           <p>{rule[wording]}</p>
           <p className={styles.source}>{rule.source}</p>
-          {rule.known !== undefined && (
+          {rule.realWorld !== undefined && (
             <p className={styles.known}>
-              <strong>In the real world</strong> {rule.known}
+              <strong>In the real world</strong> {rule.realWorld}
             </p>
           )}
         </li>

@@ -1,7 +1,7 @@
 import { usePage } from "../lab-context.ts";
 import { ScrollRegion } from "../parts/ScrollRegion.tsx";
 import { Seed } from "../transport/Seed.tsx";
-import { Knobs } from "./Knobs.tsx";
+import { Parameters } from "./Knobs.tsx";
 import { RuleList } from "./RuleList.tsx";
 import styles from "./Toolbar.module.css";
 
@@ -13,7 +13,7 @@ export function SettingsPanel() {
     <ScrollRegion label="Settings" className={`${styles.panel} ${styles.roomy}`}>
       <section aria-label="System" className={styles.part}>
         <h2>System</h2>
-        <Knobs knobs={manifest.knobs} roomy />
+        <Parameters parameters={manifest.parameters} roomy />
         <Seed />
       </section>
       {manifest.rules.length > 0 && (

@@ -8,7 +8,7 @@ export function Splits({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const run = usePage((page) => page.shown);
-  const chosen = usePage((page) => (page.selected?.is === "node" ? page.selected.id : null));
+  const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
   const splits = manifest ? splitsOf(manifest, run, chosen, null) : [];
   if (splits.length === 0) return null;
   return (

@@ -2,7 +2,7 @@ import type { Page } from "../../store/page.ts";
 
 /** The marks of the dial for random trouble. */
 export const levels = (): readonly {
-  readonly level: Page["trouble"];
+  readonly level: Page["chaosLevel"];
   readonly label: string;
 }[] => [
   { level: 0, label: "Off" },

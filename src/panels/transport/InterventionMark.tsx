@@ -62,11 +62,11 @@ export function InterventionMark({ group, left, isButton }: Props) {
   const lab = useLab();
   const [first, ...more] = group.actions;
   if (!first) return null;
-  const Icon = ICONS[first.do] ?? Waves;
-  const faults = group.actions.filter(({ do: verb }) => !NEUTRAL.has(verb));
-  const mends = faults.every(({ do: verb }) => MENDING.has(verb));
+  const Icon = ICONS[first.type] ?? Waves;
+  const faults = group.actions.filter(({ type: verb }) => !NEUTRAL.has(verb));
+  const mends = faults.every(({ type: verb }) => MENDING.has(verb));
   const tone = faults.length === 0 ? "neutral" : mends ? "repair" : "fault";
-  const texts = group.actions.map((each) => each.text);
+  const texts = group.actions.map((action) => action.text);
   const last = group.actions.at(-1) ?? first;
   const face = more.length === 0 ? <Icon aria-hidden="true" /> : group.actions.length;
   if (!isButton)

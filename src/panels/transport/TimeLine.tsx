@@ -19,12 +19,12 @@ const KEYS: Readonly<Record<string, number>> = {
 /** The playhead and the user's actions. When `detailed`, it also shows how busy the run was and its other branches. */
 export function TimeLine({ detailed }: { readonly detailed: boolean }) {
   const lab = useLab();
-  const lanes = useRun((run) => run.lanes);
+  const branches = useRun((run) => run.branches);
   const end = useRun((run) => run.end);
   const revision = useRun((run) => run.revision);
   const time = useRun((run) => run.time);
   const rows = usePage((page) => page.shown.rows);
-  const span = useRecording()?.duration || spanOf(time, lanes, end);
+  const span = useRecording()?.duration || spanOf(time, branches, end);
   const bars = useMemo(
     () => (revision < 0 || !detailed ? [] : density(rows.all, span, BINS)),
     [rows, revision, span, detailed],
@@ -48,7 +48,7 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
     return lab.live.subscribe(place);
   }, [lab, span]);
 
-  const interventions = lanes.find((lane) => lane.current)?.interventions ?? [];
+  const interventions = branches.find((branch) => branch.current)?.interventions ?? [];
   const left = (at: number): string => `${Math.min(100, (at / span) * 100)}%`;
   return (
     <div className={styles.line} data-detailed={detailed}>
@@ -77,8 +77,8 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
         <InterventionMark key={group.at} group={group} left={left(group.at)} isButton={detailed} />
       ))}
       <ul className={styles.lanes} aria-label="Other branches">
-        {(detailed ? leftBehind(lanes) : []).map((lane) => (
-          <Lane key={lane.id} lane={lane} span={span} />
+        {(detailed ? leftBehind(branches) : []).map((branch) => (
+          <Branch key={branch.id} branch={branch} span={span} />
         ))}
       </ul>
     </div>
@@ -86,10 +86,10 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
 }
 
 /** A future left behind, dashed from where it parts; its words stand where there is room. */
-function Lane({ lane, span }: { readonly lane: LeftBehind; readonly span: number }) {
+function Branch({ branch, span }: { readonly branch: LeftBehind; readonly span: number }) {
   const lab = useLab();
-  const from = (lane.from / span) * 100;
-  const end = Math.min(100, (lane.end / span) * 100);
+  const from = (branch.from / span) * 100;
+  const end = Math.min(100, (branch.end / span) * 100);
   const words = end < 66 ? "after" : from > 34 ? "before" : "over";
   return (
     <li>
@@ -97,15 +97,15 @@ function Lane({ lane, span }: { readonly lane: LeftBehind; readonly span: number
         type="button"
         data-words={words}
         style={words === "before" ? { right: `${100 - end}%` } : { left: `${from}%` }}
-        title={`Switch to branch (${seconds(lane.from)} to ${seconds(lane.end)})`}
-        onClick={() => void lab.lanes.switchLane(lane.id)}
+        title={`Switch to branch (${seconds(branch.from)} to ${seconds(branch.end)})`}
+        onClick={() => void lab.branches.switchBranch(branch.id)}
         onContextMenu={(event) => {
           event.preventDefault();
-          lab.overlays.setOverlay("lanes");
+          lab.overlays.setOverlay("branches");
         }}
       >
         <span className={styles.dashes} style={{ width: `max(24px, ${end - from}cqw)` }} />
-        <span>{lane.label}</span>
+        <span>{branch.label}</span>
       </button>
     </li>
   );

@@ -2,7 +2,7 @@ import { Pause, Play, RotateCcw, StepBack, StepForward } from "lucide-react";
 import type { ReactNode } from "react";
 import { nearestSpeed, speedText, SPEEDS } from "../../store/speed.ts";
 import { useInPhase, useLab, usePage } from "../lab-context.ts";
-import { LanesButton } from "../lanes/LanesButton.tsx";
+import { BranchesButton } from "../lanes/LanesButton.tsx";
 import { Button } from "../parts/Button.tsx";
 import { Select } from "../parts/Select.tsx";
 import { Clock } from "./Clock.tsx";
@@ -25,7 +25,7 @@ export function Transport({ detailed = true, children }: TransportProps) {
         {detailed && <StepButtons />}
         <Speed />
         <TimeLine detailed={detailed} />
-        {detailed && <LanesButton />}
+        {detailed && <BranchesButton />}
         <Clock decimals={detailed ? 3 : 1} />
       </div>
       {children !== undefined && <div className={styles.actions}>{children}</div>}

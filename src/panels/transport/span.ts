@@ -1,11 +1,11 @@
-import type { LaneFrame, TraceRow } from "../../wire/frame.ts";
+import type { BranchFrame, TraceRow } from "../../wire/frame.ts";
 
 /** Lengths that the time line may have, in simulated µs: it grows by whole steps, not all the time. */
-const SPANS = [5, 10, 20, 30, 60, 120, 300, 600, 1_800, 3_600].map((each) => each * 1_000_000);
+const SPANS = [5, 10, 20, 30, 60, 120, 300, 600, 1_800, 3_600].map((value) => value * 1_000_000);
 
 /** How much time the line shows. */
-export function spanOf(time: number, lanes: readonly LaneFrame[], end: number): number {
-  const reached = Math.max(time, end, ...lanes.map((lane) => lane.end));
+export function spanOf(time: number, branches: readonly BranchFrame[], end: number): number {
+  const reached = Math.max(time, end, ...branches.map((branch) => branch.end));
   return SPANS.find((span) => reached <= span * 0.96) ?? reached * 1.2;
 }
 
@@ -20,7 +20,7 @@ export function density(rows: readonly TraceRow[], span: number, bins: number): 
   return counts.map((count) => Math.sqrt(count / most));
 }
 
-type Action = LaneFrame["interventions"][number];
+type Action = BranchFrame["interventions"][number];
 
 /** Interventions so close together that one mark stands for them. */
 export interface InterventionGroup {
@@ -56,23 +56,23 @@ export interface LeftBehind {
 }
 
 /** Every lane but the current one, the latest first. */
-export function leftBehind(lanes: readonly LaneFrame[]): readonly LeftBehind[] {
-  const byId = new Map(lanes.map((lane) => [lane.id, lane]));
-  const forks = new Map<number, LaneFrame>();
-  let lane = lanes.find((each) => each.current);
-  while (lane && lane.parent !== null && !forks.has(lane.parent)) {
-    forks.set(lane.parent, lane);
-    lane = byId.get(lane.parent);
+export function leftBehind(branches: readonly BranchFrame[]): readonly LeftBehind[] {
+  const byId = new Map(branches.map((branch) => [branch.id, branch]));
+  const forks = new Map<number, BranchFrame>();
+  let branch = branches.find((candidate) => candidate.current);
+  while (branch && branch.parent !== null && !forks.has(branch.parent)) {
+    forks.set(branch.parent, branch);
+    branch = byId.get(branch.parent);
   }
-  return lanes
-    .filter((each) => !each.current)
-    .map((each) => {
-      const fork = forks.get(each.id);
+  return branches
+    .filter((candidate) => !candidate.current)
+    .map((other) => {
+      const fork = forks.get(other.id);
       return {
-        id: each.id,
-        from: fork?.from ?? each.from,
-        end: each.end,
-        label: each.label,
+        id: other.id,
+        from: fork?.from ?? other.from,
+        end: other.end,
+        label: other.label,
       };
     })
     .toReversed();

@@ -1,6 +1,6 @@
 import { lazy } from "react";
 import type { VerdictFrame } from "../../wire/frame.ts";
-import type { PromiseCard } from "../../wire/manifest.ts";
+import type { InvariantInfo } from "../../wire/manifest.ts";
 import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { Button } from "../parts/Button.tsx";
@@ -17,7 +17,7 @@ const RunLattice = lazy(() =>
 
 /** What the system promises, whether it has kept it so far, and what proves that it has not. */
 export function Verdicts() {
-  const promises = usePage((page) => page.manifest?.promises) ?? [];
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const recording = useRecording();
   const verdicts = useRun((run) => run.verdicts);
   return (
@@ -28,11 +28,11 @@ export function Verdicts() {
           : "Every guarantee is checked after every step of the run."}
       </p>
       <ul>
-        {promises.map((promise) => (
+        {invariants.map((invariant) => (
           <Verdict
-            key={promise.id}
-            promise={promise}
-            verdict={verdicts.find((each) => each.id === promise.id) ?? null}
+            key={invariant.id}
+            invariant={invariant}
+            verdict={verdicts.find((verdict) => verdict.id === invariant.id) ?? null}
           />
         ))}
       </ul>
@@ -45,37 +45,37 @@ export function Verdicts() {
 }
 
 interface VerdictProps {
-  readonly promise: PromiseCard;
+  readonly invariant: InvariantInfo;
   readonly verdict: VerdictFrame | null;
 }
 
-function Verdict({ promise, verdict }: VerdictProps) {
+function Verdict({ invariant, verdict }: VerdictProps) {
   const lab = useLab();
   const wording = useWording();
   const level = usePage((page) => page.level);
   const rows = usePage((page) => page.shown.rows);
-  const finding = verdict?.finding ?? { verdict: "unknown" as const };
-  const Icon = VERDICT_ICONS[finding.verdict];
-  const promised = verdict?.promised ?? true;
-  const events = (finding.events ?? []).slice(0, 8);
+  const result = verdict?.result ?? { verdict: "unknown" as const };
+  const Icon = VERDICT_ICONS[result.verdict];
+  const guaranteed = verdict?.guaranteed ?? true;
+  const events = (result.events ?? []).slice(0, 8);
   return (
-    <li data-verdict={finding.verdict} data-promised={promised}>
+    <li data-verdict={result.verdict} data-promised={guaranteed}>
       <h2>
         <Icon aria-hidden="true" />
-        {promise.title}
-        <span className={styles.word}>{verdictLabel(finding.verdict, promised)}</span>
+        {invariant.title}
+        <span className={styles.word}>{verdictLabel(result.verdict, guaranteed)}</span>
       </h2>
       <p>
-        {promise.simple} {level === "expert" && <small>{promise.source}</small>}
+        {invariant.eli5} {level === "expert" && <small>{invariant.source}</small>}
       </p>
-      {!promised && finding.verdict !== "unknown" && (
+      {!guaranteed && result.verdict !== "unknown" && (
         <p className={styles.quiet}>
-          {finding.verdict === "violated"
+          {result.verdict === "violated"
             ? "The settings at the time didn’t guarantee this."
             : "The system doesn’t guarantee this with the current settings."}
         </p>
       )}
-      {finding[wording] !== undefined && <p className={styles.finding}>{finding[wording]}</p>}
+      {result[wording] !== undefined && <p className={styles.finding}>{result[wording]}</p>}
       {events.length > 0 && (
         <div role="group" aria-label="Evidence" className={styles.evidence}>
           {events.map((event) => {
@@ -91,8 +91,12 @@ function Verdict({ promise, verdict }: VerdictProps) {
               </Button>
             );
           })}
-          {finding.verdict === "violated" && (
-            <Button small look="plain" onClick={() => lab.explanations.explainPromise(promise.id)}>
+          {result.verdict === "violated" && (
+            <Button
+              small
+              look="plain"
+              onClick={() => lab.explanations.explainInvariant(invariant.id)}
+            >
               Why?
             </Button>
           )}
@@ -104,7 +108,7 @@ function Verdict({ promise, verdict }: VerdictProps) {
 
 /** The lesson's own metrics, followed by the counters that every run has. */
 function Metrics() {
-  const readings = useRun((run) => run.readings);
+  const metricValues = useRun((run) => run.metricValues);
   const counters = useRun((run) => run.counters);
   // A capture does not say how large its messages are as JSON.
   const unknown = useRecording() && "bytes";
@@ -113,7 +117,7 @@ function Metrics() {
     <section aria-label="All metrics">
       <h2>Metrics</h2>
       <dl>
-        {readings.map(({ id, label, value, unit }) => (
+        {metricValues.map(({ id, label, value, unit }) => (
           <div key={id}>
             <dt>{label}</dt>
             <dd>{value === null ? "–" : shortNumber(value) + unitText(unit)}</dd>

@@ -4,7 +4,7 @@ import styles from "./VerdictsLabel.module.css";
 /** A dot on the tab when a promise is broken. */
 export function VerdictsLabel() {
   const broken = useRun((run) =>
-    run.verdicts.some((each) => each.promised && each.finding.verdict === "violated"),
+    run.verdicts.some((verdict) => verdict.guaranteed && verdict.result.verdict === "violated"),
   );
   return (
     <>

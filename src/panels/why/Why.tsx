@@ -46,12 +46,12 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
       )}
       {main && (
         <Button look="act" onClick={() => void watch(main)}>
-          {main.is === "rule" ? "Replay with this rule on" : "Replay without this fault"}
+          {main.type === "rule" ? "Replay with this rule on" : "Replay without this fault"}
         </Button>
       )}
       {others.length > 0 && (
         <p className={styles.others}>
-          {`The guarantee would also hold without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((each) => each[wording]).join(" ")}`}
+          {`The guarantee would also hold without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((other) => other[wording]).join(" ")}`}
         </p>
       )}
     </div>

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { explainBreak } from "../../store/explaining.ts";
 import { useLab, usePage } from "../lab-context.ts";
-import { brokenPromise } from "../over-stage/accused.ts";
+import { brokenInvariant } from "../over-stage/accused.ts";
 import { Button } from "../parts/Button.tsx";
 import { Dialog } from "../parts/Dialog.tsx";
 import { Part } from "../parts/Part.tsx";
@@ -12,14 +12,14 @@ import styles from "./Why.module.css";
 export function WhyDialog() {
   const lab = useLab();
   const run = usePage((page) => page.shown);
-  const promises = usePage((page) => page.manifest?.promises) ?? [];
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const explained = usePage((page) => page.explained);
   const [broken] = useState(() => run.verdicts.find(({ id }) => id === explained));
   const [asked] = useState(() => (broken ? explainBreak(lab, broken.id) : null));
   const close = (): void => lab.overlays.setOverlay(null);
   const last =
-    brokenPromise(run)?.id === explained ? run.alarm?.event : broken?.finding.events?.at(-1);
-  const title = promises.find(({ id }) => id === broken?.id)?.title ?? "the guarantee";
+    brokenInvariant(run)?.id === explained ? run.breakReason?.event : broken?.result.events?.at(-1);
+  const title = invariants.find(({ id }) => id === broken?.id)?.title ?? "the guarantee";
   if (!asked) return null;
   return (
     <Dialog title={`Why “${title}” was violated`} onClose={close}>

@@ -3,19 +3,19 @@
  * does itself what it orders. A commander that is a traitor runs this program, too; what goes out in place of its words, `treacheries.ts`
  * says.
  */
-import type { Boot, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import { happens } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type { Plan, GeneralsMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { isNewOrderDue, nearestNumber, untilNextOrder, type Schedule } from "./schedule.ts";
 
 export interface CommanderContext {
   readonly id: NodeId;
   readonly lieutenants: readonly NodeId[];
   readonly schedule: Schedule;
-  readonly knobs: Settings["knobs"];
+  readonly parameters: Settings["parameters"];
   /** Its last order; 0: none yet. */
   readonly number: number;
   readonly orders: Plan | null;
@@ -26,38 +26,38 @@ function startCommander({ id, members, config, settings }: Boot): CommanderConte
     id,
     lieutenants: members["lieutenant"] ?? [],
     schedule: config as Schedule,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     number: 0,
     orders: null,
   };
 }
 
 /** What it will order: what is asked for, else what a coin says. */
-function choice({ knobs }: CommanderContext, { luck }: Stimulus): Plan {
-  const asked = knobs["order"];
+function choice({ parameters }: CommanderContext, { random }: NodeEvent): Plan {
+  const asked = parameters["order"];
   if (asked === "attack" || asked === "retreat") return asked;
-  return happens(luck, 0.5) ? "attack" : "retreat";
+  return happens(random, 0.5) ? "attack" : "retreat";
 }
 
-const { broadcast, change, machine, note, restart } = program<
+const { broadcast, assign, machine, log, restart } = listProtocol<
   CommanderContext,
-  typeof notes,
+  typeof logEvents,
   GeneralsMessage
 >()({
   guards: {
-    "not due yet": ({ schedule, number }, { now }: Stimulus) =>
+    "not due yet": ({ schedule, number }, { now }: NodeEvent) =>
       !isNewOrderDue(schedule, number, now),
-    "it shall be attack": (commander, ring: Stimulus) => choice(commander, ring) === "attack",
+    "it shall be attack": (commander, ring: NodeEvent) => choice(commander, ring) === "attack",
   },
   delays: { nextOrder: ({ schedule }, _, { now }) => untilNextOrder(schedule, now) },
 });
 
 const giveOrder = [
-  change((commander, ring: Stimulus) => ({
+  assign((commander, ring: NodeEvent) => ({
     number: nearestNumber(commander.schedule, ring.now),
     orders: choice(commander, ring),
   })),
-  note("ordered", ({ number, orders, lieutenants }) => ({
+  log("ordered", ({ number, orders, lieutenants }) => ({
     number,
     plan: orders!,
     lieutenants: lieutenants.length,

@@ -10,22 +10,25 @@ import fixture from "./counts.fixture.json";
 const published = fixture.rows as [n: number, m: number, count: number][];
 
 /** More than these are not sent in a test: n = 13, m = 4 takes 108,384. */
-const MOST = 5_000;
+const MAX_MESSAGES = 5_000;
 
 describe("as published", () => {
   test.each(published)("%d generals, OM(%d): %d messages by the formula", (n, m, count) => {
     expect(messagesOf(n, m)).toBe(count);
   });
 
-  test.each(published.filter(([, , count]) => count <= MOST))(
+  test.each(published.filter(([, , count]) => count <= MAX_MESSAGES))(
     "%d generals, OM(%d): %d messages are sent",
     (n, m, count) => {
       const scenario = camp(n);
-      const run = new Run(scenario, { ...emptyScript(scenario.id, 1), knobs: { m: String(m) } });
+      const run = new Run(scenario, {
+        ...emptyScript(scenario.id, 1),
+        parameters: { m: String(m) },
+      });
       run.seek(2 * SECOND - 1);
       expect(run.world.counters.sent).toBe(count);
-      const readings = scenario.meters[0]!.read(run.world.meters[0], run.world);
-      expect(readings.map(({ value }) => value)).toEqual([count, count]);
+      const metricValues = scenario.metrics[0]!.read(run.world.metrics[0], run.world);
+      expect(metricValues.map(({ value }) => value)).toEqual([count, count]);
     },
   );
 });

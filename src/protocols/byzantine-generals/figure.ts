@@ -14,7 +14,7 @@ export const told = figure("told", (all) => {
   const { commander, depth } = all[0]!;
   const columns = depth === 0 ? [] : namesOf(all[0]!);
   return {
-    is: "table",
+    type: "table",
     title: `${commander}’s orders, as each has heard them`,
     columns: columns.length === 0 ? ["its order"] : columns,
     rows: all.map(({ id, tree, others, depth: left, obeys }) => ({
@@ -42,7 +42,7 @@ export const retold = figure("retold", (all) => {
   if (all[0]!.depth < 2) return null;
   const columns = without(namesOf(all[0]!), teller);
   return {
-    is: "table",
+    type: "table",
     title: `${teller}’s reports, as each has heard them`,
     columns,
     rows: all
@@ -85,5 +85,5 @@ function without(names: readonly NodeId[], name: NodeId): readonly NodeId[] {
 }
 
 function cellOf(plan: Plan | null): TableCell | null {
-  return plan === null ? null : { text: plans[plan].label, epoch: plans[plan].colour };
+  return plan === null ? null : { text: plans[plan].label, epoch: plans[plan].color };
 }

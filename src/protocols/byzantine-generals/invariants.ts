@@ -1,34 +1,36 @@
 /** What interactive consistency is (Lamport, Shostak & Pease 1982, §1), judged for each order when all loyal lieutenants have decided. */
-import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, type Card, type Proof } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
-import { BEFORE_THE_FIRST, findingOf, isCommanderLoyal, loyalDecisions, proceed } from "./trial.ts";
-import type { Trial } from "./trial.ts";
+import { defineChecks, type InvariantInfo, type Proof } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
+import { BEFORE_THE_FIRST, resultOf, isCommanderLoyal, loyalDecisions, proceed } from "./trial.ts";
+import type { OrderOutcome } from "./trial.ts";
 import { commanders } from "./world.ts";
 
-const { monitor } = judging();
+const { defineMonitor } = defineChecks();
 
 /** `accuse`: what an order that is over is accused of. */
-function promise({
+function invariant({
   accuse,
   ...card
-}: Card & { readonly accuse: (trial: Trial, world: World) => Proof | null }): Monitor {
-  return monitor<{ readonly trial: Trial; readonly finding: Finding }>({
+}: InvariantInfo & {
+  readonly accuse: (trial: OrderOutcome, world: World) => Proof | null;
+}): Monitor {
+  return defineMonitor<{ readonly trial: OrderOutcome; readonly result: CheckResult }>({
     ...card,
-    start: () => ({ trial: BEFORE_THE_FIRST, finding: HOLDS }),
-    step(memory, step, world) {
-      if (memory.finding.verdict === "violated") return memory;
-      const { trial, ended } = proceed(memory.trial, step, world);
-      if (ended) return { trial, finding: findingOf(ended, accuse(ended, world)) };
-      return trial === memory.trial ? memory : { ...memory, trial };
+    start: () => ({ trial: BEFORE_THE_FIRST, result: HOLDS }),
+    step(state, step, world) {
+      if (state.result.verdict === "violated") return state;
+      const { trial, ended } = proceed(state.trial, step, world);
+      if (ended) return { trial, result: resultOf(ended, accuse(ended, world)) };
+      return trial === state.trial ? state : { ...state, trial };
     },
-    judge: ({ finding }) => finding,
+    check: ({ result }) => result,
   });
 }
 
-const ic1 = promise({
-  ...cards.ic1,
+const ic1 = invariant({
+  ...invariantInfo.ic1,
   accuse(trial) {
     const [first, ...others] = loyalDecisions(trial);
     const other = others.find(({ plan }) => plan !== first?.plan);
@@ -41,8 +43,8 @@ const ic1 = promise({
   },
 });
 
-const ic2 = promise({
-  ...cards.ic2,
+const ic2 = invariant({
+  ...invariantInfo.ic2,
   accuse(trial, world) {
     const { ordered, number } = trial;
     if (ordered === null || !isCommanderLoyal(trial, world)) return null;

@@ -1,5 +1,5 @@
 /** What a lieutenant knows of the order under way, and the pure functions that move it. */
-import type { Boot, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Received } from "../machine.ts";
 import { bearable } from "./counts.ts";
@@ -37,7 +37,7 @@ export function startLieutenant({ id, peers, members, config, settings }: Boot):
     others: peers,
     schedule: config as Schedule,
     rules: settings.rules,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     number: 0,
     depth: 0,
     round: 0,
@@ -48,12 +48,12 @@ export function startLieutenant({ id, peers, members, config, settings }: Boot):
 
 /** How often what is heard is passed on: as often as is asked for, but with the rule no more often than so many generals bear. */
 export function depthOf(settings: Settings, generals: number): number {
-  const asked = Number(settings.knobs["m"] ?? 1);
+  const asked = Number(settings.parameters["m"] ?? 1);
   return ruleOn(settings, ENOUGH_LOYAL) ? Math.min(asked, bearable(generals)) : asked;
 }
 
 /** The next order begins: nothing is heard yet. */
-export function begin(lieutenant: LieutenantContext, { now }: Stimulus): Change {
+export function begin(lieutenant: LieutenantContext, { now }: NodeEvent): Change {
   return {
     number: nearestNumber(lieutenant.schedule, now),
     // The commander and itself are generals, too.

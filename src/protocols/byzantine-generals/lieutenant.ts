@@ -6,22 +6,22 @@
  *
  * Rounds are ended by the clock (§6). Nothing outlives a crash: who restarts waits for the next order.
  */
-import type { Stimulus } from "../../kernel/behavior.ts";
-import { program } from "../program.ts";
+import type { NodeEvent } from "../../kernel/behavior.ts";
+import { listProtocol } from "../program.ts";
 import * as state from "./lieutenant-state.ts";
 import { relays, verdictOf, type LieutenantContext } from "./lieutenant-state.ts";
 import { RETREAT } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { GeneralsMessage } from "./messages.ts";
 import { endOfRound, isNewOrderDue, untilNextOrder } from "./schedule.ts";
 
-const { change, machine, note, restart, sendEach } = program<
+const { assign, machine, log, restart, sendEach } = listProtocol<
   LieutenantContext,
-  typeof notes,
+  typeof logEvents,
   GeneralsMessage
 >()({
   guards: {
-    "a new order is due": ({ schedule, number }, { now }: Stimulus) =>
+    "a new order is due": ({ schedule, number }, { now }: NodeEvent) =>
       isNewOrderDue(schedule, number, now),
     "in its round": state.isInTime,
     "enough loyal: another round": ({ round, depth }) => round < depth,
@@ -34,18 +34,18 @@ const { change, machine, note, restart, sendEach } = program<
   },
 });
 
-const collect = change(state.collect);
+const collect = assign(state.collect);
 
-const noteAbsent = note("absent", (lieutenant) => {
+const logAbsent = log("absent", (lieutenant) => {
   const { number, round } = lieutenant;
   const who = state.absent(lieutenant);
   return who.length === 0 ? null : { who, number, round };
 });
 
 const obey = [
-  noteAbsent,
-  change((lieutenant) => ({ obeys: verdictOf(lieutenant) })),
-  note("obeys", (lieutenant) => ({
+  logAbsent,
+  assign((lieutenant) => ({ obeys: verdictOf(lieutenant) })),
+  log("obeys", (lieutenant) => ({
     plan: verdictOf(lieutenant),
     ...state.countVotes(lieutenant),
     depth: lieutenant.depth,
@@ -63,7 +63,7 @@ export const lieutenant = machine({
         guard: "a new order is due",
         target: ".collecting",
         reenter: true,
-        actions: [change(state.begin), restart("nextOrder")],
+        actions: [assign(state.begin), restart("nextOrder")],
       },
       { actions: restart("nextOrder") },
     ],
@@ -76,7 +76,7 @@ export const lieutenant = machine({
           guard: "in its round",
           actions: [
             collect,
-            note("heard-order", (_, { from, number, plan }) => ({
+            log("heard-order", (_, { from, number, plan }) => ({
               from,
               number,
               plan,
@@ -87,7 +87,7 @@ export const lieutenant = machine({
           guard: "in its round",
           actions: [
             collect,
-            note("heard-relay", (_, { from, number, plan, path }) => ({
+            log("heard-relay", (_, { from, number, plan, path }) => ({
               from,
               number,
               plan,
@@ -101,15 +101,15 @@ export const lieutenant = machine({
           {
             guard: "enough loyal: another round",
             actions: [
-              noteAbsent,
-              note("passed-on", (lieutenant) => ({
+              logAbsent,
+              log("passed-on", (lieutenant) => ({
                 round: lieutenant.round + 1,
                 depth: lieutenant.depth,
                 messages: relays(lieutenant).length,
                 plan: lieutenant.round === 0 ? (lieutenant.tree.heard ?? RETREAT) : null,
               })),
               sendEach(relays),
-              change(({ round }) => ({ round: round + 1 })),
+              assign(({ round }) => ({ round: round + 1 })),
               restart("roundEnd"),
             ],
           },

@@ -1,18 +1,18 @@
 /** What an order costs in messages, beside what the paper says, and how many traitors there are and may be. */
 import type { Settings } from "../../kernel/settings.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../judging.ts";
-import { reading } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { metricValue } from "../readings.ts";
 import { messagesOf } from "./counts.ts";
 import { depthOf } from "./lieutenant-state.ts";
 import type { GeneralsMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
-import { BEFORE_THE_FIRST, proceed, type Trial } from "./trial.ts";
+import type { logEvents } from "./en/notes.ts";
+import { BEFORE_THE_FIRST, proceed, type OrderOutcome } from "./trial.ts";
 
-const { meter } = judging<typeof notes, GeneralsMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, GeneralsMessage>();
 
 interface Cost {
-  readonly trial: Trial;
+  readonly trial: OrderOutcome;
   /** Sent for the order under way. */
   readonly sent: number;
   /** The last order that is over. */
@@ -20,31 +20,31 @@ interface Cost {
 }
 
 /** Messages of the last order, and the count of OM(m) for as many generals when none of them is silent. */
-export const messagesPerOrder = meter<Cost>({
+export const messagesPerOrder = defineMetric<Cost>({
   id: "messages",
   start: () => ({ trial: BEFORE_THE_FIRST, sent: 0, last: null }),
-  step(memory, step, world) {
-    const { trial, ended } = proceed(memory.trial, step, world);
-    const last = ended === null ? memory.last : { messages: memory.sent, depth: ended.depth };
+  step(state, step, world) {
+    const { trial, ended } = proceed(state.trial, step, world);
+    const last = ended === null ? state.last : { messages: state.sent, depth: ended.depth };
     const sent =
-      (trial.number === memory.trial.number ? memory.sent : 0) +
+      (trial.number === state.trial.number ? state.sent : 0) +
       step.events.filter(
-        ({ kind, data }) =>
-          kind === "send" && (data.message as GeneralsMessage).number === trial.number,
+        ({ type, data }) =>
+          type === "send" && (data.message as GeneralsMessage).number === trial.number,
       ).length;
-    return trial === memory.trial && sent === memory.sent && last === memory.last
-      ? memory
+    return trial === state.trial && sent === state.sent && last === state.last
+      ? state
       : { trial, sent, last };
   },
   read: ({ last }, { nodes }) => [
-    reading("messages-per-order", "messages, last order", last?.messages ?? null),
+    metricValue("messages-per-order", "messages, last order", last?.messages ?? null),
     last
-      ? reading(
+      ? metricValue(
           "messages-published",
           `OM(${last.depth}) among ${nodes.length}, as published`,
           messagesOf(nodes.length, last.depth),
         )
-      : reading("messages-published", "as published", null),
+      : metricValue("messages-published", "as published", null),
   ],
 });
 
@@ -60,22 +60,22 @@ const loyaltyIn = ({ nodes, settings }: World): Loyalty => ({
 });
 
 /** Traitors now, and the m that the next order is run with; where that is less than what is asked for, why. */
-export const loyalty = meter<Loyalty>({
+export const loyalty = defineMetric<Loyalty>({
   id: "loyalty",
   start: loyaltyIn,
-  step(memory, _, world) {
+  step(state, _, world) {
     const now = loyaltyIn(world);
-    return now.traitors === memory.traitors && now.depth === memory.depth ? memory : now;
+    return now.traitors === state.traitors && now.depth === state.depth ? state : now;
   },
   read: ({ traitors, depth }, { settings }) => [
-    reading("traitors", "traitors now", traitors, { tone: traitors > depth ? "bad" : "plain" }),
-    reading("bears", roundsOf(depth, settings), depth),
+    metricValue("traitors", "traitors now", traitors, { tone: traitors > depth ? "bad" : "plain" }),
+    metricValue("bears", roundsOf(depth, settings), depth),
   ],
 });
 
 /** m by its plain name, with what lowers it. */
-function roundsOf(depth: number, { knobs }: Settings): string {
-  const asked = Number(knobs["m"] ?? depth);
+function roundsOf(depth: number, { parameters }: Settings): string {
+  const asked = Number(parameters["m"] ?? depth);
   return asked > depth
     ? `rounds of reports (${asked} would need ${3 * asked + 1} generals)`
     : "rounds of reports";

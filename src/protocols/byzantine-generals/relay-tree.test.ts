@@ -32,16 +32,16 @@ function om(
   );
   if (m === 0) return received;
   const reported = lieutenants.map((acting) => {
-    const others = lieutenants.filter((each) => each !== acting);
+    const others = lieutenants.filter((lieutenant) => lieutenant !== acting);
     const used = om(m - 1, [...path, acting], others, () => received[acting]!, says);
     return [acting, used] as const;
   });
   return Object.fromEntries(
-    lieutenants.map((each) => [
-      each,
+    lieutenants.map((lieutenant) => [
+      lieutenant,
       majority([
-        received[each]!,
-        ...reported.flatMap(([acting, used]) => (acting === each ? [] : [used[each]!])),
+        received[lieutenant]!,
+        ...reported.flatMap(([acting, used]) => (acting === lieutenant ? [] : [used[lieutenant]!])),
       ]),
     ]),
   );
@@ -56,10 +56,10 @@ function byRounds(m: number, lieutenants: readonly string[], order: Plan, says: 
   for (const to of lieutenants) put(to, [], says(["c"], to, order));
   for (let round = 0; round < m; round++) {
     for (const from of lieutenants) {
-      const others = lieutenants.filter((each) => each !== from);
+      const others = lieutenants.filter((lieutenant) => lieutenant !== from);
       for (const mouths of pathsThrough(others, round)) {
         const wanted = heardOn(trees.get(from)!, mouths) ?? "retreat";
-        for (const to of others.filter((each) => !mouths.includes(each)))
+        for (const to of others.filter((other) => !mouths.includes(other)))
           put(to, [...mouths, from], says(["c", ...mouths, from], to, wanted));
       }
     }
@@ -69,7 +69,7 @@ function byRounds(m: number, lieutenants: readonly string[], order: Plan, says: 
       id,
       valueOf(
         trees.get(id),
-        lieutenants.filter((each) => each !== id),
+        lieutenants.filter((lieutenant) => lieutenant !== id),
         m,
       ),
     ]),
@@ -118,9 +118,11 @@ test("Theorem 1: with more than 3m generals and at most m traitors, IC1 and IC2 
       const m = bearable(lieutenants.length + 1);
       const few = traitors.slice(0, m);
       const used = byRounds(m, lieutenants, order, lying(few, lie));
-      const loyal = lieutenants.filter((each) => !few.includes(each)).map((each) => used[each]);
+      const loyal = lieutenants
+        .filter((lieutenant) => !few.includes(lieutenant))
+        .map((lieutenant) => used[lieutenant]);
       expect(new Set(loyal).size).toBeLessThanOrEqual(1);
-      if (!few.includes("c")) for (const each of loyal) expect(each).toBe(order);
+      if (!few.includes("c")) for (const other of loyal) expect(other).toBe(order);
     }),
     { numRuns: 500 },
   );
@@ -132,7 +134,9 @@ describe("with too few generals one traitor is enough", () => {
     const traitor = lieutenants.at(-1)!;
     const says = lying([traitor], () => opposite("attack"));
     const used = byRounds(m, lieutenants, "attack", says);
-    return lieutenants.some((each) => each !== traitor && used[each] !== "attack");
+    return lieutenants.some(
+      (lieutenant) => lieutenant !== traitor && used[lieutenant] !== "attack",
+    );
   };
   test.each([
     [3, 1, true],

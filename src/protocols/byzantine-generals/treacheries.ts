@@ -3,7 +3,7 @@
  * way out: it may say anything, but not in another’s name, and nobody can keep a message from its receiver (A1, A2).
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Treachery } from "../../kernel/scenario.ts";
+import type { ByzantineBehavior } from "../../kernel/scenario.ts";
 import { opposite, type GeneralsMessage, type Plan } from "./messages.ts";
 import { COMMANDER, LIEUTENANT } from "./world.ts";
 
@@ -15,14 +15,14 @@ function isOdd(id: NodeId): boolean {
 }
 
 /** The message with the plan that a traitor makes of it for this receiver. */
-export function saying(plan: (wanted: Plan, to: NodeId) => Plan): Treachery["says"] {
+export function saying(plan: (wanted: Plan, to: NodeId) => Plan): ByzantineBehavior["says"] {
   return (message, { to }) => {
     const wanted = message as GeneralsMessage;
     return { ...wanted, plan: plan(wanted.plan, to) } satisfies GeneralsMessage;
   };
 }
 
-export const treacheries: readonly Treachery[] = [
+export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   {
     id: "inverts",
     label: "says the opposite",

@@ -8,7 +8,7 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { offsetOf, TRUE_RATE } from "../../kernel/clock.ts";
-import { HOLDS, type Finding, type StepView } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type StepView } from "../../kernel/monitor.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
@@ -25,7 +25,7 @@ export interface Decision {
 }
 
 /** The order under way. */
-export interface Trial {
+export interface OrderOutcome {
   /** 0: none has begun. */
   readonly number: number;
   /** The m of OM(m). */
@@ -40,7 +40,7 @@ export interface Trial {
   readonly over: boolean;
 }
 
-export const BEFORE_THE_FIRST: Trial = {
+export const BEFORE_THE_FIRST: OrderOutcome = {
   number: 0,
   depth: 0,
   disloyal: [],
@@ -52,16 +52,16 @@ export const BEFORE_THE_FIRST: Trial = {
 
 /** What follows from an order that is over. `ended`: the trial that this step has brought to its end, if it has. */
 export interface Progress {
-  readonly trial: Trial;
-  readonly ended: Trial | null;
+  readonly trial: OrderOutcome;
+  readonly ended: OrderOutcome | null;
 }
 
 /** The trial after a step. */
-export function proceed(before: Trial, step: StepView, world: World): Progress {
+export function proceed(before: OrderOutcome, step: StepView, world: World): Progress {
   const schedule = scheduleOf(world);
   const number = numberAt(schedule, world.time);
   let trial = before;
-  let ended: Trial | null = null;
+  let ended: OrderOutcome | null = null;
   if (number > trial.number) {
     if (!trial.over) ended = { ...withDisloyal(trial, undecided(trial, world)), over: true };
     trial = { ...BEFORE_THE_FIRST, number, disloyal: trial.next, over: false };
@@ -85,7 +85,7 @@ function scheduleOf({ nodes }: World): Schedule {
 
 // ── Who is not loyal ──────────────────────────────────────────────────────────────────────────────────────────
 
-function withDisloyal(trial: Trial, some: readonly NodeId[]): Trial {
+function withDisloyal(trial: OrderOutcome, some: readonly NodeId[]): OrderOutcome {
   const fresh = some.filter((id) => !trial.disloyal.includes(id));
   return fresh.length === 0 ? trial : { ...trial, disloyal: [...trial.disloyal, ...fresh] };
 }
@@ -109,8 +109,8 @@ function isSound({ status, slow, traitor, clock }: NodeState, time: Micros): boo
 }
 
 /** What an event tells of somebody’s loyalty. */
-function withEvent(trial: Trial, event: TraceEvent, schedule: Schedule): Trial {
-  switch (event.kind) {
+function withEvent(trial: OrderOutcome, event: TraceEvent, schedule: Schedule): OrderOutcome {
+  switch (event.type) {
     case "crash":
     case "restart":
     case "pause":
@@ -118,8 +118,8 @@ function withEvent(trial: Trial, event: TraceEvent, schedule: Schedule): Trial {
       return event.node === null ? trial : withDisloyal(trial, [event.node]);
     case "intervention": {
       const { what } = event.data;
-      if (what.do === "traitor" || what.do === "lie") return withDisloyal(trial, [what.node]);
-      return what.do === "fire" ? beyond(withDisloyal(trial, [what.node]), what.node) : trial;
+      if (what.type === "traitor" || what.type === "lie") return withDisloyal(trial, [what.node]);
+      return what.type === "fire" ? beyond(withDisloyal(trial, [what.node]), what.node) : trial;
     }
     case "timer":
       return event.node === null || isAgreed(schedule, event.time)
@@ -138,12 +138,12 @@ function withEvent(trial: Trial, event: TraceEvent, schedule: Schedule): Trial {
 }
 
 /** It may have begun the next order at a time of its own, too. */
-function beyond(trial: Trial, id: NodeId): Trial {
+function beyond(trial: OrderOutcome, id: NodeId): OrderOutcome {
   return trial.next.includes(id) ? trial : { ...trial, next: [...trial.next, id] };
 }
 
 /** A word of somebody’s has not come as it should. */
-function unheard(trial: Trial, sender: NodeId, message: unknown): Trial {
+function unheard(trial: OrderOutcome, sender: NodeId, message: unknown): OrderOutcome {
   const { number } = message as GeneralsMessage;
   if (number === trial.number) return withDisloyal(trial, [sender]);
   return number > trial.number ? beyond(trial, sender) : trial;
@@ -155,7 +155,7 @@ function isAgreed(schedule: Schedule, time: Micros): boolean {
   return time === schedule.first || (passed >= 0 && passed % schedule.round === 0);
 }
 
-function isPunctual(schedule: Schedule, event: TraceEvent & { readonly kind: "deliver" }): boolean {
+function isPunctual(schedule: Schedule, event: TraceEvent & { readonly type: "deliver" }): boolean {
   const message = event.data.message as GeneralsMessage;
   const round = message.type === "Order" ? 0 : message.path.length - 1;
   const end = endOfRound(schedule, message.number, round);
@@ -163,21 +163,21 @@ function isPunctual(schedule: Schedule, event: TraceEvent & { readonly kind: "de
 }
 
 /** Whose words are still on their way when all is decided. */
-function stillSpeaking({ number }: Trial, { flights, nodes }: World): readonly NodeId[] {
-  return [...flights.values()]
+function stillSpeaking({ number }: OrderOutcome, { packets, nodes }: World): readonly NodeId[] {
+  return [...packets.values()]
     .filter(({ message }) => (message as GeneralsMessage).number === number)
     .map(({ from }) => nodes[from]!.spec.id);
 }
 
 /** Who should have decided and has not. */
-function undecided({ obeyed }: Trial, world: World): readonly NodeId[] {
+function undecided({ obeyed }: OrderOutcome, world: World): readonly NodeId[] {
   return lieutenants.names(world).filter((id) => !Object.hasOwn(obeyed, id));
 }
 
 // ── What they do ──────────────────────────────────────────────────────────────────────────────────────────────
 
-function withDecision(trial: Trial, { node, events }: StepView): Trial {
-  const event = events.find(({ kind }) => kind === "mode")?.id ?? events[0]?.id ?? 0;
+function withDecision(trial: OrderOutcome, { node, events }: StepView): OrderOutcome {
+  const event = events.find(({ type }) => type === "stateName")?.id ?? events[0]?.id ?? 0;
   const commander = commanders.memoryOf(node);
   if (commander) {
     const { number, orders } = commander;
@@ -194,7 +194,7 @@ function withDecision(trial: Trial, { node, events }: StepView): Trial {
     : { ...after, obeyed: { ...after.obeyed, [id]: { plan: obeys, event } } };
 }
 
-function allDecided({ disloyal, obeyed }: Trial, { nodes }: World): boolean {
+function allDecided({ disloyal, obeyed }: OrderOutcome, { nodes }: World): boolean {
   return nodes.every(
     ({ spec }) =>
       spec.kind !== LIEUTENANT || disloyal.includes(spec.id) || Object.hasOwn(obeyed, spec.id),
@@ -205,29 +205,32 @@ function allDecided({ disloyal, obeyed }: Trial, { nodes }: World): boolean {
 export function loyalDecisions({
   obeyed,
   disloyal,
-}: Trial): readonly (Decision & { readonly id: NodeId })[] {
+}: OrderOutcome): readonly (Decision & { readonly id: NodeId })[] {
   return Object.entries(obeyed).flatMap(([id, decision]) =>
     disloyal.includes(id) ? [] : [{ id, ...decision }],
   );
 }
 
 /** Whether the commander has been loyal, so that its order binds. */
-export function isCommanderLoyal({ disloyal }: Trial, world: World): boolean {
+export function isCommanderLoyal({ disloyal }: OrderOutcome, world: World): boolean {
   return !disloyal.includes(commanders.one(world).spec.id);
 }
 
 // ── Judging ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The charge as a finding: a broken promise when no more were disloyal than OM(m) bears, else nothing that was promised. */
-export function findingOf({ disloyal, depth, number }: Trial, charge: Proof | null): Finding {
+export function resultOf(
+  { disloyal, depth, number }: OrderOutcome,
+  charge: Proof | null,
+): CheckResult {
   if (charge === null) return HOLDS;
-  const { nodes, events, simple, expert } = charge;
-  if (disloyal.length <= depth) return { verdict: "violated", nodes, events, simple, expert };
+  const { nodes, events, eli5, expert } = charge;
+  if (disloyal.length <= depth) return { verdict: "violated", nodes, events, eli5, expert };
   return {
     verdict: "unknown",
-    promised: false,
+    guaranteed: false,
     nodes,
     events,
-    ...verdicts.tooManyTraitors(simple, disloyal.join(", "), depth, expert, number),
+    ...verdicts.tooManyTraitors(eli5, disloyal.join(", "), depth, expert, number),
   };
 }

@@ -1,19 +1,19 @@
 /** How generals and their words show: what a lieutenant has collected as cells, one for each voice, and as the whole tree in its fields. */
 import type { Message, NodeId } from "../../kernel/behavior.ts";
-import type { Cell, Field, MessageView, Presenter } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, presenterOf, type ModeLook } from "../look.ts";
+import type { Cell, Field, MessageView, NodeRenderer } from "../../sdk/view/view.ts";
+import { inMemory, legendOf, rendererOf, type StateStyle } from "../look.ts";
 import type { CommanderContext } from "./commander.ts";
 import { help, rowHelp } from "./en/help.ts";
 import { countVotes, type LieutenantContext } from "./lieutenant-state.ts";
 import type { GeneralsMessage, Plan } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { valueOf, type RelayTree } from "./relay-tree.ts";
 import { COMMANDER, LIEUTENANT } from "./world.ts";
 
 /** A plan in messages, and in cells. */
 export const plans = {
-  attack: { glyph: "triangle", tone: "leader", label: "A", means: "“Attack!”", colour: 2 },
-  retreat: { glyph: "square", tone: "follower", label: "R", means: "“Retreat!”", colour: 1 },
+  attack: { glyph: "triangle", tone: "leader", label: "A", legend: "“Attack!”", color: 2 },
+  retreat: { glyph: "square", tone: "follower", label: "R", legend: "“Retreat!”", color: 1 },
 } as const;
 
 function viewMessage(message: Message): MessageView {
@@ -47,18 +47,18 @@ function orderOf(number: number) {
 
 // ── The commander ─────────────────────────────────────────────────────────────────────────────────────────────
 
-const commanding = { tone: "leader", shape: "hexagon", crown: true, ring: "nextOrder" } as const;
+const commanding = { tone: "leader", shape: "hexagon", isLeader: true, ring: "nextOrder" } as const;
 
 /** It does itself what it orders. */
-const commanderModes = {
+const commanderStyles = {
   waiting: { ...commanding, role: "waits", tone: "plain" },
-  attacking: { ...commanding, role: "attacks", means: "commander" },
+  attacking: { ...commanding, role: "attacks", legend: "commander" },
   retreating: { ...commanding, role: "retreats", tone: "follower" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const commanderPresenter = presenterOf<CommanderContext>({
-  modes: commanderModes,
-  notes,
+const commanderRenderer = rendererOf<CommanderContext>({
+  stateStyles: commanderStyles,
+  logEvents,
   help,
   message: viewMessage,
   view({ number, orders }) {
@@ -74,34 +74,34 @@ const commanderPresenter = presenterOf<CommanderContext>({
 
 // ── A lieutenant ──────────────────────────────────────────────────────────────────────────────────────────────
 
-const lieutenantModes = {
+const lieutenantStyles = {
   waiting: { role: "waits", tone: "plain", shape: "circle", ring: "nextOrder" },
   collecting: {
     role: "collects",
     tone: "candidate",
     shape: "dashed",
     ring: "roundEnd",
-    means: "lieutenant that collects",
+    legend: "lieutenant that collects",
   },
   attacking: {
     role: "attacks",
     tone: "leader",
     shape: "square",
     ring: "nextOrder",
-    means: "attacks",
+    legend: "attacks",
   },
   retreating: {
     role: "retreats",
     tone: "follower",
     shape: "circle",
     ring: "nextOrder",
-    means: "retreats",
+    legend: "retreats",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const lieutenantPresenter = presenterOf<LieutenantContext>({
-  modes: lieutenantModes,
-  notes,
+const lieutenantRenderer = rendererOf<LieutenantContext>({
+  stateStyles: lieutenantStyles,
+  logEvents,
   help,
   message: viewMessage,
   view(lieutenant) {
@@ -162,8 +162,8 @@ function cellOf(heard: Plan | null, value: Plan | null, settled: boolean, what: 
       : heard === value
         ? value
         : `${heard ?? "nothing"}, by the majority of all reports ${value}`;
-  const { label, colour } = plans[value ?? "retreat"];
-  return { text: heard ? label : "–", epoch: colour, settled, title: `${what}: ${made}` };
+  const { label, color } = plans[value ?? "retreat"];
+  return { text: heard ? label : "–", epoch: color, settled, title: `${what}: ${made}` };
 }
 
 /** The tree, a field for each lieutenant’s branch. */
@@ -190,11 +190,11 @@ function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext
   );
 }
 
-export const generalsPresenters: Readonly<Record<string, Presenter>> = {
-  [COMMANDER]: commanderPresenter,
-  [LIEUTENANT]: lieutenantPresenter,
+export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [COMMANDER]: commanderRenderer,
+  [LIEUTENANT]: lieutenantRenderer,
 };
 
-const traitor: ModeLook = { role: "", tone: "traitor", shape: "circle", means: "traitor" };
+const traitor: StateStyle = { role: "", tone: "traitor", shape: "circle", legend: "traitor" };
 
-export const generalsLegend = legendOf([commanderModes, lieutenantModes, { traitor }], plans);
+export const generalsLegend = legendOf([commanderStyles, lieutenantStyles, { traitor }], plans);

@@ -14,7 +14,7 @@ import { raise } from "xstate";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { exponentialTime, type Request, type Response } from "../request-queue.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { BREAKER, opOf, REJECTED, RETRY_BUDGET, type Call, type CallerContext } from "./state.ts";
 
@@ -24,7 +24,7 @@ interface RequestTimer {
   readonly op: number;
 }
 
-type CallerNode = ProtocolNode<Request, typeof notes, CallerContext>;
+type CallerNode = ProtocolNode<Request, typeof logEvents, CallerContext>;
 
 const timeoutId = (op: number): string => `timeout.${op}`;
 const findCall = ({ calls }: CallerContext, op: number) => calls.find((call) => call.op === op);
@@ -65,16 +65,16 @@ function sendAttempt(node: CallerNode, op: number, attempt: number): void {
 function giveUp(node: CallerNode, op: number, reason: string): void {
   removeCall(node, op);
   node.assign({ failed: node.context.failed + 1 });
-  node.return({ op, outcome: "unknown", about: { reason, answered: false } });
+  node.return({ op, outcome: "unknown", data: { reason, answered: false } });
 }
 
 /** Schedules a retry if the attempt limit and the budget allow one, and otherwise gives up. Returns whether there will be a retry. */
 function failAttempt(node: CallerNode, call: Call): boolean {
   const { op, attempt } = call;
-  const { knobs, rules, budget } = node.context;
+  const { parameters, rules, budget } = node.context;
   recordOutcome(node, false);
   const isOverBudget = rules[RETRY_BUDGET] !== false && budget < 1;
-  if (attempt >= state.mostAttempts(knobs) || isOverBudget) {
+  if (attempt >= state.mostAttempts(parameters) || isOverBudget) {
     giveUp(node, op, "nobody answered in time");
     return false;
   }
@@ -88,14 +88,14 @@ function failAttempt(node: CallerNode, call: Call): boolean {
 
 const { machine, action, restartTimer } = protocol<
   Request,
-  typeof notes,
+  typeof logEvents,
   CallerContext,
   Response
 >()({
   initialContext: state.initialContext,
   durable: ["op"],
   guards: {
-    busy: ({ knobs }) => knobs["workload"] !== "off",
+    busy: ({ parameters }) => parameters["workload"] !== "off",
     "half of the last attempts failed": (caller) =>
       caller.rules[BREAKER] !== false && state.isFailing(caller),
     "no breaker": ({ rules }) => rules[BREAKER] === false,
@@ -107,7 +107,7 @@ const { machine, action, restartTimer } = protocol<
     "the trial is under way": ({ trial }) => trial !== 0,
   },
   delays: {
-    arrival: (caller, luck) => exponentialTime(luck, state.meanGap(caller)),
+    arrival: (caller, random) => exponentialTime(random, state.meanGap(caller)),
     sleepWindow: ({ config }) => config.sleepWindow,
   },
 });
@@ -139,7 +139,7 @@ const reject = action((node) => {
   const op = startRequest(node);
   const { failed, rejected } = node.context;
   node.assign({ failed: failed + 1, rejected: rejected + 1 });
-  node.return({ op, outcome: "fail", about: { reason: REJECTED, answered: true } });
+  node.return({ op, outcome: "fail", data: { reason: REJECTED, answered: true } });
 });
 
 const rejectRetry = action((node, { op }: RequestTimer) => {

@@ -1,17 +1,17 @@
 /** What a caller promises that breaks the circuit, spreads its retries and keeps to a budget of them. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type Finding } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult } from "../../kernel/monitor.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { judging, violated } from "../judging.ts";
-import type { Notes } from "../notes.ts";
+import { defineChecks, violated } from "../judging.ts";
+import type { LogEvents } from "../notes.ts";
 import type { Request } from "../request-queue.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { BREAKER, CALLER, JITTER, RETRY_BUDGET, type CallerConfig } from "./state.ts";
 import { isCalm } from "./world.ts";
 
-const { promise, monitor } = judging<Notes, Request>();
+const { defineInvariant, defineMonitor } = defineChecks<LogEvents, Request>();
 
 type Rules = Settings["rules"];
 
@@ -34,53 +34,53 @@ interface Goodput {
   readonly calm: Micros | null;
   /** Requests that were made when the service had to be well: whether they were answered, the latest last. */
   readonly ended: readonly boolean[];
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 /** Whether a hand has done something that can set off an overload and that cannot be seen afterwards: a lost message, a rush of requests. */
 function disturbs(event: TraceEvent): boolean {
-  return event.kind === "intervention" && !["set", "rule", "heal"].includes(event.data.what.do);
+  return event.type === "intervention" && !["set", "rule", "heal"].includes(event.data.what.type);
 }
 
 /** Overload does not outlive its cause. */
-export const goodputReturns = monitor<Goodput>({
-  ...cards.goodputReturns,
+export const goodputReturns = defineMonitor<Goodput>({
+  ...invariantInfo.goodputReturns,
   start: (world) => ({
     rules: world.settings.rules,
     calm: isCalm(world) ? 0 : null,
     ended: [],
-    finding: HOLDS,
+    result: HOLDS,
   }),
-  step(memory, { events }, world) {
-    let next = memory;
+  step(state, { events }, world) {
+    let next = state;
     const { rules } = world.settings;
-    if (rules !== memory.rules) {
+    if (rules !== state.rules) {
       next = { ...next, rules };
-      if (restored(memory.rules, rules, BREAKER, JITTER, RETRY_BUDGET))
-        next = { ...next, calm: null, ended: [], finding: HOLDS };
+      if (restored(state.rules, rules, BREAKER, JITTER, RETRY_BUDGET))
+        next = { ...next, calm: null, ended: [], result: HOLDS };
     }
     const calm = isCalm(world);
     if (calm !== (next.calm !== null) || (calm && events.some(disturbs)))
       next = { ...next, calm: calm ? world.time : null, ended: [] };
     const since = next.calm;
-    if (since === null || next.finding.verdict === "violated") return next;
+    if (since === null || next.result.verdict === "violated") return next;
     for (const event of events) {
-      if (event.kind !== "return" || event.data.began < since + RECOVERY) continue;
+      if (event.type !== "return" || event.data.began < since + RECOVERY) continue;
       const ended = [...next.ended, event.data.outcome === "ok"].slice(-SAMPLE);
       next = { ...next, ended };
       const answered = ended.filter(Boolean).length;
       if (ended.length < SAMPLE || answered >= ENOUGH * SAMPLE) continue;
-      const finding: Finding = {
+      const result: CheckResult = {
         verdict: "violated",
         ...verdicts.stillOverloaded(since, SAMPLE, answered),
         nodes: [event.node!],
         events: [event.data.call, event.id],
       };
-      return { ...next, finding };
+      return { ...next, result };
     }
     return next;
   },
-  judge: ({ finding }) => finding,
+  check: ({ result }) => result,
 });
 
 // ── Retries are few ───────────────────────────────────────────────────────────────────────────────────────────
@@ -96,8 +96,8 @@ interface Amplification {
 }
 
 /** A caller’s retries are no more than a tenth of its requests, beside what it may have saved up. */
-export const retriesBounded = promise<Amplification>({
-  ...cards.retriesBounded,
+export const retriesBounded = defineInvariant<Amplification>({
+  ...invariantInfo.retriesBounded,
   start: ({ settings: { rules } }) => ({ rules, sent: new Map() }),
   on: {
     crash: ({ rules, sent }, { node }) => ({
@@ -120,9 +120,9 @@ export const retriesBounded = promise<Amplification>({
       },
     },
   },
-  step(memory, _, { settings: { rules } }) {
-    if (rules === memory.rules) return memory;
-    return { rules, sent: restored(memory.rules, rules, RETRY_BUDGET) ? new Map() : memory.sent };
+  step(state, _, { settings: { rules } }) {
+    if (rules === state.rules) return state;
+    return { rules, sent: restored(state.rules, rules, RETRY_BUDGET) ? new Map() : state.sent };
   },
 });
 
@@ -141,15 +141,15 @@ interface Herd {
 }
 
 /** What fails together does not come back together. */
-export const retriesSpread = promise<Herd>({
-  ...cards.retriesSpread,
+export const retriesSpread = defineInvariant<Herd>({
+  ...invariantInfo.retriesSpread,
   start: () => ({ hand: -1, last: new Map() }),
   on: {
-    intervention: (memory, { time }) => ({ ...memory, hand: time }),
+    intervention: (state, { time }) => ({ ...state, hand: time }),
     send: {
-      Request(memory, { attempt }, { id, node, time }, world) {
-        const { hand, last } = memory;
-        if (attempt < 2 || time === hand || world.node(node).spec.kind !== CALLER) return memory;
+      Request(state, { attempt }, { id, node, time }, world) {
+        const { hand, last } = state;
+        if (attempt < 2 || time === hand || world.node(node).spec.kind !== CALLER) return state;
         const before = last.get(node);
         const events = [...(before?.time === time ? before.events : []), id];
         if (events.length < HERD) return { hand, last: new Map(last).set(node, { time, events }) };

@@ -5,9 +5,9 @@
 import type { Plot } from "../../sdk/view/plot.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../judging.ts";
-import type { Notes } from "../notes.ts";
-import { axis, badAbove, measured, published, reading, share } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import type { LogEvents } from "../notes.ts";
+import { axis, badAbove, measured, published, metricValue, share } from "../readings.ts";
 import type { QueueConfig, Request } from "../request-queue.ts";
 import { speedOf } from "./server.ts";
 import { CALLER, mostAttempts, REJECTED } from "./state.ts";
@@ -71,14 +71,14 @@ function sumOf(tallies: readonly Counts[]): Counts {
 }
 
 /** Requests, attempts, answers, failures and wasted work, second by second. */
-export const loadAndGoodput = judging<Notes, Request>().meter<readonly Tally[]>({
+export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<readonly Tally[]>({
   id: "load",
   start: (world) => atSecond([], world),
   on: {
     call: (tallies, _, world) => counted(tallies, "asked", world),
-    return(tallies, { data: { outcome, about } }, world) {
+    return(tallies, { data: { outcome, data } }, world) {
       const next = counted(tallies, outcome === "ok" ? "answered" : "failed", world);
-      const needless = about?.["reason"] === REJECTED && isServerFree(world);
+      const needless = data?.["reason"] === REJECTED && isServerFree(world);
       return needless ? counted(next, "needless", world) : next;
     },
     send: { Request: (tallies, _, __, world) => counted(tallies, "attempts", world) },
@@ -86,20 +86,20 @@ export const loadAndGoodput = judging<Notes, Request>().meter<readonly Tally[]>(
   step(tallies, { node, events }, world) {
     const wasted =
       node?.spec.kind === CALLER &&
-      events.some(({ kind, data }) => kind === "deliver" && data.message.type === "Response") &&
-      !events.some(({ kind }) => kind === "return");
+      events.some(({ type, data }) => type === "deliver" && data.message.type === "Response") &&
+      !events.some(({ type }) => type === "return");
     return wasted ? counted(tallies, "wasted", world) : tallies;
   },
-  read(memory, world) {
+  read(state, world) {
     const from = Math.floor(world.time / SECOND) - RECENT;
-    const recent = memory.filter(({ second }) => second > from);
+    const recent = state.filter(({ second }) => second > from);
     const { asked, attempts, answered, failed, wasted, needless } = sumOf(recent);
     const ended = answered + failed;
     return [
       share("goodput", "answered in time", answered, ended, {
         tone: (percent) => (percent >= 90 ? "good" : percent < 50 ? "bad" : "plain"),
       }),
-      reading(
+      metricValue(
         "amplification",
         "attempts a request",
         asked === 0 ? null : attempts / asked,
@@ -109,12 +109,12 @@ export const loadAndGoodput = judging<Notes, Request>().meter<readonly Tally[]>(
       share("needless", "refused beside a free server", needless, ended, {
         tone: needless > 0.1 * ended ? "bad" : "plain",
       }),
-      reading("queue", "at the server", queueIn(world), badAbove(40)),
+      metricValue("queue", "at the server", queueIn(world), badAbove(40)),
     ];
   },
-  plots(memory, world) {
+  plots(state, world) {
     // The present second is not over yet.
-    const over = memory.slice(0, -1);
+    const over = state.slice(0, -1);
     const of = (what: keyof Tally) => over.map((tally) => [tally.second, tally[what]] as const);
     const time = axis("time", { unit: "s" });
     return [
@@ -154,7 +154,7 @@ const BLOCK = 10;
 
 /** How retries multiply the load as more attempts fail, beside the geometric sum. */
 function amplification(over: readonly Tally[], world: World): Plot {
-  const most = mostAttempts(world.settings.knobs);
+  const most = mostAttempts(world.settings.parameters);
   const ratios: (readonly [number, number])[] = [];
   for (let i = 0; i + BLOCK <= over.length; i += BLOCK) {
     const { attempts, asked, answered } = sumOf(over.slice(i, i + BLOCK));

@@ -21,7 +21,9 @@ function played(seed: number, on: readonly string[]): readonly Tally[] {
     parseScript(["scenario calling", `seed ${seed}`, ...lines].join("\n")),
   );
   run.seek(END * SECOND);
-  return run.world.meters[calling.meters.findIndex(({ id }) => id === loadAndGoodput.id)] as never;
+  return run.world.metrics[
+    calling.metrics.findIndex(({ id }) => id === loadAndGoodput.id)
+  ] as never;
 }
 
 /** Whole seconds from the end of the pause to the end of the last one in which too few were answered; null when that is never over. */
@@ -59,7 +61,7 @@ test("a request takes as many attempts as the geometric sum says, from none fail
   expect(expectedAttempts(1, 4)).toBe(4);
   // In the metastable state each attempt fails: four for each request, less what has not ended yet.
   const late = played(1, []).filter(({ second }) => second >= 40 && second < 60);
-  const sum = (what: "asked" | "attempts") => late.reduce((total, each) => total + each[what], 0);
+  const sum = (what: "asked" | "attempts") => late.reduce((total, tally) => total + tally[what], 0);
   const [asked, attempts] = [sum("asked"), sum("attempts")];
   // Requests in flight at either end of the twenty seconds scatter as Poisson counts do.
   expect(Math.abs(attempts - 4 * asked)).toBeLessThan(4 * 4 * Math.sqrt(asked));

@@ -2,8 +2,8 @@
 import { queueNode, type QueueContext } from "../request-queue.ts";
 
 /** The share of its full speed at which it works now. */
-export function speedOf({ knobs }: Pick<QueueContext, "knobs">): number {
-  return Number.parseFloat(knobs["speed"] ?? "100%") / 100;
+export function speedOf({ parameters }: Pick<QueueContext, "parameters">): number {
+  return Number.parseFloat(parameters["speed"] ?? "100%") / 100;
 }
 
 /** The server. `config` of its node is `QueueConfig`. */

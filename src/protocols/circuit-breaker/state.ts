@@ -1,6 +1,6 @@
 /** A caller's configuration and context, and the pure functions that read them. */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 
@@ -72,7 +72,7 @@ export function initialContext({ id, config, settings, members, monotonic }: Boo
   return {
     id,
     config: own,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     rules: settings.rules,
     callers: (members[CALLER] ?? []).length,
     // If the disk was wiped, numbering requests from the clock ensures that no number is used twice.
@@ -89,18 +89,18 @@ export function initialContext({ id, config, settings, members, monotonic }: Boo
 }
 
 /** The offered load that a knob's value means: `60%` is 0.6 of what the server can do at full speed. */
-export function loadIn(knobs: Readonly<Record<string, string>>): number {
-  return Number.parseFloat(knobs["load"] ?? "0") / 100;
+export function loadIn(parameters: Readonly<Record<string, string>>): number {
+  return Number.parseFloat(parameters["load"] ?? "0") / 100;
 }
 
 /** Mean time between two requests of this caller. */
-export function meanGap({ knobs, callers, config }: CallerContext): Micros {
-  return (config.service * callers) / (config.workers * loadIn(knobs));
+export function meanGap({ parameters, callers, config }: CallerContext): Micros {
+  return (config.service * callers) / (config.workers * loadIn(parameters));
 }
 
 /** How often a request is attempted at most. */
-export function mostAttempts(knobs: Readonly<Record<string, string>>): number {
-  return 1 + Number.parseInt(knobs["retries"] ?? "0", 10);
+export function mostAttempts(parameters: Readonly<Record<string, string>>): number {
+  return 1 + Number.parseInt(parameters["retries"] ?? "0", 10);
 }
 
 /** Whether so many of the last attempts have failed that the breaker opens. */
@@ -138,9 +138,9 @@ export function backoffAfter(
   { config, rules }: Pick<CallerContext, "config" | "rules">,
   op: number,
   attempt: number,
-  luck: Luck,
+  random: RandomValue,
 ): Micros {
   const longest = Math.min(config.longest, config.backoff * 2 ** (attempt - 1));
   // What fails in one instant has the same luck, but for its number.
-  return rules[JITTER] === false ? longest : between(drawAgain(luck, op), 1, longest);
+  return rules[JITTER] === false ? longest : between(drawAgain(random, op), 1, longest);
 }

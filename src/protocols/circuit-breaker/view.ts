@@ -1,28 +1,28 @@
 /** How callers, their breakers, the server and what goes between them show. */
-import type { Badge, Cell, Presenter } from "../../sdk/view/view.ts";
+import type { Badge, Cell, NodeRenderer } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, legendOf, messageView, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { lengthOf } from "../request-queue.ts";
 import type { Job, QueueContext, Request, Reset, Response } from "../request-queue.ts";
 import * as queueView from "../request-queue-view.ts";
 import { help, rowHelp } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { speedOf } from "./server.ts";
 import { BREAKER, CALLER, failures, RETRY_BUDGET, SERVER, type CallerContext } from "./state.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const messages: MessageLooks<Request | Response | Reset> = {
-  ...queueView.requestLooks,
+const messages: MessageStyles<Request | Response | Reset> = {
+  ...queueView.requestStyles,
   Request: {
-    ...queueView.requestLooks.Request,
+    ...queueView.requestStyles.Request,
     label: ({ id, attempt }) =>
       attempt > 1
         ? `Request ${queueView.shortId(id)} (${attempt})`
         : `Request ${queueView.shortId(id)}`,
   },
-  Reset: { glyph: "cross", tone: "crashed", label: "Reset", means: "Reset" },
+  Reset: { glyph: "cross", tone: "crashed", label: "Reset", legend: "Reset" },
 };
 
 const message = messageView(messages);
@@ -34,24 +34,24 @@ const breaker = {
     role: "closed",
     tone: "follower",
     shape: "rounded",
-    means: "caller, breaker closed",
+    legend: "caller, breaker closed",
   },
-  halfOpen: { role: "half-open", tone: "leader", shape: "dashed", means: "breaker half-open" },
+  halfOpen: { role: "half-open", tone: "leader", shape: "dashed", legend: "breaker half-open" },
   open: {
     role: "open",
     tone: "candidate",
     shape: "diamond",
     ring: "sleepWindow",
-    means: "breaker open",
+    legend: "breaker open",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const callerPresenter = presenterOf<CallerContext, { readonly op: number }>({
-  modes: breaker,
-  notes,
+const callerRenderer = rendererOf<CallerContext, { readonly op: number }>({
+  stateStyles: breaker,
+  logEvents,
   help,
   message,
-  view(caller, mode) {
+  view(caller, stateName) {
     const { op, calls, budget, answered, failed, rejected, wasted, rules } = caller;
     const sent = calls.filter(({ phase }) => phase === "sent").length;
     const waiting = calls.length - sent;
@@ -60,10 +60,10 @@ const callerPresenter = presenterOf<CallerContext, { readonly op: number }>({
     return {
       ...(hasBreaker ? {} : { role: "caller" }),
       ...(rules[RETRY_BUDGET] === false ? {} : { badge: budgetBadge(Math.floor(budget)) }),
-      caption: captionOf(hasBreaker ? mode : null, sent, waiting),
+      caption: captionOf(hasBreaker ? stateName : null, sent, waiting),
       // Only a closed breaker looks at them.
       cells:
-        hasBreaker && mode === "closed" && last.of > 0
+        hasBreaker && stateName === "closed" && last.of > 0
           ? outcomeCells(last.of - last.failures, last.failures)
           : [],
       fields: [
@@ -92,10 +92,10 @@ function budgetBadge(retries: number): Badge {
 }
 
 /** @param mode the breaker's; null where there is none. */
-function captionOf(mode: string | null, sent: number, waiting: number): string {
-  if (mode === "open") return "open, refuses";
-  if (mode === "halfOpen") return "half-open";
-  if (mode !== null) return "closed";
+function captionOf(stateName: string | null, sent: number, waiting: number): string {
+  if (stateName === "open") return "open, refuses";
+  if (stateName === "halfOpen") return "half-open";
+  if (stateName !== null) return "closed";
   if (waiting === 0) return `${sent} under way`;
   return sent === 0 ? `${waiting} to retry` : `${sent} under way, ${waiting} to retry`;
 }
@@ -129,19 +129,19 @@ function outcomeCells(answered: number, failures: number): Cell[] {
 const LONG = 40;
 
 const server = {
-  busy: { role: "server", tone: "follower", shape: "hexagon", means: "server" },
+  busy: { role: "server", tone: "follower", shape: "hexagon", legend: "server" },
   idle: { role: "server", tone: "plain", shape: "hexagon" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const overloaded: ModeLook = {
+const overloaded: StateStyle = {
   ...server.busy,
   tone: "candidate",
-  means: "server, answers come too late",
+  legend: "server, answers come too late",
 };
 
-const serverPresenter = presenterOf<QueueContext, { readonly start: number }>({
-  modes: server,
-  notes,
+const serverRenderer = rendererOf<QueueContext, { readonly start: number }>({
+  stateStyles: server,
+  logEvents,
   help,
   message,
   view(context) {
@@ -169,9 +169,9 @@ function jobCell({ id, attempt }: Job): Cell {
   };
 }
 
-export const callingPresenters: Readonly<Record<string, Presenter>> = {
-  [CALLER]: callerPresenter,
-  [SERVER]: serverPresenter,
+export const callingRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [CALLER]: callerRenderer,
+  [SERVER]: serverRenderer,
 };
 
 export const callingLegend = legendOf([breaker, server, { overloaded }], {

@@ -36,19 +36,19 @@ const isFaultless = faultlessWhen(
 );
 
 /** Whether a message has been on its way for longer than it should be: a link stalls, or a hand has delayed it. */
-function isStalled({ flights }: World): boolean {
-  for (const { fate, sent, arrives, waits } of flights.values())
+function isStalled({ packets }: World): boolean {
+  for (const { fate, sent, arrives, waits } of packets.values())
     if (fate === "arrives" && (waits !== null || arrives - sent > QUICK)) return true;
   return false;
 }
 
 /** Whether nothing is wrong and the load is no more than the service is made for: no trigger is there. */
 export function isCalm(world: World): boolean {
-  const { knobs } = world.settings;
+  const { parameters } = world.settings;
   return (
-    knobs["speed"] === "100%" &&
-    knobs["workload"] !== "off" &&
-    loadIn(knobs) <= MADE_FOR &&
+    parameters["speed"] === "100%" &&
+    parameters["workload"] !== "off" &&
+    loadIn(parameters) <= MADE_FOR &&
     isFaultless(world) &&
     !isStalled(world)
   );

@@ -7,17 +7,21 @@
 import { ruleOn } from "../../kernel/settings.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
 import type { Received } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import * as causality from "./causality.ts";
 import { readiness, unacknowledged, type CausalContext } from "./causality.ts";
 import type { CausalUpdate, ReplicaMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { answering, CAUSAL_DELIVERY, isRead, replyTo, requestGuards } from "./store.ts";
 
 const isEarly = ({ seen }: CausalContext, update: CausalUpdate) =>
   readiness(seen, update) === "early";
 
-const kit = program<CausalContext, typeof notes, ReplicaMessage | ClientRequest | ClientReply>()({
+const kit = listProtocol<
+  CausalContext,
+  typeof logEvents,
+  ReplicaMessage | ClientRequest | ClientReply
+>()({
   guards: {
     ...requestGuards,
     "a read": isRead,
@@ -30,7 +34,7 @@ const kit = program<CausalContext, typeof notes, ReplicaMessage | ClientRequest 
   },
   delays: { resend: ({ config }) => config.resend },
 });
-const { broadcast, change, note, send, sendEach } = kit;
+const { broadcast, assign, log, send, sendEach } = kit;
 
 const persist = kit.persist(({ copies, answered, seen, outbox }) => ({
   copies,
@@ -41,7 +45,7 @@ const persist = kit.persist(({ copies, answered, seen, outbox }) => ({
 const reply = send(replyTo);
 
 // An update may wait in memory; when it came is no part of it.
-const receive = change((replica, { monotonic: _monotonic, ...update }: Received<CausalUpdate>) =>
+const receive = assign((replica, { monotonic: _monotonic, ...update }: Received<CausalUpdate>) =>
   causality.receiveCausal(replica, update),
 );
 
@@ -52,7 +56,7 @@ const withoutCauses = ({ seen }: CausalContext, update: CausalUpdate) => {
 };
 
 const sendAgain = [
-  note("writes-again", (replica) => {
+  log("writes-again", (replica) => {
     const gone = unacknowledged(replica);
     if (gone.length === 0) return null;
     return {
@@ -61,25 +65,25 @@ const sendAgain = [
     };
   }),
   sendEach(unacknowledged),
-  change(({ seen, id }) => ({ looked: seen[id] ?? 0 })),
+  assign(({ seen, id }) => ({ looked: seen[id] ?? 0 })),
 ] as const;
 
 /** A replica of the causal store. `config` of its node is `ReplicaConfig`. */
 export const causalReplica = kit.machine({
   id: "replica",
-  context: ({ input }) => causality.wakeCausal(input),
-  entry: note("woke", (_, { input }: Started) => ("seen" in input.disk ? {} : null)),
+  context: ({ input }) => causality.initialCausalContext(input),
+  entry: log("woke", (_, { input }: Started) => ("seen" in input.disk ? {} : null)),
   initial: "settled",
   on: {
     ClientRequest: [
       { guard: "older than answered" },
       { guard: "answered before", actions: reply },
-      { guard: "a read", actions: [change(answering), persist, reply] },
+      { guard: "a read", actions: [assign(answering), persist, reply] },
       {
         actions: [
-          change(causality.writeCausally),
+          assign(causality.writeCausally),
           persist,
-          note("written", ({ outbox }) => outbox.at(-1)!),
+          log("written", ({ outbox }) => outbox.at(-1)!),
           reply,
           broadcast(({ peers, outbox }) => ({ to: peers, message: outbox.at(-1)! })),
         ],
@@ -92,14 +96,14 @@ export const causalReplica = kit.machine({
       },
       {
         guard: "causal-delivery: lacks causes",
-        actions: [note("lacks-causes", withoutCauses), receive],
+        actions: [log("lacks-causes", withoutCauses), receive],
       },
-      { guard: "lacks causes", actions: [note("too-early", withoutCauses), receive, persist] },
+      { guard: "lacks causes", actions: [log("too-early", withoutCauses), receive, persist] },
       {
         actions: [
           receive,
           persist,
-          note("took-effect", ({ latest }) => (latest.length === 0 ? null : { what: latest })),
+          log("took-effect", ({ latest }) => (latest.length === 0 ? null : { what: latest })),
           // Everybody hears of it whose write has taken effect.
           sendEach(({ latest, seen }) =>
             [...new Set(latest.map(({ origin }) => origin))].map((to) => ({
@@ -110,7 +114,7 @@ export const causalReplica = kit.machine({
         ],
       },
     ],
-    Acknowledge: { actions: [change(causality.learn), persist] },
+    Acknowledge: { actions: [assign(causality.learn), persist] },
   },
   states: {
     settled: { always: { guard: "somebody lacks a write", target: "spreading" } },

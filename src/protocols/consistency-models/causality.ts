@@ -42,7 +42,7 @@ type Change = Partial<CausalContext>;
 /** So many updates go again to one replica at a time. */
 const BURST = 24;
 
-export function wakeCausal(boot: Boot): CausalContext {
+export function initialCausalContext(boot: Boot): CausalContext {
   return {
     ...EMPTY,
     ...{ seen: {}, outbox: [] },
@@ -94,10 +94,10 @@ export function receiveCausal(context: CausalContext, update: CausalUpdate): Cha
     waiting = [...waiting, { update, applied: loose }];
   }
   for (;;) {
-    const next = waiting.find((each) => readiness(seen, each.update) === "ready");
+    const next = waiting.find((candidate) => readiness(seen, candidate.update) === "ready");
     if (!next) break;
     seen = advance(seen, next.update.origin, next.update.number);
-    waiting = waiting.filter((each) => each !== next);
+    waiting = waiting.filter((candidate) => candidate !== next);
     if (!next.applied) apply(next.update);
   }
   // Its origin has seen its causes, too.

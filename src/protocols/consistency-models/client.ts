@@ -3,7 +3,7 @@
  * that a store does: so the same seed asks the same of every store. An unanswered request is sent again, under its number.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { drawAgain, type Luck } from "../../kernel/chance.ts";
+import { drawAgain, type RandomValue } from "../../kernel/chance.ts";
 import { defineClient, type ClientConfig } from "../client.ts";
 import { nextDataOperation } from "../workload.ts";
 
@@ -17,13 +17,13 @@ export interface StoreClientConfig extends ClientConfig {
 
 interface Memory {
   /** The chance of its start, from which all that it thinks of is drawn. */
-  readonly start: Luck;
+  readonly start: RandomValue;
 }
 
 /** A client of one replica. `config` of its node is {@link StoreClientConfig}. */
 export const storeClient = defineClient<StoreClientConfig, Memory>({
-  remembers: ({ luck }) => ({ start: luck }),
+  remembers: ({ random }) => ({ start: random }),
   servers: ({ home }) => [home],
   thinks: ({ id, op, start, config: { keys, reads } }) =>
-    nextDataOperation({ is: "data", keys, reads }, drawAgain(start, op + 1), op + 1, id),
+    nextDataOperation({ type: "data", keys, reads }, drawAgain(start, op + 1), op + 1, id),
 });

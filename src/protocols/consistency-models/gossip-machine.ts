@@ -10,14 +10,18 @@ import { between, drawAgain, pick } from "../../kernel/chance.ts";
 import { compareTags } from "../../structures/siblings.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
 import type { Received } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import * as gossip from "./gossip.ts";
 import type { GossipContext } from "./gossip.ts";
 import type { Compare, Newer, Update, ReplicaMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { answering, isRead, replyTo, requestGuards } from "./store.ts";
 
-const kit = program<GossipContext, typeof notes, ReplicaMessage | ClientRequest | ClientReply>()({
+const kit = listProtocol<
+  GossipContext,
+  typeof logEvents,
+  ReplicaMessage | ClientRequest | ClientReply
+>()({
   guards: {
     ...requestGuards,
     "a read": isRead,
@@ -25,9 +29,9 @@ const kit = program<GossipContext, typeof notes, ReplicaMessage | ClientRequest 
     "anti-entropy": gossip.repairs,
     "no anti-entropy": (replica) => !gossip.repairs(replica),
   },
-  delays: { round: ({ config }, luck) => between(luck, config.roundLow, config.roundHigh) },
+  delays: { round: ({ config }, random) => between(random, config.roundLow, config.roundHigh) },
 });
-const { broadcast, change, note, send } = kit;
+const { broadcast, assign, log, send } = kit;
 
 const persist = kit.persist(({ copies, answered }) => ({ copies, answered }));
 const reply = send(replyTo);
@@ -45,9 +49,9 @@ const replacement =
   };
 
 const takeAll = [
-  change((replica, { copies }: Compare | Newer) => gossip.takeIn(replica, copies)),
+  assign((replica, { copies }: Compare | Newer) => gossip.takeIn(replica, copies)),
   persist,
-  note("made-up", ({ latest }, { from }: Received<Compare | Newer>) => {
+  log("made-up", ({ latest }, { from }: Received<Compare | Newer>) => {
     const what = Object.entries(latest).map(([key, { value }]) => ({ key, value }));
     return what.length === 0 ? null : { from, what };
   }),
@@ -56,19 +60,19 @@ const takeAll = [
 /** A replica of the eventual or the weak store. `config` of its node is `ReplicaConfig`. */
 export const gossipReplica = kit.machine({
   id: "replica",
-  context: ({ input }) => gossip.wakeGossip(input),
-  entry: note("woke", (_, { input }: Started) => ("copies" in input.disk ? {} : null)),
+  context: ({ input }) => gossip.initialGossipContext(input),
+  entry: log("woke", (_, { input }: Started) => ("copies" in input.disk ? {} : null)),
   initial: "telling",
   on: {
     ClientRequest: [
       { guard: "older than answered" },
       { guard: "answered before", actions: reply },
-      { guard: "a read", actions: [change(answering), persist, reply] },
+      { guard: "a read", actions: [assign(answering), persist, reply] },
       {
         actions: [
-          change(gossip.writeHere),
+          assign(gossip.writeHere),
           persist,
-          note("written-here", (replica) => {
+          log("written-here", (replica) => {
             const [key, { value, stamp }] = newest(replica);
             return { key, value, counter: stamp.counter };
           }),
@@ -84,14 +88,14 @@ export const gossipReplica = kit.machine({
       {
         guard: "takes its place",
         actions: [
-          note("taken", replacement(false)),
-          note("went-back", replacement(true)),
-          change((replica, { key, copy }: Update) => gossip.takeIn(replica, { [key]: copy })),
+          log("taken", replacement(false)),
+          log("went-back", replacement(true)),
+          assign((replica, { key, copy }: Update) => gossip.takeIn(replica, { [key]: copy })),
           persist,
         ],
       },
       {
-        actions: note("older", ({ copies }, { key, copy, from }) => ({
+        actions: log("older", ({ copies }, { key, copy, from }) => ({
           key,
           value: copy.value,
           stays: copies[key]!.value,
@@ -121,10 +125,10 @@ export const gossipReplica = kit.machine({
         round: {
           target: "comparing",
           reenter: true,
-          actions: send(({ copies, peers }, { luck }) =>
+          actions: send(({ copies, peers }, { random }) =>
             Object.keys(copies).length === 0
               ? null
-              : { to: pick(drawAgain(luck, 1), peers), message: { type: "Compare", copies } },
+              : { to: pick(drawAgain(random, 1), peers), message: { type: "Compare", copies } },
           ),
         },
       },

@@ -13,7 +13,7 @@ export interface GossipContext extends StoreContext {
   readonly latest: Copies;
 }
 
-export function wakeGossip(boot: Boot): GossipContext {
+export function initialGossipContext(boot: Boot): GossipContext {
   return { ...EMPTY, ...(boot.disk as Partial<StoreDisk>), ...selfOf(boot), latest: {} };
 }
 

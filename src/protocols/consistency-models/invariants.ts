@@ -1,22 +1,22 @@
 /** What the stores promise beside linearizability and convergence, which the judge has for all stores. */
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
-import { printValue } from "../../kernel/operation.ts";
-import { judging, violated } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { formatValue } from "../../kernel/operation.ts";
+import { defineChecks, violated } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { contradicts, observed, proofOf, type Access, type Question } from "./observed.ts";
 
-const { promise } = judging();
+const { defineInvariant } = defineChecks();
 
 /**
  * Sequential consistency, accused with proof and never wrongly, or causal consistency (CC), decided exactly: see `observed.ts`. It is
  * asked after every answered read, since a write can contradict nothing before somebody reads.
  */
-export function consistency(question: Question, promised: () => boolean): Monitor {
-  return promise<readonly Access[]>({
+export function consistency(question: Question, guaranteed: () => boolean): Monitor {
+  return defineInvariant<readonly Access[]>({
     id: question,
-    ...cards[question],
-    promised,
+    ...invariantInfo[question],
+    guaranteed,
     assumes: [disksSurvive],
     start: () => [],
     step(before, { events }) {
@@ -24,8 +24,8 @@ export function consistency(question: Question, promised: () => boolean): Monito
       for (const event of events) accesses = observed(accesses, event);
       if (accesses === before) return before;
       const answered = events.some(
-        ({ kind, data }) =>
-          kind === "return" && data.outcome === "ok" && data.operation.f === "read",
+        ({ type, data }) =>
+          type === "return" && data.outcome === "ok" && data.operation.f === "read",
       );
       return answered && contradicts(question, accesses)
         ? violated(accusation(question, proofOf(question, accesses)))
@@ -36,7 +36,7 @@ export function consistency(question: Question, promised: () => boolean): Monito
 
 /** In a few words: `c1 read y nothing`. */
 function tell({ client, writes, key, value }: Access): string {
-  return `${client} ${writes ? "wrote" : "read"} ${key} ${printValue(value)}`;
+  return `${client} ${writes ? "wrote" : "read"} ${key} ${formatValue(value)}`;
 }
 
 function accusation(question: Question, proof: readonly Access[]) {

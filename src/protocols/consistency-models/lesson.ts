@@ -4,7 +4,7 @@ import { causalReplica } from "./causal-machine.ts";
 import { gossipReplica } from "./gossip-machine.ts";
 import { orderedReplica } from "./ordered-machine.ts";
 import type { Store } from "./store.ts";
-import { looks } from "./view.ts";
+import { styles } from "./view.ts";
 
 const ordered = { behavior: orderedReplica, timers: ["resend", ...clientTimers] };
 const causal = { behavior: causalReplica, timers: ["resend", ...clientTimers] };
@@ -12,9 +12,9 @@ const gossip = { behavior: gossipReplica, timers: ["round", ...clientTimers] };
 
 /** What a lesson with each store is made of. */
 export const stores = {
-  strong: { ...ordered, ...looks.strong },
-  sequential: { ...ordered, ...looks.sequential },
-  causal: { ...causal, ...looks.causal },
-  eventual: { ...gossip, ...looks.eventual },
-  weak: { ...gossip, ...looks.weak },
+  strong: { ...ordered, ...styles.strong },
+  sequential: { ...ordered, ...styles.sequential },
+  causal: { ...causal, ...styles.causal },
+  eventual: { ...gossip, ...styles.eventual },
+  weak: { ...gossip, ...styles.weak },
 } satisfies Record<Store, unknown>;

@@ -6,19 +6,19 @@
  */
 import type { Latency } from "../../kernel/conditions.ts";
 import { faultlessWhen } from "../../kernel/faultless.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { Plot } from "../../sdk/view/plot.ts";
 import type { Network } from "../../kernel/network.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
-import { judging } from "../judging.ts";
+import { defineChecks } from "../judging.ts";
 import { axis, measured, published, span } from "../readings.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { STORES, type Store } from "./store.ts";
 import { REPLICA } from "./world.ts";
 
-const { meter } = judging<typeof notes, ClientRequest | ClientReply>();
+const { defineMetric } = defineChecks<typeof logEvents, ClientRequest | ClientReply>();
 
 /** How long messages between replicas take: at most d, at least d − u. */
 export interface Delays {
@@ -79,7 +79,7 @@ function delaysIn({ network, nodes }: World): Delays {
 }
 
 function rangeOf(latency: Latency): readonly [Micros, Micros] {
-  switch (latency.kind) {
+  switch (latency.type) {
     case "fixed":
       return [latency.value, latency.value];
     case "uniform":
@@ -95,8 +95,8 @@ const faultless = faultlessWhen(() => true);
 const inMs = (micros: Micros): number => micros / MILLISECOND;
 
 /** The meter of a store. */
-export function costOf(store: Store): VisualMeter<Cost> {
-  return meter<Cost>({
+export function costOf(store: Store): VisualMetric<Cost> {
+  return defineMetric<Cost>({
     id: "cost",
     start: (world) => ({
       network: world.network,
@@ -107,7 +107,7 @@ export function costOf(store: Store): VisualMeter<Cost> {
     }),
     on: {
       intervention: (cost, { data }) =>
-        data.what.do === "client" ? cost : { ...cost, arrived: {} },
+        data.what.type === "client" ? cost : { ...cost, arrived: {} },
       deliver: {
         ClientRequest(cost, { op }, { peer, time }, world) {
           const name = `${peer} ${op}`;
@@ -123,7 +123,7 @@ export function costOf(store: Store): VisualMeter<Cost> {
       send: {
         ClientReply(cost, { op }, { peer, time }, world) {
           const began = cost.arrived[`${peer} ${op}`];
-          const call = world.node(peer).calls.find((each) => each.op === op);
+          const call = world.node(peer).calls.find((candidate) => candidate.op === op);
           if (began === undefined || !call) return cost;
           const f = call.operation.f === "read" ? "read" : "write";
           return time - began > (cost[f] ?? -1) ? { ...cost, [f]: time - began } : cost;
@@ -193,19 +193,19 @@ function stores(store: Store, cost: Cost): Plot {
         "measured",
         "this run",
         "bars",
-        points(STORES.map((each) => (each === store ? sumOf(cost) : null))),
+        points(STORES.map((other) => (other === store ? sumOf(cost) : null))),
       ),
       published(
         "least",
         "no algorithm does with less",
         "steps",
-        points(STORES.map((each) => boundsOf(each, delays).together ?? 0)),
+        points(STORES.map((other) => boundsOf(other, delays).together ?? 0)),
       ),
       published(
         "most",
         "these need no more",
         "points",
-        points(STORES.map((each) => sumOf(needsOf(each, delays)))),
+        points(STORES.map((other) => sumOf(needsOf(other, delays)))),
       ),
     ],
   };

@@ -30,7 +30,7 @@ const REMEMBERED = 120;
 /** The accesses after an event; the very same list when it is no call and no return. */
 export function observed(accesses: readonly Access[], event: TraceEvent): readonly Access[] {
   if (event.node === null) return accesses;
-  if (event.kind === "call") {
+  if (event.type === "call") {
     const { f, key = "", value = null } = event.data.operation;
     const access: Access = {
       client: event.node,
@@ -43,7 +43,7 @@ export function observed(accesses: readonly Access[], event: TraceEvent): readon
     };
     return [...accesses, access].slice(-REMEMBERED);
   }
-  if (event.kind === "return") {
+  if (event.type === "return") {
     const { call, outcome, value = null } = event.data;
     return accesses.map((access) =>
       access.call === call
@@ -135,7 +135,7 @@ export function contradicts(question: Question, accesses: readonly Access[]): bo
   };
   /** The last write of a chain that comes before an access; none is undefined. */
   const lastBefore = (writes: readonly number[], i: number): number | undefined =>
-    writes.findLast((each) => precedes(each, i));
+    writes.findLast((write) => precedes(write, i));
 
   if (!settle()) return true;
   for (;;) {
@@ -158,7 +158,7 @@ export function contradicts(question: Question, accesses: readonly Access[]): bo
         const next =
           from === INITIAL
             ? writes[0]
-            : writes.find((each) => each !== from && precedes(from, each));
+            : writes.find((write) => write !== from && precedes(from, write));
         if (next !== undefined) follows(i, next);
       }
     }
@@ -181,6 +181,6 @@ export function proofOf(question: Question, accesses: readonly Access[]): readon
       const group = new Set(slots.slice(i, i + size));
       without((access) => group.has(slotOf(access)));
     }
-  for (const access of kept) if (!access.writes) without((each) => each === access);
+  for (const access of kept) if (!access.writes) without((other) => other === access);
   return kept;
 }

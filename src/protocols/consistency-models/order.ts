@@ -47,7 +47,7 @@ type Change = Partial<OrderContext>;
 /** So many entries at most go again to one replica at a time. */
 const BATCH = 200;
 
-export function wakeOrder(boot: Boot): OrderContext {
+export function initialOrderContext(boot: Boot): OrderContext {
   return {
     ...EMPTY,
     ...{ delivered: 0, last: 0, ordered: {}, log: [] },
@@ -108,7 +108,7 @@ export function receive(context: OrderContext, { entries }: Ordered): Change {
   let { early, delivered } = context;
   const due: Entry[] = [];
   const isHere = ({ index }: Entry) =>
-    index <= delivered || early.some((each) => each.entry.index === index);
+    index <= delivered || early.some((candidate) => candidate.entry.index === index);
   for (const entry of entries) {
     if (isHere(entry)) continue;
     const applied = !ruleOn(context, TOTAL_ORDER);
@@ -116,10 +116,10 @@ export function receive(context: OrderContext, { entries }: Ordered): Change {
     early = [...early, { entry, applied }];
   }
   for (;;) {
-    const next = early.find((each) => each.entry.index === delivered + 1);
+    const next = early.find((candidate) => candidate.entry.index === delivered + 1);
     if (!next) break;
     delivered = next.entry.index;
-    early = early.filter((each) => each !== next);
+    early = early.filter((candidate) => candidate !== next);
     if (!next.applied) due.push(next.entry);
   }
   return { early, delivered, ...effectsOf(context, due) };

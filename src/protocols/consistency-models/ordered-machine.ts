@@ -11,9 +11,9 @@
 import { describeOperation } from "../../kernel/operation.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import type { Entry, Ordered, Submit, ReplicaMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as order from "./order.ts";
 import { unacknowledged, type OrderContext } from "./order.ts";
 import { answering, isRead, ORDERED_READS, replyTo, requestGuards, TOTAL_ORDER } from "./store.ts";
@@ -21,7 +21,11 @@ import { answering, isRead, ORDERED_READS, replyTo, requestGuards, TOTAL_ORDER }
 const isEarly = ({ delivered }: OrderContext, { entries }: Ordered) =>
   entries[0]!.index > delivered + 1;
 
-const kit = program<OrderContext, typeof notes, ReplicaMessage | ClientRequest | ClientReply>()({
+const kit = listProtocol<
+  OrderContext,
+  typeof logEvents,
+  ReplicaMessage | ClientRequest | ClientReply
+>()({
   guards: {
     ...requestGuards,
     "a read that need not be ordered": (replica, request: ClientRequest) =>
@@ -41,16 +45,16 @@ const kit = program<OrderContext, typeof notes, ReplicaMessage | ClientRequest |
   },
   delays: {
     resend: ({ config }) => config.resend,
-    patience: ({ config }) => config.patience,
+    patience: ({ config }) => config.timeout,
   },
 });
-const { broadcast, change, note, restart, send, sendEach } = kit;
+const { broadcast, assign, log, restart, send, sendEach } = kit;
 
 const persist = kit.persist(order.orderOnDisk);
 const reply = send(replyTo);
 /** After entries have been delivered. */
 const replies = sendEach(order.repliesDue);
-const receive = change(order.receive);
+const receive = assign(order.receive);
 
 const acknowledge = send(({ config, delivered }) => ({
   to: config.sequencer,
@@ -63,7 +67,7 @@ const nameOf = ({ client, operation }: Entry): string =>
 /** After an operation has been given its number. */
 const announce = [
   persist,
-  note("ordered", ({ log }) => {
+  log("ordered", ({ log }) => {
     const entry = log.at(-1)!;
     return { index: entry.index, what: nameOf(entry) };
   }),
@@ -80,7 +84,7 @@ const early = (replica: OrderContext, { entries }: Ordered) => {
 };
 
 const sendAgain = [
-  note("entries-again", (replica) => {
+  log("entries-again", (replica) => {
     const gone = unacknowledged(replica);
     if (gone.length === 0) return null;
     return {
@@ -89,14 +93,14 @@ const sendAgain = [
     };
   }),
   sendEach(unacknowledged),
-  change(({ last }) => ({ looked: last })),
+  assign(({ last }) => ({ looked: last })),
 ] as const;
 
 /** A replica of the strong or the sequential store. `config` of its node is `ReplicaConfig`. */
 export const orderedReplica = kit.machine({
   id: "replica",
-  context: ({ input }) => order.wakeOrder(input),
-  entry: note("woke-in-order", ({ delivered }, { input }: Started) =>
+  context: ({ input }) => order.initialOrderContext(input),
+  entry: log("woke-in-order", ({ delivered }, { input }: Started) =>
     "delivered" in input.disk ? { delivered } : null,
   ),
   initial: "settled",
@@ -107,7 +111,7 @@ export const orderedReplica = kit.machine({
       {
         guard: "a read that need not be ordered",
         actions: [
-          change((replica, request) => ({
+          assign((replica, request) => ({
             ...answering(replica, request),
             pending: null,
           })),
@@ -118,7 +122,7 @@ export const orderedReplica = kit.machine({
       {
         guard: "is the sequencer",
         actions: [
-          change((replica, { from, op, operation }) =>
+          assign((replica, { from, op, operation }) =>
             order.order(replica, replica.id, { client: from, op, operation }),
           ),
           ...announce,
@@ -127,7 +131,7 @@ export const orderedReplica = kit.machine({
       },
       {
         actions: [
-          change((_, { from }) => ({ pending: from })),
+          assign((_, { from }) => ({ pending: from })),
           send(({ config }, { from, op, operation }) => ({
             to: config.sequencer,
             message: { type: "Submit", client: from, op, operation },
@@ -141,7 +145,7 @@ export const orderedReplica = kit.machine({
       { guard: "has a number" },
       {
         actions: [
-          change((replica, submit) => order.order(replica, submit.from, submit)),
+          assign((replica, submit) => order.order(replica, submit.from, submit)),
           ...announce,
         ],
       },
@@ -150,17 +154,17 @@ export const orderedReplica = kit.machine({
       { guard: "delivered before", actions: acknowledge },
       {
         guard: "total-order: its turn has not come",
-        actions: [note("waits", early), receive],
+        actions: [log("waits", early), receive],
       },
       {
         guard: "before its turn",
-        actions: [note("out-of-turn", early), receive, persist, replies],
+        actions: [log("out-of-turn", early), receive, persist, replies],
       },
       {
         actions: [
           receive,
           persist,
-          note("delivered", ({ latest, delivered }) =>
+          log("delivered", ({ latest, delivered }) =>
             latest.length === 0 ? null : { what: latest.map(nameOf), upTo: delivered },
           ),
           replies,
@@ -168,7 +172,7 @@ export const orderedReplica = kit.machine({
         ],
       },
     ],
-    Delivered: { actions: [change(order.learnDelivered), persist] },
+    Delivered: { actions: [assign(order.learnDelivered), persist] },
   },
   states: {
     settled: {
@@ -179,7 +183,7 @@ export const orderedReplica = kit.machine({
     },
     waiting: {
       always: { guard: "own operation delivered", target: "settled" },
-      after: { patience: { target: "settled", actions: change(() => ({ pending: null })) } },
+      after: { patience: { target: "settled", actions: assign(() => ({ pending: null })) } },
     },
     spreading: {
       always: { guard: "everybody has delivered all", target: "settled" },

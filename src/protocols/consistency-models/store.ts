@@ -28,7 +28,7 @@ export interface ReplicaConfig {
   /** How long it waits for acknowledgements before it sends again. */
   readonly resend: Micros;
   /** A client that has not asked again for so long has given up. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** Pause between two rounds of anti-entropy. */
   readonly roundLow: Micros;
   readonly roundHigh: Micros;

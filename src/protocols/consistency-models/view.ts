@@ -1,13 +1,13 @@
 /** How replicas of the five stores show, and what goes between them. Copies of one write have one colour everywhere. */
 import type { Message, NodeId, Operation } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Cell, LegendEntry, NodeView, Presenter } from "../../sdk/view/view.ts";
+import { describeOperation, formatValue } from "../../kernel/operation.ts";
+import type { Cell, LegendEntry, NodeView, NodeRenderer } from "../../sdk/view/view.ts";
 import type { Tag } from "../../structures/siblings.ts";
 import { plural } from "../../text/plural.ts";
-import { clientPresenter } from "../client-view.ts";
-import { legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook, Row } from "../look.ts";
+import { clientRenderer } from "../client-view.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle, Row } from "../look.ts";
 import type { CausalContext, CausalDisk } from "./causality.ts";
 import { help, rowHelp } from "./en/help.ts";
 import type { GossipContext } from "./gossip.ts";
@@ -21,46 +21,46 @@ import type {
   Submit,
   Update,
 } from "./messages.ts";
-import { notes, printVector } from "./en/notes.ts";
+import { logEvents, formatVector } from "./en/notes.ts";
 import { isSequencer, type OrderContext, type OrderDisk } from "./order.ts";
 import type { Store, StoreDisk } from "./store.ts";
 import { REPLICA } from "./world.ts";
 
 const replica = { role: "replica", tone: "follower", shape: "circle" } as const;
 const unsettled = { role: "replica", tone: "candidate", shape: "dashed" } as const;
-const client: ModeLook = { role: "client", tone: "client", shape: "rounded", means: "client" };
+const client: StateStyle = { role: "client", tone: "client", shape: "rounded", legend: "client" };
 
 /** How the replicas of a store show beside their copies. */
-interface StoreLook<C, D, M extends Message> {
-  readonly modes: Readonly<Record<string, ModeLook>>;
-  readonly messages: MessageLooks<M>;
+interface StoreStyle<C, D, M extends Message> {
+  readonly stateStyles: Readonly<Record<string, StateStyle>>;
+  readonly messages: MessageStyles<M>;
   readonly view?: (replica: C) => Partial<NodeView>;
   /** What a replica keeps beside its copies, up or down. */
   readonly keeps?: (disk: Partial<D>) => readonly Row[];
 }
 
 /** The presenters of all that takes part in a store. */
-function presentersOf<C extends D, D extends StoreDisk, M extends Message>({
-  modes,
+function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
+  stateStyles,
   messages,
   view,
   keeps,
-}: StoreLook<C, D, M>): Readonly<Record<string, Presenter>> {
+}: StoreStyle<C, D, M>): Readonly<Record<string, NodeRenderer>> {
   const message = messageView(messages);
   const holdings = (disk: Partial<D>) => {
     const copies = Object.entries(disk.copies ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
     return {
       cells: copies.map(([key, { value, stamp }]): Cell => ({
-        text: `${key} ${printValue(value)}`,
+        text: `${key} ${formatValue(value)}`,
         column: key,
-        epoch: colourOf(stamp),
+        epoch: colorOf(stamp),
         settled: true,
-        title: `${key} = ${printValue(value)}, written at ${stamp.by}`,
+        title: `${key} = ${formatValue(value)}, written at ${stamp.by}`,
       })),
       fields: onDisk(
         ...copies.map(([key, { value, stamp }]): Row => [
           key,
-          `${printValue(value)} (${stamp.counter} ${stamp.by})`,
+          `${formatValue(value)} (${stamp.counter} ${stamp.by})`,
           rowHelp.key,
         ]),
         ...(keeps?.(disk) ?? []),
@@ -68,32 +68,32 @@ function presentersOf<C extends D, D extends StoreDisk, M extends Message>({
     };
   };
   return {
-    [REPLICA]: presenterOf<C, D>({
-      modes,
-      notes,
+    [REPLICA]: rendererOf<C, D>({
+      stateStyles,
+      logEvents,
       help,
       message,
       view: (context) => ({ ...view?.(context), ...holdings(context) }),
       down: holdings,
     }),
-    client: clientPresenter(message),
+    client: clientRenderer(message),
   };
 }
 
-function colourOf({ counter, by }: Tag): number {
+function colorOf({ counter, by }: Tag): number {
   return Math.abs(fingerprint(`${counter} ${by}`)) % 8;
 }
 
 // ── Strong and sequential ─────────────────────────────────────────────────────────────────────────────────────
 
-const sequencer = { role: "sequencer", tone: "leader", shape: "hexagon", crown: true } as const;
+const sequencer = { role: "sequencer", tone: "leader", shape: "hexagon", isLeader: true } as const;
 
 const named = (who: NodeId, operation: Operation) => `${who} ${describeOperation(operation)}`;
 
-const orderLook: StoreLook<OrderContext, OrderDisk, Submit | Ordered | Delivered> = {
-  modes: {
-    settled: { ...replica, means: "replica" },
-    waiting: { ...unsettled, means: "replica that waits for a number" },
+const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Delivered> = {
+  stateStyles: {
+    settled: { ...replica, legend: "replica" },
+    waiting: { ...unsettled, legend: "replica that waits for a number" },
     spreading: { ...replica, ring: "resend" },
   },
   messages: {
@@ -101,7 +101,7 @@ const orderLook: StoreLook<OrderContext, OrderDisk, Submit | Ordered | Delivered
       glyph: "triangle",
       tone: "candidate",
       label: (submit) => named(submit.client, submit.operation),
-      means: "Submit: wants a number",
+      legend: "Submit: wants a number",
     },
     Ordered: {
       glyph: "square",
@@ -110,13 +110,13 @@ const orderLook: StoreLook<OrderContext, OrderDisk, Submit | Ordered | Delivered
         const { index, client: who, operation } = first!;
         return `${index}: ${named(who, operation)}${more.length === 0 ? "" : ` +${more.length}`}`;
       },
-      means: "Ordered: a numbered operation",
+      legend: "Ordered: a numbered operation",
     },
     Delivered: {
       glyph: "circle",
       tone: "follower",
       label: ({ upTo }) => `up to ${upTo}`,
-      means: "Delivered: up to this number",
+      legend: "Delivered: up to this number",
     },
   },
   view(context) {
@@ -151,22 +151,22 @@ const orderLook: StoreLook<OrderContext, OrderDisk, Submit | Ordered | Delivered
 
 // ── Causal ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-const causalLook: StoreLook<CausalContext, CausalDisk, CausalUpdate | Acknowledge> = {
-  modes: {
-    settled: { ...replica, means: "replica" },
-    spreading: { ...unsettled, ring: "resend", means: "replica whose write not everybody has" },
+const causalStyle: StoreStyle<CausalContext, CausalDisk, CausalUpdate | Acknowledge> = {
+  stateStyles: {
+    settled: { ...replica, legend: "replica" },
+    spreading: { ...unsettled, ring: "resend", legend: "replica whose write not everybody has" },
   },
   messages: {
     CausalUpdate: {
       glyph: "triangle",
       tone: "candidate",
-      label: ({ key, value }) => `${key} ${printValue(value)}`,
-      means: "a write, with its causes",
+      label: ({ key, value }) => `${key} ${formatValue(value)}`,
+      legend: "a write, with its causes",
     },
-    Acknowledge: { glyph: "circle", tone: "follower", label: "has it", means: "Acknowledge" },
+    Acknowledge: { glyph: "circle", tone: "follower", label: "has it", legend: "Acknowledge" },
   },
   view({ seen, waiting }) {
-    const count = Object.values(seen).reduce((sum, each) => sum + each, 0);
+    const count = Object.values(seen).reduce((sum, value) => sum + value, 0);
     const lacking = waiting.filter(({ applied }) => !applied).length;
     return {
       badge: { text: String(count), title: plural(count, "{n} write seen", "{n} writes seen") },
@@ -177,10 +177,10 @@ const causalLook: StoreLook<CausalContext, CausalDisk, CausalUpdate | Acknowledg
   },
   keeps({ seen = {}, outbox = [] }) {
     const writes = outbox.map(
-      ({ origin, number, key, value }) => `${origin}.${number} ${key} ${printValue(value)}`,
+      ({ origin, number, key, value }) => `${origin}.${number} ${key} ${formatValue(value)}`,
     );
     return [
-      ["seen", printVector(seen)],
+      ["seen", formatVector(seen)],
       ["outbox", writes.join(", ") || "nothing"],
     ];
   },
@@ -188,26 +188,29 @@ const causalLook: StoreLook<CausalContext, CausalDisk, CausalUpdate | Acknowledg
 
 // ── Eventual and weak ─────────────────────────────────────────────────────────────────────────────────────────
 
-const gossipLook: StoreLook<GossipContext, StoreDisk, Update | Compare | Newer> = {
-  modes: { telling: { ...replica, means: "replica" }, comparing: { ...replica, ring: "round" } },
+const gossipStyle: StoreStyle<GossipContext, StoreDisk, Update | Compare | Newer> = {
+  stateStyles: {
+    telling: { ...replica, legend: "replica" },
+    comparing: { ...replica, ring: "round" },
+  },
   messages: {
     Update: {
       glyph: "triangle",
       tone: "candidate",
-      label: ({ key, copy }) => `${key} ${printValue(copy.value)}`,
-      means: "Update: a write, sent once",
+      label: ({ key, copy }) => `${key} ${formatValue(copy.value)}`,
+      legend: "Update: a write, sent once",
     },
     Compare: {
       glyph: "ring",
       tone: "leader",
       label: "compare",
-      means: "Compare: all that a replica has",
+      legend: "Compare: all that a replica has",
     },
     Newer: {
       glyph: "star",
       tone: "leader",
       label: ({ copies }) => `newer: ${Object.keys(copies).join(", ")}`,
-      means: "Newer: what it lacked",
+      legend: "Newer: what it lacked",
     },
   },
 };
@@ -215,34 +218,34 @@ const gossipLook: StoreLook<GossipContext, StoreDisk, Update | Compare | Newer> 
 // ── All five ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Shown {
-  readonly presenters: Readonly<Record<string, Presenter>>;
+  readonly renderers: Readonly<Record<string, NodeRenderer>>;
   readonly legend: readonly LegendEntry[];
 }
 
 const ordered: Shown = {
-  presenters: presentersOf(orderLook),
+  renderers: renderersOf(orderStyle),
   legend: legendOf(
     [
-      { sequencer: { ...sequencer, means: "sequencer: gives numbers" } },
-      orderLook.modes,
+      { sequencer: { ...sequencer, legend: "sequencer: gives numbers" } },
+      orderStyle.stateStyles,
       { client },
     ],
-    orderLook.messages,
+    orderStyle.messages,
   ),
 };
-const gossip = presentersOf(gossipLook);
-const { Update } = gossipLook.messages;
+const gossip = renderersOf(gossipStyle);
+const { Update } = gossipStyle.messages;
 
-export const looks: Readonly<Record<Store, Shown>> = {
+export const styles: Readonly<Record<Store, Shown>> = {
   strong: ordered,
   sequential: ordered,
   causal: {
-    presenters: presentersOf(causalLook),
-    legend: legendOf([causalLook.modes, { client }], causalLook.messages),
+    renderers: renderersOf(causalStyle),
+    legend: legendOf([causalStyle.stateStyles, { client }], causalStyle.messages),
   },
   eventual: {
-    presenters: gossip,
-    legend: legendOf([gossipLook.modes, { client }], gossipLook.messages),
+    renderers: gossip,
+    legend: legendOf([gossipStyle.stateStyles, { client }], gossipStyle.messages),
   },
-  weak: { presenters: gossip, legend: legendOf([gossipLook.modes, { client }], { Update }) },
+  weak: { renderers: gossip, legend: legendOf([gossipStyle.stateStyles, { client }], { Update }) },
 };

@@ -1,6 +1,6 @@
 /** What onlookers (judges, meters, troubles) may see of the stores: read off disks and off messages under way. */
 import type { NodeState, World } from "../../kernel/world.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { nodesOf, valuesByKey } from "../world.ts";
 import type { Copies, ReplicaMessage } from "./messages.ts";
 import type { StoreContext, StoreDisk } from "./store.ts";
@@ -19,7 +19,7 @@ export function writesHeld(node: NodeState): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(copiesOf(node)).map(([key, { value, stamp }]) => [
       key,
-      `${printValue(value)} (${stamp.counter} ${stamp.by})`,
+      `${formatValue(value)} (${stamp.counter} ${stamp.by})`,
     ]),
   );
 }
@@ -51,7 +51,7 @@ export function valuesPresent(world: World): ReadonlyMap<string, readonly unknow
   const holders = replicas.all(world);
   for (const node of holders)
     for (const [key, { value }] of Object.entries(copiesOf(node))) add(key, value);
-  for (const { message } of world.flights.values())
+  for (const { message } of world.packets.values())
     for (const [key, value] of valuesIn(message as ReplicaMessage)) add(key, value);
   for (const key of found.keys())
     if (holders.some((node) => copiesOf(node)[key] === undefined)) add(key, null);

@@ -10,7 +10,7 @@ import type {
   NodeId,
   Operation,
   Outcome,
-  Stimulus,
+  NodeEvent,
 } from "../../kernel/behavior.ts";
 import { drawAgain, happens, pick } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
@@ -25,9 +25,9 @@ import {
   type ThinkTime,
 } from "../client-parts.ts";
 import type { StepInput } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type { Answer, Change, HashingMessage, Moved, NewView } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { keysUpTo, tableOf } from "./placement.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
 
@@ -39,13 +39,13 @@ export interface ClientConfig extends ServiceConfig, ThinkTime {
   /** Pause before it asks a node again that was busy or still waits for the key. */
   readonly retry: number;
   /** How long it waits in all. */
-  readonly patience: number;
+  readonly timeout: number;
 }
 
 export interface ClientContext extends ClosedLoop<Completed<string | null>> {
   readonly id: NodeId;
   readonly config: ClientConfig;
-  readonly knobs: Settings["knobs"];
+  readonly parameters: Settings["parameters"];
   /** On disk. */
   readonly change: Change;
   readonly attempts: number;
@@ -55,11 +55,11 @@ export interface ClientContext extends ClosedLoop<Completed<string | null>> {
 
 type Client = ClientContext;
 
-function wake(boot: Boot): Client {
+function initialContext(boot: Boot): Client {
   return {
     id: boot.id,
     config: boot.config as ClientConfig,
-    knobs: boot.settings.knobs,
+    parameters: boot.settings.parameters,
     change: changeAtStart(boot),
     op: lastOp(boot),
     operation: null,
@@ -78,9 +78,9 @@ export function askedFor({ config, change }: Client, { f, key }: Operation): Nod
 }
 
 /** What it thinks of: three reads to a write, of any key. */
-function thought({ config, id, op }: Client, { luck }: StepInput): Operation {
-  const key = pick(drawAgain(luck, 1), keysUpTo(config.keys));
-  return happens(drawAgain(luck, 2), 0.75)
+function thought({ config, id, op }: Client, { random }: StepInput): Operation {
+  const key = pick(drawAgain(random, 1), keysUpTo(config.keys));
+  return happens(drawAgain(random, 2), 0.75)
     ? { f: "read", key }
     : { f: "write", key, value: `${id}.${op + 1}` };
 }
@@ -120,22 +120,22 @@ function undecided({ operation, refusal }: Client): Outcome {
 function outcomeOf(answer: Final): Omit<EffectParams["return"], "op"> {
   switch (answer.type) {
     case "Hit":
-      return { outcome: "ok", value: answer.value, about: { version: answer.version } };
+      return { outcome: "ok", value: answer.value, data: { version: answer.version } };
     case "Miss":
-      return { outcome: "ok", value: null, about: { version: 0 } };
+      return { outcome: "ok", value: null, data: { version: 0 } };
     case "Done":
-      return { outcome: "ok", about: { version: answer.version } };
+      return { outcome: "ok", data: { version: answer.version } };
     case "Agreed":
       return { outcome: "ok" };
     case "Refused":
-      return { outcome: "fail", about: { reason: answer.reason, answered: true } };
+      return { outcome: "fail", data: { reason: answer.reason, answered: true } };
   }
 }
 
-const kit = program<Client, typeof notes, HashingMessage>()({
+const kit = listProtocol<Client, typeof logEvents, HashingMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "is newer": (client, { change }: NewView | Moved) => isNewer(change, client.change),
     "is newer and about this": (client, { op, change }: Moved) =>
       op === client.op && isNewer(change, client.change),
@@ -144,14 +144,14 @@ const kit = program<Client, typeof notes, HashingMessage>()({
   delays: {
     thinkTime,
     attempt: ({ config }) => config.attempt,
-    patience: ({ config }) => config.patience,
+    patience: ({ config }) => config.timeout,
     retryDelay: ({ config }) => config.retry,
   },
 });
-const { change } = kit;
+const { assign } = kit;
 
-const begin = <E extends Stimulus>(next: NextOperation<Client, E>) => [
-  change((client, event: E) => ({
+const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
+  assign((client, event: E) => ({
     op: client.op + 1,
     operation: next(client, event),
     attempts: 0,
@@ -161,10 +161,10 @@ const begin = <E extends Stimulus>(next: NextOperation<Client, E>) => [
 ];
 
 const persistView = kit.persist(({ change: view }) => ({ change: view }));
-const adopt = [change((_, { change: view }: NewView | Moved) => ({ change: view })), persistView];
+const adopt = [assign((_, { change: view }: NewView | Moved) => ({ change: view })), persistView];
 
 /** This attempt was refused; with one before it that nobody has answered, that says nothing of the operation. */
-const takeRefusal = change(({ attempts, refusal }, { type }: NotYet) => ({
+const takeRefusal = assign(({ attempts, refusal }, { type }: NotYet) => ({
   refusal: attempts === 1 || refusal !== null ? WHY[type] : null,
 }));
 
@@ -175,7 +175,7 @@ const answered = {
   target: "#client.idle",
   actions: [
     kit.return(({ op }, answer: Final) => ({ op, ...outcomeOf(answer) })),
-    change(({ operation }, answer: Final) => ({
+    assign(({ operation }, answer: Final) => ({
       last: {
         operation: operation!,
         outcome: outcomeOf(answer).outcome,
@@ -189,7 +189,7 @@ const answered = {
 /** A client. `config` of its node is {@link ClientConfig}. */
 export const hashClient = kit.machine({
   id: "client",
-  context: ({ input }) => wake(input),
+  context: ({ input }) => initialContext(input),
   entry: persistView,
   on: {
     NewView: { guard: "is newer", actions: adopt },
@@ -202,7 +202,7 @@ export const hashClient = kit.machine({
       initial: "asking",
       entry: kit.persist(({ op }) => ({ op })),
       on: {
-        command: { actions: change(enqueue) },
+        command: { actions: assign(enqueue) },
         Hit: answered,
         Miss: answered,
         Done: answered,
@@ -216,12 +216,12 @@ export const hashClient = kit.machine({
             kit.return((client) => ({
               op: client.op,
               outcome: undecided(client),
-              about: {
+              data: {
                 reason: client.refusal ?? "nobody answered in time",
                 answered: client.refusal !== null,
               },
             })),
-            change((client) => ({
+            assign((client) => ({
               last: {
                 operation: client.operation!,
                 outcome: undecided(client),
@@ -234,7 +234,7 @@ export const hashClient = kit.machine({
       states: {
         asking: {
           entry: [
-            change(({ attempts }) => ({ attempts: attempts + 1 })),
+            assign(({ attempts }) => ({ attempts: attempts + 1 })),
             kit.send((client) => ({
               to: askedFor(client, client.operation!),
               message: asking(client),
@@ -244,7 +244,7 @@ export const hashClient = kit.machine({
             attempt: {
               target: "asking",
               reenter: true,
-              actions: change(() => ({ refusal: null })),
+              actions: assign(() => ({ refusal: null })),
             },
           },
           on: {
@@ -256,7 +256,7 @@ export const hashClient = kit.machine({
                 actions: [
                   takeRefusal,
                   ...adopt,
-                  kit.note("learns", ({ change: { now } }) => ({ epoch: now.epoch })),
+                  kit.log("learns", ({ change: { now } }) => ({ epoch: now.epoch })),
                 ],
               },
               { guard: "is newer", actions: adopt },

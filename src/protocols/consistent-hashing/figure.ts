@@ -2,8 +2,8 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
 import type { Figure, Owned, Ring, RingKey, RingPoint, Table } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
-import type { TraceKind } from "../../kernel/trace.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
+import type { TraceEventType } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import {
   clockwiseFrom,
@@ -16,7 +16,7 @@ import { numeral, plural } from "../../text/plural.ts";
 import type { Change, View } from "./messages.ts";
 import type { NodeContext } from "./node-state.ts";
 import { keysUpTo, PLACEMENT_NAMES, sameWay, tableOf } from "./placement.ts";
-import { colourOf } from "./view.ts";
+import { colorOf } from "./view.ts";
 import { changeIn, keysIn } from "./world.ts";
 
 interface Memory {
@@ -26,21 +26,27 @@ interface Memory {
   readonly asked: string | null;
 }
 
-const CHANGES: ReadonlySet<TraceKind> = new Set(["persist", "crash", "restart", "call", "return"]);
+const CHANGES: ReadonlySet<TraceEventType> = new Set([
+  "persist",
+  "crash",
+  "restart",
+  "call",
+  "return",
+]);
 
 /** @param draw what is drawn; `asked`: the key that a client waits for, or else the one that was asked for last */
 function figure(
   id: string,
   draw: (world: World, asked: string | null) => Figure,
-): VisualMeter<Memory> {
+): VisualMetric<Memory> {
   return {
     id,
     start: () => ({ event: 0, asked: null }),
-    observe(memory, { events }) {
-      const last = events.findLast(({ kind }) => CHANGES.has(kind));
-      if (!last) return memory;
-      const call = events.find(({ kind }) => kind === "call");
-      const asked = call?.kind === "call" ? (call.data.operation.key ?? null) : memory.asked;
+    observe(state, { events }) {
+      const last = events.findLast(({ type }) => CHANGES.has(type));
+      if (!last) return state;
+      const call = events.find(({ type }) => type === "call");
+      const asked = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
       return { event: last.id, asked };
     },
     read: () => [],
@@ -64,7 +70,7 @@ export const shelves = figure("shelves", (world): Table => {
   const first = tableOf(before ?? now, keysIn(world));
   const { keys, nodes, sum } = drawn(world, null, 1);
   return {
-    is: "table",
+    type: "table",
     title: "Which node has which keys",
     rows: nodes.map(({ id }) => ({
       label: now.placement === "mod" ? `${id}, remainder ${now.members.indexOf(id)}` : id,
@@ -72,7 +78,7 @@ export const shelves = figure("shelves", (world): Table => {
         .filter(({ node }) => node === id)
         .map((key) => ({
           text: key.id,
-          epoch: colourOf(first[key.id]!),
+          epoch: colorOf(first[key.id]!),
           ...(key.open ? { state: "open" as const } : {}),
         })),
     })),
@@ -87,11 +93,11 @@ function drawn(world: World, asked: string | null, copies: number): Ring {
   const isDown = (id: NodeId): boolean => world.node(id).status === "crashed";
   const sum = copies > 1 ? copiesOf(asked, copies) : sumOf(keys, isDown);
   return {
-    is: "ring",
+    type: "ring",
     title: `${PLACEMENT_NAMES[change.now.placement]}: which node has which key`,
     nodes: members.map((node) => ({
       id: node,
-      epoch: colourOf(node),
+      epoch: colorOf(node),
       keys: keys.filter((key) => key.node === node && (!key.open || isDown(node))).length,
       ...(isDown(node)
         ? { state: "down" as const }

@@ -1,44 +1,44 @@
 /** What a service of consistent hashing promises while nodes come and go. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type Finding } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult } from "../../kernel/monitor.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { tellTime } from "../../kernel/time.ts";
+import { formatSeconds } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import { capacityOf } from "../../structures/bounded-loads.ts";
-import { excused, judging, violated, type Happened, type Violation } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { outOfModel, defineChecks, violated, type Happened, type Violation } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { MEMBERSHIP } from "./membership.ts";
 import type { Change, HashingMessage, Transfer } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { NODE } from "./node-state.ts";
 import { keysUpTo, PLACEMENT_NAMES, sameWay } from "./placement.ts";
-import { changeIn, keysIn, nodesIn, storeOf, travelling, unsettledIn } from "./world.ts";
+import { changeIn, keysIn, nodesIn, storeOf, traveling, unsettledIn } from "./world.ts";
 
-const { promise, monitor } = judging<typeof notes, HashingMessage>();
+const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, HashingMessage>();
 
 // ── No key is lost ────────────────────────────────────────────────────────────────────────────────────────────
 
 /** What may take the last copy of a key. */
-const TAKES: ReadonlySet<TraceEvent["kind"]> = new Set(["persist", "drop", "restart", "crash"]);
+const TAKES: ReadonlySet<TraceEvent["type"]> = new Set(["persist", "drop", "restart", "crash"]);
 
 /** The keys that are on no disk and not on their way. */
 function missing(world: World): readonly string[] {
-  const here = new Set<string>(travelling(world));
+  const here = new Set<string>(traveling(world));
   for (const node of nodesIn(world)) for (const key of Object.keys(storeOf(node))) here.add(key);
   return keysUpTo(keysIn(world)).filter((key) => !here.has(key));
 }
 
 /** Every key is on a disk, or on its way to one. */
-export const noKeyLost = promise<null>({
-  ...cards.noKeyLost,
+export const noKeyLost = defineInvariant<null>({
+  ...invariantInfo.noKeyLost,
   start: () => null,
   step(_, { node, events }, world) {
     // Disks are loaded one after the other.
     if (nodesIn(world).some(({ disk }) => disk["load"] === true)) return null;
     const cause = events.findLast(
-      ({ kind, node: where }) =>
-        TAKES.has(kind) && (kind !== "persist" || node?.spec.kind === NODE || where === null),
+      ({ type, node: where }) =>
+        TAKES.has(type) && (type !== "persist" || node?.spec.kind === NODE || where === null),
     );
     const lost = cause ? missing(world) : [];
     if (!cause || lost.length === 0) return null;
@@ -71,33 +71,33 @@ const FIRST: Acknowledged = { version: 1, event: 0 };
  * A client that looks a key up that is stored gets a value, and no older one than anybody knew of when the lookup began; and a write lands on the
  * newest version. Not to be answered (“moving”) is no answer.
  */
-export const lookupsFind = promise<Lookups>({
-  ...cards.lookupsFind,
+export const lookupsFind = defineInvariant<Lookups>({
+  ...invariantInfo.lookupsFind,
   start: () => ({ known: new Map(), open: new Map() }),
   on: {
-    call(memory, { node, data: { operation } }) {
-      if (operation.key === undefined) return memory;
-      const floor = memory.known.get(operation.key) ?? FIRST;
-      return { ...memory, open: new Map(memory.open).set(node, floor) };
+    call(state, { node, data: { operation } }) {
+      if (operation.key === undefined) return state;
+      const floor = state.known.get(operation.key) ?? FIRST;
+      return { ...state, open: new Map(state.open).set(node, floor) };
     },
     return: returned,
   },
 });
 
-function returned(memory: Lookups, event: Happened<"return">, world: World): Lookups | Violation {
+function returned(state: Lookups, event: Happened<"return">, world: World): Lookups | Violation {
   const { id, node: who, time, data } = event;
   const { key, f } = data.operation;
   const number = Number(key?.slice(1));
   // Nobody has stored anything under a key that is none.
   if (data.outcome !== "ok" || key === undefined || !(number >= 1 && number <= keysIn(world)))
-    return memory;
-  const version = Number(data.about?.["version"] ?? 0);
-  const floor = memory.open.get(who) ?? FIRST;
+    return state;
+  const version = Number(data.data?.["version"] ?? 0);
+  const floor = state.open.get(who) ?? FIRST;
   if (f === "read" ? version >= floor.version : version > floor.version)
-    return version > (memory.known.get(key) ?? FIRST).version
-      ? { ...memory, known: new Map(memory.known).set(key, { version, event: id }) }
-      : memory;
-  const at = tellTime(time);
+    return version > (state.known.get(key) ?? FIRST).version
+      ? { ...state, known: new Map(state.known).set(key, { version, event: id }) }
+      : state;
+  const at = formatSeconds(time);
   const isThere = nodesIn(world).some(
     (node) => (storeOf(node)[key]?.version ?? 0) >= floor.version,
   );
@@ -121,8 +121,8 @@ export function cameOrWent({
 }: Change): { came: NodeId | null; went: NodeId | null } | null {
   if (before === null || !sameWay(before, now)) return null;
   return {
-    came: now.members.find((each) => !before.members.includes(each)) ?? null,
-    went: before.members.find((each) => !now.members.includes(each)) ?? null,
+    came: now.members.find((member) => !before.members.includes(member)) ?? null,
+    went: before.members.find((member) => !now.members.includes(member)) ?? null,
   };
 }
 
@@ -140,15 +140,15 @@ function promisesMonotone({ before, now }: Change): boolean {
 }
 
 function isPrefix(a: readonly NodeId[], b: readonly NodeId[]): boolean {
-  return a.every((each, i) => each === b[i]);
+  return a.every((item, i) => item === b[i]);
 }
 
-function placementIn({ knobs }: Settings): string {
-  return knobs["placement"] ?? "";
+function placementIn({ parameters }: Settings): string {
+  return parameters["placement"] ?? "";
 }
 
 interface Moves {
-  readonly finding: Finding;
+  readonly result: CheckResult;
   /** The epoch of the change that the finding speaks of. */
   readonly epoch: number;
   /** What one placement does is not held against the next. */
@@ -156,43 +156,44 @@ interface Moves {
 }
 
 /** Told, and held against nobody. */
-const unpromised = (finding: Finding, why: string): Finding =>
-  excused(finding, `Nothing was promised: ${why}`);
+const notGuaranteed = (result: CheckResult, why: string): CheckResult =>
+  outOfModel(result, `Nothing was promised: ${why}`);
 
 /**
  * When a node joins, keys move to it only; when one leaves, only its own keys move. (Karger et al. 1997 define it for joins.)
  * `mod` and bounded loads do not promise it; of jump hash only joining and leaving in order are judged.
  */
-export const monotone = monitor<Moves>({
-  ...cards.monotone,
-  promised: ({ knobs }) => knobs["placement"] !== "mod" && knobs["placement"] !== "bounded",
-  start: ({ settings }) => ({ placement: placementIn(settings), finding: HOLDS, epoch: 0 }),
+export const monotone = defineMonitor<Moves>({
+  ...invariantInfo.monotone,
+  guaranteed: ({ parameters }) =>
+    parameters["placement"] !== "mod" && parameters["placement"] !== "bounded",
+  start: ({ settings }) => ({ placement: placementIn(settings), result: HOLDS, epoch: 0 }),
   on: {
-    intervention(memory, _, { settings }) {
+    intervention(state, _, { settings }) {
       const placement = placementIn(settings);
-      return placement === memory.placement ? memory : { ...memory, placement, finding: HOLDS };
+      return placement === state.placement ? state : { ...state, placement, result: HOLDS };
     },
     send: { Transfer: transferred },
   },
-  judge: ({ finding }) => finding,
+  check: ({ result }) => result,
 });
 
-function transferred(memory: Moves, { change, keys }: Transfer, event: Happened<"send">): Moves {
+function transferred(state: Moves, { change, keys }: Transfer, event: Happened<"send">): Moves {
   const { epoch, placement } = change.now;
   // What the placement before has begun goes on after another one was chosen.
-  if (keys.length === 0 || placement !== memory.placement || epoch < memory.epoch) return memory;
-  const broken = memory.finding.verdict === "violated";
+  if (keys.length === 0 || placement !== state.placement || epoch < state.epoch) return state;
+  const broken = state.result.verdict === "violated";
   // What was not promised is told of one change only: with the next one another begins.
-  const finding = broken || epoch === memory.epoch ? memory.finding : HOLDS;
-  const next = epoch === memory.epoch ? memory : { ...memory, epoch, finding };
+  const result = broken || epoch === state.epoch ? state.result : HOLDS;
+  const next = epoch === state.epoch ? state : { ...state, epoch, result };
   if (broken) return next;
   const turn = cameOrWent(change);
-  const promised = promisesMonotone(change);
-  if (turn === null || (placement === "jump" && !promised)) return next;
+  const guaranteed = promisesMonotone(change);
+  if (turn === null || (placement === "jump" && !guaranteed)) return next;
   if (event.peer === turn.came || event.node === turn.went) return next;
   const told = astray(event, epoch, keys.length, turn.came);
   const why = `${PLACEMENT_NAMES[placement]} does not promise that other keys stay.`;
-  return { ...next, finding: promised ? told : unpromised(told, why) };
+  return { ...next, result: guaranteed ? told : notGuaranteed(told, why) };
 }
 
 function astray(
@@ -200,49 +201,49 @@ function astray(
   epoch: number,
   keys: number,
   came: NodeId | null,
-): Finding {
+): CheckResult {
   return violated({
     ...verdicts.needlessMove(keys, from, to, came, epoch),
     nodes: [from, to],
     events: [cause, id],
-  }).finding;
+  }).result;
 }
 
 // ── Load bound ────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** With bounded loads, once keys have moved no node has more than ⌈c·K/N⌉. */
-export const loadBound = monitor<Pick<Moves, "placement" | "finding">>({
-  ...cards.loadBound,
-  promised: ({ knobs }) => knobs["placement"] === "bounded",
-  start: ({ settings }) => ({ placement: placementIn(settings), finding: HOLDS }),
+export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
+  ...invariantInfo.loadBound,
+  guaranteed: ({ parameters }) => parameters["placement"] === "bounded",
+  start: ({ settings }) => ({ placement: placementIn(settings), result: HOLDS }),
   on: {
-    intervention: (memory, _, { settings }) => {
+    intervention: (state, _, { settings }) => {
       const placement = placementIn(settings);
-      return placement === memory.placement ? memory : { placement, finding: HOLDS };
+      return placement === state.placement ? state : { placement, result: HOLDS };
     },
-    mode(memory, { node }, world) {
+    stateName(state, { node }, world) {
       // The last node to settle ends a change; it is looked at once.
-      if (world.node(node).spec.kind !== MEMBERSHIP || unsettledIn(world).length > 0) return memory;
-      const finding = overloaded(world);
-      return finding === memory.finding ? memory : { ...memory, finding };
+      if (world.node(node).spec.kind !== MEMBERSHIP || unsettledIn(world).length > 0) return state;
+      const result = overloaded(world);
+      return result === state.result ? state : { ...state, result };
     },
   },
-  judge: ({ finding }) => finding,
+  check: ({ result }) => result,
 });
 
-function overloaded(world: World): Finding {
+function overloaded(world: World): CheckResult {
   const { placement, bound, members } = changeIn(world).now;
   const most = capacityOf(bound, keysIn(world), members.length);
   const over = nodesIn(world).find((node) => Object.keys(storeOf(node)).length > most);
   if (!over) return HOLDS;
   const { id } = over.spec;
   const count = Object.keys(storeOf(over)).length;
-  const { finding } = violated({
+  const { result } = violated({
     ...verdicts.overloaded(id, count, most),
     nodes: [id],
     events: [],
   });
   return placement === "bounded"
-    ? finding
-    : unpromised(finding, `${PLACEMENT_NAMES[placement]} has no bound.`);
+    ? result
+    : notGuaranteed(result, `${PLACEMENT_NAMES[placement]} has no bound.`);
 }

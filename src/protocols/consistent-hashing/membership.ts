@@ -15,7 +15,7 @@ import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { Received } from "../machine.ts";
 import type { Agreed, Change, Join, Leave, Settled, HashingMessage, CanLeave } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { NODE } from "./node-state.ts";
 import { layoutIn, sameWay } from "./placement.ts";
 import { changeAtStart, concerned, type ServiceConfig } from "./views.ts";
@@ -33,7 +33,7 @@ export interface MembershipConfig extends ServiceConfig {
 export interface MembershipContext {
   readonly id: NodeId;
   readonly config: MembershipConfig;
-  readonly knobs: Settings["knobs"];
+  readonly parameters: Settings["parameters"];
   /** Everybody who could belong. */
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
@@ -48,7 +48,7 @@ export interface MembershipContext {
 }
 
 type Service = MembershipContext;
-type ServiceNode = ProtocolNode<HashingMessage, typeof notes, Service>;
+type ServiceNode = ProtocolNode<HashingMessage, typeof logEvents, Service>;
 type Request = Received<Join | Leave>;
 
 function initialContext(boot: Boot): Service {
@@ -56,7 +56,7 @@ function initialContext(boot: Boot): Service {
   return {
     id,
     config: config as MembershipConfig,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     nodes: members[NODE] ?? [],
     clients: members["client"] ?? [],
     change: changeAtStart(boot),
@@ -77,9 +77,9 @@ function validateChange({ nodes, change }: Service, { type, node }: Join | Leave
 
 /** Starts the next view: saves it, announces it, and logs what kind of change it is. */
 function beginChange(node: ServiceNode, members: readonly NodeId[]): void {
-  const { knobs, clients } = node.context;
+  const { parameters, clients } = node.context;
   const before = node.context.change.now;
-  const now = { epoch: before.epoch + 1, members, ...layoutIn(knobs) };
+  const now = { epoch: before.epoch + 1, members, ...layoutIn(parameters) };
   const change: Change = { before, now };
   const unsettled = concerned(change);
   node.assign({ change, unsettled });
@@ -116,7 +116,7 @@ function churn(node: ServiceNode): void {
   beginChange(node, shrinks ? members.slice(0, -1) : [...members, spare]);
 }
 
-const { machine, action } = protocol<HashingMessage, typeof notes, Service>()({
+const { machine, action } = protocol<HashingMessage, typeof logEvents, Service>()({
   initialContext,
   durable: ["change", "unsettled", "agreed"],
   guards: {
@@ -129,13 +129,14 @@ const { machine, action } = protocol<HashingMessage, typeof notes, Service>()({
       epoch === change.now.epoch && unsettled.includes(from),
     "all have settled": ({ unsettled }) => unsettled.length === 0,
     "some have not settled": ({ unsettled }) => unsettled.length > 0,
-    "comes and goes": ({ knobs, nodes }) =>
-      knobs["churn"] !== "off" && knobs["workload"] !== "off" && nodes.length > 1,
-    "is to be placed otherwise": ({ knobs, change }) => !sameWay(layoutIn(knobs), change.now),
+    "comes and goes": ({ parameters, nodes }) =>
+      parameters["churn"] !== "off" && parameters["workload"] !== "off" && nodes.length > 1,
+    "is to be placed otherwise": ({ parameters, change }) =>
+      !sameWay(layoutIn(parameters), change.now),
   },
   delays: {
     announceInterval: ({ config }) => config.announce,
-    churnTime: ({ config }, luck) => between(luck, config.churnLow, config.churnHigh),
+    churnTime: ({ config }, random) => between(random, config.churnLow, config.churnHigh),
   },
 });
 

@@ -5,17 +5,17 @@ import type { Plot, Series } from "../../sdk/view/plot.ts";
 import type { World } from "../../kernel/world.ts";
 import { capacityOf } from "../../structures/bounded-loads.ts";
 import { expectedSpread, spreadOf, virtualNodes } from "../../structures/hash-ring.ts";
-import { judging } from "../judging.ts";
-import { axis, measured, published, reading } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { axis, measured, published, metricValue } from "../readings.ts";
 import { cameOrWent } from "./invariants.ts";
 import type { Change, HashingMessage, NewView, Transfer } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { NODE } from "./node-state.ts";
 import { expectedMoves, movedBetween, PLACEMENT_NAMES, PLACEMENTS } from "./placement.ts";
 import type { Placement } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./world.ts";
 
-const { meter } = judging<typeof notes, HashingMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, HashingMessage>();
 
 const percent = (part: number, whole: number): number => (100 * part) / whole;
 
@@ -51,7 +51,7 @@ function expectedOf(change: Change, placement: Placement): number | null {
 }
 
 /** The keys that the last change has moved, beside the share that the literature expects. */
-export const keysMoved = meter<Moves>({
+export const keysMoved = defineMetric<Moves>({
   id: "moved",
   start: () => ({ last: null, turns: {} }),
   on: { send: { NewView: follow, Transfer: follow } },
@@ -59,11 +59,11 @@ export const keysMoved = meter<Moves>({
     const expected = last === null ? null : expectedOf(last.change, last.change.now.placement);
     const moved = last === null ? null : percent(last.keys.size, keysIn(world));
     return [
-      reading("moved", "keys moved", moved, {
+      metricValue("moved", "keys moved", moved, {
         unit: "%",
         tone: moved === null ? "plain" : moved > 50 ? "bad" : "good",
       }),
-      reading("expected", "published", expected, { unit: "%" }),
+      metricValue("expected", "published", expected, { unit: "%" }),
     ];
   },
   plots({ last, turns }, world) {
@@ -115,19 +115,19 @@ export const keysMoved = meter<Moves>({
 });
 
 /** Counts the keys that the newest change moves. */
-function follow(memory: Moves, message: NewView | Transfer): Moves {
+function follow(state: Moves, message: NewView | Transfer): Moves {
   const { change } = message;
   const { epoch, placement } = change.now;
-  const newest = memory.last?.change.now.epoch ?? 1;
-  if (epoch < newest || epoch === 1) return memory;
-  const before = epoch === newest ? memory.last : null;
+  const newest = state.last?.change.now.epoch ?? 1;
+  if (epoch < newest || epoch === 1) return state;
+  const before = epoch === newest ? state.last : null;
   const keys = new Set(before?.keys);
   if (message.type === "Transfer") for (const { key } of message.keys) keys.add(key);
-  if (keys.size === before?.keys.size) return memory;
+  if (keys.size === before?.keys.size) return state;
   const last = { change, keys };
   return largerOf(change) === null || keys.size === 0
-    ? { ...memory, last }
-    : { last, turns: { ...memory.turns, [placement]: last } };
+    ? { ...state, last }
+    : { last, turns: { ...state.turns, [placement]: last } };
 }
 
 // ── How evenly keys lie ───────────────────────────────────────────────────────────────────────────────────────
@@ -144,27 +144,27 @@ const VIRTUAL = [1, 2, 5, 10, 20, 35, 50, 75, 100, 150, 200];
 const countOf = (node: Parameters<typeof storeOf>[0]) => Object.keys(storeOf(node)).length;
 
 /** The fullest node against the mean, keys at each node beside K/N, and evenness by the number of virtual nodes. */
-export const loadSpread = meter<Loads>({
+export const loadSpread = defineMetric<Loads>({
   id: "loads",
   start: () => ({ counts: {}, change: null }),
-  step(memory, { node }, world) {
-    if (node === null) return memory;
+  step(state, { node }, world) {
+    if (node === null) return state;
     const { kind, id } = node.spec;
     if (kind === NODE) {
       const count = countOf(node);
-      return memory.counts[id] === count
-        ? memory
-        : { ...memory, counts: { ...memory.counts, [id]: count } };
+      return state.counts[id] === count
+        ? state
+        : { ...state, counts: { ...state.counts, [id]: count } };
     }
     const change = changeIn(world);
-    return change === memory.change || change === undefined ? memory : { ...memory, change };
+    return change === state.change || change === undefined ? state : { ...state, change };
   },
   read({ counts, change }, world) {
     if (change === null) return [];
     const mean = keysIn(world) / change.now.members.length;
     const most = Math.max(...change.now.members.map((id) => counts[id] ?? 0));
     return [
-      reading("fullest", "fullest × K/N", rounded(most / mean), {
+      metricValue("fullest", "fullest × K/N", rounded(most / mean), {
         tone: most > 2 * mean ? "bad" : "plain",
       }),
     ];

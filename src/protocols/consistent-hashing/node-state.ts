@@ -17,7 +17,7 @@ import type {
   Transfer,
   HashingMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { tableOf, type Table } from "./placement.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
 
@@ -57,7 +57,7 @@ export interface NodeContext {
 /** What a disk holds from the factory on: a data set that is to be loaded at the first start. */
 export const UNLOADED: Disk = { load: true };
 
-type StorageNode = ProtocolNode<HashingMessage, typeof notes, NodeContext>;
+type StorageNode = ProtocolNode<HashingMessage, typeof logEvents, NodeContext>;
 
 /** Returns the context of a node with an empty disk. */
 export function initialContext(boot: Boot): NodeContext {

@@ -10,11 +10,11 @@
  */
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { CanYouLeave, HashingMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./node-state.ts";
 import { isMember, isMoving, type NodeContext } from "./node-state.ts";
 
-const { machine, action } = protocol<HashingMessage, typeof notes, NodeContext>()({
+const { machine, action } = protocol<HashingMessage, typeof logEvents, NodeContext>()({
   initialContext: state.initialContext,
   durable: ["load", "change", "keys", "awaiting", "sending"],
   guards: {

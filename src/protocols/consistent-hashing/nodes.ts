@@ -19,7 +19,7 @@ export interface HashingService {
   readonly resend: Micros;
   /** How long everything stays as it is before somebody comes or goes unasked. */
   readonly churn: readonly [low: Micros, high: Micros];
-  readonly client: Pick<ClientConfig, "thinkLow" | "thinkHigh" | "attempt" | "retry" | "patience">;
+  readonly client: Pick<ClientConfig, "thinkLow" | "thinkHigh" | "attempt" | "retry" | "timeout">;
 }
 
 export const MEMBERSHIP_ID = "m1";

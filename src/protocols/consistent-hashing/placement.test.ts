@@ -32,7 +32,7 @@ describe.each([4, 9])("one joins %d", (count) => {
         return movedBetween(layout(placement, before), layout(placement, now), KEYS).length / KEYS;
       });
       const mean = shares.reduce((a, b) => a + b, 0) / sets;
-      const scatter = Math.sqrt(shares.reduce((sum, each) => sum + (each - mean) ** 2, 0) / sets);
+      const scatter = Math.sqrt(shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / sets);
       const expected = expectedMoves(placement, count + 1)!;
       console.log(
         `${placement}, ${count} → ${count + 1}: ${(100 * mean).toFixed(1)} % moved, ${(100 * expected).toFixed(1)} % expected`,

@@ -34,11 +34,11 @@ export interface Layout {
 export type Table = Readonly<Record<string, NodeId>>;
 
 /** What the knobs say of the layout, beside its members. */
-export function layoutIn(knobs: Settings["knobs"]): Omit<Layout, "members"> {
+export function layoutIn(parameters: Settings["parameters"]): Omit<Layout, "members"> {
   return {
-    placement: (knobs["placement"] ?? "ring") as Placement,
-    virtual: Number(knobs["virtual"] ?? 1),
-    bound: Number(knobs["bound"] ?? 1.25),
+    placement: (parameters["placement"] ?? "ring") as Placement,
+    virtual: Number(parameters["virtual"] ?? 1),
+    bound: Number(parameters["bound"] ?? 1.25),
   };
 }
 
@@ -66,7 +66,7 @@ function ownersUnder(layout: Layout, keys: readonly string[]): readonly NodeId[]
       return keys.map((key) => members[jumpHash(wide(key), members.length)]!);
     case "rendezvous":
       return keys.map((key) =>
-        rendezvous(members, key, (node, each) => fingerprint(`${node}/${each}`) >>> 0),
+        rendezvous(members, key, (node, item) => fingerprint(`${node}/${item}`) >>> 0),
       );
     case "ring": {
       const ring = virtualNodes(members, virtual, fingerprint);
@@ -83,7 +83,7 @@ function ownersUnder(layout: Layout, keys: readonly string[]): readonly NodeId[]
 
 /** Layouts recur at every node and step: each is worked out once. */
 const known = new Map<string, Table>();
-const MOST_KNOWN = 500;
+const MAX_KNOWN = 500;
 
 /** The node of each of so many keys. @throws RangeError when there are no members */
 export function tableOf(layout: Layout, count: number): Table {
@@ -95,7 +95,7 @@ export function tableOf(layout: Layout, count: number): Table {
     const keys = keysUpTo(count);
     const owners = ownersUnder(layout, keys);
     table = Object.fromEntries(keys.map((key, i) => [key, owners[i]!]));
-    if (known.size >= MOST_KNOWN) known.clear();
+    if (known.size >= MAX_KNOWN) known.clear();
     known.set(name, table);
   }
   return table;

@@ -1,15 +1,15 @@
 /** How nodes, the membership service, clients and what goes between them show. */
 import { describeOperation } from "../../kernel/operation.ts";
-import type { Cell, Presenter } from "../../sdk/view/view.ts";
+import type { Cell, NodeRenderer } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { clientLook } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { clientStyle } from "../client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import type { ClientContext } from "./client.ts";
 import { help } from "./en/help.ts";
 import { MEMBERSHIP, type MembershipContext } from "./membership.ts";
 import type { Change, HashingMessage, Stored } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { awaitedFrom, NODE, type NodeContext } from "./node-state.ts";
 import { PLACEMENT_NAMES, tableOf } from "./placement.ts";
 
@@ -20,16 +20,16 @@ const success = { glyph: "circle", tone: "client" } as const;
 const redirection = { glyph: "cross", tone: "candidate" } as const;
 const report = { glyph: "ring", tone: "follower" } as const;
 
-const messages: MessageLooks<HashingMessage> = {
-  Get: { ...request, label: ({ key }) => `Get ${key}`, means: "Get, Put" },
+const messages: MessageStyles<HashingMessage> = {
+  Get: { ...request, label: ({ key }) => `Get ${key}`, legend: "Get, Put" },
   Put: { ...request, label: ({ key }) => `Put ${key}` },
   Join: { ...request, label: ({ node }) => `Join ${node}` },
   Leave: { ...request, label: ({ node }) => `Leave ${node}` },
-  Hit: { ...success, label: "Hit", means: "Hit, Done" },
+  Hit: { ...success, label: "Hit", legend: "Hit, Done" },
   Done: { ...success, label: "Done" },
   Agreed: { ...success, label: "Agreed" },
-  Miss: { glyph: "cross", tone: "traitor", label: "Miss", means: "Miss" },
-  Moving: { ...redirection, label: "Moving", means: "Moving, Moved" },
+  Miss: { glyph: "cross", tone: "traitor", label: "Miss", legend: "Miss" },
+  Moving: { ...redirection, label: "Moving", legend: "Moving, Moved" },
   Moved: { ...redirection, label: "Moved" },
   Busy: { ...redirection, label: "Busy" },
   Refused: { ...redirection, label: "Refused" },
@@ -37,10 +37,10 @@ const messages: MessageLooks<HashingMessage> = {
     glyph: "square",
     tone: "candidate",
     label: ({ keys }) => `Transfer ${keys.length}`,
-    means: "Transfer of keys",
+    legend: "Transfer of keys",
   },
   Fetch: { glyph: "bar", tone: "candidate", label: "Fetch" },
-  Received: { ...report, label: "Received", means: "Received, Settled" },
+  Received: { ...report, label: "Received", legend: "Received, Settled" },
   Settled: { ...report, label: "Settled" },
   CanLeave: { ...report, label: "CanLeave" },
   CanYouLeave: { glyph: "triangle", tone: "leader", label: "can you leave?" },
@@ -48,7 +48,7 @@ const messages: MessageLooks<HashingMessage> = {
     glyph: "triangle",
     tone: "leader",
     label: ({ change }) => `NewView ${change.now.epoch}`,
-    means: "NewView",
+    legend: "NewView",
   },
 };
 
@@ -66,14 +66,14 @@ function inOrder(keys: Readonly<Record<string, Stored>>): readonly Stored[] {
 }
 
 /** The colour of a node: its keys bear it wherever they go. */
-export function colourOf(node: string): number {
+export function colorOf(node: string): number {
   return Number(node.slice(1));
 }
 
 function cellOf({ key, value, version, first }: Stored, settled: boolean, astray: boolean): Cell {
   return {
     text: key.slice(1),
-    epoch: colourOf(first),
+    epoch: colorOf(first),
     settled,
     ...(astray ? { conflict: true } : {}),
     title: settled
@@ -110,24 +110,24 @@ const down = ({ change }: { readonly change?: Change }) => ({
 
 // ── Nodes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-const nodeModes = {
-  settled: { role: "node", tone: "follower", shape: "circle", means: "node, settled" },
+const nodeStyles = {
+  settled: { role: "node", tone: "follower", shape: "circle", legend: "node, settled" },
   moving: {
     role: "moving",
     tone: "candidate",
     shape: "circle",
     ring: "resendInterval",
-    means: "node whose keys move",
+    legend: "node whose keys move",
   },
-  spare: { role: "spare", tone: "plain", shape: "dashed", means: "spare node" },
-} satisfies Record<string, ModeLook>;
+  spare: { role: "spare", tone: "plain", shape: "dashed", legend: "spare node" },
+} satisfies Record<string, StateStyle>;
 
-const nodePresenter = presenterOf<NodeContext, NodeContext>({
-  modes: nodeModes,
-  notes,
+const nodeRenderer = rendererOf<NodeContext, NodeContext>({
+  stateStyles: nodeStyles,
+  logEvents,
   help,
   message,
-  view(node, mode) {
+  view(node, stateName) {
     const { keys, sending, awaiting, change, config, id } = node;
     const stored = inOrder(keys);
     const table = tableOf(change.now, config.keys);
@@ -135,12 +135,12 @@ const nodePresenter = presenterOf<NodeContext, NodeContext>({
     const parcels = Object.entries(sending).map(([to, each]) => `${each.join(" ")} → ${to}`);
     return {
       badge: epochBadge(change),
-      ...(mode === "spare"
+      ...(stateName === "spare"
         ? {}
         : { caption: captionOf(stored.length, away.size, awaiting.length) }),
-      cells: stored.map((each) => {
-        const here = !away.has(each.key);
-        return cellOf(each, here, here && table[each.key] !== id);
+      cells: stored.map((other) => {
+        const here = !away.has(other.key);
+        return cellOf(other, here, here && table[other.key] !== id);
       }),
       fields: [
         ...keysField(stored),
@@ -158,7 +158,7 @@ const nodePresenter = presenterOf<NodeContext, NodeContext>({
   down(disk) {
     const stored = inOrder(disk.keys ?? {});
     return {
-      cells: stored.map((each) => cellOf(each, true, false)),
+      cells: stored.map((other) => cellOf(other, true, false)),
       fields: [...keysField(stored), ...down(disk).fields],
     };
   },
@@ -173,32 +173,32 @@ function captionOf(count: number, leaving: number, awaited: number): string {
 
 // ── The membership service ────────────────────────────────────────────────────────────────────────────────────
 
-const service: ModeLook = {
+const service: StateStyle = {
   role: "members",
   tone: "leader",
   shape: "hexagon",
-  means: "membership service",
+  legend: "membership service",
 };
-const { means: _, ...unnamed } = service;
+const { legend: _, ...unnamed } = service;
 
-const serviceModes = {
+const serviceStyles = {
   settled: service,
   asking: service,
   changing: { ...unnamed, tone: "candidate", ring: "announceInterval" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const membershipPresenter = presenterOf<MembershipContext, MembershipContext>({
-  modes: serviceModes,
-  notes,
+const membershipRenderer = rendererOf<MembershipContext, MembershipContext>({
+  stateStyles: serviceStyles,
+  logEvents,
   help,
   message,
-  view({ change, unsettled }, mode) {
+  view({ change, unsettled }, stateName) {
     const { members, placement } = change.now;
     const placed = PLACEMENT_NAMES[placement];
     return {
       badge: epochBadge(change),
       caption:
-        mode === "changing"
+        stateName === "changing"
           ? plural(unsettled.length, "waits for {n} node", "waits for {n} nodes")
           : plural(members.length, `{n} node, ${placed}`, `{n} nodes, ${placed}`),
       fields: [
@@ -212,16 +212,16 @@ const membershipPresenter = presenterOf<MembershipContext, MembershipContext>({
 
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const clientPresenter = presenterOf<ClientContext, ClientContext>({
-  modes: { idle: { ...clientLook, tone: "plain" }, busy: clientLook },
-  notes,
+const clientRenderer = rendererOf<ClientContext, ClientContext>({
+  stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
+  logEvents,
   help,
   message,
-  view({ op, operation, last, queue, change }, mode) {
-    const busy = mode !== "idle" && operation !== null;
+  view({ op, operation, last, queue, change }, stateName) {
+    const busy = stateName !== "idle" && operation !== null;
     const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(last);
     return {
-      tone: clientLook.tone,
+      tone: clientStyle.tone,
       badge: epochBadge(change),
       ...(caption === undefined ? {} : { caption }),
       fields: [
@@ -242,10 +242,13 @@ function outcomeOf(last: ClientContext["last"]): string | undefined {
   return last.value === null ? `${asked}: no such key` : `${asked} = ${last.value}`;
 }
 
-export const hashingPresenters: Readonly<Record<string, Presenter>> = {
-  [NODE]: nodePresenter,
-  [MEMBERSHIP]: membershipPresenter,
-  client: clientPresenter,
+export const hashingRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [NODE]: nodeRenderer,
+  [MEMBERSHIP]: membershipRenderer,
+  client: clientRenderer,
 };
 
-export const hashingLegend = legendOf([nodeModes, serviceModes, { clientLook }], messages);
+export const hashingLegend = legendOf(
+  [nodeStyles, serviceStyles, { clientLook: clientStyle }],
+  messages,
+);

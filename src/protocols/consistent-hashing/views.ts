@@ -12,9 +12,9 @@ export interface ServiceConfig {
 }
 
 /** The view that somebody starts with: what the disk holds, or else the members at the start, placed as the settings say. */
-export function changeAtStart({ disk, config, settings: { knobs } }: Boot): Change {
+export function changeAtStart({ disk, config, settings: { parameters } }: Boot): Change {
   const { members } = config as ServiceConfig;
-  const first: Change = { before: null, now: { epoch: 1, members, ...layoutIn(knobs) } };
+  const first: Change = { before: null, now: { epoch: 1, members, ...layoutIn(parameters) } };
   return (disk["change"] as Change | undefined) ?? first;
 }
 

@@ -28,8 +28,8 @@ export function storeOf({ disk }: NodeState): Readonly<Record<string, Stored>> {
 }
 
 /** The keys that are on their way. */
-export function* travelling(world: World): Generator<string> {
-  for (const { message } of world.flights.values()) {
+export function* traveling(world: World): Generator<string> {
+  for (const { message } of world.packets.values()) {
     if (message.type !== "Transfer") continue;
     for (const { key } of (message as unknown as Transfer).keys) yield key;
   }

@@ -21,21 +21,21 @@ export interface CrdtClientConfig extends ClientConfig {
 
 /** What a client is to be told: its replica, its objects, and its times in local µs. */
 export function clientConfig({
-  patience,
+  timeout,
   ...rest
 }: Pick<CrdtClientConfig, "schema" | "home" | "keys" | "reads" | "thinkLow" | "thinkHigh"> & {
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }): CrdtClientConfig {
   // An attempt that lasts longer than patience is the only one; replicas never send elsewhere.
-  return { ...rest, servers: REPLICA, patience, attempt: 2 * patience, retry: patience };
+  return { ...rest, servers: REPLICA, timeout, attempt: 2 * timeout, retry: timeout };
 }
 
 /** A client of replicas. `config` of its node is {@link CrdtClientConfig}. */
 export const crdtClient = defineClient<CrdtClientConfig, object>({
   remembers: () => ({}),
   servers: ({ home }) => [home],
-  thinks({ config: { schema, keys, reads }, knobs }, luck) {
-    const chosen = knobs[OBJECT];
-    return thinkOf(schema, chosen === undefined ? keys : [chosen], reads, luck);
+  thinks({ config: { schema, keys, reads }, parameters }, random) {
+    const chosen = parameters[OBJECT];
+    return thinkOf(schema, chosen === undefined ? keys : [chosen], reads, random);
   },
 });

@@ -2,23 +2,23 @@ import { expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { DEDUPE_OPS, OP_BASED, SPREAD, STATE_BASED } from "./state.ts";
 import { replicasOn } from "./testing/replicas.ts";
 
 test.each([
   ["merges", STATE_BASED, ["likes", "stock"]],
-  ["keeps no count", OP_BASED, ["title", "cart", "note"]],
+  ["keeps no count", OP_BASED, ["title", "cart", "log"]],
 ])("an operation that takes effect twice hurts nobody who %s", (_, spread, keys) => {
   const scenario = replicasOn(keys);
   for (let seed = 1; seed <= 25; seed++) {
     const run = new Run(scenario, {
       ...emptyScript(scenario.id, seed),
-      knobs: { [SPREAD]: spread },
+      parameters: { [SPREAD]: spread },
       rules: { [DEDUPE_OPS]: false },
       steps: randomFaults(scenario, seed, 8 * SECOND),
     });
-    expect(brokenPromise(run, 18 * SECOND), `seed ${seed}`).toBeNull();
+    expect(brokenInvariant(run, 18 * SECOND), `seed ${seed}`).toBeNull();
   }
 });

@@ -8,7 +8,7 @@ import type { Tag } from "../../structures/siblings.ts";
 import { picture } from "../judging.ts";
 import { mergePayloads, payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
 import { OBJECT } from "./state.ts";
-import { countedBy, printTag } from "./view.ts";
+import { countedBy, formatTag } from "./view.ts";
 import { knownTo, replicasOf, schemaOf } from "./world.ts";
 
 /** What one copy holds, by columns. */
@@ -16,7 +16,7 @@ type Held = ReadonlyMap<string, TableCell>;
 
 /** The object that is chosen, as each replica has it: a row for each, and what is removed struck through. */
 export const copies = picture("copies", (world) => {
-  const key = world.settings.knobs[OBJECT];
+  const key = world.settings.parameters[OBJECT];
   const nodes = replicasOf(world);
   if (key === undefined || nodes.length === 0) return null;
   const schema = schemaOf(nodes[0]!);
@@ -32,7 +32,7 @@ export const copies = picture("copies", (world) => {
         ? [...places.keys()]
         : [...heldIn(schema, all, key, places).keys()];
   return {
-    is: "table",
+    type: "table",
     title: `What each copy of “${key}” holds`,
     ...(counts ? { columns: columns.map((id) => `by ${id}`) } : {}),
     ...(type === "lww-register" ? { columns } : {}),
@@ -64,7 +64,7 @@ function heldIn(
     };
   };
   const tagged = (text: string, tag: Tag, gone: boolean) =>
-    [printTag(tag) + text, cell(`${text} ${printTag(tag)}`, tag.by, gone)] as const;
+    [formatTag(tag) + text, cell(`${text} ${formatTag(tag)}`, tag.by, gone)] as const;
   switch (schema[key]!) {
     case "g-counter":
       return new Map(

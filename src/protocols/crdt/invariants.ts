@@ -9,15 +9,15 @@ import type { EventId } from "../../kernel/trace.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
 import { elementsOf, type ORSet, type SetOperation } from "../../structures/or-set.ts";
 import type { Count } from "../../structures/pn-counter.ts";
-import { covers, printVector, type VersionVector } from "../../structures/version-vector.ts";
-import { judging, violated, type Violation } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { covers, formatVector, type VersionVector } from "../../structures/version-vector.ts";
+import { defineChecks, violated, type Violation } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { nameOf, type Update } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { ObjectType } from "./objects.ts";
 import { changedReplica, knownTo, replicasOf, schemaOf, valuesHeld } from "./world.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** What every replica has seen. */
 function seenByAll(world: World): VersionVector {
@@ -44,10 +44,10 @@ const typeIn = (world: World, { key }: Update): ObjectType | undefined =>
 
 /** Judges a replica whenever what it holds has changed. */
 const onChange =
-  <M>(judge: (memory: M, node: NodeState, world: World, event: EventId) => M | Violation) =>
-  (memory: M, step: StepView, world: World): M | Violation => {
+  <M>(check: (state: M, node: NodeState, world: World, event: EventId) => M | Violation) =>
+  (state: M, step: StepView, world: World): M | Violation => {
     const node = changedReplica(step);
-    return node === null ? memory : judge(memory, node, world, step.events.at(-1)?.id ?? 0);
+    return node === null ? state : check(state, node, world, step.events.at(-1)?.id ?? 0);
   };
 
 // ── Strong convergence ────────────────────────────────────────────────────────────────────────────────────────
@@ -67,8 +67,8 @@ function keyOf(seen: VersionVector): string {
 }
 
 /** Replicas that have seen the same updates answer the same, at whatever time and in whatever order they saw them. */
-export const strongConvergence = promise<Answers>({
-  ...cards.strongConvergence,
+export const strongConvergence = defineInvariant<Answers>({
+  ...invariantInfo.strongConvergence,
   start: () => new Map(),
   step: onChange((shown, node, world, event) => {
     const seen = knownTo(node).seen ?? {};
@@ -77,7 +77,7 @@ export const strongConvergence = promise<Answers>({
     const first = shown.get(key);
     if (first) {
       const object = Object.keys(now.values).find(
-        (each) => now.values[each] !== first.values[each],
+        (candidate) => now.values[candidate] !== first.values[candidate],
       );
       return object === undefined ? shown : difference(first, now, object);
     }
@@ -128,11 +128,11 @@ function stillOfUse(made: readonly Made[], all: VersionVector): readonly Made[] 
 }
 
 /** An element is in the set exactly if somebody has added it whom no remove has seen. */
-export const addWins = promise<readonly Made[]>({
-  ...cards.addWins,
+export const addWins = defineInvariant<readonly Made[]>({
+  ...invariantInfo.addWins,
   start: () => [],
   on: {
-    note: {
+    log: {
       updated: (made, update, { id }, world) =>
         typeIn(world, update) === "or-set"
           ? [...stillOfUse(made, seenByAll(world)), { ...update, event: id }]
@@ -147,15 +147,15 @@ function wronglyIn(node: NodeState, made: readonly Made[]): Violation | null {
   const { seen = {}, payloads = {} } = knownTo(node);
   const known = made.filter((update) => isIn(seen, update));
   const removes = known.filter((update) => operationOf(update).f === "remove");
-  const judged = new Map<string, { readonly update: Made; readonly add: Made | undefined }>();
+  const checked = new Map<string, { readonly update: Made; readonly add: Made | undefined }>();
   for (const update of known) {
     const { key } = update;
     const { element, f } = operationOf(update);
     const name = JSON.stringify([key, element]);
     const unseen = f === "add" && !removes.some((remove) => supersedes(remove, update));
-    judged.set(name, { update, add: unseen ? update : judged.get(name)?.add });
+    checked.set(name, { update, add: unseen ? update : checked.get(name)?.add });
   }
-  for (const { update, add } of judged.values()) {
+  for (const { update, add } of checked.values()) {
     const { key } = update;
     const { element } = operationOf(update);
     const isShown = elementsOf((payloads[key] ?? []) as ORSet).includes(element);
@@ -165,7 +165,9 @@ function wronglyIn(node: NodeState, made: readonly Made[]): Violation | null {
         ? verdicts.addLost(add, element, key, id, nameOf(add))
         : verdicts.removeLost(key, element, id)),
       nodes: [...new Set([id, update.origin])],
-      events: inOrder(...known.filter((each) => isAbout(each, update)).map(({ event }) => event)),
+      events: inOrder(
+        ...known.filter((candidate) => isAbout(candidate, update)).map(({ event }) => event),
+      ),
     });
   }
   return null;
@@ -190,17 +192,17 @@ const isCounter = (type: ObjectType | undefined) => type === "g-counter" || type
 function count({ settled, made }: Counted, update: Made, world: World): Counted {
   const all = seenByAll(world);
   const sums = new Map(settled);
-  for (const each of made)
-    if (isIn(all, each)) sums.set(each.key, (sums.get(each.key) ?? 0) + amountOf(each));
-  return { settled: sums, made: [...made.filter((each) => !isIn(all, each)), update] };
+  for (const other of made)
+    if (isIn(all, other)) sums.set(other.key, (sums.get(other.key) ?? 0) + amountOf(other));
+  return { settled: sums, made: [...made.filter((candidate) => !isIn(all, candidate)), update] };
 }
 
 /** A counter shows the sum of the updates that its replica has seen. */
-export const countedOnce = promise<Counted>({
-  ...cards.countedOnce,
+export const countedOnce = defineInvariant<Counted>({
+  ...invariantInfo.countedOnce,
   start: () => ({ settled: new Map(), made: [] }),
   on: {
-    note: {
+    log: {
       updated: (counted, update, { id }, world) =>
         isCounter(typeIn(world, update))
           ? count(counted, { ...update, event: id }, world)
@@ -234,9 +236,9 @@ function miscounted(node: NodeState, { settled, made }: Counted): Violation | nu
  * A counter that goes up and down never falls below zero. No replicated type promises it: each replica sells what it still sees, and asks
  * nobody (Bailis et al. 2014: such an invariant needs coordination).
  */
-export const neverBelowZero = promise<null>({
-  ...cards.neverBelowZero,
-  promised: () => false,
+export const neverBelowZero = defineInvariant<null>({
+  ...invariantInfo.neverBelowZero,
+  guaranteed: () => false,
   start: () => null,
   step: onChange((_, node, __, event) => {
     const { id } = node.spec;
@@ -251,14 +253,14 @@ export const neverBelowZero = promise<null>({
 // ── Causes first ──────────────────────────────────────────────────────────────────────────────────────────────
 
 /** A replica that has seen an update has seen all that its source had seen when it made it. */
-export const causalDelivery = promise<readonly Made[]>({
-  ...cards.causalDelivery,
+export const causalDelivery = defineInvariant<readonly Made[]>({
+  ...invariantInfo.causalDelivery,
   start: () => [],
   on: {
-    note: {
+    log: {
       updated(made, update, { id }, world) {
         const all = seenByAll(world);
-        return [...made.filter((each) => !isIn(all, each)), { ...update, event: id }];
+        return [...made.filter((candidate) => !isIn(all, candidate)), { ...update, event: id }];
       },
     },
   },
@@ -276,7 +278,7 @@ export const causalDelivery = promise<readonly Made[]>({
 });
 
 function told(seen: VersionVector): string {
-  return Object.keys(seen).length === 0 ? "none" : printVector(seen, ", ");
+  return Object.keys(seen).length === 0 ? "none" : formatVector(seen, ", ");
 }
 
 function inOrder(...events: readonly EventId[]): readonly EventId[] {

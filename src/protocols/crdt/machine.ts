@@ -14,9 +14,9 @@ import { between, drawAgain, pick } from "../../kernel/chance.ts";
 import { covers, type VersionVector } from "../../structures/version-vector.ts";
 import type { ClientRequest, ClientReply } from "../client.ts";
 import type { StepInput, Received } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import { nameOf, type Acknowledge, type Downstream, type State, type Update } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { valueOf } from "./objects.ts";
 import * as state from "./state.ts";
 import type { ReplicaMessage } from "./messages.ts";
@@ -27,7 +27,11 @@ const stands =
   (replica: ReplicaContext, { update }: Downstream) =>
     standingOf(replica, update) === as;
 
-const kit = program<ReplicaContext, typeof notes, ReplicaMessage | ClientRequest | ClientReply>()({
+const kit = listProtocol<
+  ReplicaContext,
+  typeof logEvents,
+  ReplicaMessage | ClientRequest | ClientReply
+>()({
   guards: {
     "older than answered": ({ answered }, { from, op }: Received<ClientRequest>) =>
       op < (answered[from]?.op ?? 0),
@@ -49,16 +53,16 @@ const kit = program<ReplicaContext, typeof notes, ReplicaMessage | ClientRequest
     "everybody has it": (replica) => !isSpreading(replica),
   },
   delays: {
-    gossip: ({ config }, luck) => between(luck, config.gossipLow, config.gossipHigh),
+    gossip: ({ config }, random) => between(random, config.gossipLow, config.gossipHigh),
     resend: ({ config }) => config.resend,
   },
 });
-const { change, note, send, sendEach } = kit;
+const { assign, log, send, sendEach } = kit;
 
 // ── What is done ──────────────────────────────────────────────────────────────────────────────────────────────
 
 const persist = kit.persist(state.durablePart);
-const serve = [change(state.serve), persist];
+const serve = [assign(state.serve), persist];
 
 /** After it has been served. */
 const reply = kit.reply(({ answered }, { from }: Received<ClientRequest>) => answered[from]!.reply);
@@ -82,16 +86,16 @@ const acknowledge = send(({ seen }, { from }: Received<State | Downstream>) =>
 );
 
 const learn = [
-  change((replica, { from, seen }: Received<State | Acknowledge>) =>
+  assign((replica, { from, seen }: Received<State | Acknowledge>) =>
     state.learn(replica, from, seen),
   ),
   persist,
 ];
-const receive = change((replica, { update }: Downstream) => state.receive(replica, update));
+const receive = assign((replica, { update }: Downstream) => state.receive(replica, update));
 
 /** To one of those that lack something, by lot. */
-const gossip = send((replica, { luck }: StepInput) => ({
-  to: pick(drawAgain(luck, 1), state.behind(replica)),
+const gossip = send((replica, { random }: StepInput) => ({
+  to: pick(drawAgain(random, 1), state.behind(replica)),
   message: { type: "State", payloads: replica.payloads, seen: replica.seen },
 }));
 
@@ -104,15 +108,15 @@ const about = ({ config, payloads }: ReplicaContext, update: Update) => {
 };
 
 const noteOf = (as: "copy" | "again") =>
-  note(as, (replica, { update }: Downstream) => about(replica, update));
+  log(as, (replica, { update }: Downstream) => about(replica, update));
 
 // ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** A replica. `config` of its node is `ReplicaConfig`. */
 export const replicaNode = kit.machine({
   id: "replica",
-  context: ({ input }) => state.wake(input),
-  entry: note("woke", (_, { input }: Started) => {
+  context: ({ input }) => state.initialContext(input),
+  entry: log("woke", (_, { input }: Started) => {
     const { seen } = input.disk as Partial<state.ReplicaDisk>;
     return seen === undefined ? null : { seen };
   }),
@@ -125,7 +129,7 @@ export const replicaNode = kit.machine({
         guard: "an update that can be",
         actions: [
           ...serve,
-          note("updated", (replica) => {
+          log("updated", (replica) => {
             const update = replica.outbox.at(-1)!;
             return { ...update, ...about(replica, update) };
           }),
@@ -140,13 +144,13 @@ export const replicaNode = kit.machine({
       {
         guard: "brings news",
         actions: [
-          note("merged", ({ seen }, message) => ({
+          log("merged", ({ seen }, message) => ({
             from: message.from,
             news: Object.entries(message.seen)
               .map(([origin, count]) => ({ origin, count: count - (seen[origin] ?? 0) }))
               .filter(({ count }) => count > 0),
           })),
-          change(state.merge),
+          assign(state.merge),
           ...learn,
           acknowledge,
         ],
@@ -158,7 +162,7 @@ export const replicaNode = kit.machine({
       {
         guard: "has taken effect",
         actions: [
-          change((replica, { update }: Downstream) => {
+          assign((replica, { update }: Downstream) => {
             const { payloads } = state.takeEffect(replica, update);
             return { payloads };
           }),
@@ -170,7 +174,7 @@ export const replicaNode = kit.machine({
       {
         guard: "lacks causes",
         actions: [
-          note("early", (replica, { update }: Downstream) => ({
+          log("early", (replica, { update }: Downstream) => ({
             ...about(replica, update),
             missing: state.causesMissing(replica, update).map(nameOf),
           })),
@@ -184,9 +188,9 @@ export const replicaNode = kit.machine({
   always: {
     guard: "causes are here",
     actions: [
-      change(state.deliver),
+      assign(state.deliver),
       persist,
-      note("delivered", (replica) => about(replica, replica.latest!)),
+      log("delivered", (replica) => about(replica, replica.latest!)),
       send(({ latest, seen }) => acknowledgement(latest!.origin, seen)),
     ],
   },
@@ -214,7 +218,7 @@ export const replicaNode = kit.machine({
               target: "spreading",
               reenter: true,
               actions: [
-                note("sent-again", (replica) => {
+                log("sent-again", (replica) => {
                   const gone = state.unacknowledged(replica);
                   return {
                     to: [...new Set(gone.map(({ to }) => to))],

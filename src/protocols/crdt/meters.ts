@@ -4,14 +4,14 @@ import type { Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import type { Assignment } from "../../structures/lww-register.ts";
 import { compareTags } from "../../structures/siblings.ts";
-import { judging } from "../judging.ts";
-import { reading, span } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { metricValue, span } from "../readings.ts";
 import type { Update } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { OP_BASED, SPREAD, STATE_BASED } from "./state.ts";
 import { changedReplica, knownTo, REPLICA, replicasOf, schemaOf, valuesHeld } from "./world.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 // ── Agreement ─────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -37,35 +37,35 @@ function alikeIn(world: World): number {
 }
 
 /** How many replicas show the same, and how long an update takes until everybody has it (the median of the last ones). */
-export const agreement = meter<Agreement>({
+export const agreement = defineMetric<Agreement>({
   id: "agreement",
   start: (world) => ({ alike: alikeIn(world), under: [], took: [] }),
   on: {
-    note: {
-      updated: (memory, { origin, number }, { time: at }) => ({
-        ...memory,
-        under: [...memory.under, { origin, number, at }],
+    log: {
+      updated: (state, { origin, number }, { time: at }) => ({
+        ...state,
+        under: [...state.under, { origin, number, at }],
       }),
     },
   },
-  step(memory, step, world) {
-    if (changedReplica(step) === null) return memory;
+  step(state, step, world) {
+    if (changedReplica(step) === null) return state;
     const alike = alikeIn(world);
     const seen = replicasOf(world).map((node) => knownTo(node).seen ?? {});
-    const under = memory.under.filter(({ origin, number }) =>
-      seen.some((each) => (each[origin] ?? 0) < number),
+    const under = state.under.filter(({ origin, number }) =>
+      seen.some((item) => (item[origin] ?? 0) < number),
     );
-    if (under.length === memory.under.length)
-      return alike === memory.alike ? memory : { ...memory, alike };
-    const arrived = memory.under.filter((update) => !under.includes(update));
-    const took = [...memory.took, ...arrived.map(({ at }) => world.time - at)].slice(-LATEST);
+    if (under.length === state.under.length)
+      return alike === state.alike ? state : { ...state, alike };
+    const arrived = state.under.filter((update) => !under.includes(update));
+    const took = [...state.took, ...arrived.map(({ at }) => world.time - at)].slice(-LATEST);
     return { alike, under, took };
   },
   read({ alike, took }, world) {
     const { length } = replicasOf(world);
     const median = took.toSorted((a, b) => a - b)[took.length >> 1];
     return [
-      reading("alike", `of ${length} replicas alike`, alike, {
+      metricValue("alike", `of ${length} replicas alike`, alike, {
         tone: alike === length ? "good" : "plain",
       }),
       span("everywhere", "until all have it", median ?? null),
@@ -100,27 +100,27 @@ interface Losses {
 }
 
 /** Assignments to registers that were answered “done” and that a concurrent one has displaced. */
-export const lostWrites = meter<Losses>({
+export const lostWrites = defineMetric<Losses>({
   id: "lost-writes",
   start: () => ({ assigned: [], count: 0 }),
   on: {
-    note: {
-      updated(memory, update, { node }, world) {
-        if (schemaOf(world.node(node))[update.key] !== "lww-register") return memory;
-        const all = [...memory.assigned, { update, lost: false }];
+    log: {
+      updated(state, update, { node }, world) {
+        if (schemaOf(world.node(node))[update.key] !== "lww-register") return state;
+        const all = [...state.assigned, { update, lost: false }];
         const isLost = (each: Assigned) =>
           !each.lost && all.some((other) => loserOf(each.update, other.update) === each.update);
         return {
           assigned: all
-            .map((each) => (isLost(each) ? { ...each, lost: true } : each))
+            .map((assigned) => (isLost(assigned) ? { ...assigned, lost: true } : assigned))
             .slice(-REMEMBERED),
-          count: memory.count + all.filter(isLost).length,
+          count: state.count + all.filter(isLost).length,
         };
       },
     },
   },
   read: ({ count }) => [
-    reading("lost-writes", "writes lost", count, { tone: count > 0 ? "bad" : "plain" }),
+    metricValue("lost-writes", "writes lost", count, { tone: count > 0 ? "bad" : "plain" }),
   ],
 });
 
@@ -135,26 +135,26 @@ interface Load {
 const NOTHING: Load = { updates: 0, sent: 0 };
 
 /** What replicas send to each other for each update, in either way of spreading. */
-export const load = meter<Readonly<Record<string, Load>>>({
+export const load = defineMetric<Readonly<Record<string, Load>>>({
   id: "load",
   start: () => ({}),
-  step(memory, { node, events }, { settings }) {
-    if (node?.spec.kind !== REPLICA) return memory;
+  step(state, { node, events }, { settings }) {
+    if (node?.spec.kind !== REPLICA) return state;
     let [updates, sent] = [0, 0];
     for (const event of events) {
-      if (event.kind === "note" && event.data.note === "updated") updates++;
-      if (event.kind === "send" && event.data.message.type !== "ClientReply")
+      if (event.type === "log" && event.data.name === "updated") updates++;
+      if (event.type === "send" && event.data.message.type !== "ClientReply")
         sent += jsonLength(event.data.message);
     }
-    if (updates === 0 && sent === 0) return memory;
-    const way = settings.knobs[SPREAD] ?? STATE_BASED;
-    const before = memory[way] ?? NOTHING;
-    return { ...memory, [way]: { updates: before.updates + updates, sent: before.sent + sent } };
+    if (updates === 0 && sent === 0) return state;
+    const way = settings.parameters[SPREAD] ?? STATE_BASED;
+    const before = state[way] ?? NOTHING;
+    return { ...state, [way]: { updates: before.updates + updates, sent: before.sent + sent } };
   },
-  read: (memory) =>
+  read: (state) =>
     [OP_BASED, STATE_BASED].map((way) => {
-      const { updates, sent } = memory[way] ?? NOTHING;
+      const { updates, sent } = state[way] ?? NOTHING;
       const each = updates === 0 ? null : Math.round(sent / updates);
-      return reading(way, `characters an update, ${way}`, each);
+      return metricValue(way, `characters an update, ${way}`, each);
     }),
 });

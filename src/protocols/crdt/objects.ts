@@ -1,6 +1,6 @@
 /** The objects that replicas share: of which type each is, what clients may ask of it, and how it reads. */
 import type { Operation } from "../../kernel/behavior.ts";
-import { between, drawAgain, happens, pick, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, happens, pick, type RandomValue } from "../../kernel/chance.ts";
 import { gCounter, total, type GCounter } from "../../structures/g-counter.ts";
 import { lwwRegister, type LWWRegister } from "../../structures/lww-register.ts";
 import { elementsOf, orSet, type ORSet } from "../../structures/or-set.ts";
@@ -25,7 +25,7 @@ interface Kind {
   /** What a query answers: a number, a list of elements, a text. */
   query(payload: unknown): unknown;
   /** An argument for the workload. */
-  think?(luck: Luck): string;
+  think?(random: RandomValue): string;
 }
 
 function kind<S, U, O>(
@@ -63,7 +63,7 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
     updates: ["assign"],
     read: ({ f, value }) => (f === "assign" ? word(value) : null),
     query: (register) => (register as LWWRegister)?.value ?? "",
-    think: (luck) => `v${between(luck, 1, 99)}`,
+    think: (random) => `v${between(random, 1, 99)}`,
   }),
   "or-set": kind(orSet, {
     // What is not there cannot be removed: adds come more often, so that something happens.
@@ -73,7 +73,7 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
       return (f === "add" || f === "remove") && element !== null ? { f, element } : null;
     },
     query: (set) => elementsOf(set as ORSet),
-    think: (luck) => pick(luck, ELEMENTS),
+    think: (random) => pick(random, ELEMENTS),
   }),
   rga: kind(rga, {
     updates: ["insert", "delete"],
@@ -85,7 +85,7 @@ const KINDS: Readonly<Record<ObjectType, Kind>> = {
       return f === "delete" && Number.isInteger(at) && at > 0 ? { f, place: at } : null;
     },
     query: (text) => textOf(text as RGA),
-    think: (luck) => `${pick(luck, LETTERS)}@${between(drawAgain(luck, 1), 0, REACH)}`,
+    think: (random) => `${pick(random, LETTERS)}@${between(drawAgain(random, 1), 0, REACH)}`,
   }),
 };
 
@@ -143,12 +143,16 @@ export function updateOf(
 }
 
 /** An update that somebody might think of. */
-export function thinkOfUpdate(schema: Schema, keys: readonly string[], luck: Luck): Operation {
-  const key = pick(drawAgain(luck, 1), keys);
+export function thinkOfUpdate(
+  schema: Schema,
+  keys: readonly string[],
+  random: RandomValue,
+): Operation {
+  const key = pick(drawAgain(random, 1), keys);
   const asked = KINDS[schema[key]!];
-  const f = pick(drawAgain(luck, 2), asked.updates);
-  if (f === "delete") return { f, key, value: String(between(drawAgain(luck, 3), 1, REACH)) };
-  return asked.think ? { f, key, value: asked.think(drawAgain(luck, 3)) } : { f, key };
+  const f = pick(drawAgain(random, 2), asked.updates);
+  if (f === "delete") return { f, key, value: String(between(drawAgain(random, 3), 1, REACH)) };
+  return asked.think ? { f, key, value: asked.think(drawAgain(random, 3)) } : { f, key };
 }
 
 /** A read or an update of the workload. @param reads share of reads, 0 to 1 */
@@ -156,9 +160,9 @@ export function thinkOf(
   schema: Schema,
   keys: readonly string[],
   reads: number,
-  luck: Luck,
+  random: RandomValue,
 ): Operation {
-  return happens(drawAgain(luck, 4), reads)
-    ? { f: "read", key: pick(drawAgain(luck, 1), keys) }
-    : thinkOfUpdate(schema, keys, luck);
+  return happens(drawAgain(random, 4), reads)
+    ? { f: "read", key: pick(drawAgain(random, 1), keys) }
+    : thinkOfUpdate(schema, keys, random);
 }

@@ -67,12 +67,12 @@ const ROOM = 32;
 const EMPTY: ReplicaDisk = { payloads: {}, seen: {}, outbox: [], answered: {} };
 
 /** A replica as it wakes up with what its disk holds. */
-export function wake({ id, peers, disk, settings, config }: Boot): ReplicaContext {
+export function initialContext({ id, peers, disk, settings, config }: Boot): ReplicaContext {
   return {
     ...EMPTY,
     ...(disk as Partial<ReplicaDisk>),
     ...{ id, peers, config: config as ReplicaConfig },
-    ...{ rules: settings.rules, knobs: settings.knobs },
+    ...{ rules: settings.rules, parameters: settings.parameters },
     known: {},
     waiting: [],
     latest: null,
@@ -227,6 +227,6 @@ export function isSpreading(context: ReplicaContext): boolean {
   return isOpBased(context) ? context.outbox.length > 0 : behind(context).length > 0;
 }
 
-export function isOpBased({ knobs }: ReplicaContext): boolean {
-  return knobs[SPREAD] === OP_BASED;
+export function isOpBased({ parameters }: ReplicaContext): boolean {
+  return parameters[SPREAD] === OP_BASED;
 }

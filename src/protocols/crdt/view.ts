@@ -1,20 +1,20 @@
 /** How replicas and what goes between them show: the object that is chosen stands under each replica, its parts in their makers’ colours. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Badge, Cell, Presenter } from "../../sdk/view/view.ts";
+import type { Badge, Cell, NodeRenderer } from "../../sdk/view/view.ts";
 import type { GCounter } from "../../structures/g-counter.ts";
 import type { LWWRegister } from "../../structures/lww-register.ts";
 import type { ORSet } from "../../structures/or-set.ts";
 import type { PNCounter } from "../../structures/pn-counter.ts";
 import { lettersOf, type RGA } from "../../structures/rga.ts";
 import type { Tag } from "../../structures/siblings.ts";
-import { printVector } from "../../structures/version-vector.ts";
+import { formatVector } from "../../structures/version-vector.ts";
 import { plural } from "../../text/plural.ts";
-import { clientLook, clientPresenter } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { clientStyle, clientRenderer } from "../client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { help, rowHelp } from "./en/help.ts";
 import { nameOf, type ReplicaMessage } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
 import { behind, isOpBased, OBJECT, type ReplicaContext, type ReplicaDisk } from "./state.ts";
 import { REPLICA } from "./world.ts";
@@ -27,38 +27,38 @@ export interface Cast {
   readonly replicas: readonly NodeId[];
 }
 
-const settled: ModeLook = {
+const settled: StateStyle = {
   role: "settled",
   tone: "follower",
   shape: "circle",
-  means: "replica that knows everybody to have what it has",
+  legend: "replica that knows everybody to have what it has",
 };
-const spreading: ModeLook = {
+const spreading: StateStyle = {
   role: "spreading",
   tone: "candidate",
   shape: "dashed",
-  means: "replica with news for somebody",
+  legend: "replica with news for somebody",
 };
 
-const modes = {
+const stateStyles = {
   stateBased: settled,
   opBased: settled,
   "stateBased.spreading": { ...spreading, ring: "gossip" },
   "opBased.spreading": { ...spreading, ring: "resend" },
 };
 
-const messagesOf = (schema: Schema): MessageLooks<ReplicaMessage> => ({
+const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
   State: {
     glyph: "square",
     tone: "leader",
     label: ({ payloads }) => contentsOf(schema, payloads),
-    means: "State: all that a replica holds",
+    legend: "State: all that a replica holds",
     varies: ({ seen, payloads }) => ({
       fields: [
-        { name: "seen", value: printVector(seen) },
+        { name: "seen", value: formatVector(seen) },
         ...Object.keys(payloads).map((name) => ({
           name,
-          value: printPayload(schema, payloads, name),
+          value: formatPayload(schema, payloads, name),
         })),
       ],
     }),
@@ -67,38 +67,38 @@ const messagesOf = (schema: Schema): MessageLooks<ReplicaMessage> => ({
     glyph: "triangle",
     tone: "candidate",
     label: ({ update }) => `${nameOf(update)}: ${update.asked}`,
-    means: "Downstream: one operation",
+    legend: "Downstream: one operation",
     varies: ({ update }) => ({
       fields: [
         { name: "update", value: nameOf(update) },
         { name: update.key, value: JSON.stringify(update.operation) },
-        { name: "causes", value: printVector(update.saw) },
+        { name: "causes", value: formatVector(update.saw) },
       ],
     }),
   },
   Acknowledge: {
     glyph: "circle",
     tone: "follower",
-    label: ({ seen }) => `has ${printVector(seen)}`,
-    means: "Acknowledge",
-    varies: ({ seen }) => ({ fields: [{ name: "seen", value: printVector(seen) }] }),
+    label: ({ seen }) => `has ${formatVector(seen)}`,
+    legend: "Acknowledge",
+    varies: ({ seen }) => ({ fields: [{ name: "seen", value: formatVector(seen) }] }),
   },
 });
 
-export const crdtLegend = legendOf([modes, { clientLook }], messagesOf({}));
+export const crdtLegend = legendOf([stateStyles, { clientLook: clientStyle }], messagesOf({}));
 
 /** The presenters of all that takes part. */
-export function crdtPresenters(cast: Cast): Readonly<Record<string, Presenter>> {
+export function crdtRenderers(cast: Cast): Readonly<Record<string, NodeRenderer>> {
   const { schema } = cast;
   const message = messageView(messagesOf(schema));
-  const replica = presenterOf<ReplicaContext, ReplicaDisk>({
-    modes,
-    notes,
+  const replica = rendererOf<ReplicaContext, ReplicaDisk>({
+    stateStyles,
+    logEvents,
     help,
     message,
     view(context) {
-      const { payloads, knobs, known, waiting, peers } = context;
-      const chosen = knobs[OBJECT];
+      const { payloads, parameters, known, waiting, peers } = context;
+      const chosen = parameters[OBJECT];
       const caption =
         missing(context) ??
         (chosen === undefined ? null : textOfValue(schema, payloads, chosen)) ??
@@ -111,7 +111,7 @@ export function crdtPresenters(cast: Cast): Readonly<Record<string, Presenter>> 
           ...fieldsOf(schema, context),
           ...inMemory({
             "known of others": peers
-              .map((peer) => `${peer}: ${printVector(known[peer] ?? {})}`)
+              .map((peer) => `${peer}: ${formatVector(known[peer] ?? {})}`)
               .join("; "),
             waiting: waiting.map(nameOf).join(" ") || "none",
           }),
@@ -124,12 +124,12 @@ export function crdtPresenters(cast: Cast): Readonly<Record<string, Presenter>> 
       fields: fieldsOf(schema, disk),
     }),
   });
-  return { [REPLICA]: replica, client: clientPresenter(message) };
+  return { [REPLICA]: replica, client: clientRenderer(message) };
 }
 
 /** How many updates it has seen. */
 function badgeOf({ seen = {} }: Partial<ReplicaDisk>): Badge {
-  const count = Object.values(seen).reduce((sum, each) => sum + each, 0);
+  const count = Object.values(seen).reduce((sum, value) => sum + value, 0);
   return { text: String(count), title: plural(count, "{n} update seen", "{n} updates seen") };
 }
 
@@ -188,18 +188,18 @@ function cellsOf({ schema, replicas }: Cast, payloads: Payloads, key: string): C
       const register = payload as LWWRegister;
       if (register === null) return [];
       const { value, stamp } = register;
-      return [cell(`${key}=${value}`, key, stamp.by, `${value}, stamp ${printTag(stamp)}`)];
+      return [cell(`${key}=${value}`, key, stamp.by, `${value}, stamp ${formatTag(stamp)}`)];
     }
     case "or-set":
       return (payload as ORSet)
         .filter(({ tags }) => tags.length > 0)
         .map(({ element, tags }) => {
-          const named = tags.map(printTag).join(", ");
+          const named = tags.map(formatTag).join(", ");
           return cell(element, element, tags[0]!.by, `${element}, tags ${named}`);
         });
     case "rga":
       return lettersOf(payload as RGA).map(({ text, id }, i) =>
-        cell(text, String(i + 1), id.by, `${text}, letter ${printTag(id)}`),
+        cell(text, String(i + 1), id.by, `${text}, letter ${formatTag(id)}`),
       );
   }
 }
@@ -239,49 +239,51 @@ function contentsOf(schema: Schema, payloads: Payloads): string {
       return `${value} (${stamp.counter}, ${stamp.by})`;
     }
     case "or-set":
-      return printPayload(schema, payloads, key).replaceAll(" · ", ", ");
+      return formatPayload(schema, payloads, key).replaceAll(" · ", ", ");
     case "rga":
       return valueOf(schema, payloads, key);
   }
 }
 
 /** `n1.3`; of a tag that does not say whose it is, the number alone. */
-export function printTag({ counter, by }: Tag): string {
+export function formatTag({ counter, by }: Tag): string {
   return by === "" ? String(counter) : `${by}.${counter}`;
 }
 
 /** All that an object’s payload holds, tombstones (†) too. */
-function printPayload(schema: Schema, payloads: Payloads, key: string): string {
+function formatPayload(schema: Schema, payloads: Payloads, key: string): string {
   const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {
     case "g-counter":
-      return printVector(payload as GCounter);
+      return formatVector(payload as GCounter);
     case "pn-counter": {
       const { up, down } = payload as PNCounter;
-      return `+ ${printVector(up)} − ${printVector(down)}`;
+      return `+ ${formatVector(up)} − ${formatVector(down)}`;
     }
     case "lww-register": {
       const register = payload as LWWRegister;
-      return register === null ? "nothing" : `${register.value} ${printTag(register.stamp)}`;
+      return register === null ? "nothing" : `${register.value} ${formatTag(register.stamp)}`;
     }
     case "or-set":
       return (payload as ORSet)
         .map(({ element, tags, removed }) =>
-          [element, ...tags.map(printTag), ...removed.map((tag) => `†${printTag(tag)}`)].join(" "),
+          [element, ...tags.map(formatTag), ...removed.map((tag) => `†${formatTag(tag)}`)].join(
+            " ",
+          ),
         )
         .join(" · ");
     case "rga":
       return (payload as RGA)
-        .map(({ text, id, deleted }) => `${deleted ? "†" : ""}${text} ${printTag(id)}`)
+        .map(({ text, id, deleted }) => `${deleted ? "†" : ""}${text} ${formatTag(id)}`)
         .join(" · ");
   }
 }
 
 function fieldsOf(schema: Schema, { seen = {}, outbox = [], payloads = {} }: Partial<ReplicaDisk>) {
   return onDisk(
-    { seen: printVector(seen), "not acknowledged": outbox.map(nameOf).join(" ") || "none" },
+    { seen: formatVector(seen), "not acknowledged": outbox.map(nameOf).join(" ") || "none" },
     ...Object.keys(payloads).map(
-      (key) => [key, printPayload(schema, payloads, key), rowHelp.key] as const,
+      (key) => [key, formatPayload(schema, payloads, key), rowHelp.key] as const,
     ),
   );
 }

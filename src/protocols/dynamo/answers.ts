@@ -88,7 +88,9 @@ export function lateRepair(
   context: DynamoContext,
   { from, client, op, key, version, standIn }: ReadResponse & { from: NodeId },
 ): Params<DynamoMessage>["send"] | null {
-  const read = context.finished.find((each) => each.client === client && each.op === op);
+  const read = context.finished.find(
+    (candidate) => candidate.client === client && candidate.op === op,
+  );
   if (!read?.version || standIn || !ruleOn(context, READ_REPAIR)) return null;
   if (!read.home.includes(from) || !isNewer(read.version.tag, tagOf(version))) return null;
   return repair(from, key, read.version);

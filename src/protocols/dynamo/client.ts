@@ -4,7 +4,7 @@
  * request: another coordinator would do a write a second time, as something newer.
  */
 import type { NodeId, Operation } from "../../kernel/behavior.ts";
-import { drawAgain, pick, type Luck } from "../../kernel/chance.ts";
+import { drawAgain, pick, type RandomValue } from "../../kernel/chance.ts";
 import { defineClient, type ClientConfig, type ClientContext } from "../client.ts";
 import { nextDataOperation } from "../workload.ts";
 import { homeOf } from "./ring.ts";
@@ -25,22 +25,22 @@ interface Memory {
 const AVOIDED = 5;
 
 function choose(
-  { op, silent, config, knobs }: ClientContext<DynamoClientConfig> & Memory,
+  { op, silent, config, parameters }: ClientContext<DynamoClientConfig> & Memory,
   { key = "" }: Operation,
-  luck: Luck,
+  random: RandomValue,
 ): NodeId {
-  const home = homeOf(key, config.ring, Number(knobs["n"]));
+  const home = homeOf(key, config.ring, Number(parameters["n"]));
   const fit = (nodes: readonly NodeId[]) =>
     nodes.filter((node) => op - (silent[node] ?? -AVOIDED) >= AVOIDED);
-  const nodes = [fit(home), fit(config.ring), home].find((each) => each.length > 0)!;
-  return pick(drawAgain(luck, 5), nodes);
+  const nodes = [fit(home), fit(config.ring), home].find((item) => item.length > 0)!;
+  return pick(drawAgain(random, 5), nodes);
 }
 
 /** A client of the store. `config` of its node is {@link DynamoClientConfig}. */
 export const dynamoClient = defineClient<DynamoClientConfig, Memory>({
   remembers: () => ({ silent: {} }),
-  thinks: ({ id, op, config: { keys, reads } }, luck) =>
-    nextDataOperation({ is: "data", keys, reads }, luck, op + 1, id),
+  thinks: ({ id, op, config: { keys, reads } }, random) =>
+    nextDataOperation({ type: "data", keys, reads }, random, op + 1, id),
   asks: choose,
   misses: ({ silent, target, op }) => ({ silent: { ...silent, [target]: op } }),
 });

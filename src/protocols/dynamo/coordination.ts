@@ -1,6 +1,6 @@
 /** A coordinator’s operations, one at a time: whom it asks, who has answered, and whom it asks further. */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
-import { between, drawAgain, type Luck } from "../../kernel/chance.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
+import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { ClientRequest } from "../client.ts";
@@ -20,7 +20,7 @@ import { withHint } from "./hints.ts";
 import type { Params } from "../program.ts";
 
 /** The coordinator's clocks: the wall clock stamps writes, the monotonic one measures how long things take. */
-type Clocks = Pick<Stimulus, "now" | "monotonic">;
+type Clocks = Pick<NodeEvent, "now" | "monotonic">;
 
 export function requestOf({ from, op, operation }: ClientRequest & { from?: NodeId }): Request {
   const { f, key = "", value = null } = operation;
@@ -40,23 +40,24 @@ export function enqueue(context: DynamoContext, request: Request): Change {
 }
 
 /** So many of them, drawn at random, in their own order. */
-function draw(luck: Luck, nodes: readonly NodeId[], count: number): readonly NodeId[] {
+function draw(random: RandomValue, nodes: readonly NodeId[], count: number): readonly NodeId[] {
   const left = [...nodes];
   const drawn = new Set<NodeId>();
   for (let i = 0; i < count && left.length > 0; i++) {
-    const at = between(drawAgain(luck, i), 0, left.length - 1);
+    const at = between(drawAgain(random, i), 0, left.length - 1);
     drawn.add(left.splice(at, 1)[0]!);
   }
   return nodes.filter((node) => drawn.has(node));
 }
 
-function begin(context: DynamoContext, monotonic: Micros, luck: Luck): Operation {
+function begin(context: DynamoContext, monotonic: Micros, random: RandomValue): Operation {
   const { quorums, config, queue } = context;
   const request = queue[0]!;
   const home = homeOf(request.key, config.ring, quorums.n);
   const need = request.f === "read" ? quorums.r : quorums.w;
   // One event may begin two operations, one after the other.
-  const asked = quorums.asks === "all" ? home : draw(drawAgain(luck, 100 + request.op), home, need);
+  const asked =
+    quorums.asks === "all" ? home : draw(drawAgain(random, 100 + request.op), home, need);
   return {
     ...request,
     began: monotonic,
@@ -74,7 +75,7 @@ function begin(context: DynamoContext, monotonic: Micros, luck: Luck): Operation
 function askSelf(context: DynamoContext, current: Operation): Change {
   const own = current.batch.find(({ to }) => to === context.id);
   if (!own) return { current };
-  const batch = current.batch.filter((each) => each !== own);
+  const batch = current.batch.filter((asked) => asked !== own);
   const { key, version } = current;
   if (current.f === "read") {
     const held = own.hint === null ? state.copyOf(context, key) : state.fosteredOf(context, key);
@@ -90,17 +91,25 @@ function askSelf(context: DynamoContext, current: Operation): Change {
   return { current: answered, ...state.store(context, key, version!) };
 }
 
-export function beginRead(context: DynamoContext, { monotonic }: Clocks, luck: Luck): Change {
+export function beginRead(
+  context: DynamoContext,
+  { monotonic }: Clocks,
+  random: RandomValue,
+): Change {
   const queue = context.queue.slice(1);
-  return { queue, ...askSelf(context, begin(context, monotonic, luck)) };
+  return { queue, ...askSelf(context, begin(context, monotonic, random)) };
 }
 
 /**
  * The write gets its tag, and any other node that it belongs to a hint, before anybody hears of it: so a coordinator that crashes in the middle still
  * knows whom to tell.
  */
-export function beginWrite(context: DynamoContext, { now, monotonic }: Clocks, luck: Luck): Change {
-  const operation = begin(context, monotonic, luck);
+export function beginWrite(
+  context: DynamoContext,
+  { now, monotonic }: Clocks,
+  random: RandomValue,
+): Change {
+  const operation = begin(context, monotonic, random);
   const { key, value, home, batch } = operation;
   const seen = state.tagOf(state.fosteredOf(context, key))?.counter ?? 0;
   const counter = Math.max(now, seen + 1, context.issued + 1);

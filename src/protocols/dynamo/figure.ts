@@ -2,9 +2,9 @@
 import type { Snapshot } from "../machine.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Outline } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
-import { noteIn } from "../notes.ts";
-import type { notes } from "./en/notes.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
+import { logEventIn } from "../notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { DynamoContext, Operation, Request } from "./state.ts";
 import { REPLICA } from "./world.ts";
 
@@ -15,38 +15,39 @@ interface Group {
 
 type Quorums = Readonly<Record<Request["f"], Group | null>>;
 
-const noted = noteIn<typeof notes>();
+const noted = logEventIn<typeof logEvents>();
 const ENDS = {
   read: ["read-done", "read-failed"],
   write: ["write-done", "write-failed"],
 } as const;
 
 /** Who has confirmed the last write, and who has answered the last read. */
-export const quorums: VisualMeter<Quorums> = {
+export const quorums: VisualMetric<Quorums> = {
   id: "quorums",
   start: () => ({ read: null, write: null }),
-  observe(memory, { node, events }) {
-    if (node?.spec.kind !== REPLICA) return memory;
+  observe(monitorState, { node, events }) {
+    if (node?.spec.kind !== REPLICA) return monitorState;
     for (const event of events)
       for (const f of ["read", "write"] as const)
         for (const end of ENDS[f]) {
           const ended = noted(event, end);
-          if (ended) return { ...memory, [f]: { nodes: ended.about.from, need: ended.about.need } };
+          if (ended)
+            return { ...monitorState, [f]: { nodes: ended.data.from, need: ended.data.need } };
         }
     const state = node.state as Snapshot<DynamoContext> | undefined;
     const current = state?.context.current as Operation | null | undefined;
-    if (!current) return memory;
+    if (!current) return monitorState;
     const nodes = Object.keys(current.answers);
-    const before = memory[current.f];
+    const before = monitorState[current.f];
     if (nodes.length === before?.nodes.length && nodes.every((id) => before.nodes.includes(id)))
-      return memory;
-    const now = { ...memory, [current.f]: { nodes, need: current.need } };
+      return monitorState;
+    const now = { ...monitorState, [current.f]: { nodes, need: current.need } };
     // What was read of the value before is history.
     return current.f === "write" ? { ...now, read: null } : now;
   },
   read: () => [],
   figure: ({ read, write }) => ({
-    is: "outlines",
+    type: "outlines",
     outlines: [
       ...outline(write, "write", "confirmed the write", "W"),
       ...outline(read, "read", "answered the read", "R"),

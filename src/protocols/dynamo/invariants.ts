@@ -2,20 +2,26 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { assuming, clocksAgree, disksSurvive } from "../../kernel/assumptions.ts";
 import { faultlessWhen } from "../../kernel/faultless.ts";
-import type { Finding, Monitor } from "../../kernel/monitor.ts";
-import { printValue } from "../../kernel/operation.ts";
-import { MILLISECOND, tellSpan, type Micros } from "../../kernel/time.ts";
+import type { CheckResult, Monitor } from "../../kernel/monitor.ts";
+import { formatValue } from "../../kernel/operation.ts";
+import { MILLISECOND, formatSpan, type Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import { compareTags, type Tag } from "../../structures/siblings.ts";
-import { judging, violated, type Card, type Happened, type Violation } from "../judging.ts";
-import type { Notes } from "../notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import {
+  defineChecks,
+  violated,
+  type InvariantInfo,
+  type Happened,
+  type Violation,
+} from "../judging.ts";
+import type { LogEvents } from "../notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { DynamoMessage } from "./messages.ts";
 import { isNewer } from "./state.ts";
 import { tagAt } from "./world.ts";
 
-const { promise } = judging<Notes, DynamoMessage>();
+const { defineInvariant } = defineChecks<LogEvents, DynamoMessage>();
 
 // ── What a read must not miss ─────────────────────────────────────────────────────────────────────────────────
 
@@ -54,13 +60,13 @@ interface Returned {
 /** So many acknowledged writes of a key are remembered. */
 const REMEMBERED = 40;
 
-function noteWrite(memory: Reads, event: Happened<"return">): Reads {
-  const { tag, need: w } = event.data.about as unknown as Answered;
+function logWrite(state: Reads, event: Happened<"return">): Reads {
+  const { tag, need: w } = event.data.data as unknown as Answered;
   const { key = "", value } = event.data.operation;
   const { began } = event.data;
   const told = { client: event.node, began, at: event.time, event: event.id };
-  const writes = [...(memory.writes[key] ?? []), { tag: tag!, w, value, ...told }];
-  return { ...memory, writes: { ...memory.writes, [key]: writes.slice(-REMEMBERED) } };
+  const writes = [...(state.writes[key] ?? []), { tag: tag!, w, value, ...told }];
+  return { ...state, writes: { ...state.writes, [key]: writes.slice(-REMEMBERED) } };
 }
 
 /**
@@ -68,39 +74,39 @@ function noteWrite(memory: Reads, event: Happened<"return">): Reads {
  * been acknowledged when it was called. Where R + W ≤ N nothing is promised.
  */
 function missesNone(
-  card: Card,
+  card: InvariantInfo,
   misses: (returned: Returned, write: Acknowledged) => boolean,
   /** Why that should not be. */
-  reason: Required<Pick<Finding, "simple" | "expert">>,
+  reason: Required<Pick<CheckResult, "eli5" | "expert">>,
 ) {
-  const judgeRead = (memory: Reads, event: Happened<"return">): Reads | Violation => {
-    const { [event.node]: known = {}, ...reads } = memory.reads;
-    const { tag, need: r, n } = event.data.about as unknown as Answered;
+  const checkRead = (state: Reads, event: Happened<"return">): Reads | Violation => {
+    const { [event.node]: known = {}, ...reads } = state.reads;
+    const { tag, need: r, n } = event.data.data as unknown as Answered;
     const { key = "" } = event.data.operation;
     const acknowledged = known[key] ?? [];
-    const write = acknowledged.find((each) => tag && compareTags(each.tag, tag) === 0);
-    const missed = acknowledged.findLast((each) => r + each.w > n && misses({ tag, write }, each));
-    if (!missed) return { ...memory, reads };
-    const [got, lost] = [printValue(event.data.value), printValue(missed.value)];
+    const write = acknowledged.find((candidate) => tag && compareTags(candidate.tag, tag) === 0);
+    const missed = acknowledged.findLast(
+      (candidate) => r + candidate.w > n && misses({ tag, write }, candidate),
+    );
+    if (!missed) return { ...state, reads };
+    const [got, lost] = [formatValue(event.data.value), formatValue(missed.value)];
     return violated({
       ...verdicts.missedWrite(event.node, key, got, missed, lost, reason, r, n),
       nodes: [event.node, missed.client],
       events: [missed.event, event.id],
     });
   };
-  return promise<Reads>({
+  return defineInvariant<Reads>({
     ...card,
     start: () => ({ writes: {}, reads: {} }),
     on: {
-      call: (memory, { node, data }) =>
+      call: (state, { node, data }) =>
         data.operation.f === "read"
-          ? { ...memory, reads: { ...memory.reads, [node]: memory.writes } }
-          : memory,
-      return(memory, event) {
-        if (event.data.outcome !== "ok") return memory;
-        return event.data.operation.f === "read"
-          ? judgeRead(memory, event)
-          : noteWrite(memory, event);
+          ? { ...state, reads: { ...state.reads, [node]: state.writes } }
+          : state,
+      return(state, event) {
+        if (event.data.outcome !== "ok") return state;
+        return event.data.operation.f === "read" ? checkRead(state, event) : logWrite(state, event);
       },
     },
   });
@@ -108,7 +114,7 @@ function missesNone(
 
 /** A read returns no version with a lower timestamp than a write that had been acknowledged (Gifford 1979). No clock is asked. */
 export const quorumIntersection = missesNone(
-  cards.quorumIntersection,
+  invariantInfo.quorumIntersection,
   ({ tag }, write) => isNewer(write.tag, tag),
   verdicts.becauseDisjoint,
 );
@@ -119,7 +125,7 @@ export const quorumIntersection = missesNone(
  */
 export const lastWriteStays = assuming(
   missesNone(
-    cards.lastWriteStays,
+    invariantInfo.lastWriteStays,
     ({ tag, write: returned }, write) =>
       returned ? returned.at < write.began : isNewer(write.tag, tag),
     verdicts.becauseLater,
@@ -158,11 +164,11 @@ function undisturbed(world: World): boolean {
   return faultless(world) && world.nodes.every((node) => node.busyUntil <= world.time);
 }
 
-function found(memory: Repairs, event: Happened<"return">): Repairs {
+function found(state: Repairs, event: Happened<"return">): Repairs {
   const name = `${event.node} ${event.data.op}`;
-  const { [name]: copies = {}, ...shown } = memory.shown;
-  if (event.data.outcome !== "ok") return { ...memory, shown };
-  const { tag } = event.data.about as unknown as Answered;
+  const { [name]: copies = {}, ...shown } = state.shown;
+  if (event.data.outcome !== "ok") return { ...state, shown };
+  const { tag } = event.data.data as unknown as Answered;
   const due = Object.entries(copies)
     .filter(([, each]) => isNewer(tag, each))
     .map(([node]): Due => ({
@@ -174,7 +180,7 @@ function found(memory: Repairs, event: Happened<"return">): Repairs {
       event: event.id,
       client: event.node,
     }));
-  return { ...memory, shown, due: [...memory.due, ...due] };
+  return { ...state, shown, due: [...state.due, ...due] };
 }
 
 function isOld(world: World, { node, key, tag }: Due): boolean {
@@ -182,32 +188,32 @@ function isOld(world: World, { node, key, tag }: Due): boolean {
 }
 
 /** A node that has shown an old copy to a read has a new one soon after, as long as nothing is wrong meanwhile. */
-export const readRepaired = promise<Repairs>({
-  ...cards.readRepaired,
+export const readRepaired = defineInvariant<Repairs>({
+  ...invariantInfo.readRepaired,
   start: () => ({ shown: {}, due: [] }),
   on: {
     deliver: {
-      ReadResponse(memory, { client, op, version, standIn }, { peer }, world) {
+      ReadResponse(state, { client, op, version, standIn }, { peer }, world) {
         // Who answers after the client has its answer is not judged.
         const waits = world.node(client).calls.some((call) => call.op === op);
-        if (standIn || !waits) return memory;
+        if (standIn || !waits) return state;
         const name = `${client} ${op}`;
-        const copies = { ...memory.shown[name], [peer]: version?.tag ?? null };
-        return { ...memory, shown: { ...memory.shown, [name]: copies } };
+        const copies = { ...state.shown[name], [peer]: version?.tag ?? null };
+        return { ...state, shown: { ...state.shown, [name]: copies } };
       },
     },
-    return: (memory, event) => (event.data.operation.f === "read" ? found(memory, event) : memory),
+    return: (state, event) => (event.data.operation.f === "read" ? found(state, event) : state),
   },
-  step(memory, step, world) {
-    const { shown, due } = memory;
-    if (due.length === 0 && Object.keys(shown).length === 0) return memory;
-    if (step.events.some(({ kind }) => kind === "intervention") || !undisturbed(world))
+  step(state, step, world) {
+    const { shown, due } = state;
+    if (due.length === 0 && Object.keys(shown).length === 0) return state;
+    if (step.events.some(({ type }) => type === "intervention") || !undisturbed(world))
       return { shown: {}, due: [] };
     const left = due.filter(({ by }) => by > world.time);
-    if (left.length === due.length) return memory;
-    const late = due.find((each) => each.by <= world.time && isOld(world, each));
+    if (left.length === due.length) return state;
+    const late = due.find((candidate) => candidate.by <= world.time && isOld(world, candidate));
     if (!late) return { shown, due: left };
-    const span = tellSpan(REPAIRED_WITHIN);
+    const span = formatSpan(REPAIRED_WITHIN);
     return violated({
       ...verdicts.notRepaired(late, span),
       nodes: [late.node],
@@ -216,7 +222,7 @@ export const readRepaired = promise<Repairs>({
   },
 });
 
-export const dynamoPromises: readonly Monitor[] = [
+export const dynamoInvariants: readonly Monitor[] = [
   assuming(quorumIntersection, disksSurvive),
   lastWriteStays,
   readRepaired,

@@ -1,14 +1,14 @@
 /** What lessons on the store share: their nodes' looks, and why a choice of N, R and W cannot work. */
-import type { Presenter } from "../../sdk/view/view.ts";
+import type { NodeRenderer } from "../../sdk/view/view.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { clientPresenter } from "../client-view.ts";
+import { clientRenderer } from "../client-view.ts";
 import { quorumsOf } from "./state.ts";
-import { replicaPresenter, viewMessage } from "./view.ts";
+import { replicaRenderer, viewMessage } from "./view.ts";
 import { REPLICA } from "./world.ts";
 
-export const dynamoPresenters: Readonly<Record<string, Presenter>> = {
-  [REPLICA]: replicaPresenter,
-  client: clientPresenter(viewMessage),
+export const dynamoRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [REPLICA]: replicaRenderer,
+  client: clientRenderer(viewMessage),
 };
 
 /** Why nobody could ever be answered; null when they can. */

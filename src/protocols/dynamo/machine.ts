@@ -12,11 +12,11 @@
  * hints itself and writes them to disk before it sends anything, where Dynamo leaves a write that its coordinator did not survive to
  * Merkle trees. It coordinates one operation at a time, so that the chart shows which; it acknowledges others meanwhile.
  */
-import type { Stimulus } from "../../kernel/behavior.ts";
+import type { NodeEvent } from "../../kernel/behavior.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { ClientRequest } from "../client.ts";
 import type { CommonEvent, Received } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import * as answering from "./answers.ts";
 import * as coordination from "./coordination.ts";
 import { hasQuorum, isAboutCurrent, requestOf, requests, writeAck } from "./coordination.ts";
@@ -29,14 +29,14 @@ import type {
   WriteRequest,
   DynamoMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import type { DynamoContext } from "./state.ts";
 
 type SettingsEvent = Extract<CommonEvent, { type: "settings" }>;
 type Copy = Received<WriteRequest | ReadRepair | Handoff>;
 
-const kit = program<DynamoContext, typeof notes, DynamoMessage>()({
+const kit = listProtocol<DynamoContext, typeof logEvents, DynamoMessage>()({
   guards: {
     "asked before": (node, message: Received<ClientRequest>) =>
       coordination.isCopy(node, requestOf(message)),
@@ -59,11 +59,11 @@ const kit = program<DynamoContext, typeof notes, DynamoMessage>()({
   },
   delays: {
     failover: ({ config }) => config.failover,
-    patience: ({ config }) => config.patience,
+    patience: ({ config }) => config.timeout,
     handoffInterval: ({ config }) => config.handoff,
   },
 });
-const { change, note, persist, reply, restart, send, sendEach } = kit;
+const { assign, log, persist, reply, restart, send, sendEach } = kit;
 
 const persistCopies = persist(({ copies }) => ({ copies }));
 const persistHints = persist(({ hints }) => ({ hints }));
@@ -71,16 +71,16 @@ const persistAll = persist(({ copies, hints, issued, asked }) => ({
   ...{ copies, hints, issued, asked },
 }));
 const storeCopy = [
-  change((node, { key, version }: Copy) => state.store(node, key, version)),
+  assign((node, { key, version }: Copy) => state.store(node, key, version)),
   persistCopies,
 ];
-const recordAck = change(coordination.recordAck);
+const recordAck = assign(coordination.recordAck);
 const sendRequests = sendEach(requests);
 const acknowledge = reply((_, message: WriteRequest) => writeAck(message));
 const acknowledgeHandoff = reply((_, message: Handoff) => hinting.handoffAck(message));
 
 /** The operation under way. `took`: how long it has been so, by the coordinator's monotonic clock. */
-const operation = ({ current }: DynamoContext, { monotonic }: Stimulus) => {
+const operation = ({ current }: DynamoContext, { monotonic }: NodeEvent) => {
   const { client, key, value, version, answers, need, home, began } = current!;
   return {
     ...{ client, key, value: version?.value ?? value, tag: state.tagOf(version) },
@@ -88,20 +88,20 @@ const operation = ({ current }: DynamoContext, { monotonic }: Stimulus) => {
   };
 };
 
-const forget = change(() => ({ current: null }));
+const forget = assign(() => ({ current: null }));
 const refuse = [
   send((node) => answering.refusal(node, "too few replicas answered in time")),
   forget,
 ];
 
 const finishing = [
-  note("read-done", (node, event: Stimulus) => ({
+  log("read-done", (node, event: NodeEvent) => ({
     ...operation(node, event),
     stale: answering.staleOf(node.current!),
   })),
   send(answering.answer),
   sendEach(answering.repairs),
-  change(answering.finishRead),
+  assign(answering.finishRead),
 ];
 
 /** Who is silent, and whom it asks in their place. */
@@ -110,14 +110,14 @@ const silence = ({ id, current }: DynamoContext) => {
   const further = standIns.filter(({ to }) => to === id || batch.some((asked) => asked.to === to));
   return { key, f, strict, silent: home.filter((node) => !(node in answers)), further };
 };
-const noteSilence = [
-  note("stand-ins-asked", (node) => {
+const logSilence = [
+  log("stand-ins-asked", (node) => {
     const { key, f, silent, further } = silence(node);
     if (silent.length === 0 || further.length === 0) return null;
     const inPlaceOf = further.map(({ hint }) => hint!);
     return { key, f, silent: inPlaceOf, standIns: further.map(({ to }) => to) };
   }),
-  note("asked-again", (node) => {
+  log("asked-again", (node) => {
     const { further, ...about } = silence(node);
     return about.silent.length === 0 || further.length > 0 ? null : about;
   }),
@@ -131,9 +131,9 @@ const news = ({ copies }: DynamoContext, { from, key, version }: Copy) => ({
 /** A node of the store. `config` of its node is {@link import("./state.ts").DynamoConfig}. */
 export const dynamoNode = kit.machine({
   id: "dynamo",
-  context: ({ input }) => state.wake(input),
+  context: ({ input }) => state.initialContext(input),
   // What it has written before tells a restart from the first start.
-  entry: note("woke", ({ copies, hints }, { input }: Started) =>
+  entry: log("woke", ({ copies, hints }, { input }: Started) =>
     Object.keys(input.disk).length === 0
       ? null
       : { copies: Object.keys(copies).length, hints: Object.keys(hints).length },
@@ -143,29 +143,29 @@ export const dynamoNode = kit.machine({
     settings: {
       actions: [
         ...kit.learnSettings(),
-        change((_, { settings }: SettingsEvent) => ({ quorums: state.quorumsOf(settings) })),
+        assign((_, { settings }: SettingsEvent) => ({ quorums: state.quorumsOf(settings) })),
       ],
     },
     ClientRequest: [
       { guard: "asked before" },
       {
-        actions: change((node, message) => coordination.enqueue(node, requestOf(message))),
+        actions: assign((node, message) => coordination.enqueue(node, requestOf(message))),
       },
     ],
     ReadRequest: {
       actions: reply(coordination.readResponse),
     },
     ReadResponse: [
-      { guard: "about this read", actions: change(coordination.recordFound) },
+      { guard: "about this read", actions: assign(coordination.recordFound) },
       { actions: send(answering.lateRepair) },
     ],
     WriteRequest: [
       {
         guard: "kept for another",
         actions: [
-          change((node, message) => hinting.takeHint(node, message, message.monotonic)),
+          assign((node, message) => hinting.takeHint(node, message, message.monotonic)),
           persistHints,
-          note("hint-taken", (_, { from, key, version, hint }) => ({
+          log("hint-taken", (_, { from, key, version, hint }) => ({
             ...{ from, key, value: version.value, hint: hint! },
           })),
           acknowledge,
@@ -179,7 +179,7 @@ export const dynamoNode = kit.machine({
         guard: "settles a hint",
         actions: [
           recordAck,
-          change((node, { from, key, tag, hint }) =>
+          assign((node, { from, key, tag, hint }) =>
             hinting.dropHint(node, hint ?? from, key, tag),
           ),
           persistHints,
@@ -187,21 +187,21 @@ export const dynamoNode = kit.machine({
       },
       { actions: recordAck },
     ],
-    ReadRepair: { guard: "brings news", actions: [note("repaired", news), ...storeCopy] },
+    ReadRepair: { guard: "brings news", actions: [log("repaired", news), ...storeCopy] },
     Handoff: [
       {
         guard: "brings news",
-        actions: [note("came-home", news), ...storeCopy, acknowledgeHandoff],
+        actions: [log("came-home", news), ...storeCopy, acknowledgeHandoff],
       },
       { actions: acknowledgeHandoff },
     ],
     HandoffAck: {
       guard: "has come home",
       actions: [
-        note("handed-off", ({ hints }, { from, key }) => ({
+        log("handed-off", ({ hints }, { from, key }) => ({
           ...{ to: from, key, value: hints[from]?.[key]?.value ?? null },
         })),
-        change((node, { from, key, tag }) => hinting.dropHint(node, from, key, tag)),
+        assign((node, { from, key, tag }) => hinting.dropHint(node, from, key, tag)),
         persistHints,
       ],
     },
@@ -216,7 +216,9 @@ export const dynamoNode = kit.machine({
               guard: "read waits",
               target: "reading",
               actions: [
-                change((node, event: Stimulus) => coordination.beginRead(node, event, event.luck)),
+                assign((node, event: NodeEvent) =>
+                  coordination.beginRead(node, event, event.random),
+                ),
                 sendRequests,
               ],
             },
@@ -224,7 +226,9 @@ export const dynamoNode = kit.machine({
               guard: "write waits",
               target: "writing",
               actions: [
-                change((node, event: Stimulus) => coordination.beginWrite(node, event, event.luck)),
+                assign((node, event: NodeEvent) =>
+                  coordination.beginWrite(node, event, event.random),
+                ),
                 persistAll,
                 sendRequests,
               ],
@@ -237,7 +241,7 @@ export const dynamoNode = kit.machine({
               guard: "R have answered, and the own copy is old",
               target: "idle",
               actions: [
-                note("repaired", ({ id, current, copies }) => {
+                log("repaired", ({ id, current, copies }) => {
                   const { key, version } = current!;
                   const before = copies[key]?.value ?? null;
                   return { from: id, key, value: version!.value, before };
@@ -251,32 +255,32 @@ export const dynamoNode = kit.machine({
           after: {
             failover: {
               actions: [
-                change(coordination.askFurther),
-                ...noteSilence,
+                assign(coordination.askFurther),
+                ...logSilence,
                 sendRequests,
                 restart("failover"),
               ],
             },
-            patience: { target: "idle", actions: [note("read-failed", operation), ...refuse] },
+            patience: { target: "idle", actions: [log("read-failed", operation), ...refuse] },
           },
         },
         writing: {
           always: {
             guard: "W have acknowledged",
             target: "idle",
-            actions: [note("write-done", operation), send(answering.answer), forget],
+            actions: [log("write-done", operation), send(answering.answer), forget],
           },
           after: {
             failover: {
               actions: [
-                change(coordination.askFurther),
+                assign(coordination.askFurther),
                 persistAll,
-                ...noteSilence,
+                ...logSilence,
                 sendRequests,
                 restart("failover"),
               ],
             },
-            patience: { target: "idle", actions: [note("write-failed", operation), ...refuse] },
+            patience: { target: "idle", actions: [log("write-failed", operation), ...refuse] },
           },
         },
       },
@@ -292,7 +296,7 @@ export const dynamoNode = kit.machine({
               {
                 guard: state.HINTED_HANDOFF,
                 actions: [
-                  change((node, { monotonic }) => hinting.ripenHints(node, monotonic)),
+                  assign((node, { monotonic }) => hinting.ripenHints(node, monotonic)),
                   persistAll,
                   sendEach(hinting.handoffs),
                   restart("handoffInterval"),

@@ -3,7 +3,7 @@
  * WARS model of §4. Both are measured at the coordinators: a write counts from its W-th acknowledgement on, a read begins when its coordinator
  * asks. What a fault may have touched does not count, and whatever changes the odds begins the count anew.
  */
-import { printLatency, sampleLatency } from "../../kernel/conditions.ts";
+import { formatLatency, sampleLatency } from "../../kernel/conditions.ts";
 import { faultlessWhen } from "../../kernel/faultless.ts";
 import type { Plot } from "../../sdk/view/plot.ts";
 import type { Network } from "../../kernel/network.ts";
@@ -12,9 +12,9 @@ import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { kStaleness } from "../../structures/partial-quorum.ts";
 import type { Tag } from "../../structures/siblings.ts";
-import { judging } from "../judging.ts";
-import { axis, measured, published, reading } from "../readings.ts";
-import type { Done, notes } from "./en/notes.ts";
+import { defineChecks } from "../judging.ts";
+import { axis, measured, published, metricValue } from "../readings.ts";
+import type { Done, logEvents } from "./en/notes.ts";
 import { isNewer, quorumsOf, STRICT_QUORUM } from "./state.ts";
 import { predictConsistency } from "./wars.ts";
 import { replicasOf, ringOf } from "./world.ts";
@@ -61,7 +61,7 @@ function oddsOf({ settings, network, nodes }: World): string {
   const { n, r, w, asks } = quorumsOf(settings);
   const latencies = [...network.directions()]
     .filter(([from, to]) => [from, to].every((i) => nodes[i]!.spec.kind === "replica"))
-    .map(([from, to]) => printLatency(network.link(from, to)!.conditions.latency));
+    .map(([from, to]) => formatLatency(network.link(from, to)!.conditions.latency));
   const rules = Object.values(settings.rules).join();
   return [n, r, w, asks, settings.rules[STRICT_QUORUM], rules, ...latencies].join(" ");
 }
@@ -84,25 +84,25 @@ function count(shares: readonly Share[], at: number, hit: boolean): readonly Sha
   );
 }
 
-function noteCommit(memory: Staleness, { key, tag }: Done, at: Micros): Staleness {
-  const commits = [...(memory.commits[key] ?? []), { tag: tag!, at }].slice(-REMEMBERED);
-  return { ...memory, commits: { ...memory.commits, [key]: commits } };
+function logCommit(state: Staleness, { key, tag }: Done, at: Micros): Staleness {
+  const commits = [...(state.commits[key] ?? []), { tag: tag!, at }].slice(-REMEMBERED);
+  return { ...state, commits: { ...state.commits, [key]: commits } };
 }
 
-function noteRead(memory: Staleness, { key, tag, took }: Done, at: Micros): Staleness {
+function logRead(state: Staleness, { key, tag, took }: Done, at: Micros): Staleness {
   const began = at - took;
-  const before = (memory.commits[key] ?? []).filter((commit) => commit.at <= began);
+  const before = (state.commits[key] ?? []).filter((commit) => commit.at <= began);
   const last = before.at(-1);
-  if (!last) return memory;
+  if (!last) return state;
   const missed = before.filter((commit) => isNewer(commit.tag, tag)).length;
-  let { versions, delays } = memory;
+  let { versions, delays } = state;
   for (let k = 1; k <= Math.min(VERSIONS, before.length); k++)
     versions = count(versions, k - 1, missed >= k);
   // A read that meets a write that is not acknowledged yet says nothing of how far the last one has come.
   const early = !before.some((commit) => commit.tag === tag) && isNewer(tag, last.tag);
   const bin = Math.floor((began - last.at) / WIDTH);
   if (!early && bin < BINS) delays = count(delays, bin, !isNewer(last.tag, tag));
-  return { ...memory, versions, delays };
+  return { ...state, versions, delays };
 }
 
 function percent({ hits, of }: Share): number {
@@ -131,8 +131,8 @@ function prediction({ odds }: Staleness, world: World): readonly (readonly [numb
       r,
       w,
       asks,
-      latency: (from, to, luck) =>
-        sampleLatency(world.network.link(home[from]!, home[to]!)!.conditions.latency, luck),
+      latency: (from, to, random) =>
+        sampleLatency(world.network.link(home[from]!, home[to]!)!.conditions.latency, random),
     },
     delays,
     TRIALS,
@@ -142,8 +142,8 @@ function prediction({ odds }: Staleness, world: World): readonly (readonly [numb
   return points;
 }
 
-function visibility(memory: Staleness, world: World): Plot {
-  const shares = memory.delays.flatMap((share, i) =>
+function visibility(state: Staleness, world: World): Plot {
+  const shares = state.delays.flatMap((share, i) =>
     share.of < LEAST ? [] : [[((i + 0.5) * WIDTH) / MILLISECOND, percent(share)] as const],
   );
   return {
@@ -157,14 +157,14 @@ function visibility(memory: Staleness, world: World): Plot {
     y: axis("reads that return it, or a newer one", { unit: "%", from: 0, to: 100 }),
     series: [
       measured("measured", "this run", "points", shares),
-      published("wars", "WARS, for these latencies", "line", prediction(memory, world)),
+      published("wars", "WARS, for these latencies", "line", prediction(state, world)),
     ],
   };
 }
 
-function versions(memory: Staleness, world: World): Plot {
+function versions(state: Staleness, world: World): Plot {
   const quorums = quorumsOf(world.settings);
-  const shares = memory.versions.flatMap((share, i) =>
+  const shares = state.versions.flatMap((share, i) =>
     share.of < LEAST ? [] : [[i + 1, percent(share)] as const],
   );
   const bound = Array.from(
@@ -183,37 +183,37 @@ function versions(memory: Staleness, world: World): Plot {
   };
 }
 
-export const staleness = judging<typeof notes>().meter<Staleness>({
+export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness>({
   id: "pbs",
   start: nothing,
   on: {
     // What a fault may have touched does not count.
-    intervention: (memory, { data }) =>
-      data.what.do === "client" ? memory : { ...memory, commits: {} },
-    note: {
-      "write-done": (memory, write, { time }) => noteCommit(memory, write, time),
-      "read-done": (memory, read, { time }, world) =>
-        faultless(world) ? noteRead(memory, read, time) : memory,
+    intervention: (state, { data }) =>
+      data.what.type === "client" ? state : { ...state, commits: {} },
+    log: {
+      "write-done": (state, write, { time }) => logCommit(state, write, time),
+      "read-done": (state, read, { time }, world) =>
+        faultless(world) ? logRead(state, read, time) : state,
     },
   },
-  step(memory, _, world) {
+  step(state, _, world) {
     const { settings, network } = world;
-    if (settings === memory.settings && network === memory.network) return memory;
-    return oddsOf(world) === memory.odds ? { ...memory, settings, network } : nothing(world);
+    if (settings === state.settings && network === state.network) return state;
+    return oddsOf(world) === state.odds ? { ...state, settings, network } : nothing(world);
   },
-  read(memory, world) {
-    const [last] = memory.versions;
+  read(state, world) {
+    const [last] = state.versions;
     const missed = last!.of < LEAST ? null : Math.round(percent(last!));
     const bound = Math.round(100 * kStaleness(quorumsOf(world.settings), 1));
     return [
-      reading("missed", "of reads missed the last write", missed, {
+      metricValue("missed", "of reads missed the last write", missed, {
         unit: "%",
         tone: (percent) => (percent === 0 ? "good" : "bad"),
       }),
-      reading("by-chance", "at most, drawn at random", missed === null ? null : bound, {
+      metricValue("by-chance", "at most, drawn at random", missed === null ? null : bound, {
         unit: "%",
       }),
     ];
   },
-  plots: (memory, world) => [visibility(memory, world), versions(memory, world)],
+  plots: (state, world) => [visibility(state, world), versions(state, world)],
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { compareTags, type Tag } from "../../structures/siblings.ts";
 import { homeOf, preferenceList } from "./ring.ts";
 import { dropHint, keepsHints, takeHint } from "./hints.ts";
@@ -72,29 +72,29 @@ describe("what a client is told when too few answer", () => {
   ])("%s: %s", (asked, outcome) => {
     const lines = ["at 900ms crash n1", "at 900ms crash n3", `at 1s client c1 ${asked}`];
     const text = ["scenario cluster", "seed 1", ...lines].join("\n");
-    const run = new Run(cluster, parseScript(text, vocabularyOf(cluster)));
+    const run = new Run(cluster, parseScript(text, scriptSchemaOf(cluster)));
     run.seek(3 * SECOND);
-    const returned = run.events(1, run.trace.last).find(({ kind }) => kind === "return");
+    const returned = run.events(1, run.trace.last).find(({ type }) => type === "return");
     expect(returned?.data).toMatchObject({
       outcome,
-      about: { reason: "too few replicas answered in time" },
+      data: { reason: "too few replicas answered in time" },
     });
   });
 
   test("and one of whose coordinator nothing is heard is asked elsewhere next", () => {
     const lines = ["at 900ms crash n2", ...[1, 2].map(() => "at 1s client c1 read x")];
     const text = ["scenario cluster", "seed 1", ...lines].join("\n");
-    const run = new Run(cluster, parseScript(text, vocabularyOf(cluster)));
+    const run = new Run(cluster, parseScript(text, scriptSchemaOf(cluster)));
     run.seek(4 * SECOND);
     const outcomes = run
       .events(1, run.trace.last)
-      .flatMap((event) => (event.kind === "return" ? [event.data.outcome] : []));
+      .flatMap((event) => (event.type === "return" ? [event.data.outcome] : []));
     expect(outcomes).toEqual(["fail", "ok"]);
   });
 });
 
 test("R or W beyond N is refused with the reason", () => {
-  const words = vocabularyOf(dynamoCluster());
+  const words = scriptSchemaOf(dynamoCluster());
   const read = (lines: string) => () => parseScript(`scenario cluster\n${lines}`, words);
   expect(read("set r 4")).toThrow("a read cannot wait for R = 4 answers");
   expect(read("set n 1\nset r 1")).toThrow("a write cannot wait for W = 2 acknowledgements");

@@ -12,7 +12,7 @@ export interface DynamoConfig {
   /** A node that has not answered a coordinator for so long counts as silent. */
   readonly failover: Micros;
   /** How long a coordinator waits for enough answers in all. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** Hints are tried this often. */
   readonly handoff: Micros;
 }
@@ -29,12 +29,12 @@ export interface Quorums {
   readonly asks: "all" | "few";
 }
 
-export function quorumsOf({ knobs }: Settings): Quorums {
+export function quorumsOf({ parameters }: Settings): Quorums {
   return {
-    n: Number(knobs["n"]),
-    r: Number(knobs["r"]),
-    w: Number(knobs["w"]),
-    asks: knobs["asks"] === "few" ? "few" : "all",
+    n: Number(parameters["n"]),
+    r: Number(parameters["r"]),
+    w: Number(parameters["w"]),
+    asks: parameters["asks"] === "few" ? "few" : "all",
   };
 }
 
@@ -131,7 +131,7 @@ export type Change = Partial<DynamoContext>;
 /** Late answers to reads longer ago than this are not looked at. */
 export const REMEMBERED = 8;
 
-export function wake(boot: Boot): DynamoContext {
+export function initialContext(boot: Boot): DynamoContext {
   const disk = boot.disk as DynamoDisk;
   return {
     id: boot.id,

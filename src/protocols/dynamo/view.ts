@@ -2,53 +2,60 @@
 import type { Snapshot } from "../machine.ts";
 import type { Message } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import { printValue } from "../../kernel/operation.ts";
-import { tellTime } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, MessageView, NodeView, Presenter } from "../../sdk/view/view.ts";
+import { formatValue } from "../../kernel/operation.ts";
+import { formatSeconds } from "../../kernel/time.ts";
+import type {
+  Badge,
+  Cell,
+  Field,
+  MessageView,
+  NodeView,
+  NodeRenderer,
+} from "../../sdk/view/view.ts";
 import type { Tag } from "../../structures/siblings.ts";
-import { clientLook } from "../client-view.ts";
+import { clientStyle } from "../client-view.ts";
 import { inMemory, legendOf, messageView, onDisk } from "../look.ts";
-import type { MessageLooks, ModeLook, Row } from "../look.ts";
+import type { MessageStyles, StateStyle, Row } from "../look.ts";
 import { narrator } from "../notes.ts";
 import { help, rowHelp } from "./en/help.ts";
 import type { DynamoMessage, Version } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { Copies, DynamoContext, DynamoDisk, Hints, Operation } from "./state.ts";
 
-const legend: Readonly<Record<string, ModeLook>> = {
+const legend: Readonly<Record<string, StateStyle>> = {
   coordinating: {
     role: "replica",
     tone: "leader",
     shape: "hexagon",
-    means: "node, coordinating a read or a write",
+    legend: "node, coordinating a read or a write",
   },
-  idle: { role: "replica", tone: "follower", shape: "circle", means: "node" },
+  idle: { role: "replica", tone: "follower", shape: "circle", legend: "node" },
   keeping: {
     role: "replica",
     tone: "follower",
     shape: "dashed",
-    means: "node, keeping something for another",
+    legend: "node, keeping something for another",
   },
-  client: clientLook,
+  client: clientStyle,
 };
 
 function versionOf(key: string, version: Version | null): string {
-  return `${key} = ${printValue(version?.value)}`;
+  return `${key} = ${formatValue(version?.value)}`;
 }
 
-const messages: MessageLooks<DynamoMessage> = {
+const messages: MessageStyles<DynamoMessage> = {
   WriteRequest: {
     glyph: "square",
     tone: "leader",
-    label: ({ key, version }) => `write ${key} ${printValue(version.value)}`,
-    means: "write, and its acknowledgement",
+    label: ({ key, version }) => `write ${key} ${formatValue(version.value)}`,
+    legend: "write, and its acknowledgement",
   },
   WriteAck: { glyph: "circle", tone: "leader", label: "has it" },
   ReadRequest: {
     glyph: "triangle",
     tone: "follower",
     label: ({ key }) => `read ${key}`,
-    means: "read, and its answer",
+    legend: "read, and its answer",
   },
   ReadResponse: {
     glyph: "diamond",
@@ -59,31 +66,31 @@ const messages: MessageLooks<DynamoMessage> = {
     glyph: "star",
     tone: "candidate",
     label: ({ key, version }) => `handoff ${versionOf(key, version)}`,
-    means: "write kept for another; handoff",
+    legend: "write kept for another; handoff",
   },
   HandoffAck: { glyph: "circle", tone: "candidate", label: "has it" },
   ReadRepair: {
     glyph: "ring",
     tone: "candidate",
     label: ({ key, version }) => `repair ${versionOf(key, version)}`,
-    means: "read repair",
+    legend: "read repair",
   },
 };
 
 export const dynamoLegend = legendOf([legend], messages);
 
-const look = messageView(messages);
+const style = messageView(messages);
 
 /** How a message of the store shows. */
 export function viewMessage(message: Message): MessageView {
   const dynamo = message as DynamoMessage;
-  if (dynamo.type !== "WriteRequest" || dynamo.hint === null) return look(message);
-  const label = `${dynamo.key} ${printValue(dynamo.version.value)}, for ${dynamo.hint}`;
-  return { ...look(message), glyph: "star", tone: "candidate", label };
+  if (dynamo.type !== "WriteRequest" || dynamo.hint === null) return style(message);
+  const label = `${dynamo.key} ${formatValue(dynamo.version.value)}, for ${dynamo.hint}`;
+  return { ...style(message), glyph: "star", tone: "candidate", label };
 }
 
-export const replicaPresenter: Presenter = {
-  tone: (mode) => (/reading|writing/.test(mode) ? "leader" : "follower"),
+export const replicaRenderer: NodeRenderer = {
+  tone: (stateName) => (/reading|writing/.test(stateName) ? "leader" : "follower"),
   view: (state) => viewNode(state as Snapshot<DynamoContext>),
   down: (disk) => {
     const { copies = {}, hints = {} } = disk as DynamoDisk;
@@ -95,7 +102,7 @@ export const replicaPresenter: Presenter = {
     };
   },
   message: viewMessage,
-  narrate: narrator(notes),
+  narrate: narrator(logEvents),
 };
 
 // ── A node ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -143,7 +150,7 @@ function badgeOf(hints: Hints, shows: (hint: { overdue: boolean }) => boolean): 
 }
 
 /** Copies of one write look alike: the colour is the version's. */
-function colourOf({ counter, by }: Tag): number {
+function colorOf({ counter, by }: Tag): number {
   return Math.abs(fingerprint(`${counter} ${by}`)) % 8;
 }
 
@@ -157,11 +164,11 @@ function cellsOf(
   const own = Object.entries(copies)
     .toSorted(byKey)
     .map(([key, version]): Cell => ({
-      text: `${key} ${printValue(version.value)}`,
+      text: `${key} ${formatValue(version.value)}`,
       column: key,
-      epoch: colourOf(version.tag),
+      epoch: colorOf(version.tag),
       settled: true,
-      title: `${key} = ${printValue(version.value)}, written at ${told(version.tag)}`,
+      title: `${key} = ${formatValue(version.value)}, written at ${told(version.tag)}`,
     }));
   const kept = Object.entries(hints)
     .toSorted(byKey)
@@ -170,11 +177,11 @@ function cellsOf(
         .toSorted(byKey)
         .filter(([, hint]) => shows(hint))
         .map(([key, hint]): Cell => ({
-          text: `${node}: ${key} ${printValue(hint.value)}`,
+          text: `${node}: ${key} ${formatValue(hint.value)}`,
           column: `${key} for ${node}`,
-          epoch: colourOf(hint.tag),
+          epoch: colorOf(hint.tag),
           settled: false,
-          title: `kept for ${node}: ${key} = ${printValue(hint.value)}, written at ${told(hint.tag)}`,
+          title: `kept for ${node}: ${key} = ${formatValue(hint.value)}, written at ${told(hint.tag)}`,
         })),
     );
   // Where there is no room for all, the last ones stay.
@@ -183,13 +190,17 @@ function cellsOf(
 
 /** A tag as the clock of the node that gave it. */
 function told({ counter, by }: Tag): string {
-  return `${tellTime(counter)} by ${by}`;
+  return `${formatSeconds(counter)} by ${by}`;
 }
 
 function copyFields(copies: Copies): Field[] {
   const rows = Object.entries(copies)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, { value, tag }]): Row => [key, `${printValue(value)} (${told(tag)})`, rowHelp.key]);
+    .map(([key, { value, tag }]): Row => [
+      key,
+      `${formatValue(value)} (${told(tag)})`,
+      rowHelp.key,
+    ]);
   return onDisk(...rows);
 }
 
@@ -199,7 +210,7 @@ function hintFields(hints: Hints): Field[] {
     .map(([node, kept]): Row => [
       `hints for ${node}`,
       Object.entries(kept)
-        .map(([key, { value }]) => `${key} = ${printValue(value)}`)
+        .map(([key, { value }]) => `${key} = ${formatValue(value)}`)
         .join(", "),
       rowHelp.hints,
     ]);

@@ -6,7 +6,7 @@
  *
  * Here coordinators are replicas themselves, and what they ask of themselves takes no time.
  */
-import { between, drawAgain, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { QuorumSizes } from "../../structures/partial-quorum.ts";
 
@@ -14,24 +14,27 @@ export interface Wars extends QuorumSizes {
   /** A coordinator asks all N, or as few as have to answer, drawn at random. */
   readonly asks: "all" | "few";
   /** How long a message takes between two replicas, which are numbered from 0; `Infinity`: it does not arrive. */
-  latency(from: number, to: number, luck: Luck): Micros;
+  latency(from: number, to: number, random: RandomValue): Micros;
 }
 
 /** One write and one read after it, as far as it has been drawn: how late the read must begin to be consistent; 0: it always is. */
-function leastDelay(model: Wars, seed: Luck): Micros {
+function leastDelay(model: Wars, seed: RandomValue): Micros {
   const { n, r, w, asks } = model;
   let draws = 0;
-  const luck = (): Luck => drawAgain(seed, draws++);
+  const random = (): RandomValue => drawAgain(seed, draws++);
   const travels = (from: number, to: number): Micros =>
-    from === to ? 0 : model.latency(from, to, luck());
+    from === to ? 0 : model.latency(from, to, random());
   const some = (count: number): ReadonlySet<number> => {
     const left = Array.from({ length: n }, (_, i) => i);
     if (asks === "all") return new Set(left);
     return new Set(
-      Array.from({ length: count }, () => left.splice(between(luck(), 0, left.length - 1), 1)[0]!),
+      Array.from(
+        { length: count },
+        () => left.splice(between(random(), 0, left.length - 1), 1)[0]!,
+      ),
     );
   };
-  const writer = between(luck(), 0, n - 1);
+  const writer = between(random(), 0, n - 1);
   const written = some(w);
   const arrives = Array.from({ length: n }, (_, i) =>
     written.has(i) ? travels(writer, i) : Number.POSITIVE_INFINITY,
@@ -40,7 +43,7 @@ function leastDelay(model: Wars, seed: Luck): Micros {
     .map((arrival, i) => arrival + travels(i, writer))
     .toSorted((a, b) => a - b);
   const committed = acknowledged[w - 1]!;
-  const reader = between(luck(), 0, n - 1);
+  const reader = between(random(), 0, n - 1);
   const asked = some(r);
   const answers = Array.from({ length: n }, (_, i) => i)
     .filter((i) => asked.has(i))
@@ -63,5 +66,5 @@ export function predictConsistency(
   trials: number,
 ): readonly number[] {
   const least = Array.from({ length: trials }, (_, i) => leastDelay(model, drawAgain(0, i)));
-  return delays.map((delay) => least.filter((each) => each <= delay).length / trials);
+  return delays.map((delay) => least.filter((value) => value <= delay).length / trials);
 }

@@ -1,7 +1,7 @@
 /** What onlookers (judges, meters, troubles) may see of the store: read off disks and off messages under way. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { Tag } from "../../structures/siblings.ts";
 import type { DynamoMessage } from "./messages.ts";
 import { nodesOf, valuesByKey } from "../world.ts";
@@ -28,7 +28,7 @@ export function ringOf(world: World): readonly NodeId[] {
 
 /** The nodes that a key belongs to. */
 export function homeIn(world: World, key: string): readonly NodeId[] {
-  return homeOf(key, ringOf(world), Number(world.settings.knobs["n"]));
+  return homeOf(key, ringOf(world), Number(world.settings.parameters["n"]));
 }
 
 /** What a node holds of each key, as texts that are equal when the versions are. */
@@ -36,7 +36,7 @@ export function versionsHeld(node: NodeState): Readonly<Record<string, string>> 
   return Object.fromEntries(
     Object.entries(copiesOf(node)).map(([key, { value, tag }]) => [
       key,
-      `${printValue(value)} (${tag.counter} ${tag.by})`,
+      `${formatValue(value)} (${tag.counter} ${tag.by})`,
     ]),
   );
 }
@@ -50,7 +50,7 @@ export function valuesPresent(world: World): ReadonlyMap<string, readonly unknow
     for (const kept of Object.values(hints))
       for (const [key, hint] of Object.entries(kept)) add(key, hint.value);
   }
-  for (const { message } of world.flights.values()) {
+  for (const { message } of world.packets.values()) {
     const each = message as DynamoMessage;
     if ("version" in each) add(each.key, each.version?.value);
   }

@@ -20,23 +20,23 @@ export interface Census {
   /** How many of those tell it. */
   readonly infective: number;
   /** How many messages on their way may make somebody know it. */
-  readonly travelling: number;
+  readonly traveling: number;
   /** How often it was sent: the paper's traffic, before it is divided by the number of members. */
   readonly sent: number;
 }
 
-const CHANGES: ReadonlySet<TraceEvent["kind"]> = new Set([
+const CHANGES: ReadonlySet<TraceEvent["type"]> = new Set([
   "intervention",
   "crash",
   "restart",
   "pause",
   "resume",
-  "fault",
+  "error",
 ]);
 
 /** Whether a step did what changes who is there. */
 export function changesMembers(events: readonly TraceEvent[]): boolean {
-  return events.some(({ kind }) => CHANGES.has(kind));
+  return events.some(({ type }) => CHANGES.has(type));
 }
 
 /** The update that a message may bring its receiver. */
@@ -59,11 +59,11 @@ function count(world: World, newest: News | null, sent: number): Census {
     if (status === "up") known++;
     if (isInfective(state)) infective++;
   }
-  let travelling = 0;
+  let traveling = 0;
   if (newest !== null)
-    for (const { message } of world.flights.values())
-      if (isSame(carried(message), newest)) travelling++;
-  return { newest, up, known, holders, infective, travelling, sent };
+    for (const { message } of world.packets.values())
+      if (isSame(carried(message), newest)) traveling++;
+  return { newest, up, known, holders, infective, traveling, sent };
 }
 
 const EMPTY: Omit<Census, "up"> = {
@@ -71,7 +71,7 @@ const EMPTY: Omit<Census, "up"> = {
   known: 0,
   holders: 0,
   infective: 0,
-  travelling: 0,
+  traveling: 0,
   sent: 0,
 };
 
@@ -108,18 +108,18 @@ function counted(before: Census, { node, before: was, events }: StepView, world:
   let travels = 0;
   for (const event of events) {
     if (
-      event.kind !== "send" &&
-      event.kind !== "deliver" &&
-      event.kind !== "drop" &&
-      event.kind !== "duplicate"
+      event.type !== "send" &&
+      event.type !== "deliver" &&
+      event.type !== "drop" &&
+      event.type !== "duplicate"
     )
       continue;
     const { message } = event.data;
     if (!isSame(carried(message), newest)) continue;
-    if (event.kind === "send") {
+    if (event.type === "send") {
       travels++;
       if (message.type !== "Compare") sent++;
-    } else travels += event.kind === "duplicate" ? 1 : -1;
+    } else travels += event.type === "duplicate" ? 1 : -1;
   }
   if (begins || changes) return count(world, newest, sent);
   let { known, holders, infective } = before;
@@ -145,7 +145,7 @@ function counted(before: Census, { node, before: was, events }: StepView, world:
     known,
     holders,
     infective,
-    travelling: before.travelling + travels,
+    traveling: before.traveling + travels,
     sent,
   };
 }

@@ -1,6 +1,6 @@
 /** Pictures of how an update spreads: from whom each member has it, and how many lack it, tell it or are silent. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { Series } from "../../sdk/view/plot.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
@@ -21,13 +21,13 @@ interface Told {
 }
 
 /** Who told whom. Of several updates that a member has taken in, the last one counts. */
-export const told: VisualMeter<Told | null> = {
+export const told: VisualMetric<Told | null> = {
   id: "told",
   start: () => null,
   observe(before, { events, node }) {
-    for (const { kind, data } of events)
-      if (kind === "note" && (data.note === "heard" || data.note === "caught-up")) {
-        const from = (data.about as { readonly from: NodeId }).from;
+    for (const { type, data } of events)
+      if (type === "log" && (data.name === "heard" || data.name === "caught-up")) {
+        const from = (data.data as { readonly from: NodeId }).from;
         return { from, to: node!.spec.id, news: newsOf(node!.state)!, before };
       }
     return before;
@@ -40,7 +40,7 @@ export const told: VisualMeter<Told | null> = {
       const { from, to, news } = each;
       if (!arrows.has(to)) arrows.set(to, { from, to, tone: toneOf(news, first) });
     }
-    return { is: "arrows", arrows: [...arrows.values()] };
+    return { type: "arrows", arrows: [...arrows.values()] };
   },
 };
 
@@ -83,17 +83,17 @@ function expected(made: Micros | null, world: World): Series["points"] {
 }
 
 /** How many lack the newest update, tell it, and have it but are silent. */
-export const groups: VisualMeter<Groups> = {
+export const groups: VisualMetric<Groups> = {
   id: "groups-over-time",
   start(world) {
     const census = startCensus(world);
     return { census, made: null, last: countOf(census, world, null) };
   },
-  observe(memory, step, world) {
-    const census = takeCensus(memory.census, step, world);
-    if (census === memory.census) return memory;
-    const made = census.newest === memory.census.newest ? memory.made : world.time;
-    return { census, made, last: countOf(census, world, memory.last) };
+  observe(state, step, world) {
+    const census = takeCensus(state.census, step, world);
+    if (census === state.census) return state;
+    const made = census.newest === state.census.newest ? state.made : world.time;
+    return { census, made, last: countOf(census, world, state.last) };
   },
   read: () => [],
   plots({ made, last }, world) {

@@ -1,13 +1,13 @@
 /** What rumour mongering with anti-entropy behind it promises, as monitors. */
 import { TRUE_RATE } from "../../kernel/clock.ts";
 import { longestOf } from "../../kernel/conditions.ts";
-import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
 import type { Link, Network } from "../../kernel/network.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import { startCensus, takeCensus, type Census } from "./census.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { isSame, type News } from "./messages.ts";
 import { ANTI_ENTROPY } from "./state.ts";
 import { configIn, newsOf, newsOnDisk } from "./world.ts";
@@ -73,45 +73,45 @@ interface Hearing {
   readonly since: Micros;
   /** The latest event that has to do with it. */
   readonly event: EventId;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 /** Every member that is up and can be reached learns the newest update, in the end. */
 export const everyoneHears: Monitor<Hearing> = {
-  ...cards.everyoneHears,
+  ...invariantInfo.everyoneHears,
   start: (world) => ({
     census: startCensus(world),
     calm: true,
     since: 0,
     event: 0,
-    finding: HOLDS,
+    result: HOLDS,
   }),
-  observe(memory, step, world) {
-    const census = takeCensus(memory.census, step, world);
-    const touched = step.events.some(({ kind }) => kind === "intervention" || kind === "fault");
-    if (census === memory.census && !touched && census.known === census.up) return memory;
-    const anew = touched || census.newest !== memory.census.newest;
-    const calm = touched ? isCalm(world) : memory.calm;
-    const since = anew ? world.time : memory.since;
-    const event = step.events.at(-1)?.id ?? memory.event;
-    const finding = judged(census, { calm, since, event }, memory.finding, world);
-    if (census === memory.census && !anew && finding === memory.finding) return memory;
-    return { census, calm, since, event, finding };
+  observe(state, step, world) {
+    const census = takeCensus(state.census, step, world);
+    const touched = step.events.some(({ type }) => type === "intervention" || type === "error");
+    if (census === state.census && !touched && census.known === census.up) return state;
+    const anew = touched || census.newest !== state.census.newest;
+    const calm = touched ? isCalm(world) : state.calm;
+    const since = anew ? world.time : state.since;
+    const event = step.events.at(-1)?.id ?? state.event;
+    const result = checked(census, { calm, since, event }, state.result, world);
+    if (census === state.census && !anew && result === state.result) return state;
+    return { census, calm, since, event, result };
   },
-  judge: (memory) => memory.finding,
+  check: (state) => state.result,
 };
 
-function judged(
-  { newest, up, known, infective, travelling }: Census,
+function checked(
+  { newest, up, known, infective, traveling }: Census,
   { calm, since, event }: Pick<Hearing, "calm" | "since" | "event">,
-  before: Finding,
+  before: CheckResult,
   world: World,
-): Finding {
+): CheckResult {
   // Where nobody who is up knows it, nobody can tell it.
   if (newest === null || known === 0 || known === up || !calm) return HOLDS;
   const backed = world.settings.rules[ANTI_ENTROPY] !== false;
   const late = world.time - since > boundOf(world);
-  if (backed ? !late : infective > 0 || travelling > 0) return HOLDS;
+  if (backed ? !late : infective > 0 || traveling > 0) return HOLDS;
   if (before.verdict === "violated") return before;
   const missing = up - known;
   return {
@@ -128,33 +128,33 @@ interface Keeping {
   readonly census: Census;
   /** An update whose disk a hand has wiped: nobody promises that. */
   readonly wiped: News | null;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 /** An update that a site has taken in is somewhere: in a memory, on a disk, or on its way. */
 export const nothingForgotten: Monitor<Keeping> = {
-  ...cards.nothingForgotten,
-  start: (world) => ({ census: startCensus(world), wiped: null, finding: HOLDS }),
-  observe(memory, step, world) {
-    const census = takeCensus(memory.census, step, world);
-    const hand = step.events.find(({ kind }) => kind === "restart");
-    const wiping = hand?.kind === "restart" && hand.data.wiped;
-    if (census === memory.census && !wiping) return memory;
-    const wiped = wiping ? census.newest : memory.wiped;
+  ...invariantInfo.nothingForgotten,
+  start: (world) => ({ census: startCensus(world), wiped: null, result: HOLDS }),
+  observe(state, step, world) {
+    const census = takeCensus(state.census, step, world);
+    const hand = step.events.find(({ type }) => type === "restart");
+    const wiping = hand?.type === "restart" && hand.data.wiped;
+    if (census === state.census && !wiping) return state;
+    const wiped = wiping ? census.newest : state.wiped;
     const { newest } = census;
     const isLost =
       newest !== null &&
       newest !== wiped &&
       census.holders === 0 &&
-      census.travelling === 0 &&
+      census.traveling === 0 &&
       !world.nodes.some((node) => isSame(newsOnDisk(node), newest));
-    if (!isLost) return { census, wiped, finding: HOLDS };
-    if (memory.finding.verdict === "violated") return { ...memory, census };
-    const event = step.events.find(({ kind }) => kind === "crash" || kind === "drop");
+    if (!isLost) return { census, wiped, result: HOLDS };
+    if (state.result.verdict === "violated") return { ...state, census };
+    const event = step.events.find(({ type }) => type === "crash" || type === "drop");
     return {
       census,
       wiped,
-      finding: {
+      result: {
         verdict: "violated",
         ...verdicts.forgotten(newest.origin),
         nodes: [newest.origin],
@@ -162,5 +162,5 @@ export const nothingForgotten: Monitor<Keeping> = {
       },
     };
   },
-  judge: (memory) => memory.finding,
+  check: (state) => state.result,
 };

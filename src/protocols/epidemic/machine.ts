@@ -17,14 +17,14 @@
  * hunting, spatial distributions.
  */
 import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { isNewer, isSame } from "./messages.ts";
-import type { Ask, Compare, EpidemicMessage, Known, Learned, Rumour, Update } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { Ask, Compare, EpidemicMessage, Known, Learned, Rumor, Update } from "./messages.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { mayTell, untilNextRound, type EpidemicContext } from "./state.ts";
 
-const kit = program<EpidemicContext, typeof notes, EpidemicMessage>()({
+const kit = listProtocol<EpidemicContext, typeof logEvents, EpidemicMessage>()({
   guards: {
     "the disk knows news": ({ news }) => news !== null,
     "it is news": (member, { news }: EpidemicMessage) => isNewer(news, member.news),
@@ -34,11 +34,12 @@ const kit = program<EpidemicContext, typeof notes, EpidemicMessage>()({
       mayTell(member, monotonic) && isNewer(member.news, news),
     "told and nothing counted yet": (member, { monotonic }: StepInput) =>
       member.asked === "nobody" && mayTell(member, monotonic),
-    "k in vain": (member, { news, luck }: Received<Known>) =>
-      isSame(news, member.news) && state.losesInterest(member, 1, luck),
+    "k in vain": (member, { news, random }: Received<Known>) =>
+      isSame(news, member.news) && state.losesInterest(member, 1, random),
     "about this news": (member, { news }: Known | Learned) => isSame(news, member.news),
-    "its last turn": (member, { monotonic, luck }: StepInput) =>
-      mayTell(member, monotonic) && state.losesInterest(member, state.contactsAtTurn(member), luck),
+    "its last turn": (member, { monotonic, random }: StepInput) =>
+      mayTell(member, monotonic) &&
+      state.losesInterest(member, state.contactsAtTurn(member), random),
   },
   delays: {
     round: untilNextRound,
@@ -47,7 +48,7 @@ const kit = program<EpidemicContext, typeof notes, EpidemicMessage>()({
       id === first && monotonic < start ? start - monotonic : own,
   },
 });
-const { change, note, reply, restart, restartTimer } = kit;
+const { assign, log, reply, restart, restartTimer } = kit;
 
 const takeTurn = (infective: boolean) =>
   kit.sendEach((member, heard: StepInput) => state.turnOf(member, infective, heard));
@@ -57,11 +58,11 @@ const persist = kit.persist(({ news, rules }) =>
 );
 
 const takeIn = (as: "heard" | "caught-up") => [
-  change((member, { news, monotonic }: Received<Rumour | Update>) =>
+  assign((member, { news, monotonic }: Received<Rumor | Update>) =>
     state.infect(member, news, monotonic),
   ),
   persist,
-  note(as, (_, { from, news: { number, origin } }: Received<Rumour | Update>) => ({
+  log(as, (_, { from, news: { number, origin } }: Received<Rumor | Update>) => ({
     from,
     number,
     origin,
@@ -70,10 +71,10 @@ const takeIn = (as: "heard" | "caught-up") => [
 
 const answer = (type: "Rumour" | "Update") => reply(({ news }) => ({ type, news: news! }));
 
-const noteLost = note("lost-interest", ({ news, knobs }) => ({
+const logLost = log("lost-interest", ({ news, parameters }) => ({
   number: news!.number,
-  k: knobs["k"]!,
-  how: knobs["losing"]!,
+  k: parameters["k"]!,
+  how: parameters["losing"]!,
 }));
 
 const idle = { after: { idle: { actions: [takeTurn(false), restart("idle")] } } };
@@ -81,7 +82,7 @@ const idle = { after: { idle: { actions: [takeTurn(false), restart("idle")] } } 
 /** A member. `config` of its node is `EpidemicConfig`; its peers are all others of its kind. */
 export const epidemicNode = kit.machine({
   id: "epidemic",
-  context: ({ input }) => state.wake(input),
+  context: ({ input }) => state.initialContext(input),
   on: {
     settings: {
       actions: [
@@ -90,7 +91,7 @@ export const epidemicNode = kit.machine({
         // A member that has slept through rounds may have to ask in them now.
         restartTimer((member, heard: StepInput) => ({
           label: "idle",
-          delay: untilNextRound(member, heard.luck, heard),
+          delay: untilNextRound(member, heard.random, heard),
         })),
       ],
     },
@@ -100,7 +101,7 @@ export const epidemicNode = kit.machine({
         target: ".infective",
         actions: [
           ...takeIn("heard"),
-          reply((member, { news }: Rumour) =>
+          reply((member, { news }: Rumor) =>
             state.wantsFeedback(member) ? { type: "Learned", news } : null,
           ),
         ],
@@ -123,11 +124,11 @@ export const epidemicNode = kit.machine({
     news: {
       target: ".infective",
       actions: [
-        change((member, { now, monotonic }) =>
+        assign((member, { now, monotonic }) =>
           state.infect(member, state.ownNews(member, now), monotonic),
         ),
         persist,
-        note("news", ({ news }) => ({ number: news!.number })),
+        log("news", ({ news }) => ({ number: news!.number })),
         restartTimer(({ config }) => ({ label: "news", delay: config.own })),
       ],
     },
@@ -139,7 +140,7 @@ export const epidemicNode = kit.machine({
         {
           guard: "the disk knows news",
           target: "removed",
-          actions: note("woke-knowing", ({ news }) => ({ number: news!.number })),
+          actions: log("woke-knowing", ({ news }) => ({ number: news!.number })),
         },
         { target: "susceptible" },
       ],
@@ -148,25 +149,25 @@ export const epidemicNode = kit.machine({
     infective: {
       on: {
         Known: [
-          { guard: "k in vain", target: "removed", actions: noteLost },
-          { guard: "about this news", actions: change(({ vain }) => ({ vain: vain + 1 })) },
+          { guard: "k in vain", target: "removed", actions: logLost },
+          { guard: "about this news", actions: assign(({ vain }) => ({ vain: vain + 1 })) },
         ],
-        Learned: { guard: "about this news", actions: change(() => ({ taught: true })) },
+        Learned: { guard: "about this news", actions: assign(() => ({ taught: true })) },
         Ask: [
           {
             guard: "told and the asker lacks it",
-            actions: [answer("Rumour"), change(() => ({ asked: "lacking" }))],
+            actions: [answer("Rumour"), assign(() => ({ asked: "lacking" }))],
           },
           {
             guard: "told and nothing counted yet",
-            actions: change(() => ({ asked: "knowing" })),
+            actions: assign(() => ({ asked: "knowing" })),
           },
         ],
       },
       after: {
         round: [
-          { guard: "its last turn", target: "removed", actions: [takeTurn(true), noteLost] },
-          { actions: [takeTurn(true), change(state.countTurn), restart("round")] },
+          { guard: "its last turn", target: "removed", actions: [takeTurn(true), logLost] },
+          { actions: [takeTurn(true), assign(state.countTurn), restart("round")] },
         ],
       },
     },

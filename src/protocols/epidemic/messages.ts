@@ -18,7 +18,7 @@ interface About<Type extends string, Known = News> {
 }
 
 /** Rumour mongering: a member that finds the news interesting tells it, unasked or asked. */
-export type Rumour = About<"Rumour">;
+export type Rumor = About<"Rumour">;
 /** Feedback: the receiver of a rumour knew it. */
 export type Known = About<"Known">;
 /** Feedback: the receiver of a rumour did not know it before this round. */
@@ -30,7 +30,7 @@ export type Compare = About<"Compare", News | null>;
 /** The answer to a comparison, where the receiver knew more. */
 export type Update = About<"Update">;
 
-export type EpidemicMessage = Rumour | Known | Learned | Ask | Compare | Update;
+export type EpidemicMessage = Rumor | Known | Learned | Ask | Compare | Update;
 
 /** Whether one update counts more than what is known so far. */
 export function isNewer(one: News | null, other: News | null): boolean {

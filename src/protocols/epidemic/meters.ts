@@ -1,9 +1,9 @@
 /** How far the newest update has come, round by round, and what was left when nobody told it any more; beside what is published. */
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { Plot } from "../../sdk/view/plot.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { axis, measured, published, reading } from "../readings.ts";
+import { axis, measured, published, metricValue } from "../readings.ts";
 import { startCensus, takeCensus, type Census } from "./census.ts";
 import { modelCurve, residueOf, roundsToAll, serfShare, type Setting } from "./published.ts";
 import { fanOutIn, limitIn, losingIn, modeIn } from "./state.ts";
@@ -16,7 +16,7 @@ const LIMITS = [1, 2, 3, 4, 5] as const;
 
 interface Left {
   /** How many rumours have died so, and the sum of the shares that had not heard. */
-  readonly rumours: number;
+  readonly rumors: number;
   readonly shares: number;
 }
 
@@ -67,28 +67,28 @@ function keyOf(world: World): string {
 }
 
 /** The rounds that have ended by now, of which nothing is written yet, end with what was known before this step. */
-function endRounds(memory: Spread, world: World): Spread {
+function endRounds(state: Spread, world: World): Spread {
   const { round } = configIn(world);
-  const ended = Math.min(LONG + 1, Math.floor((world.time - memory.from) / round) + 1);
-  if (ended <= memory.curve.length) return memory;
-  const curve = [...memory.curve];
-  while (curve.length < ended) curve.push(memory.census.known);
-  return { ...memory, curve };
+  const ended = Math.min(LONG + 1, Math.floor((world.time - state.from) / round) + 1);
+  if (ended <= state.curve.length) return state;
+  const curve = [...state.curve];
+  while (curve.length < ended) curve.push(state.census.known);
+  return { ...state, curve };
 }
 
 /** An update has died out: what it has left counts among those told by this k. */
-function end(memory: Spread, { up, known, sent }: Census, world: World): Spread {
+function end(state: Spread, { up, known, sent }: Census, world: World): Spread {
   const share = (up - known) / up;
   const died = { left: up - known, traffic: sent / up };
   const k = limitIn(world.settings);
-  if (k === null) return { ...memory, died };
-  const { rumours, shares } = memory.residues[k] ?? { rumours: 0, shares: 0 };
-  const left = { rumours: rumours + 1, shares: shares + share };
-  return { ...memory, died, residues: { ...memory.residues, [k]: left } };
+  if (k === null) return { ...state, died };
+  const { rumors, shares } = state.residues[k] ?? { rumors: 0, shares: 0 };
+  const left = { rumors: rumors + 1, shares: shares + share };
+  return { ...state, died, residues: { ...state.residues, [k]: left } };
 }
 
 /** Rounds, traffic and residue of the newest update. */
-export const spreading: VisualMeter<Spread> = {
+export const spreading: VisualMetric<Spread> = {
   id: "spread",
   start: (world) => ({
     census: startCensus(world),
@@ -100,16 +100,16 @@ export const spreading: VisualMeter<Spread> = {
     setting: keyOf(world),
     residues: {},
   }),
-  observe(memory, step, world) {
-    const census = takeCensus(memory.census, step, world);
-    let next = memory;
-    if (step.events[0]?.kind === "intervention") {
+  observe(state, step, world) {
+    const census = takeCensus(state.census, step, world);
+    let next = state;
+    if (step.events[0]?.type === "intervention") {
       const setting = keyOf(world);
       if (setting !== next.setting) next = { ...next, setting, residues: {} };
     }
     if (census.newest === null)
-      return next === memory && census === memory.census ? memory : { ...next, census };
-    if (census.newest !== memory.census.newest) {
+      return next === state && census === state.census ? state : { ...next, census };
+    if (census.newest !== state.census.newest) {
       const { round } = configIn(world);
       const from = (Math.floor(world.time / round) + 1) * round;
       return { ...next, census, from, curve: [], rounds: null, repaired: false, died: null };
@@ -123,10 +123,10 @@ export const spreading: VisualMeter<Spread> = {
       next = { ...next, rounds: next.curve.length };
     if (
       !next.repaired &&
-      step.events.some(({ kind, data }) => kind === "note" && data.note === "caught-up")
+      step.events.some(({ type, data }) => type === "log" && data.name === "caught-up")
     )
       next = { ...next, repaired: true };
-    const isOver = census.infective === 0 && census.travelling === 0;
+    const isOver = census.infective === 0 && census.traveling === 0;
     if (next.died === null && !next.repaired && isOver) next = end(next, census, world);
     return next;
   },
@@ -137,22 +137,24 @@ export const spreading: VisualMeter<Spread> = {
     const k = limitIn(world.settings);
     const residue = k === null ? null : publishedResidue(world, k);
     return [
-      reading("known", "have heard", newest && (100 * known) / Math.max(1, up), {
+      metricValue("known", "have heard", newest && (100 * known) / Math.max(1, up), {
         unit: "%",
         tone: newest !== null && known === up ? "good" : "plain",
       }),
-      reading(
+      metricValue(
         "rounds",
         rounds === null ? "rounds so far" : "rounds until all had heard",
         newest && (rounds ?? Math.max(0, curve.length - 1)),
       ),
-      reading("published-rounds", formulaOf(setting), expected && tenths(expected)),
-      reading("traffic", "messages a member", newest && tenths(sent / n)),
-      reading("residue", "left out when it died", died && (100 * died.left) / n, {
+      metricValue("published-rounds", formulaOf(setting), expected && tenths(expected)),
+      metricValue("traffic", "messages a member", newest && tenths(sent / n)),
+      metricValue("residue", "left out when it died", died && (100 * died.left) / n, {
         unit: "%",
         tone: died !== null && died.left > 0 ? "bad" : "plain",
       }),
-      reading("published-residue", "left out, published", residue && 100 * residue, { unit: "%" }),
+      metricValue("published-residue", "left out, published", residue && 100 * residue, {
+        unit: "%",
+      }),
     ];
   },
   plots: ({ curve, residues }, world) => [spreadOf(curve, world), residuesBy(residues, world)],
@@ -219,7 +221,7 @@ function residuesBy(residues: Spread["residues"], world: World): Plot {
         "measured",
         "rumours of this run, on average",
         "bars",
-        byLimit((k) => residues[k] && residues[k].shares / residues[k].rumours),
+        byLimit((k) => residues[k] && residues[k].shares / residues[k].rumors),
       ),
       published(
         "published",

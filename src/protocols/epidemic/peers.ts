@@ -1,5 +1,5 @@
 import type { NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
 
 /** More draws than these are not made in search of one who has not been drawn yet. */
 const TRIES = 8;
@@ -19,19 +19,19 @@ export class Peers {
   }
 
   /** One of the others, each as likely. */
-  draw(luck: Luck): NodeId {
+  draw(random: RandomValue): NodeId {
     const last = this.#names.length - 1;
-    const name = this.#names[between(luck, 0, last - 1)]!;
+    const name = this.#names[between(random, 0, last - 1)]!;
     // The last name stands in the own one's place.
     return name === this.#self ? this.#names[last]! : name;
   }
 
   /** So many different others, as far as there are. */
-  drawSome(luck: Luck, count: number): readonly NodeId[] {
+  drawSome(random: RandomValue, count: number): readonly NodeId[] {
     const drawn: NodeId[] = [];
     const wanted = Math.min(count, this.#names.length - 1);
     for (let i = 0; drawn.length < wanted && i < TRIES * wanted; i++) {
-      const name = this.draw(drawAgain(luck, i));
+      const name = this.draw(drawAgain(random, i));
       if (!drawn.includes(name)) drawn.push(name);
     }
     return drawn;

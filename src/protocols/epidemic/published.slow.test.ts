@@ -72,19 +72,19 @@ type Memory = ReturnType<typeof spreading.start>;
 function told(
   scenario: LessonScenario,
   seed: number,
-  knobs: Readonly<Record<string, string>>,
+  parameters: Readonly<Record<string, string>>,
   loss = 0,
 ): Memory {
   const run = new Run(
     { ...scenario, monitors: [] },
     {
       ...emptyScript(scenario.id, seed),
-      knobs,
+      parameters,
       rules: { "anti-entropy": false },
-      steps: loss === 0 ? [] : [{ at: 0, what: { do: "loss", link: null, share: loss } }],
+      steps: loss === 0 ? [] : [{ at: 0, what: { type: "loss", link: null, share: loss } }],
     },
   );
-  const spread = () => run.world.meters[0] as Memory;
+  const spread = () => run.world.metrics[0] as Memory;
   while (run.time < 40 * SECOND && spread().rounds === null && spread().died === null)
     run.advance(run.time + SECOND);
   return spread();
@@ -106,9 +106,9 @@ describe.each<[Mode, number, number]>([
   test("each round tells as many as expected, and the last hears when published", () => {
     const n = 100;
     const scenario = town(n);
-    const knobs = { mode, "fan-out": String(fanOut), k: "never" };
+    const parameters = { mode, "fan-out": String(fanOut), k: "never" };
     const setting = { n, mode, fanOut, loss };
-    const runs = Array.from({ length: 12 }, (_, i) => told(scenario, i + 1, knobs, loss));
+    const runs = Array.from({ length: 12 }, (_, i) => told(scenario, i + 1, parameters, loss));
     let off = 0;
     let variance = 0;
     for (const { curve } of runs) {

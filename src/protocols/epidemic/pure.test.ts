@@ -6,7 +6,7 @@ import { Peers } from "./peers.ts";
 import { TOWN } from "./nodes.ts";
 import { roundAt, untilIdleTurn, untilNextRound, type EpidemicContext } from "./state.ts";
 
-const luck = fc.integer({ min: 0, max: 0xffff_ffff });
+const random = fc.integer({ min: 0, max: 0xffff_ffff });
 const news: fc.Arbitrary<News> = fc.record({
   at: fc.nat(3),
   origin: fc.constantFrom("n1", "n2", "n3"),
@@ -18,7 +18,7 @@ test("a member never draws itself, and no other twice", () => {
     fc.property(
       fc.integer({ min: 2, max: 40 }),
       fc.nat(),
-      luck,
+      random,
       fc.integer({ min: 1, max: 4 }),
       (count, self, drawn, some) => {
         const names = Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -62,8 +62,8 @@ test("updates are totally ordered, and nothing is older than any", () => {
 
 test("a turn comes in the next round, in its first moments; an idle member’s by push with the next night", () => {
   fc.assert(
-    fc.property(fc.nat(100_000_000), luck, (now, drawn) => {
-      const context = { config: TOWN, knobs: { mode: "push" } } as unknown as EpidemicContext;
+    fc.property(fc.nat(100_000_000), random, (now, drawn) => {
+      const context = { config: TOWN, parameters: { mode: "push" } } as unknown as EpidemicContext;
       const turn = now + untilNextRound(context, drawn, { monotonic: now });
       expect(roundAt(TOWN, turn)).toBe(roundAt(TOWN, now) + 1);
       expect(turn % TOWN.round).toBeLessThanOrEqual(TOWN.spread);

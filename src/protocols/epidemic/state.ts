@@ -1,6 +1,6 @@
 /** What a member knows, and the pure functions that decide whom it tells and when it loses interest. */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, happens, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, happens, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { StepInput } from "../machine.ts";
@@ -56,12 +56,12 @@ export interface EpidemicDisk {
   readonly news?: News;
 }
 
-export function wake({ id, members, disk, settings, config }: Boot): EpidemicContext {
+export function initialContext({ id, members, disk, settings, config }: Boot): EpidemicContext {
   return {
     id,
     peers: new Peers(id, members[MEMBER] ?? []),
     config: config as EpidemicConfig,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     rules: settings.rules,
     news: (disk as EpidemicDisk).news ?? null,
     since: -1,
@@ -73,32 +73,32 @@ export function wake({ id, members, disk, settings, config }: Boot): EpidemicCon
 
 // ── Settings ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-type Knobs = Pick<Settings, "knobs">;
+type Parameters = Pick<Settings, "parameters">;
 
-export function modeIn({ knobs }: Knobs): Mode {
-  return (knobs["mode"] ?? "push") as Mode;
+export function modeIn({ parameters }: Parameters): Mode {
+  return (parameters["mode"] ?? "push") as Mode;
 }
 
-export function fanOutIn({ knobs }: Knobs): number {
-  return Number(knobs["fan-out"] ?? 1);
+export function fanOutIn({ parameters }: Parameters): number {
+  return Number(parameters["fan-out"] ?? 1);
 }
 
 /** Interest is lost after k contacts, or with probability 1/k at each; null: never. */
-export function limitIn({ knobs }: Knobs): number | null {
-  const k = knobs["k"] ?? "never";
+export function limitIn({ parameters }: Parameters): number | null {
+  const k = parameters["k"] ?? "never";
   return k === "never" ? null : Number(k);
 }
 
-export function losingIn({ knobs }: Knobs): Losing {
-  return (knobs["losing"] ?? "feedback-counter") as Losing;
+export function losingIn({ parameters }: Parameters): Losing {
+  return (parameters["losing"] ?? "feedback-counter") as Losing;
 }
 
-function isBlind(settings: Knobs): boolean {
+function isBlind(settings: Parameters): boolean {
   return losingIn(settings).startsWith("blind");
 }
 
 /** Whether a receiver of a rumour should say whether it knew. */
-export function wantsFeedback(settings: Knobs): boolean {
+export function wantsFeedback(settings: Parameters): boolean {
   return limitIn(settings) !== null && !isBlind(settings) && modeIn(settings) !== "pull";
 }
 
@@ -111,24 +111,29 @@ export function roundAt({ round }: EpidemicConfig, now: Micros): number {
 }
 
 /** How long it is until the member's turn in such a round comes, or in the next one. */
-function untilTurnIn(config: EpidemicConfig, round: number, now: Micros, luck: Luck): Micros {
-  return Math.max(1, round * config.round + between(luck, 0, config.spread) - now);
+function untilTurnIn(
+  config: EpidemicConfig,
+  round: number,
+  now: Micros,
+  random: RandomValue,
+): Micros {
+  return Math.max(1, round * config.round + between(random, 0, config.spread) - now);
 }
 
 export function untilNextRound(
   { config }: EpidemicContext,
-  luck: Luck,
+  random: RandomValue,
   { monotonic }: Clock,
 ): Micros {
-  return untilTurnIn(config, roundAt(config, monotonic) + 1, monotonic, luck);
+  return untilTurnIn(config, roundAt(config, monotonic) + 1, monotonic, random);
 }
 
 /** How long it is until a member that tells nothing has something to do: at once where it asks, else when all compare. */
-export function untilIdleTurn(context: EpidemicContext, luck: Luck, clock: Clock): Micros {
-  if (modeIn(context) !== "push") return untilNextRound(context, luck, clock);
+export function untilIdleTurn(context: EpidemicContext, random: RandomValue, clock: Clock): Micros {
+  if (modeIn(context) !== "push") return untilNextRound(context, random, clock);
   const { config } = context;
   const night = (Math.floor(roundAt(config, clock.monotonic) / config.night) + 1) * config.night;
-  return untilTurnIn(config, night, clock.monotonic, luck);
+  return untilTurnIn(config, night, clock.monotonic, random);
 }
 
 /** Whether the member may tell what it knows: it has heard it in an earlier round. */
@@ -140,17 +145,17 @@ export function mayTell({ config, since }: EpidemicContext, now: Micros): boolea
 export function turnOf(
   context: EpidemicContext,
   infective: boolean,
-  { monotonic, luck }: Clock & Pick<StepInput, "luck">,
+  { monotonic, random }: Clock & Pick<StepInput, "random">,
 ): Params<EpidemicMessage>["sendEach"] {
   const { config, rules, peers, news } = context;
   const mode = modeIn(context);
   const tells = infective && mode !== "pull";
-  const called = tells || mode !== "push" ? peers.drawSome(luck, fanOutIn(context)) : [];
+  const called = tells || mode !== "push" ? peers.drawSome(random, fanOutIn(context)) : [];
   const message: EpidemicMessage = tells ? { type: "Rumour", news: news! } : { type: "Ask", news };
   const sends = called.map((to): Params<EpidemicMessage>["send"] => ({ to, message }));
   if (rules[ANTI_ENTROPY] !== false && roundAt(config, monotonic) % config.night === 0) {
     const compare: Compare = { type: "Compare", news };
-    sends.push({ to: peers.draw(drawAgain(luck, 101)), message: compare });
+    sends.push({ to: peers.draw(drawAgain(random, 101)), message: compare });
   }
   return sends;
 }
@@ -183,11 +188,15 @@ export function toneOf({ number, origin }: News, first: NodeId): "candidate" | "
 // ── Interest ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Whether so many contacts that count, and as many before as were counted, end the interest. */
-export function losesInterest(context: EpidemicContext, contacts: number, luck: Luck): boolean {
+export function losesInterest(
+  context: EpidemicContext,
+  contacts: number,
+  random: RandomValue,
+): boolean {
   const k = limitIn(context);
   if (k === null || contacts === 0) return false;
   if (losingIn(context).endsWith("counter")) return context.vain + contacts >= k;
-  for (let i = 0; i < contacts; i++) if (happens(drawAgain(luck, 201 + i), 1 / k)) return true;
+  for (let i = 0; i < contacts; i++) if (happens(drawAgain(random, 201 + i), 1 / k)) return true;
   return false;
 }
 

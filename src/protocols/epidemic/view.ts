@@ -1,71 +1,77 @@
 /** How a member and what it says show. */
 import { SECOND } from "../../kernel/time.ts";
-import type { Badge, Presenter, Tone } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import type { Badge, NodeRenderer, Tone } from "../../sdk/view/view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { help } from "./en/help.ts";
 import type { EpidemicMessage, News } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { limitIn, losingIn, toneOf, type EpidemicContext, type EpidemicDisk } from "./state.ts";
 
 /** Every message bears the number of its news, where it has any. */
 const numbered = {
   label: ({ type, news }: EpidemicMessage) => (news === null ? type : `${type} ${news.number}`),
-  varies: ({ news }: EpidemicMessage) => ({ fields: [{ name: "news", value: tellNews(news) }] }),
+  varies: ({ news }: EpidemicMessage) => ({
+    fields: [{ name: "news", value: describeNews(news) }],
+  }),
 };
 
-const messages: MessageLooks<EpidemicMessage> = {
-  Rumour: { ...numbered, glyph: "circle", tone: "candidate", means: "Rumour" },
-  Known: { ...numbered, glyph: "cross", tone: "follower", means: "Known: “I knew that”" },
-  Learned: { ...numbered, glyph: "ring", tone: "leader", means: "Learned: “That is news to me”" },
-  Ask: { ...numbered, glyph: "ring", tone: "plain", means: "Ask: “Anything new?”" },
-  Compare: { ...numbered, glyph: "diamond", tone: "client", means: "Compare (anti-entropy)" },
-  Update: { ...numbered, glyph: "star", tone: "leader", means: "Update (anti-entropy)" },
+const messages: MessageStyles<EpidemicMessage> = {
+  Rumour: { ...numbered, glyph: "circle", tone: "candidate", legend: "Rumour" },
+  Known: { ...numbered, glyph: "cross", tone: "follower", legend: "Known: “I knew that”" },
+  Learned: { ...numbered, glyph: "ring", tone: "leader", legend: "Learned: “That is news to me”" },
+  Ask: { ...numbered, glyph: "ring", tone: "plain", legend: "Ask: “Anything new?”" },
+  Compare: { ...numbered, glyph: "diamond", tone: "client", legend: "Compare (anti-entropy)" },
+  Update: { ...numbered, glyph: "star", tone: "leader", legend: "Update (anti-entropy)" },
 };
 
-const modes = {
+const stateStyles = {
   susceptible: {
     role: "susceptible",
     tone: "plain",
     shape: "circle",
-    means: "susceptible: has not heard",
+    legend: "susceptible: has not heard",
   },
   infective: {
     role: "infective",
     tone: "candidate",
     shape: "circle",
     ring: "round",
-    means: "infective: tells it",
+    legend: "infective: tells it",
   },
   removed: {
     role: "removed",
     tone: "follower",
     shape: "circle",
-    means: "removed: knows it, tells it no more",
+    legend: "removed: knows it, tells it no more",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** Those who know one update and those who know the next look different. */
-const SETTLED: readonly Tone[] = [modes.removed.tone, "leader", "client"];
+const SETTLED: readonly Tone[] = [stateStyles.removed.tone, "leader", "client"];
 
-const later: ModeLook = { ...modes.removed, tone: "leader", means: "removed: knows a later one" };
+const later: StateStyle = {
+  ...stateStyles.removed,
+  tone: "leader",
+  legend: "removed: knows a later one",
+};
 
-export const epidemicLegend = legendOf([modes, { later }], messages);
+export const epidemicLegend = legendOf([stateStyles, { later }], messages);
 
-const presenter = presenterOf<EpidemicContext, EpidemicDisk>({
-  modes,
-  notes,
+const renderer = rendererOf<EpidemicContext, EpidemicDisk>({
+  stateStyles,
+  logEvents,
   help,
   message: messageView(messages),
-  view(member, mode) {
+  view(member, stateName) {
     const { news, config } = member;
     return {
-      ...(mode === "infective" ? { tone: toneOf(news!, config.first) } : {}),
-      ...(mode === "removed" ? { tone: SETTLED[(news!.number - 1) % SETTLED.length]! } : {}),
+      ...(stateName === "infective" ? { tone: toneOf(news!, config.first) } : {}),
+      ...(stateName === "removed" ? { tone: SETTLED[(news!.number - 1) % SETTLED.length]! } : {}),
       ...badgeOf(news),
       fields: [
         ...newsField(news),
-        ...inMemory({ interest: mode === "infective" ? tellInterest(member) : "none" }),
+        ...inMemory({ interest: stateName === "infective" ? describeInterest(member) : "none" }),
       ],
     };
   },
@@ -73,8 +79,8 @@ const presenter = presenterOf<EpidemicContext, EpidemicDisk>({
 });
 
 /** Nobody knows when somebody will change something. */
-export const memberPresenter: Presenter = {
-  ...presenter,
+export const memberRenderer: NodeRenderer = {
+  ...renderer,
   chance: { news: "make an update" },
 };
 
@@ -87,15 +93,15 @@ function badgeOf(news: News | null): { readonly badge?: Badge } {
   };
 }
 
-function tellNews(news: News | null): string {
+function describeNews(news: News | null): string {
   return news === null
     ? "nothing"
     : `${news.number}, from ${news.origin} at ${(news.at / SECOND).toFixed(2)} s`;
 }
 
-const newsField = (news: News | null) => onDisk({ news: tellNews(news) });
+const newsField = (news: News | null) => onDisk({ news: describeNews(news) });
 
-function tellInterest(member: EpidemicContext): string {
+function describeInterest(member: EpidemicContext): string {
   const limit = limitIn(member);
   if (limit === null) return "for ever";
   return losingIn(member).endsWith("coin")

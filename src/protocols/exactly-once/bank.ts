@@ -7,9 +7,9 @@
  * This variant writes debit, credit and record in one transaction, so that a crash leaves all of it or nothing, and keeps the table
  * on disk beside the accounts, so that a crash does not make copies new again. Requests without an id are done as often as they come.
  */
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import type { Answer, BankMessage } from "./messages.ts";
-import type { bankNotes, Part } from "./en/notes.ts";
+import type { bankLogEvents, Part } from "./en/notes.ts";
 import * as state from "./state.ts";
 import type { BankConfig, BankContext, Request } from "./state.ts";
 
@@ -19,7 +19,7 @@ const oldest =
   (bank: BankContext): boolean =>
     bank.queue.length > 0 && holds(bank, bank.queue[0]!);
 
-const kit = program<BankContext, typeof bankNotes, BankMessage>()({
+const kit = listProtocol<BankContext, typeof bankLogEvents, BankMessage>()({
   guards: {
     "dedupe: answered before": oldest(
       (bank, request) => state.answerBefore(bank, request) !== null,
@@ -35,13 +35,13 @@ const kit = program<BankContext, typeof bankNotes, BankMessage>()({
   },
   delays: { diskWrite: ({ config }) => config.diskWrite },
 });
-const { change, note, send } = kit;
+const { assign, log, send } = kit;
 
 const reply = ({ client, op }: Request, type: Answer["type"]) => ({
   to: client,
   message: { type, op } satisfies Answer,
 });
-const finish = change(() => ({ job: null }));
+const finish = assign(() => ({ job: null }));
 const answerJob = send(({ job }) => reply(job!.request, job!.answer));
 
 /** Rows of the dedupe table that are kept in memory only stay out of it. */
@@ -50,8 +50,8 @@ const persist = kit.persist((bank) => ({
   answered: state.durableRows(bank),
 }));
 
-const noteMoved = (part: Part) =>
-  note("moved", ({ job, accounts }) => {
+const logMoved = (part: Part) =>
+  log("moved", ({ job, accounts }) => {
     const { request, answer } = job!;
     return answer === "Done" ? { ...request, part, left: accounts[request.client]! } : null;
   });
@@ -59,7 +59,7 @@ const refusal = (request: Request, { accounts }: BankContext) => ({
   ...request,
   holds: accounts[request.client] ?? 0,
 });
-const noteRefused = note("refused", (bank) =>
+const logRefused = log("refused", (bank) =>
   bank.job!.answer === "Refused" ? refusal(bank.job!.request, bank) : null,
 );
 
@@ -67,16 +67,16 @@ const noteRefused = note("refused", (bank) =>
 export const bankNode = kit.machine({
   id: "bank",
   context: ({ input }) => ({
-    ...state.wake(input.disk, input.config as BankConfig, input.settings.rules),
+    ...state.initialContext(input.disk, input.config as BankConfig, input.settings.rules),
   }),
   // What it has written before tells a restart from the first start.
-  entry: note("woke", ({ answered }, { input }: Started) =>
+  entry: log("woke", ({ answered }, { input }: Started) =>
     "answered" in input.disk ? { rows: Object.keys(answered).length } : null,
   ),
   initial: "serving",
   on: {
     Transfer: {
-      actions: change((bank, { from, op, id, to, amount }) =>
+      actions: assign((bank, { from, op, id, to, amount }) =>
         state.enqueue(bank, { client: from, op, id, to, amount }),
       ),
     },
@@ -88,34 +88,34 @@ export const bankNode = kit.machine({
           guard: "dedupe: answered before",
           actions: [
             send((bank) => reply(bank.queue[0]!, state.answerBefore(bank, bank.queue[0]!)!.answer)),
-            note("answered-again", (bank) => {
+            log("answered-again", (bank) => {
               const request = bank.queue[0]!;
               return { ...request, answer: state.answerBefore(bank, request)!.answer };
             }),
-            change(state.dequeue),
+            assign(state.dequeue),
           ],
         },
         {
           guard: "dedupe: older than answered",
           actions: [
-            note("ignored-old", ({ queue, answered }) => {
+            log("ignored-old", ({ queue, answered }) => {
               const request = queue[0]!;
               return { ...request, last: answered[request.client]!.id };
             }),
-            change(state.dequeue),
+            assign(state.dequeue),
           ],
         },
         {
           guard: "nothing to write",
           actions: [
             send(({ queue }) => reply(queue[0]!, "Refused")),
-            note("refused", (bank) => refusal(bank.queue[0]!, bank)),
-            change(state.dequeue),
+            log("refused", (bank) => refusal(bank.queue[0]!, bank)),
+            assign(state.dequeue),
           ],
         },
-        { guard: "one transaction", target: "writing.transaction", actions: change(state.begin) },
-        { guard: "covered", target: "writing.debit", actions: change(state.begin) },
-        { guard: "has a request", target: "writing.record", actions: change(state.begin) },
+        { guard: "one transaction", target: "writing.transaction", actions: assign(state.begin) },
+        { guard: "covered", target: "writing.debit", actions: assign(state.begin) },
+        { guard: "has a request", target: "writing.record", actions: assign(state.begin) },
       ],
     },
     writing: {
@@ -126,11 +126,11 @@ export const bankNode = kit.machine({
             diskWrite: {
               target: "#bank.serving",
               actions: [
-                change(state.complete),
+                assign(state.complete),
                 persist,
                 answerJob,
-                noteMoved("all"),
-                noteRefused,
+                logMoved("all"),
+                logRefused,
                 finish,
               ],
             },
@@ -140,7 +140,7 @@ export const bankNode = kit.machine({
           after: {
             diskWrite: {
               target: "credit",
-              actions: [change(state.debit), persist, noteMoved("debit")],
+              actions: [assign(state.debit), persist, logMoved("debit")],
             },
           },
         },
@@ -150,11 +150,11 @@ export const bankNode = kit.machine({
               {
                 guard: "has an id",
                 target: "record",
-                actions: [change(state.credit), persist, noteMoved("credit")],
+                actions: [assign(state.credit), persist, logMoved("credit")],
               },
               {
                 target: "#bank.serving",
-                actions: [change(state.credit), persist, noteMoved("credit"), answerJob, finish],
+                actions: [assign(state.credit), persist, logMoved("credit"), answerJob, finish],
               },
             ],
           },
@@ -163,7 +163,7 @@ export const bankNode = kit.machine({
           after: {
             diskWrite: {
               target: "#bank.serving",
-              actions: [change(state.record), persist, answerJob, noteRefused, finish],
+              actions: [assign(state.record), persist, answerJob, logRefused, finish],
             },
           },
         },

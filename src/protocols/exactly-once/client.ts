@@ -6,14 +6,14 @@
  * - at least once: it asks until it is answered, and gives the request no id. “Refused” tells it of one copy only: another may have been done.
  * - effectively once: it asks until it is answered, with the same id each time.
  */
-import type { NodeId, Operation, Outcome, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, Operation, Outcome, NodeEvent } from "../../kernel/behavior.ts";
 import { drawAgain, pick } from "../../kernel/chance.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { parseDuration, type Micros } from "../../kernel/time.ts";
 import { enqueue, lastOp, thinkTime, type ThinkTime } from "../client-parts.ts";
-import { program, type ByHand } from "../program.ts";
+import { listProtocol, type ManualRequest } from "../program.ts";
 import type { Answer, Guarantee, BankMessage } from "./messages.ts";
-import type { payerNotes } from "./en/notes.ts";
+import type { payerLogEvents } from "./en/notes.ts";
 
 /** A client's parameters. Times are local µs. */
 export interface PayerConfig extends ThinkTime {
@@ -25,7 +25,7 @@ export interface PayerConfig extends ThinkTime {
   /** How many coins a payment of the workload moves. */
   readonly amounts: readonly number[];
   /** How long it waits for an answer when it asks only once. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 export interface Payment {
@@ -36,7 +36,7 @@ export interface Payment {
 export interface PayerContext {
   readonly id: NodeId;
   readonly config: PayerConfig;
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
   /** The transfer under way or last asked for; 0 before the first. On disk, so that no id is used twice. */
   readonly op: number;
   readonly payment: Payment | null;
@@ -56,11 +56,11 @@ function paymentIn({ key = "", value }: Operation, { id, config }: PayerContext)
   return fits && key !== id && config.accounts.includes(key) ? { to: key, amount } : null;
 }
 
-const kit = program<PayerContext, typeof payerNotes, BankMessage>()({
+const kit = listProtocol<PayerContext, typeof payerLogEvents, BankMessage>()({
   guards: {
     "has something to pay": ({ queue }) => queue.length > 0,
-    "is a payment": (payer, { operation }: ByHand) => paymentIn(operation, payer) !== null,
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    "is a payment": (payer, { operation }: ManualRequest) => paymentIn(operation, payer) !== null,
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "answers this": (payer, { op }: Answer) => op === payer.op,
     "answers every copy": ({ op, guarantee }, answer: Answer) =>
       answer.op === op && guarantee !== "at-least-once",
@@ -70,11 +70,11 @@ const kit = program<PayerContext, typeof payerNotes, BankMessage>()({
   delays: {
     firstThought: ({ config }) => config.firstThought,
     thinkTime,
-    resendInterval: ({ knobs }) => parseDuration(knobs["resend"] ?? "") ?? 0,
-    patience: ({ config }) => config.patience,
+    resendInterval: ({ parameters }) => parseDuration(parameters["resend"] ?? "") ?? 0,
+    patience: ({ config }) => config.timeout,
   },
 });
-const { change, note } = kit;
+const { assign, log } = kit;
 
 /** Every copy of a request is this very message. */
 const ask = kit.send(({ op, payment, guarantee, config }) => {
@@ -83,11 +83,11 @@ const ask = kit.send(({ op, payment, guarantee, config }) => {
 });
 
 /** Begins a payment, with the guarantee that is in force now. */
-const begin = <E extends Stimulus>(choose: (payer: PayerContext, event: E) => Payment) => [
-  change((payer, event: E) => ({
+const begin = <E extends NodeEvent>(choose: (payer: PayerContext, event: E) => Payment) => [
+  assign((payer, event: E) => ({
     op: payer.op + 1,
     payment: choose(payer, event),
-    guarantee: payer.knobs["mode"] as Guarantee,
+    guarantee: payer.parameters["mode"] as Guarantee,
     attempts: 1,
   })),
   // Before it is sent: an id that is forgotten might be used for something else.
@@ -103,21 +103,21 @@ const think = [
   {
     guard: "working",
     target: "asking",
-    actions: begin(({ id, config }, { luck }: Stimulus) => ({
+    actions: begin(({ id, config }, { random }: NodeEvent) => ({
       to: pick(
-        drawAgain(luck, 1),
+        drawAgain(random, 1),
         config.accounts.filter((account) => account !== id),
       ),
-      amount: pick(drawAgain(luck, 2), config.amounts),
+      amount: pick(drawAgain(random, 2), config.amounts),
     })),
   },
   { target: "idle", reenter: true },
 ] as const;
 
 /** A hand asked for what is no payment: to oneself, or of no whole number of coins. */
-const noteNoPayment = note("no-payment", (_, { operation }: ByHand) => ({
+const logNoPayment = log("no-payment", (_, { operation }: ManualRequest) => ({
   to: operation.key ?? "",
-  amount: printValue(operation.value),
+  amount: formatValue(operation.value),
 }));
 
 const idle = {
@@ -126,7 +126,7 @@ const idle = {
     target: "asking",
     actions: [
       ...begin((payer) => paymentIn(payer.queue[0]!, payer)!),
-      change(({ queue }) => ({ queue: queue.slice(1) })),
+      assign(({ queue }) => ({ queue: queue.slice(1) })),
     ],
   },
   on: {
@@ -134,9 +134,9 @@ const idle = {
       {
         guard: "is a payment",
         target: "asking",
-        actions: begin((payer, { operation }: ByHand) => paymentIn(operation, payer)!),
+        actions: begin((payer, { operation }: ManualRequest) => paymentIn(operation, payer)!),
       },
-      { actions: noteNoPayment },
+      { actions: logNoPayment },
     ],
   },
 } as const;
@@ -146,9 +146,9 @@ const end = (last: Outcome, answered: boolean, reason?: string) => [
   kit.return(({ op, guarantee }) => ({
     op,
     outcome: last,
-    about: { mode: guarantee, answered, ...(reason === undefined ? {} : { reason }) },
+    data: { mode: guarantee, answered, ...(reason === undefined ? {} : { reason }) },
   })),
-  change(() => ({ last })),
+  assign(() => ({ last })),
 ];
 
 const asking = ({ op, payment, attempts }: PayerContext) => ({ op, ...payment!, attempts });
@@ -159,10 +159,10 @@ export const payerNode = kit.machine({
   context: ({ input }) => ({
     id: input.id,
     config: input.config as PayerConfig,
-    knobs: input.settings.knobs,
+    parameters: input.settings.parameters,
     op: lastOp(input),
     payment: null,
-    guarantee: input.settings.knobs["mode"] as Guarantee,
+    guarantee: input.settings.parameters["mode"] as Guarantee,
     attempts: 0,
     queue: [],
     last: null,
@@ -173,7 +173,7 @@ export const payerNode = kit.machine({
     idle: { ...idle, after: { thinkTime: think } },
     asking: {
       on: {
-        command: [{ guard: "is a payment", actions: change(enqueue) }, { actions: noteNoPayment }],
+        command: [{ guard: "is a payment", actions: assign(enqueue) }, { actions: logNoPayment }],
         Done: { guard: "answers this", target: "idle", actions: end("ok", true) },
         Refused: [
           {
@@ -194,15 +194,15 @@ export const payerNode = kit.machine({
           target: "asking",
           reenter: true,
           actions: [
-            change(({ attempts }) => ({ attempts: attempts + 1 })),
+            assign(({ attempts }) => ({ attempts: attempts + 1 })),
             ask,
-            note("asks-again", asking),
+            log("asks-again", asking),
           ],
         },
         patience: {
           guard: "asks once",
           target: "idle",
-          actions: [...end("unknown", false, "nobody answered in time"), note("gave-up", asking)],
+          actions: [...end("unknown", false, "nobody answered in time"), log("gave-up", asking)],
         },
       },
     },

@@ -2,9 +2,9 @@
 import type { NodeId, Outcome } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../judging.ts";
+import { defineChecks } from "../judging.ts";
 import type { Guarantee } from "./messages.ts";
-import type { bankNotes, payerNotes } from "./en/notes.ts";
+import type { bankLogEvents, payerLogEvents } from "./en/notes.ts";
 import { bankOf } from "./world.ts";
 
 /** One transfer, whatever number of copies of its request there are. */
@@ -40,14 +40,16 @@ export function timesDone({ debits, credits }: TransferEffects): number {
 }
 
 /** The effects after a step; the very same when it has changed none. */
-export const afterStep = judging<typeof bankNotes & typeof payerNotes>().follow<Effects>({
+export const afterStep = defineChecks<
+  typeof bankLogEvents & typeof payerLogEvents
+>().follow<Effects>({
   call: (effects, { node, id, data: { op, operation } }, { settings }) =>
     remembered(effects, {
       client: node,
       op,
       to: operation.key ?? "",
       amount: String(operation.value),
-      guarantee: settings.knobs["mode"] as Guarantee,
+      guarantee: settings.parameters["mode"] as Guarantee,
       call: id,
       debits: [],
       credits: [],
@@ -57,7 +59,7 @@ export const afterStep = judging<typeof bankNotes & typeof payerNotes>().follow<
     }),
   return: (effects, { node, id, data: { op, outcome } }) =>
     changed(effects, node, op, () => ({ outcome, told: id })),
-  note: {
+  log: {
     "gave-up": (effects, { op }, { node }) =>
       changed(effects, node, op, () => ({ abandoned: true })),
     moved: (effects, { client, op, part }, { id }) =>
@@ -81,7 +83,7 @@ function changed(
   change: (transfer: TransferEffects) => Partial<TransferEffects>,
 ): Effects {
   const before = effects.get(client) ?? [];
-  const place = before.findLastIndex((each) => each.op === op);
+  const place = before.findLastIndex((candidate) => candidate.op === op);
   const transfer = before[place];
   if (transfer === undefined) return effects;
   return new Map(effects).set(client, before.with(place, { ...transfer, ...change(transfer) }));
@@ -94,11 +96,11 @@ export function isOver({ client, op }: TransferEffects, world: World): boolean {
     request.client === client && request.op === op;
   if (bank && (bank.queue.some(is) || (bank.job !== null && is(bank.job.request)))) return false;
   const from = world.node(client).index;
-  for (const flight of world.flights.values())
+  for (const packet of world.packets.values())
     if (
-      flight.from === from &&
-      flight.fate === "arrives" &&
-      (flight.message as { readonly op?: number }).op === op
+      packet.from === from &&
+      packet.fate === "arrives" &&
+      (packet.message as { readonly op?: number }).op === op
     )
       return false;
   return true;

@@ -3,14 +3,14 @@
  * nothing of them: money that is moved twice is still all there.
  */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { causeOf, judging, violated, type Card } from "../judging.ts";
+import { causeOf, defineChecks, violated, type InvariantInfo } from "../judging.ts";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Guarantee } from "./messages.ts";
-import type { bankNotes } from "./en/notes.ts";
+import type { bankLogEvents } from "./en/notes.ts";
 import { totalOf } from "./state.ts";
 import { accountsOf, bankIn, bankOf, openingOf } from "./world.ts";
 
@@ -30,15 +30,15 @@ function moneyIn(world: World): number {
 }
 
 /** A transfer creates no money and destroys none, crash or not. */
-export const moneyConserved = judging<typeof bankNotes>().promise<Money>({
-  ...cards.moneyConserved,
+export const moneyConserved = defineChecks<typeof bankLogEvents>().defineInvariant<Money>({
+  ...invariantInfo.moneyConserved,
   assumes: [disksSurvive],
   start: (world) => ({ opening: totalOf(openingOf(world)), moved: 0 }),
-  on: { note: { moved: (memory, _, { id }) => ({ ...memory, moved: id }) } },
-  step(memory, step, world) {
-    const { opening, moved } = memory;
+  on: { log: { moved: (state, _, { id }) => ({ ...state, moved: id }) } },
+  step(state, step, world) {
+    const { opening, moved } = state;
     const total = moneyIn(world);
-    if (total === opening || step.events.length === 0) return memory;
+    if (total === opening || step.events.length === 0) return state;
     return violated({
       ...verdicts.wrongTotal(total, opening, world.time),
       nodes: [bankIn(world)],
@@ -53,44 +53,44 @@ interface Counted {
   /** The guarantee in force. A transfer is held to the one under which it was asked for. */
   readonly guarantee: Guarantee;
   readonly effects: Effects;
-  readonly finding: Finding;
+  readonly result: CheckResult;
   /** What is broken had been promised. It stays broken, whatever is promised later. */
   readonly broken: boolean;
 }
 
 /** A promise about what becomes of each transfer. `wrong`: what is wrong with one; null when nothing is. */
 function ofTransfers(
-  card: Card & Required<Pick<Card, "promised">>,
-  wrong: (transfer: TransferEffects, world: World) => Finding | null,
+  card: InvariantInfo & Required<Pick<InvariantInfo, "guaranteed">>,
+  wrong: (transfer: TransferEffects, world: World) => CheckResult | null,
 ): Monitor {
-  const { promised } = card;
-  const guaranteeIn = ({ settings }: World) => settings.knobs["mode"] as Guarantee;
-  const monitor = judging().monitor<Counted>({
+  const { guaranteed } = card;
+  const guaranteeIn = ({ settings }: World) => settings.parameters["mode"] as Guarantee;
+  const monitor = defineChecks().defineMonitor<Counted>({
     ...card,
     start: (world) => ({
       guarantee: guaranteeIn(world),
       effects: new Map(),
-      finding: HOLDS,
+      result: HOLDS,
       broken: false,
     }),
-    step(memory, step, world) {
-      let next = memory;
+    step(state, step, world) {
+      let next = state;
       const guarantee = guaranteeIn(world);
       // What was done without a promise says nothing of the present one.
-      if (guarantee !== memory.guarantee)
-        next = { ...memory, guarantee, finding: memory.broken ? memory.finding : HOLDS };
+      if (guarantee !== state.guarantee)
+        next = { ...state, guarantee, result: state.broken ? state.result : HOLDS };
       const effects = afterStep(next.effects, step, world);
       if (effects !== next.effects) next = { ...next, effects };
-      if (next.finding.verdict === "violated" || step.events.length === 0) return next;
+      if (next.result.verdict === "violated" || step.events.length === 0) return next;
       for (const transfers of effects.values())
         for (const transfer of transfers) {
           if (transfer.guarantee !== guarantee) continue;
-          const finding = wrong(transfer, world);
-          if (finding) return { ...next, finding, broken: promised(world.settings) };
+          const result = wrong(transfer, world);
+          if (result) return { ...next, result, broken: guaranteed(world.settings) };
         }
       return next;
     },
-    judge: (memory) => memory.finding,
+    check: (state) => state.result,
   });
   return assuming(monitor, disksSurvive);
 }
@@ -103,7 +103,10 @@ function eventsOf({ call, debits, credits, told }: TransferEffects): readonly Ev
 
 /** No transfer takes effect more than once, and one that was refused takes none. */
 export const atMostOnce = ofTransfers(
-  { ...cards.atMostOnce, promised: ({ knobs }) => knobs["mode"] !== "at-least-once" },
+  {
+    ...invariantInfo.atMostOnce,
+    guaranteed: ({ parameters }) => parameters["mode"] !== "at-least-once",
+  },
   (transfer) => {
     const { client, op, to, amount, guarantee, outcome } = transfer;
     const done = timesDone(transfer);
@@ -119,7 +122,10 @@ export const atMostOnce = ofTransfers(
 
 /** A transfer that its client believes done is done, and none is given up that will never be. */
 export const atLeastOnce = ofTransfers(
-  { ...cards.atLeastOnce, promised: ({ knobs }) => knobs["mode"] !== "at-most-once" },
+  {
+    ...invariantInfo.atLeastOnce,
+    guaranteed: ({ parameters }) => parameters["mode"] !== "at-most-once",
+  },
   (transfer, world) => {
     const { client, op, to, amount, guarantee, outcome, abandoned, credits } = transfer;
     if (credits.length > 0) return null;

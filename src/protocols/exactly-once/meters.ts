@@ -1,8 +1,8 @@
 /** What the guarantees come to, in numbers. */
-import type { Remark } from "../../kernel/monitor.ts";
+import type { Annotation } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging } from "../judging.ts";
-import { mishaps, reading } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { errorCount, metricValue } from "../readings.ts";
 import { remarks } from "./en/remarks.ts";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
 import { totalOf } from "./state.ts";
@@ -18,10 +18,10 @@ interface Tally {
   readonly opening: number;
   readonly total: number;
   /** What was last noticed. */
-  readonly remark: Remark | null;
+  readonly remark: Annotation | null;
 }
 
-function remarkTwice(transfer: TransferEffects): Remark {
+function remarkTwice(transfer: TransferEffects): Annotation {
   const { client, op, to, amount } = transfer;
   return {
     node: client,
@@ -30,7 +30,7 @@ function remarkTwice(transfer: TransferEffects): Remark {
   };
 }
 
-function remarkNever(transfer: TransferEffects): Remark {
+function remarkNever(transfer: TransferEffects): Annotation {
   const { client, op, to, amount } = transfer;
   return { node: client, ...remarks.notPaid(client, to, amount, op), cause: transfer.told };
 }
@@ -49,7 +49,7 @@ function knownOf({ outcome }: TransferEffects): string {
 }
 
 /** Transfers done, done twice, never done; and the coins in all accounts. */
-export const transferTally = judging().meter<Tally>({
+export const transferTally = defineChecks().defineMetric<Tally>({
   id: "transfers",
   start: (world) => ({
     effects: new Map(),
@@ -64,10 +64,10 @@ export const transferTally = judging().meter<Tally>({
     return: (tally, { data }) =>
       data.outcome === "ok" ? { ...tally, done: tally.done + 1 } : tally,
   },
-  step(memory, step, world) {
-    if (step.events.length === 0) return memory;
-    const effects = afterStep(memory.effects, step, world);
-    let next = effects === memory.effects ? memory : { ...memory, effects, remark: null };
+  step(state, step, world) {
+    if (step.events.length === 0) return state;
+    const effects = afterStep(state.effects, step, world);
+    let next = effects === state.effects ? state : { ...state, effects, remark: null };
     const total = totalOf(accountsOf(world));
     if (total !== next.total) next = { ...next, total };
     for (const transfers of effects.values())
@@ -86,13 +86,13 @@ export const transferTally = judging().meter<Tally>({
     return next;
   },
   read: ({ done, twice, never, opening, total }) => [
-    reading("done", "told “done”", done),
-    mishaps("twice", "done twice", twice.size),
-    mishaps("never", "never done", never.size),
-    reading("total", "coins in all", total, { tone: total === opening ? "plain" : "bad" }),
+    metricValue("done", "told “done”", done),
+    errorCount("twice", "done twice", twice.size),
+    errorCount("never", "never done", never.size),
+    metricValue("total", "coins in all", total, { tone: total === opening ? "plain" : "bad" }),
   ],
   figure: ({ effects }) => ({
-    is: "table",
+    type: "table",
     title: "What the bank did, and what the client knows",
     columns: ["bank", "client"],
     rows: [...effects].flatMap(([client, transfers]) =>
@@ -102,5 +102,5 @@ export const transferTally = judging().meter<Tally>({
       })),
     ),
   }),
-  remark: ({ remark }, before) => (remark === before.remark ? null : remark),
+  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
 });

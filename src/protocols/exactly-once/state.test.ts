@@ -13,7 +13,7 @@ import {
   isOutdated,
   record,
   totalOf,
-  wake,
+  initialContext,
   type BankContext,
   type Request,
 } from "./state.ts";
@@ -23,7 +23,7 @@ const CLIENTS = ["alice", "bob", "carol"];
 const disk = { accounts: { alice: 100, bob: 100, carol: 100 } };
 
 const bank = (rules: BankContext["rules"] = ALL_ON): BankContext =>
-  wake(disk, { diskWrite: 1 }, rules);
+  initialContext(disk, { diskWrite: 1 }, rules);
 
 /** Serves a request in one go, as a bank that writes in one transaction. */
 function serve(context: BankContext, request: Request): BankContext {
@@ -36,7 +36,7 @@ function serve(context: BankContext, request: Request): BankContext {
 /** What survives a crash. */
 function crash(context: BankContext): BankContext {
   const { accounts, config, rules } = context;
-  return wake({ accounts, answered: durableRows(context) }, config, rules);
+  return initialContext({ accounts, answered: durableRows(context) }, config, rules);
 }
 
 /** Each client's requests, numbered as it asks them. */

@@ -63,7 +63,11 @@ export interface BankDisk {
 }
 
 /** The bank as it wakes up with such a disk. */
-export function wake(disk: Disk, config: BankConfig, rules: BankContext["rules"]): BankContext {
+export function initialContext(
+  disk: Disk,
+  config: BankConfig,
+  rules: BankContext["rules"],
+): BankContext {
   const { accounts = {}, answered = {} } = disk as BankDisk;
   return { config, rules, accounts, answered, queue: [], job: null };
 }

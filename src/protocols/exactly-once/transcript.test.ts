@@ -7,12 +7,12 @@ import type { NodeSpec } from "../../kernel/scenario.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { lesson } from "../lesson.ts";
-import { workloadKnob } from "../workload.ts";
+import { workloadParameter } from "../workload.ts";
 import { bankNode } from "./bank.ts";
 import { payerNode, type PayerConfig } from "./client.ts";
 import { atLeastOnce, atMostOnce, moneyConserved } from "./invariants.ts";
-import { bankPresenter, payerPresenter } from "./view.ts";
-import { bareKnob, bareRule } from "../../kernel/testing/bare.ts";
+import { bankRenderer, payerRenderer } from "./view.ts";
+import { bareParameter, bareRule } from "../../kernel/testing/bare.ts";
 
 const accounts = ["alice", "bob"];
 
@@ -23,7 +23,7 @@ const payer: PayerConfig = {
   thinkLow: 10_000 * MILLISECOND,
   thinkHigh: 10_000 * MILLISECOND,
   amounts: [10],
-  patience: 1_500 * MILLISECOND,
+  timeout: 1_500 * MILLISECOND,
 };
 
 const nodes: NodeSpec[] = [
@@ -44,17 +44,17 @@ const scenario = lesson({
   links: (a, b) =>
     a.kind === b.kind
       ? null
-      : { latency: { kind: "uniform", low: 200 * MILLISECOND, high: 200 * MILLISECOND } },
-  knobs: [
-    bareKnob("mode", "effectively-once", "at-least-once", "at-most-once"),
-    bareKnob("resend", "900ms", "400ms"),
-    workloadKnob,
+      : { latency: { type: "uniform", low: 200 * MILLISECOND, high: 200 * MILLISECOND } },
+  parameters: [
+    bareParameter("mode", "effectively-once", "at-least-once", "at-most-once"),
+    bareParameter("resend", "900ms", "400ms"),
+    workloadParameter,
   ],
   rules: [bareRule("dedupe"), bareRule("durable-dedupe"), bareRule("one-transaction")],
   monitors: [moneyConserved, atMostOnce, atLeastOnce],
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],
   keys: accounts,
-  presenters: { bank: bankPresenter, client: payerPresenter },
+  renderers: { bank: bankRenderer, client: payerRenderer },
   layout: {},
   legend: [],
 });

@@ -1,13 +1,13 @@
 /** How the bank, its clients and what goes between them show. */
 import type { Badge, Cell, Field, Glyph, LegendEntry } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { inMemory, messageFields, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, messageFields, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import type { PayerContext } from "./client.ts";
 import { help, rowHelp } from "./en/help.ts";
 import type { BankMessage, Guarantee } from "./messages.ts";
 import { named } from "./names.ts";
-import { bankNotes, payerNotes } from "./en/notes.ts";
+import { bankLogEvents, payerLogEvents } from "./en/notes.ts";
 import type { Accounts, BankContext, BankDisk, Job, Request } from "./state.ts";
 
 export const bankLegend: readonly LegendEntry[] = [
@@ -24,7 +24,7 @@ export const bankLegend: readonly LegendEntry[] = [
 /** The marks of requests, one after the other: copies of one request look alike, two requests in a row do not. */
 const MARKS: readonly Glyph[] = ["triangle", "star", "square", "diamond"];
 
-const looks: MessageLooks<BankMessage> = {
+const styles: MessageStyles<BankMessage> = {
   Transfer: {
     glyph: "triangle",
     tone: "client",
@@ -37,16 +37,16 @@ const looks: MessageLooks<BankMessage> = {
   Done: { glyph: "circle", tone: "leader", label: ({ op }) => `Done ${op}` },
   Refused: { glyph: "cross", tone: "candidate", label: ({ op }) => `Refused ${op}` },
 };
-const message = messageView(looks);
+const message = messageView(styles);
 
 // ── The bank ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-export const bankPresenter = presenterOf<BankContext, BankDisk>({
-  modes: {
+export const bankRenderer = rendererOf<BankContext, BankDisk>({
+  stateStyles: {
     serving: { role: "server", tone: "leader", shape: "hexagon" },
     writing: { role: "server", tone: "candidate", shape: "hexagon", ring: "diskWrite" },
   },
-  notes: bankNotes,
+  logEvents: bankLogEvents,
   help,
   message,
   view: (bank) => {
@@ -133,17 +133,17 @@ const BADGES: Readonly<Record<Guarantee, Badge>> = {
   },
 };
 
-const client = { role: "client", tone: "plain", shape: "rounded" } satisfies ModeLook;
+const client = { role: "client", tone: "plain", shape: "rounded" } satisfies StateStyle;
 
-export const payerPresenter = presenterOf<PayerContext, { op: number }>({
-  modes: { starting: client, idle: client, asking: { ...client, tone: "client" } },
-  notes: payerNotes,
+export const payerRenderer = rendererOf<PayerContext, { op: number }>({
+  stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
+  logEvents: payerLogEvents,
   help,
   message,
-  view(payer, mode) {
-    const { op, payment, attempts, queue, knobs } = payer;
-    const asking = mode === "asking";
-    const guarantee = asking ? payer.guarantee : (knobs["mode"] as Guarantee);
+  view(payer, stateName) {
+    const { op, payment, attempts, queue, parameters } = payer;
+    const asking = stateName === "asking";
+    const guarantee = asking ? payer.guarantee : (parameters["mode"] as Guarantee);
     return {
       tone: "client",
       badge: BADGES[guarantee],

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { failoverCluster } from "./testing/cluster.ts";
 
 const cluster = failoverCluster();
@@ -18,23 +18,23 @@ test.each<[string, readonly string[], string, object]>([
     "a write that every server refuses was refused",
     [...NO_PRIMARY, "at 4s client c1 write x 1"],
     "write x 1 refused",
-    { outcome: "unknown", about: { reason: "refused at every attempt", answered: true } },
+    { outcome: "unknown", data: { reason: "refused at every attempt", answered: true } },
   ],
   [
     "a write that reaches no server has no answer",
     ["at 1s partition c1 | c2 disk n1 n2 n3", "at 4s client c1 write x 1"],
     "write x 1 no answer",
-    { outcome: "unknown", about: { reason: "nobody answered in time", answered: false } },
+    { outcome: "unknown", data: { reason: "nobody answered in time", answered: false } },
   ],
 ])("%s", (_, lines, caption, told) => {
   const text = ["scenario cluster", ...lines].join("\n");
-  const run = new Run(cluster, parseScript(text, vocabularyOf(cluster)));
+  const run = new Run(cluster, parseScript(text, scriptSchemaOf(cluster)));
   run.seek(9 * SECOND);
   const returns = run
     .events(1, run.trace.last)
-    .filter(({ kind, node }) => kind === "return" && node === "c1");
+    .filter(({ type, node }) => type === "return" && node === "c1");
   expect(returns.map(({ data }) => data)).toMatchObject([told]);
   const client = run.world.node("c1");
-  const shown = cluster.presenters["client"]!.view(client.state, { id: "c1" });
+  const shown = cluster.renderers["client"]!.view(client.state, { id: "c1" });
   expect(shown.caption).toBe(caption);
 });

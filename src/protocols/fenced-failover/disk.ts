@@ -7,7 +7,7 @@
 import type { Disk, NodeId } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type {
   Blocks,
   DiskAnswer,
@@ -17,7 +17,7 @@ import type {
   Fenced,
   FailoverMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** Off: requests of any epoch are served. */
 export const FENCING = "fencing";
@@ -107,24 +107,24 @@ export function answerTo(context: DiskContext, { request }: Queued): DiskAnswer 
 
 const first = ({ queue }: DiskContext): Queued => queue[0]!;
 
-const kit = program<DiskContext, typeof notes, FailoverMessage>()({
+const kit = listProtocol<DiskContext, typeof logEvents, FailoverMessage>()({
   guards: {
     "something to do": ({ queue }) => queue.length > 0,
     "fencing: of an older epoch": (disk) => isFenced(disk, first(disk).request),
   },
   delays: { access: ({ config }) => config.access },
 });
-const { change, note, send } = kit;
+const { assign, log, send } = kit;
 
 const enqueue = {
-  actions: change((disk, received: Received<DiskRequest>) => {
-    const { from, now: _now, monotonic: _monotonic, luck: _luck, ...request } = received;
+  actions: assign((disk, received: Received<DiskRequest>) => {
+    const { from, now: _now, monotonic: _monotonic, random: _random, ...request } = received;
     return disk.queue.length < QUEUE
       ? { queue: [...disk.queue, { from, request: request as DiskRequest }] }
       : {};
   }),
 };
-const dequeue = change(({ queue }) => ({ queue: queue.slice(1) }));
+const dequeue = assign(({ queue }) => ({ queue: queue.slice(1) }));
 
 /** What is noted of a write that is about to be served, and what it writes over. */
 function writing(disk: DiskContext) {
@@ -166,7 +166,7 @@ export const disk = kit.machine({
                 const message: Fenced = { type: "Fenced", epoch: request.epoch, highest };
                 return { to: from, message };
               }),
-              note("refused", (disk) => {
+              log("refused", (disk) => {
                 const { from, request } = first(disk);
                 const { highest } = disk;
                 return { by: from, epoch: request.epoch, highest, what: request.type };
@@ -177,24 +177,24 @@ export const disk = kit.machine({
           {
             target: "idle",
             actions: [
-              note("claimed", (disk) => {
+              log("claimed", (disk) => {
                 const { from, request } = first(disk);
                 const fencing = disk.rules[FENCING] !== false;
                 return request.type === "Claim"
                   ? { by: from, epoch: request.epoch, fencing }
                   : null;
               }),
-              note("stored", (disk) => {
+              log("stored", (disk) => {
                 const write = writing(disk);
                 return write?.lost === null ? write.about : null;
               }),
-              note("overwrote", (disk) => {
+              log("overwrote", (disk) => {
                 const write = writing(disk);
                 if (!write?.lost) return null;
                 const { client, op, writer } = write.lost;
                 return { ...write.about, whose: client, lost: op, of: writer };
               }),
-              change((disk) => served(disk, first(disk))),
+              assign((disk) => served(disk, first(disk))),
               kit.persist(({ highest, blocks, overwritten }): Disk => ({
                 highest,
                 blocks,

@@ -7,13 +7,13 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, violated } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { defineChecks, violated } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Epoch } from "./messages.ts";
-import type { notes, Served } from "./en/notes.ts";
+import type { logEvents, Served } from "./en/notes.ts";
 import { blocksOf } from "./world.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 // ── One effective primary ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -31,8 +31,8 @@ interface Effects {
   readonly newest: Taken | null;
 }
 
-function afterWrite(memory: Effects, served: Served, { id }: { readonly id: EventId }) {
-  const { writers, newest } = memory;
+function afterWrite(state: Effects, served: Served, { id }: { readonly id: EventId }) {
+  const { writers, newest } = state;
   const { by, epoch } = served;
   const other = writers.get(epoch);
   if (other && other.by !== by)
@@ -48,20 +48,18 @@ function afterWrite(memory: Effects, served: Served, { id }: { readonly id: Even
       events: [newest.event, id],
     });
   return other
-    ? memory
-    : { ...memory, writers: new Map(writers).set(epoch, { by, epoch, event: id }) };
+    ? state
+    : { ...state, writers: new Map(writers).set(epoch, { by, epoch, event: id }) };
 }
 
-const oneEffectivePrimary = promise<Effects>({
-  ...cards.oneEffectivePrimary,
+const oneEffectivePrimary = defineInvariant<Effects>({
+  ...invariantInfo.oneEffectivePrimary,
   assumes: [disksSurvive],
   start: () => ({ writers: new Map(), newest: null }),
   on: {
-    note: {
-      claimed: (memory, { by, epoch }, { id }) =>
-        epoch > (memory.newest?.epoch ?? 0)
-          ? { ...memory, newest: { by, epoch, event: id } }
-          : memory,
+    log: {
+      claimed: (state, { by, epoch }, { id }) =>
+        epoch > (state.newest?.epoch ?? 0) ? { ...state, newest: { by, epoch, event: id } } : state,
       stored: afterWrite,
       overwrote: afterWrite,
     },
@@ -97,8 +95,8 @@ function kept(writes: readonly Acknowledged[], cause: EventId, world: World) {
   });
 }
 
-const noAcknowledgedWriteLost = promise<readonly Acknowledged[]>({
-  ...cards.noAcknowledgedWriteLost,
+const noAcknowledgedWriteLost = defineInvariant<readonly Acknowledged[]>({
+  ...invariantInfo.noAcknowledgedWriteLost,
   assumes: [disksSurvive],
   start: () => [],
   on: {
@@ -108,8 +106,11 @@ const noAcknowledgedWriteLost = promise<readonly Acknowledged[]>({
       const { key = "", value } = operation;
       return kept([...writes, { client: node, op, key, value, event: id }], cause, world);
     },
-    note: { overwrote: (writes, _, { cause }, world) => kept(writes, cause, world) },
+    log: { overwrote: (writes, _, { cause }, world) => kept(writes, cause, world) },
   },
 });
 
-export const failoverPromises: readonly Monitor[] = [oneEffectivePrimary, noAcknowledgedWriteLost];
+export const failoverInvariants: readonly Monitor[] = [
+  oneEffectivePrimary,
+  noAcknowledgedWriteLost,
+];

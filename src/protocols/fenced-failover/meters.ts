@@ -1,12 +1,12 @@
 /** How many believe to be primary, how long there was none, what fencing has kept out, and what was lost. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { mishaps, reading, span } from "../readings.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../judging.ts";
+import { errorCount, metricValue, span } from "../readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import { believers, SERVER } from "./world.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 interface Crowns {
   readonly now: readonly NodeId[];
@@ -18,22 +18,22 @@ interface Crowns {
 }
 
 /** Servers that believe to be primary, and the time without any. */
-export const crowns = meter<Crowns>({
+export const crowns = defineMetric<Crowns>({
   id: "crowns",
   start: () => ({ now: [], nobody: null, longest: null, time: 0 }),
-  step(memory, step, world) {
-    let next = memory;
+  step(state, step, world) {
+    let next = state;
     if (step.node?.spec.kind === SERVER) {
       const now = believers(world).map(({ id }) => id);
-      if (now.join() !== memory.now.join()) next = { ...next, now };
+      if (now.join() !== state.now.join()) next = { ...next, now };
     }
-    if (next.now.length === 0 && memory.now.length > 0) next = { ...next, nobody: world.time };
-    else if (next.now.length > 0 && memory.nobody !== null)
-      next = { ...next, nobody: null, longest: world.time - memory.nobody };
+    if (next.now.length === 0 && state.now.length > 0) next = { ...next, nobody: world.time };
+    else if (next.now.length > 0 && state.nobody !== null)
+      next = { ...next, nobody: null, longest: world.time - state.nobody };
     return next.nobody === null || next.time === world.time ? next : { ...next, time: world.time };
   },
   read: ({ now, nobody, longest, time }) => [
-    reading("believers", "believe to be primary", now.length, {
+    metricValue("believers", "believe to be primary", now.length, {
       tone: now.length === 1 ? "good" : "bad",
       ...(now.length > 1 ? { nodes: now } : {}),
     }),
@@ -49,17 +49,17 @@ interface Refusals {
 }
 
 /** What the disk has refused, and what has been written over. */
-export const refusals = meter<Refusals>({
+export const refusals = defineMetric<Refusals>({
   id: "refusals",
   start: () => ({ refused: 0, overwritten: 0 }),
   on: {
-    note: {
-      refused: (memory) => ({ ...memory, refused: memory.refused + 1 }),
-      overwrote: (memory) => ({ ...memory, overwritten: memory.overwritten + 1 }),
+    log: {
+      refused: (state) => ({ ...state, refused: state.refused + 1 }),
+      overwrote: (state) => ({ ...state, overwritten: state.overwritten + 1 }),
     },
   },
   read: ({ refused, overwritten }) => [
-    reading("refused", "refused by the disk", refused),
-    mishaps("overwritten", "written over", overwritten),
+    metricValue("refused", "refused by the disk", refused),
+    errorCount("overwritten", "written over", overwritten),
   ],
 });

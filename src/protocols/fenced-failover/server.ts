@@ -13,7 +13,7 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type {
   Claimed,
   FailoverMessage,
@@ -25,11 +25,11 @@ import type {
   VoteRequest,
   Written,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { heardBy, known, MAJORITY, type ServerContext } from "./state.ts";
 
-const kit = program<ServerContext, typeof notes, FailoverMessage>()({
+const kit = listProtocol<ServerContext, typeof logEvents, FailoverMessage>()({
   guards: {
     "begins here": ({ begins }) => begins,
     "majority: may not decide alone": ({ rules }) => rules[MAJORITY] !== false,
@@ -56,13 +56,14 @@ const kit = program<ServerContext, typeof notes, FailoverMessage>()({
   },
   delays: {
     silence: state.silence,
-    voteTimeout: ({ config }, luck) => between(luck, config.voteTimeout, 2 * config.voteTimeout),
+    voteTimeout: ({ config }, random) =>
+      between(random, config.voteTimeout, 2 * config.voteTimeout),
     heartbeatInterval: ({ config }) => config.heartbeat,
     resendInterval: ({ config }) => config.resend,
-    patience: ({ config }) => config.patience,
+    patience: ({ config }) => config.timeout,
   },
 });
-const { broadcast, change, note, reply, restart, send, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, send, sendEach } = kit;
 
 const persist = kit.persist(state.serverDisk);
 const sendHeartbeats = broadcast(({ peers, epoch }) => ({
@@ -92,7 +93,7 @@ const refuseVote = (isPrimary: boolean) => [
     voted: server.voted,
     hears: heardBy(server, monotonic, isPrimary),
   })),
-  note("refused-vote", (server, { from, epoch, monotonic }: Received<VoteRequest>) => ({
+  log("refused-vote", (server, { from, epoch, monotonic }: Received<VoteRequest>) => ({
     for: from,
     epoch,
     voted: server.voted,
@@ -100,22 +101,22 @@ const refuseVote = (isPrimary: boolean) => [
   })),
 ];
 
-const follow = change((_, heartbeat: Received<Heartbeat>) =>
+const follow = assign((_, heartbeat: Received<Heartbeat>) =>
   state.follow(heartbeat.from, heartbeat, heartbeat.monotonic),
 );
-const stepDown = change((server, { highest }: Fenced) => state.stepDown(server, highest));
+const stepDown = assign((server, { highest }: Fenced) => state.stepDown(server, highest));
 
 /** Comes before it stands: while it still knows whom it has missed. */
 const missPrimary = [
-  note("hears-nobody", ({ leader, epoch }) => ({ leader: leader ?? "", epoch })),
-  change(state.stand),
+  log("hears-nobody", ({ leader, epoch }) => ({ leader: leader ?? "", epoch })),
+  assign(state.stand),
   persist,
 ];
 
 const giveWay = {
   target: "standby",
   actions: [
-    note("gives-way", (server, { from, epoch }: Received<Heartbeat>) => ({
+    log("gives-way", (server, { from, epoch }: Received<Heartbeat>) => ({
       to: from,
       epoch: server.epoch,
       newer: epoch,
@@ -128,14 +129,14 @@ const giveWay = {
 /** The disk has answered a request: its client is told. */
 const settle = [
   send(({ id, pending }, { client, op, ...answer }: Written | Value) =>
-    pending.some((each) => each.client === client && each.op === op)
+    pending.some((candidate) => candidate.client === client && candidate.op === op)
       ? replyTo(client, op, {
           leader: id,
           ...(answer.type === "Value" ? { value: answer.value } : {}),
         })
       : null,
   ),
-  change((server, { client, op }: Written | Value) => state.settle(server, client, op)),
+  assign((server, { client, op }: Written | Value) => state.settle(server, client, op)),
   restart("patience"),
 ];
 
@@ -150,10 +151,10 @@ export const server = kit.machine({
       {
         guard: "is of a newer epoch, and no primary is heard",
         actions: [
-          change((_, { epoch }: VoteRequest) => ({ voted: epoch })),
+          assign((_, { epoch }: VoteRequest) => ({ voted: epoch })),
           persist,
           reply((_, { epoch }: VoteRequest) => ({ type: "Vote", epoch })),
-          note("voted", (_, { from, epoch }) => ({ for: from, epoch })),
+          log("voted", (_, { from, epoch }) => ({ for: from, epoch })),
           // The candidate is given time to use the vote.
           restart("silence"),
         ],
@@ -180,7 +181,7 @@ export const server = kit.machine({
             target: "claiming",
             actions: [
               ...missPrimary,
-              note("takes-over-alone", ({ candidacy }) => ({ epoch: candidacy })),
+              log("takes-over-alone", ({ candidacy }) => ({ epoch: candidacy })),
             ],
           },
         ],
@@ -188,7 +189,7 @@ export const server = kit.machine({
     },
     asking: {
       entry: [
-        note("asks-for-votes", ({ candidacy, peers }) => ({ epoch: candidacy, peers })),
+        log("asks-for-votes", ({ candidacy, peers }) => ({ epoch: candidacy, peers })),
         broadcast(({ peers, candidacy }) => ({
           to: peers,
           message: { type: "VoteRequest", epoch: candidacy },
@@ -197,7 +198,7 @@ export const server = kit.machine({
       always: {
         guard: "majority: more than half",
         target: "claiming",
-        actions: note("won-majority", ({ candidacy, votes }) => ({ epoch: candidacy, votes })),
+        actions: log("won-majority", ({ candidacy, votes }) => ({ epoch: candidacy, votes })),
       },
       on: {
         Heartbeat: {
@@ -207,14 +208,14 @@ export const server = kit.machine({
         },
         Vote: {
           guard: "is for this candidacy",
-          actions: change(({ votes }, { from }) =>
+          actions: assign(({ votes }, { from }) =>
             votes.includes(from) ? {} : { votes: [...votes, from] },
           ),
         },
         NoVote: {
           guard: "is for this candidacy",
           actions: [
-            change((server, { voted, hears }: NoVote) => ({
+            assign((server, { voted, hears }: NoVote) => ({
               voted: Math.max(server.voted, voted),
               objection: server.objection || hears !== null,
             })),
@@ -226,7 +227,7 @@ export const server = kit.machine({
         voteTimeout: [
           { guard: "somebody hears a primary", target: "standby" },
           // Nobody had enough votes: the next epoch, and not all at once.
-          { target: "asking", reenter: true, actions: [change(state.stand), persist] },
+          { target: "asking", reenter: true, actions: [assign(state.stand), persist] },
         ],
       },
     },
@@ -246,9 +247,9 @@ export const server = kit.machine({
           guard: "is for this candidacy",
           target: "primary",
           actions: [
-            change((server, { blocks }: Claimed) => state.takeOffice(server, blocks)),
+            assign((server, { blocks }: Claimed) => state.takeOffice(server, blocks)),
             persist,
-            note("took-over", ({ epoch, blocks }) => ({ epoch, blocks: blocks.length })),
+            log("took-over", ({ epoch, blocks }) => ({ epoch, blocks: blocks.length })),
           ],
         },
         Fenced: {
@@ -277,7 +278,7 @@ export const server = kit.machine({
           {
             guard: "is read or write",
             actions: [
-              change((server, request) => state.accept(server, request.from, request)),
+              assign((server, request) => state.accept(server, request.from, request)),
               send(({ disk, pending }) => ({ to: disk, message: pending.at(-1)!.request })),
             ],
           },
@@ -289,7 +290,7 @@ export const server = kit.machine({
           guard: "is of this epoch",
           target: "standby",
           actions: [
-            note("fenced-off", ({ epoch }, { highest }: Fenced) => ({ epoch, highest })),
+            log("fenced-off", ({ epoch }, { highest }: Fenced) => ({ epoch, highest })),
             stepDown,
             persist,
           ],
@@ -312,8 +313,8 @@ export const server = kit.machine({
             patience: {
               target: "#server.standby",
               actions: [
-                note("resigned", ({ epoch }) => ({ epoch })),
-                change((server) => state.stepDown(server, 0)),
+                log("resigned", ({ epoch }) => ({ epoch })),
+                assign((server) => state.stepDown(server, 0)),
                 persist,
               ],
             },

@@ -85,7 +85,7 @@ describe("the disk", () => {
     fc.assert(
       fc.property(fc.array(request, { maxLength: 12 }), request, (before, queued) => {
         let disk = EMPTY;
-        for (const each of before) disk = { ...disk, ...served(disk, each) };
+        for (const other of before) disk = { ...disk, ...served(disk, other) };
         const once = { ...disk, ...served(disk, queued) };
         expect({ ...once, ...served(once, queued) }).toEqual(once);
       }),
@@ -113,11 +113,11 @@ describe("the disk", () => {
 function serverOf(id: string, change: Partial<ServerContext> = {}): ServerContext {
   return {
     id,
-    peers: ["n1", "n2", "n3"].filter((each) => each !== id),
+    peers: ["n1", "n2", "n3"].filter((item) => item !== id),
     disk: "disk",
-    config: { first: "n1", heartbeat: 1, voteTimeout: 1, resend: 1, patience: 1 },
+    config: { first: "n1", heartbeat: 1, voteTimeout: 1, resend: 1, timeout: 1 },
     rules: {},
-    knobs: { silence: "1s" },
+    parameters: { silence: "1s" },
     epoch: 1,
     voted: 1,
     leader: null,
@@ -177,8 +177,8 @@ describe("votes", () => {
 
   test("silence lasts as long as the knob says, and by chance up to twice that", () => {
     fc.assert(
-      fc.property(fc.nat(0xffff_ffff), (luck) => {
-        const length = silence(serverOf("n2"), luck);
+      fc.property(fc.nat(0xffff_ffff), (random) => {
+        const length = silence(serverOf("n2"), random);
         expect(length >= 1_000_000 && length <= 2_000_000).toBe(true);
       }),
     );

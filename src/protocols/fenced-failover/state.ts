@@ -1,6 +1,6 @@
 /** What a server knows, and the pure functions that move it. */
 import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
-import { between, type Luck } from "../../kernel/chance.ts";
+import { between, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { parseDuration, type Micros } from "../../kernel/time.ts";
 import { majority } from "../../structures/quorum.ts";
@@ -20,7 +20,7 @@ export interface ServerConfig {
   /** How often the disk is asked again. */
   readonly resend: Micros;
   /** So long a primary goes on without an answer of the disk. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 /** A client's request that the disk has not answered. */
@@ -67,7 +67,7 @@ export function startServer(boot: Boot): ServerContext {
     disk: boot.members["disk"]?.[0] ?? "",
     config,
     rules: boot.settings.rules,
-    knobs: boot.settings.knobs,
+    parameters: boot.settings.parameters,
     epoch: epoch ?? 1,
     // Everybody is for the first one to begin with.
     voted: voted ?? 1,
@@ -89,18 +89,18 @@ export function serverDisk({ epoch, voted }: ServerContext): Disk {
 // ── Silence ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** How long the primary may be silent: the knob's time, and by chance up to twice that, so that not all ask at once. */
-export function silence({ knobs }: ServerContext, luck: Luck): Micros {
-  const least = leastSilence(knobs);
-  return between(luck, least, 2 * least);
+export function silence({ parameters }: ServerContext, random: RandomValue): Micros {
+  const least = leastSilence(parameters);
+  return between(random, least, 2 * least);
 }
 
-export function leastSilence(knobs: Readonly<Record<string, string>>): Micros {
-  return parseDuration(knobs["silence"] ?? "") ?? 1_200_000;
+export function leastSilence(parameters: Readonly<Record<string, string>>): Micros {
+  return parseDuration(parameters["silence"] ?? "") ?? 1_200_000;
 }
 
 /** Whether it has heard a primary so recently that it would not ask itself. */
-function hearsPrimary({ leader, heard, knobs }: ServerContext, now: Micros): boolean {
-  return leader !== null && heard !== null && now - heard < leastSilence(knobs);
+function hearsPrimary({ leader, heard, parameters }: ServerContext, now: Micros): boolean {
+  return leader !== null && heard !== null && now - heard < leastSilence(parameters);
 }
 
 /** What ends with an office or a candidacy. */
@@ -159,7 +159,8 @@ export function known(
   client: NodeId,
   op: number,
 ): "done" | "pending" | null {
-  if (pending.some((each) => each.client === client && each.op === op)) return "pending";
+  if (pending.some((candidate) => candidate.client === client && candidate.op === op))
+    return "pending";
   return blocks.some((entry) => entry?.client === client && entry.op === op) ? "done" : null;
 }
 
@@ -184,5 +185,7 @@ export function accept(
 
 /** The disk has answered. */
 export function settle({ pending }: ServerContext, client: NodeId, op: number): Change {
-  return { pending: pending.filter((each) => each.client !== client || each.op !== op) };
+  return {
+    pending: pending.filter((candidate) => candidate.client !== client || candidate.op !== op),
+  };
 }

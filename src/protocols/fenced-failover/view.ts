@@ -1,61 +1,66 @@
 /** How servers, their disk and their messages show. An epoch has a colour: a badge, a block, a line of a primary’s own notes. */
-import { printValue } from "../../kernel/operation.ts";
-import { tellTime } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, NodeView, Presenter } from "../../sdk/view/view.ts";
+import { formatValue } from "../../kernel/operation.ts";
+import { formatSeconds } from "../../kernel/time.ts";
+import type { Badge, Cell, Field, NodeView, NodeRenderer } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { clientPresenter } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { clientRenderer } from "../client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { FENCING, type DiskContext } from "./disk.ts";
 import { diskHelp, help } from "./en/help.ts";
 import type { Blocks, Epoch, FailoverMessage } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { ServerContext } from "./state.ts";
 import { DISK, SERVER } from "./world.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const messages: MessageLooks<FailoverMessage> = {
+const messages: MessageStyles<FailoverMessage> = {
   Heartbeat: {
     glyph: "bar",
     tone: "leader",
     label: ({ epoch }) => `Heartbeat e${epoch}`,
-    means: "Heartbeat",
+    legend: "Heartbeat",
   },
   VoteRequest: {
     glyph: "triangle",
     tone: "candidate",
     label: ({ epoch }) => `your vote for e${epoch}?`,
-    means: "your vote?",
+    legend: "your vote?",
   },
   Vote: {
     glyph: "circle",
     tone: "candidate",
     label: ({ epoch }) => `yes, e${epoch}`,
-    means: "yes",
+    legend: "yes",
   },
   NoVote: {
     glyph: "cross",
     tone: "candidate",
     label: ({ hears }) => (hears === null ? "no" : `no, I hear ${hears}`),
-    means: "no",
+    legend: "no",
   },
-  Claim: { glyph: "star", tone: "leader", label: ({ epoch }) => `Claim e${epoch}`, means: "Claim" },
+  Claim: {
+    glyph: "star",
+    tone: "leader",
+    label: ({ epoch }) => `Claim e${epoch}`,
+    legend: "Claim",
+  },
   Claimed: { glyph: "star", tone: "plain", label: ({ epoch }) => `e${epoch} counts` },
   Write: {
     glyph: "square",
     tone: "leader",
-    label: ({ epoch, block, value }) => `e${epoch}, block ${block + 1}: ${printValue(value)}`,
-    means: "write a block",
+    label: ({ epoch, block, value }) => `e${epoch}, block ${block + 1}: ${formatValue(value)}`,
+    legend: "write a block",
   },
   Written: { glyph: "circle", tone: "plain", label: "written" },
   Read: { glyph: "ring", tone: "leader", label: ({ epoch, key }) => `e${epoch}, read ${key}` },
-  Value: { glyph: "circle", tone: "plain", label: ({ value }) => printValue(value) },
+  Value: { glyph: "circle", tone: "plain", label: ({ value }) => formatValue(value) },
   Fenced: {
     glyph: "cross",
     tone: "traitor",
     label: ({ highest }) => `refused: e${highest} has begun`,
-    means: "refused by the disk",
+    legend: "refused by the disk",
   },
 };
 
@@ -86,9 +91,9 @@ function cellsOf(
       return { text: "·", column, settled: true, title: `block ${column}: empty` };
     const { epoch, writer, client, op, key, value } = entry;
     const conflict = overwritten.includes(block);
-    const what = `block ${column}: ${key} = ${printValue(value)}, by ${writer} in epoch ${epoch}`;
+    const what = `block ${column}: ${key} = ${formatValue(value)}, by ${writer} in epoch ${epoch}`;
     return {
-      text: printValue(value),
+      text: formatValue(value),
       column,
       epoch,
       settled: !pending.includes(`${client} ${op}`),
@@ -100,40 +105,40 @@ function cellsOf(
 
 // ── Servers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const primary = { role: "primary", tone: "leader", shape: "hexagon", crown: true } as const;
+const primary = { role: "primary", tone: "leader", shape: "hexagon", isLeader: true } as const;
 
 const standby = { role: "standby", tone: "follower", shape: "circle", ring: "silence" } as const;
 
-const serverModes = {
-  primary: { ...primary, means: "believes to be primary" },
+const serverStyles = {
+  primary: { ...primary, legend: "believes to be primary" },
   "primary.serving": primary,
   "primary.waiting": primary,
   starting: standby,
-  standby: { ...standby, means: "standby" },
+  standby: { ...standby, legend: "standby" },
   asking: {
     role: "asking",
     tone: "candidate",
     shape: "dashed",
     ring: "voteTimeout",
-    means: "asks for votes",
+    legend: "asks for votes",
   },
   claiming: {
     role: "claiming",
     tone: "candidate",
     shape: "diamond",
     ring: "voteTimeout",
-    means: "claims the disk",
+    legend: "claims the disk",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 function durableFields({ epoch = 1, voted = 1 }: Partial<ServerContext>): Field[] {
   return onDisk({ epoch, voted: `epoch ${voted}` });
 }
 
 /** What is particular to a server in this mode. */
-function particularsOf(server: ServerContext, mode: string): Partial<NodeView> {
+function particularsOf(server: ServerContext, stateName: string): Partial<NodeView> {
   const { leader, heard, candidacy, votes, peers, blocks, pending } = server;
-  switch (mode) {
+  switch (stateName) {
     case "asking":
       return {
         badge: epochBadge(candidacy),
@@ -145,7 +150,9 @@ function particularsOf(server: ServerContext, mode: string): Partial<NodeView> {
       if (leader === null) return { caption: "hears nobody" };
       return {
         caption:
-          heard === null ? `waits for ${leader}` : `last heard ${leader} at ${tellTime(heard)}`,
+          heard === null
+            ? `waits for ${leader}`
+            : `last heard ${leader} at ${formatSeconds(heard)}`,
       };
     default: {
       const asked = pending.length;
@@ -161,14 +168,14 @@ function particularsOf(server: ServerContext, mode: string): Partial<NodeView> {
   }
 }
 
-const serverPresenter = presenterOf<ServerContext, ServerContext>({
-  modes: serverModes,
-  notes,
+const serverRenderer = rendererOf<ServerContext, ServerContext>({
+  stateStyles: serverStyles,
+  logEvents,
   help,
   message: viewMessage,
-  view: (server, mode) => ({
+  view: (server, stateName) => ({
     badge: epochBadge(server.epoch),
-    ...particularsOf(server, mode),
+    ...particularsOf(server, stateName),
     fields: [
       ...durableFields(server),
       ...inMemory({
@@ -188,10 +195,10 @@ const serverPresenter = presenterOf<ServerContext, ServerContext>({
 
 const storage = { role: "storage", tone: "plain", shape: "square", ring: "access" } as const;
 
-const diskModes = {
-  idle: { ...storage, means: "disk" },
+const diskStyles = {
+  idle: { ...storage, legend: "disk" },
   busy: { ...storage, tone: "client" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** What it holds, up or down. */
 function holdingsOf({ highest = 0, blocks = [], overwritten = [] }: Partial<DiskContext>) {
@@ -205,9 +212,9 @@ function holdingsOf({ highest = 0, blocks = [], overwritten = [] }: Partial<Disk
   };
 }
 
-const diskPresenter = presenterOf<DiskContext, DiskContext>({
-  modes: diskModes,
-  notes,
+const diskRenderer = rendererOf<DiskContext, DiskContext>({
+  stateStyles: diskStyles,
+  logEvents,
   help: diskHelp,
   message: viewMessage,
   view(disk) {
@@ -232,13 +239,13 @@ const diskPresenter = presenterOf<DiskContext, DiskContext>({
   }),
 });
 
-export const failoverPresenters: Readonly<Record<string, Presenter>> = {
-  [SERVER]: serverPresenter,
-  [DISK]: diskPresenter,
-  client: clientPresenter(viewMessage),
+export const failoverRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [SERVER]: serverRenderer,
+  [DISK]: diskRenderer,
+  client: clientRenderer(viewMessage),
 };
 
-export const failoverLegend = legendOf([serverModes, diskModes], {
+export const failoverLegend = legendOf([serverStyles, diskStyles], {
   ...messages,
-  ClientRequest: { glyph: "diamond", tone: "client", label: "", means: "client" },
+  ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "client" },
 });

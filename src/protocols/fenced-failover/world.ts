@@ -27,7 +27,7 @@ export function believers(world: World): readonly Believer[] {
   return world.nodes
     .flatMap((node) => {
       const server = serverIn(node);
-      return server && node.mode.startsWith("primary")
+      return server && node.stateName.startsWith("primary")
         ? [{ id: server.id, epoch: server.epoch }]
         : [];
     })

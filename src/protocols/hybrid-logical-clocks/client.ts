@@ -4,8 +4,8 @@
  * on the cluster time). Without an answer it asks the same replica the same again; when its patience ends a read has had no
  * effect, and a write’s outcome is unknown.
  */
-import type { Behavior, Command, NodeId, Stimulus } from "../../kernel/behavior.ts";
-import { printValue } from "../../kernel/operation.ts";
+import type { Behavior, Command, NodeId, NodeEvent } from "../../kernel/behavior.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import {
@@ -18,11 +18,11 @@ import {
   type NextOperation,
   type ThinkTime,
 } from "../client-parts.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { nextDataOperation } from "../workload.ts";
 import { later, type HLC } from "./clock.ts";
 import { writeOf, type Read, type Reply, type Write } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { StoreMessage } from "./messages.ts";
 import { CLIENT_STAMP } from "./state.ts";
 import type { Params } from "../program.ts";
@@ -36,7 +36,7 @@ export interface ClientConfig extends ThinkTime {
   /** Share of reads in its workload, 0 to 1. */
   readonly reads: number;
   readonly resend: Micros;
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 export interface ClientContext extends Settings, ClosedLoop<Completed<string | null>> {
@@ -54,9 +54,9 @@ export function roamingTarget({ servers, home }: ClientConfig, op: number): Node
 }
 
 function begins(client: ClientContext, { via, ...operation }: Command): Partial<ClientContext> {
-  const { config, knobs } = client;
+  const { config, parameters } = client;
   const op = client.op + 1;
-  const usual = knobs["clients"] === "roam" ? roamingTarget(config, op) : config.home;
+  const usual = parameters["clients"] === "roam" ? roamingTarget(config, op) : config.home;
   return { op, operation, target: via ?? usual, attempts: 1 };
 }
 
@@ -72,36 +72,36 @@ function request({
   const message: Read | Write =
     f === "read"
       ? { type: "Read", op, key, at }
-      : { type: "Write", op, key, value: printValue(value), at };
+      : { type: "Write", op, key, value: formatValue(value), at };
   return { to: target, message };
 }
 
-const kit = program<ClientContext, typeof notes, StoreMessage>()({
+const kit = listProtocol<ClientContext, typeof logEvents, StoreMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "answers this": ({ op }, reply: Reply) => reply.op === op,
   },
   delays: {
     thinkTime,
     resendInterval: ({ config }) => config.resend,
-    patience: ({ config }) => config.patience,
+    patience: ({ config }) => config.timeout,
   },
 });
-const { change, note, send } = kit;
+const { assign, log, send } = kit;
 
 const about = ({ operation, target, attempts }: ClientContext) => ({
   ...{ f: operation!.f, key: operation!.key, to: target, attempts },
 });
 const keep = kit.persist(({ op, seen }) => ({ op, seen }));
-const begin = <E extends Stimulus>(next: NextOperation<ClientContext, E>) => [
-  change((client, event: E) => begins(client, next(client, event))),
+const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
+  assign((client, event: E) => begins(client, next(client, event))),
   keep,
   kit.call(({ op, operation }) => ({ op, operation: operation! })),
   send(request),
 ];
 const keepLatest = [
-  change(({ seen }, { at }: Reply) => ({ seen: seen === null ? at : later(seen, at) })),
+  assign(({ seen }, { at }: Reply) => ({ seen: seen === null ? at : later(seen, at) })),
   keep,
 ];
 
@@ -109,7 +109,7 @@ const machine = kit.machine({
   id: "client",
   context: ({ input: { id, config, settings, disk, monotonic } }) =>
     ({
-      ...{ id, config, knobs: settings.knobs, rules: settings.rules },
+      ...{ id, config, parameters: settings.parameters, rules: settings.rules },
       // Without its disk it must not use a number again either: the clock has gone on.
       op: disk["op"] ?? monotonic,
       operation: null,
@@ -122,12 +122,12 @@ const machine = kit.machine({
   initial: "idle",
   on: { Reply: { actions: keepLatest } },
   states: {
-    idle: idleState(kit, "asking", begin, ({ config, op, id }, { luck }) =>
-      nextDataOperation({ is: "data", ...config }, luck, op + 1, id),
+    idle: idleState(kit, "asking", begin, ({ config, op, id }, { random }) =>
+      nextDataOperation({ type: "data", ...config }, random, op + 1, id),
     ),
     asking: {
       on: {
-        command: { actions: change(enqueue) },
+        command: { actions: assign(enqueue) },
         Reply: [
           {
             guard: "answers this",
@@ -136,9 +136,9 @@ const machine = kit.machine({
               ...keepLatest,
               kit.return(({ op }, { version }: Reply) => ({
                 ...{ op, outcome: "ok", value: version?.value ?? null },
-                about: { write: version && writeOf(version) },
+                data: { write: version && writeOf(version) },
               })),
-              change(({ operation }, { version }: Reply) => ({
+              assign(({ operation }, { version }: Reply) => ({
                 last: { operation: operation!, outcome: "ok", value: version?.value ?? null },
               })),
             ],
@@ -149,9 +149,9 @@ const machine = kit.machine({
       after: {
         resendInterval: {
           actions: [
-            change(({ attempts }) => ({ attempts: attempts + 1 })),
+            assign(({ attempts }) => ({ attempts: attempts + 1 })),
             send(request),
-            note("asks-again", about),
+            log("asks-again", about),
             kit.restart("resendInterval"),
           ],
         },
@@ -160,10 +160,10 @@ const machine = kit.machine({
           actions: [
             kit.return((client) => ({
               ...{ op: client.op, outcome: timeoutOutcome(client) },
-              about: { reason: "nobody answered in time", answered: false },
+              data: { reason: "nobody answered in time", answered: false },
             })),
-            note("gave-up", about),
-            change((client) => ({
+            log("gave-up", about),
+            assign((client) => ({
               last: { operation: client.operation!, outcome: timeoutOutcome(client), value: null },
             })),
           ],

@@ -72,16 +72,16 @@ export function unpack(packed: number): HLC {
 }
 
 /** Physical time in seconds, to the millisecond: `3.250`. */
-export function printTime(ms: number): string {
+export function formatTime(ms: number): string {
   return (ms / 1_000).toFixed(3);
 }
 
 /** `3.250+2`: `l` in seconds, and `c` where it counts. */
-export function printHLC({ l, c }: HLC): string {
-  return c === 0 ? printTime(l) : `${printTime(l)}+${c}`;
+export function formatHLC({ l, c }: HLC): string {
+  return c === 0 ? formatTime(l) : `${formatTime(l)}+${c}`;
 }
 
 /** As people say it: `4.1 s + 7`. */
-export function tellHLC({ l, c }: HLC): string {
+export function describeHLC({ l, c }: HLC): string {
   return `${(l / 1_000).toFixed(1)} s${c === 0 ? "" : ` + ${c}`}`;
 }

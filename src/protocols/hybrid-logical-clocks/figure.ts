@@ -1,9 +1,9 @@
 /** Each write on a line of real time, and below it where its timestamp puts it. If two lines cross, the later write has the earlier timestamp. */
 import type { Spacetime } from "../../sdk/view/figure.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { compare, tellHLC, type HLC } from "./clock.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../judging.ts";
+import { compare, describeHLC, type HLC } from "./clock.ts";
+import type { logEvents } from "./en/notes.ts";
 
 interface Write {
   readonly value: string;
@@ -21,17 +21,17 @@ const add = (
   { time }: { readonly time: Micros },
 ): readonly Write[] => [...writes, { value, stamp, at: time }].slice(-SHOWN);
 
-export const timestamps = judging<typeof notes>().meter<readonly Write[]>({
+export const timestamps = defineChecks<typeof logEvents>().defineMetric<readonly Write[]>({
   id: "timestamps",
   start: () => [],
-  on: { note: { written: add, overruled: add } },
+  on: { log: { written: add, overruled: add } },
   read: () => [],
   figure(writes): Spacetime | null {
     if (writes.length === 0) return null;
     const stamped = writes.toSorted((a, b) => compare(a.stamp, b.stamp));
     const times = writes.flatMap(({ at, stamp: { l } }) => [at, l * MILLISECOND]);
     return {
-      is: "spacetime",
+      type: "spacetime",
       title: "When it was written, and its timestamp",
       from: Math.min(...times) - 0.3 * SECOND,
       to: Math.max(...times),
@@ -41,7 +41,7 @@ export const timestamps = judging<typeof notes>().meter<readonly Write[]>({
         ...stamped.map(({ stamp }) => ({
           node: STAMP!,
           at: stamp.l * MILLISECOND,
-          mark: tellHLC(stamp),
+          mark: describeHLC(stamp),
           lit: true,
         })),
       ],

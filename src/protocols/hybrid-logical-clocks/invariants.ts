@@ -4,21 +4,21 @@ import { readClock } from "../../kernel/clock.ts";
 import type { StepView } from "../../kernel/monitor.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, violated, type Card, type Violation } from "../judging.ts";
-import { compare, physicalTime, printHLC, START, type HLC } from "./clock.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { defineChecks, violated, type InvariantInfo, type Violation } from "../judging.ts";
+import { compare, physicalTime, formatHLC, START, type HLC } from "./clock.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
 import { HYBRID_CLOCK } from "./state.ts";
 import { REPLICA } from "./world.ts";
 
-const { promise } = judging();
+const { defineInvariant } = defineChecks();
 
 // ── Lost updates ──────────────────────────────────────────────────────────────────────────────────────────────
 
 /** A write whose client knew of another one never loses to that other one, once it has been acknowledged. */
-export const noLostUpdate = promise<Knowledge>({
-  ...cards.noLostUpdate,
+export const noLostUpdate = defineInvariant<Knowledge>({
+  ...invariantInfo.noLostUpdate,
   start: () => NOTHING_KNOWN,
   step(before, step, world) {
     const knowledge = afterStep(before, step, world);
@@ -60,23 +60,23 @@ function clockIn(about: Readonly<Record<string, unknown>>): HLC {
 function stampedEvents({ events, node }: StepView): StampedEvent[] {
   if (node?.spec.kind !== REPLICA) return [];
   const found: StampedEvent[] = [];
-  let delivered: (TraceEvent & { kind: "deliver" }) | null = null;
+  let delivered: (TraceEvent & { type: "deliver" }) | null = null;
   let sent = false;
   for (const event of events) {
     const stamp = (own: Omit<StampedEvent, "node" | "event">): void =>
       void found.push({ node: node.spec.id, event: event.id, ...own });
-    if (event.kind === "deliver") delivered = event;
-    else if (event.kind === "send" && !sent) {
+    if (event.type === "deliver") delivered = event;
+    else if (event.type === "send" && !sent) {
       sent = true;
       const { at } = event.data.message as StoreMessage;
       stamp({ at: at!, message: null, fresh: false });
-    } else if (event.kind === "note") {
-      const { note, about = {} } = event.data;
-      if (note === "adopted") stamp({ at: clockIn(about), message: null, fresh: true });
-      if (note !== "received" && note !== "read-the-clock") continue;
+    } else if (event.type === "log") {
+      const { name, data = {} } = event.data;
+      if (name === "adopted") stamp({ at: clockIn(data), message: null, fresh: true });
+      if (name !== "received" && name !== "read-the-clock") continue;
       const { at } = delivered!.data.message as StoreMessage;
       const message = at && { at, from: delivered!.peer!, sending: delivered!.cause };
-      stamp({ at: clockIn(about), message, fresh: false });
+      stamp({ at: clockIn(data), message, fresh: false });
     }
   }
   return found;
@@ -102,24 +102,24 @@ type Check = (
 ) => Violation | null;
 
 /** A promise about the timestamp of every event. It is one of hybrid time alone. */
-function ofTimestamps(card: Card, check: Check) {
-  return promise<Clocks>({
+function ofTimestamps(card: InvariantInfo, check: Check) {
+  return defineInvariant<Clocks>({
     ...card,
     start: () => ({ last: new Map(), wrong: 0 }),
-    step(memory, step, world) {
-      if (step.node === null) return memory;
-      const wiped = step.events.find(({ kind, data }) => kind === "restart" && data.wiped);
+    step(state, step, world) {
+      if (step.node === null) return state;
+      const wiped = step.events.find(({ type, data }) => type === "restart" && data.wiped);
       const events = stampedEvents(step);
-      if (events.length === 0 && !wiped) return memory;
-      const last = new Map(memory.last);
+      if (events.length === 0 && !wiped) return state;
+      const last = new Map(state.last);
       // A node that has lost its disk is somebody new.
       if (wiped) last.delete(step.node.spec.id);
       const pt = physicalTime(readClock(step.node.clock, world.time));
       const time = physicalTime(world.time);
-      const wrong = Math.max(memory.wrong, Math.abs(pt - time));
+      const wrong = Math.max(state.wrong, Math.abs(pt - time));
       for (const event of events) {
         const before = beforeOf(event, last);
-        const broken = isJudged(event, world) && check(event, { before, pt, time, wrong });
+        const broken = isChecked(event, world) && check(event, { before, pt, time, wrong });
         if (broken) return broken;
         last.set(event.node, { at: event.at, event: event.event });
       }
@@ -128,7 +128,7 @@ function ofTimestamps(card: Card, check: Check) {
   });
 }
 
-function isJudged({ fresh }: StampedEvent, { settings }: World): boolean {
+function isChecked({ fresh }: StampedEvent, { settings }: World): boolean {
   return !fresh && settings.rules[HYBRID_CLOCK] !== false;
 }
 
@@ -148,10 +148,10 @@ function proof({ node, event, message }: StampedEvent, other?: Stamp) {
 }
 
 /** Theorem 1: e hb f ⇒ (l.e, c.e) < (l.f, c.f), for neighbours, and so for all. */
-export const clockCondition = ofTimestamps(cards.clockCondition, (event, { before }) => {
+export const clockCondition = ofTimestamps(invariantInfo.clockCondition, (event, { before }) => {
   const cause = before.find(({ at }) => compare(at, event.at) >= 0);
   if (!cause) return null;
-  const [first, then] = [printHLC(cause.at), printHLC(event.at)];
+  const [first, then] = [formatHLC(cause.at), formatHLC(event.at)];
   return violated({
     ...verdicts.stampedBeforeCause(event.node, then, first),
     ...proof(event, cause),
@@ -163,15 +163,21 @@ export const clockCondition = ofTimestamps(cards.clockCondition, (event, { befor
  * either. Corollary 1, l − pt ≤ ε, takes more for granted: that no event finds its clock more than ε behind one that happened before. A clock
  * that is set back does.
  */
-export const boundedL = ofTimestamps(cards.boundedL, (event, { before, pt, time, wrong }) => {
-  const { l } = event.at;
-  const heard = before.some(({ at }) => at.l === l);
-  if (l >= pt && l - time <= wrong && (l === pt || heard)) return null;
-  return violated({ ...verdicts.timeFromNowhere(event.node, l, pt, time, wrong), ...proof(event) });
-});
+export const boundedL = ofTimestamps(
+  invariantInfo.boundedL,
+  (event, { before, pt, time, wrong }) => {
+    const { l } = event.at;
+    const heard = before.some(({ at }) => at.l === l);
+    if (l >= pt && l - time <= wrong && (l === pt || heard)) return null;
+    return violated({
+      ...verdicts.timeFromNowhere(event.node, l, pt, time, wrong),
+      ...proof(event),
+    });
+  },
+);
 
 /** Theorem 4 with Corollary 2: c.f = k only behind k events of the same l, each of which happened before the next. */
-export const boundedC = ofTimestamps(cards.boundedC, (event, { before }) => {
+export const boundedC = ofTimestamps(invariantInfo.boundedC, (event, { before }) => {
   const { l, c } = event.at;
   if (c === 0 || before.some(({ at }) => at.l === l && at.c === c - 1)) return null;
   return violated({ ...verdicts.counterFromNowhere(event.node, c, l), ...proof(event) });

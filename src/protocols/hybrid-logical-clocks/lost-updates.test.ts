@@ -1,13 +1,24 @@
 import { expect, test } from "vitest";
-import type { TraceData, TraceEvent, TraceKind } from "../../kernel/trace.ts";
+import type { TraceData, TraceEvent, TraceEventType } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import { afterStep, NOTHING_KNOWN } from "./lost-updates.ts";
 
 /** The losses after these events, each as `later < earlier`; with a question mark where the later one’s client did not know. */
-function losses(...events: readonly (readonly [TraceKind, string, unknown])[]): readonly string[] {
+function losses(
+  ...events: readonly (readonly [TraceEventType, string, unknown])[]
+): readonly string[] {
   const trace = events.map(
     ([kind, node, data], i) =>
-      ({ id: i + 1, time: i, kind, node, peer: null, message: 0, cause: 0, data }) as TraceEvent,
+      ({
+        id: i + 1,
+        time: i,
+        type: kind,
+        node,
+        peer: null,
+        message: 0,
+        cause: 0,
+        data,
+      }) as TraceEvent,
   );
   const step = { node: null, before: null, events: trace, replay: null };
   const { lost } = afterStep(NOTHING_KNOWN, step, {} as World);
@@ -23,12 +34,12 @@ const reads = (client: string, write: string | null) =>
   [
     "return",
     client,
-    { op: 0, operation: operation("read"), outcome: "ok", about: { write } },
+    { op: 0, operation: operation("read"), outcome: "ok", data: { write } },
   ] as const;
 const other = { stamp: { l: 0, c: 0 }, by: "n1" };
 const drops = (dropped: string, kept: string) =>
-  ["note", "n1", { note: "kept", about: { dropped, kept, other } }] as const;
-const stamps = (kept: string) => ["note", "n1", { note: "written", about: { kept } }] as const;
+  ["log", "n1", { name: "kept", data: { dropped, kept, other } }] as const;
+const stamps = (kept: string) => ["log", "n1", { name: "written", data: { kept } }] as const;
 
 test("a write loses to its own client’s earlier one", () => {
   const two = [asks("c1", 1), done("c1", 1), asks("c1", 2), done("c1", 2)];

@@ -5,11 +5,11 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, remember, type Happened } from "../judging.ts";
+import { defineChecks, remember, type Happened } from "../judging.ts";
 import { writeOf } from "./messages.ts";
-import type { Compared, notes, Receipt } from "./en/notes.ts";
+import type { Compared, logEvents, Receipt } from "./en/notes.ts";
 
-type NoteEvent = Happened<"note">;
+type NoteEvent = Happened<"log">;
 
 /** A write’s name, from {@link writeOf}. */
 type Name = string;
@@ -70,7 +70,7 @@ export const NOTHING_KNOWN: Knowledge = {
 const REMEMBERED = 60;
 
 /** What a step has added; the very same when nothing. */
-export const afterStep = judging<typeof notes>().follow<Knowledge>({
+export const afterStep = defineChecks<typeof logEvents>().follow<Knowledge>({
   call(all, { node, time, data: { op, operation } }) {
     if (operation.f !== "write") return all;
     const name = writeOf({ client: node, op });
@@ -80,19 +80,19 @@ export const afterStep = judging<typeof notes>().follow<Knowledge>({
       called: recent(all.called, name, time),
     };
   },
-  return(all, { node, id, data: { op, operation, outcome, about } }) {
+  return(all, { node, id, data: { op, operation, outcome, data } }) {
     if (outcome !== "ok") return all;
     if (operation.f !== "write") {
-      const read = about?.["write"] as Name | null;
+      const read = data?.["write"] as Name | null;
       return read === null ? all : told(all, node, read);
     }
     const name = writeOf({ client: node, op });
     const acknowledged = recent(all.acknowledged, name, id);
-    return judged({ ...told(all, node, name), acknowledged }, all.dropped.get(name));
+    return checked({ ...told(all, node, name), acknowledged }, all.dropped.get(name));
   },
-  note: {
-    received: noteClock,
-    "read-the-clock": noteClock,
+  log: {
+    received: logClock,
+    "read-the-clock": logClock,
     written: (all, write, event) =>
       compared(withWritten(all, write.kept, event), write, write, event),
     overruled: (all, write, event) =>
@@ -105,7 +105,7 @@ export const afterStep = judging<typeof notes>().follow<Knowledge>({
 /** A clock is called fast from so many ms on. */
 const FAST = 50;
 
-function noteClock(all: Knowledge, { leader, l }: Receipt, { node, time }: NoteEvent): Knowledge {
+function logClock(all: Knowledge, { leader, l }: Receipt, { node, time }: NoteEvent): Knowledge {
   const by = l - time / MILLISECOND;
   return leader === "physical" && by >= FAST
     ? { ...all, fast: recent(all.fast, `${l}`, { node, by }) }
@@ -134,7 +134,7 @@ function compared(
     from: all.fast.get(`${winner.stamp.l}`) ?? null,
   };
   const loss: Loss = { later: dropped, earlier: kept, knew, stamped, node, event: id };
-  if (all.acknowledged.has(dropped)) return judged(all, loss);
+  if (all.acknowledged.has(dropped)) return checked(all, loss);
   return all.dropped.get(dropped)?.knew
     ? all
     : { ...all, dropped: recent(all.dropped, dropped, loss) };
@@ -149,7 +149,7 @@ function told(all: Knowledge, client: NodeId, write: Name): Knowledge {
   return { ...all, knows: new Map(all.knows).set(client, latest) };
 }
 
-function judged(all: Knowledge, loss: Loss | undefined): Knowledge {
+function checked(all: Knowledge, loss: Loss | undefined): Knowledge {
   if (!loss || all.lost.some(({ later, knew }) => later === loss.later && knew === loss.knew))
     return all;
   return { ...all, lost: [...all.lost, loss] };

@@ -10,15 +10,15 @@
  * comes, so that a late copy of an old write is no new write with a new timestamp.
  */
 import type { CommonEvent, Received } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import type { Read, Replicate, StoreMessage, Write } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { HYBRID_CLOCK, isHybrid, replicateOf, unconfirmed, type ReplicaContext } from "./state.ts";
 
 type Request = Received<Read | Write>;
 
-const kit = program<ReplicaContext, typeof notes, StoreMessage>()({
+const kit = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
   guards: {
     // Neither the one answered last nor an older one that the network has kept.
     "asked for the first time": ({ answered }, { from, op }: Request) =>
@@ -30,10 +30,10 @@ const kit = program<ReplicaContext, typeof notes, StoreMessage>()({
   },
   delays: { resend: ({ config }) => config.resend },
 });
-const { change, note, reply, sendEach } = kit;
+const { assign, log, reply, sendEach } = kit;
 
 const persist = kit.persist(state.durablePart);
-const tick = change(state.tickForSending);
+const tick = assign(state.tickForSending);
 
 /** Whether the rule that makes timestamps hybrid has just been switched on. */
 const beginsHybrid = (
@@ -48,9 +48,9 @@ const receipt = (hybrid: boolean) => (replica: ReplicaContext, message: Received
   return { from: message.from, pt, own: replica.clock, at: message.at, leader, ...clock };
 };
 const receive = [
-  note("received", receipt(true)),
-  note("read-the-clock", receipt(false)),
-  change(state.receive),
+  log("received", receipt(true)),
+  log("read-the-clock", receipt(false)),
+  assign(state.receive),
 ];
 
 const answer = reply(({ answered, clock }, { from }: Request) => ({
@@ -66,18 +66,18 @@ const askedAgain = [
 /** A replica. `config` of its node is `ReplicaConfig`. */
 export const replicaNode = kit.machine({
   id: "replica",
-  context: ({ input }) => state.wake(input),
-  entry: note("woke", ({ clock }, { input }: Started) =>
+  context: ({ input }) => state.initialContext(input),
+  entry: log("woke", ({ clock }, { input }: Started) =>
     input.disk["clock"] === undefined ? null : clock,
   ),
   initial: "settled",
   on: {
     settings: {
       actions: [
-        note("adopted", (replica, event: Extract<CommonEvent, { type: "settings" }>) =>
+        log("adopted", (replica, event: Extract<CommonEvent, { type: "settings" }>) =>
           beginsHybrid(replica, event) ? state.adoptHybrid(replica) : null,
         ),
-        change((replica, event: Extract<CommonEvent, { type: "settings" }>) =>
+        assign((replica, event: Extract<CommonEvent, { type: "settings" }>) =>
           beginsHybrid(replica, event) ? { clock: state.adoptHybrid(replica) } : {},
         ),
         ...kit.learnSettings(),
@@ -90,9 +90,9 @@ export const replicaNode = kit.machine({
         actions: [
           ...receive,
           tick,
-          note("written", (replica, message) => state.winner(state.written(replica, message))),
-          note("overruled", (replica, message) => state.loser(state.written(replica, message))),
-          change(state.write),
+          log("written", (replica, message) => state.winner(state.written(replica, message))),
+          log("overruled", (replica, message) => state.loser(state.written(replica, message))),
+          assign(state.write),
           persist,
           // To everybody, if the client’s write is what stands now.
           sendEach((replica, { from, op, key }) => {
@@ -109,7 +109,7 @@ export const replicaNode = kit.machine({
     Read: [
       {
         guard: "asked for the first time",
-        actions: [...receive, tick, change(state.read), persist, answer],
+        actions: [...receive, tick, assign(state.read), persist, answer],
       },
       ...askedAgain,
     ],
@@ -117,16 +117,16 @@ export const replicaNode = kit.machine({
       actions: [
         ...receive,
         tick,
-        note("took", (replica, message: Replicate) => state.winner(state.met(replica, message))),
-        note("kept", (replica, message: Replicate) => state.loser(state.met(replica, message))),
-        change(state.merge),
+        log("took", (replica, message: Replicate) => state.winner(state.met(replica, message))),
+        log("kept", (replica, message: Replicate) => state.loser(state.met(replica, message))),
+        assign(state.merge),
         persist,
         reply(({ clock }, { key, version }: Replicate) => ({
           ...{ type: "Ack", key, version, at: clock },
         })),
       ],
     },
-    Ack: { actions: [...receive, change(state.acknowledged), persist] },
+    Ack: { actions: [...receive, assign(state.acknowledged), persist] },
   },
   states: {
     settled: { always: { guard: "somebody has not confirmed", target: "spreading" } },
@@ -135,7 +135,7 @@ export const replicaNode = kit.machine({
       after: {
         resend: {
           actions: [
-            note("sent-again", (replica) => ({
+            log("sent-again", (replica) => ({
               to: [...new Set(unconfirmed(replica).map(([peer]) => peer))],
             })),
             tick,

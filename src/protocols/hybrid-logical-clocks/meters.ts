@@ -1,31 +1,29 @@
 /** How far clocks are apart, how far hybrid time runs ahead of them, and what that costs. */
 import { offsetOf } from "../../kernel/clock.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { mishaps, reading } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { errorCount, metricValue } from "../readings.ts";
 import { remarks } from "./en/remarks.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge, type Loss } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { readingsOf, REPLICA, replicasOf } from "./world.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 /** How far each replica’s clock is from true time, in ms. */
-export const clocksOff = meter<readonly number[]>({
+export const clocksOff = defineMetric<readonly number[]>({
   id: "clocks-off",
   start: () => [],
-  step(memory, _, world) {
+  step(state, _, world) {
     const off = replicasOf(world).map(({ clock }) =>
       Math.round(offsetOf(clock, world.time) / MILLISECOND),
     );
-    return off.length === memory.length && off.every((each, i) => each === memory[i])
-      ? memory
-      : off;
+    return off.length === state.length && off.every((value, i) => value === state[i]) ? state : off;
   },
-  read: (memory, world) =>
+  read: (state, world) =>
     replicasOf(world).map(({ spec: { id } }, i) =>
-      reading(`off-${id}`, `${id} off by`, memory[i] ?? 0, { unit: "ms", nodes: [id] }),
+      metricValue(`off-${id}`, `${id} off by`, state[i] ?? 0, { unit: "ms", nodes: [id] }),
     ),
 });
 
@@ -39,11 +37,11 @@ interface Spread {
 }
 
 /** How wrong clocks have been in this run, beside how wrong timestamps have been, which is never more; and the most of c. */
-export const clockSpread = meter<Spread>({
+export const clockSpread = defineMetric<Spread>({
   id: "clocks",
   start: () => ({ clocks: 0, stamps: 0, counted: 0 }),
   on: {
-    note: {
+    log: {
       received(spread, { l, c }, { time }) {
         const off = Math.abs(Math.trunc(l - time / MILLISECOND));
         return raised(spread, { stamps: off, counted: c });
@@ -55,13 +53,13 @@ export const clockSpread = meter<Spread>({
         : spread,
   },
   step(spread, _, world) {
-    const off = readingsOf(world).map((reading) => Math.abs(reading - world.time));
+    const off = readingsOf(world).map((metricValue) => Math.abs(metricValue - world.time));
     return raised(spread, { clocks: Math.ceil(Math.max(...off) / MILLISECOND) });
   },
   read: ({ clocks, stamps, counted }) => [
-    reading("clocks-wrong", "clocks wrong by, ε", clocks, { unit: "ms" }),
-    reading("stamps-wrong", "timestamps wrong by", stamps, { unit: "ms" }),
-    reading("counted", "most c", counted),
+    metricValue("clocks-wrong", "clocks wrong by, ε", clocks, { unit: "ms" }),
+    metricValue("stamps-wrong", "timestamps wrong by", stamps, { unit: "ms" }),
+    metricValue("counted", "most c", counted),
   ],
 });
 
@@ -78,19 +76,19 @@ function raised(before: Spread, now: Partial<Spread>): Spread {
 }
 
 /** Acknowledged writes that have lost to earlier ones: of which their clients knew, and of which they did not. */
-export const lostWrites = meter<Knowledge>({
+export const lostWrites = defineMetric<Knowledge>({
   id: "lost",
   start: () => NOTHING_KNOWN,
   step: afterStep,
   read({ lost }) {
     const count = (known: boolean) => lost.filter(({ knew }) => knew === known).length;
     return [
-      mishaps("lost", "writes lost", count(true)),
-      mishaps("dropped", "lost to older ones unknown to them", count(false)),
+      errorCount("lost", "writes lost", count(true)),
+      errorCount("dropped", "lost to older ones unknown to them", count(false)),
     ];
   },
-  remark(memory, before) {
-    const loss = memory.lost.length > before.lost.length ? memory.lost.at(-1) : undefined;
+  annotate(state, before) {
+    const loss = state.lost.length > before.lost.length ? state.lost.at(-1) : undefined;
     if (!loss) return null;
     const [client] = loss.later.split(" ") as [string];
     return loss.knew

@@ -1,5 +1,5 @@
 /** What a replica holds and how late it takes it to be, and the pure functions that move it. */
-import type { Boot, Disk, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, Disk, NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
 import { compareTags } from "../../structures/siblings.ts";
 import { lwwRegister } from "../../structures/lww-register.ts";
@@ -45,7 +45,7 @@ export interface ReplicaContext extends ReplicaDisk {
 type Change = Partial<ReplicaContext>;
 
 /** A replica as it wakes up with what its disk holds. */
-export function wake({ id, peers, disk, settings, config }: Boot): ReplicaContext {
+export function initialContext({ id, peers, disk, settings, config }: Boot): ReplicaContext {
   return {
     ...{ clock: hlc.START, pt: 0, registers: {}, owed: {}, answered: {} },
     ...(disk as Partial<ReplicaDisk>),
@@ -86,7 +86,7 @@ export function receive(context: ReplicaContext, message: Stamped): Change {
 }
 
 /** The messages of one step bear the same timestamp. */
-export function tickForSending(context: ReplicaContext, { now }: Pick<Stimulus, "now">): Change {
+export function tickForSending(context: ReplicaContext, { now }: Pick<NodeEvent, "now">): Change {
   const pt = hlc.physicalTime(now);
   return { clock: isHybrid(context) ? hlc.tick(context.clock, pt) : { l: pt, c: 0 }, pt };
 }
@@ -121,7 +121,7 @@ function owedToAll({ peers, owed }: ReplicaContext, key: string): ReplicaContext
 }
 
 function settled(owed: ReplicaContext["owed"], peer: NodeId, key: string): ReplicaContext["owed"] {
-  const keys = (owed[peer] ?? []).filter((each) => each !== key);
+  const keys = (owed[peer] ?? []).filter((item) => item !== key);
   return { ...owed, [peer]: keys };
 }
 

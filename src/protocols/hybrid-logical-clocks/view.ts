@@ -1,26 +1,27 @@
 /** How replicas, clients and what goes between them show. Under each replica stand its register, and pt, l and c of its last event. */
 import type { Message } from "../../kernel/behavior.ts";
-import { describeOperation, printValue } from "../../kernel/operation.ts";
-import type { Badge, Cell, Field, MessageView, Presenter } from "../../sdk/view/view.ts";
+import { describeOperation, formatValue } from "../../kernel/operation.ts";
+import type { Badge, Cell, Field, MessageView, NodeRenderer } from "../../sdk/view/view.ts";
 import { workloadLabel } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import type { ClientContext } from "./client.ts";
-import { printHLC, printTime, tellHLC, unpack, type HLC } from "./clock.ts";
+import { formatHLC, formatTime, describeHLC, unpack, type HLC } from "./clock.ts";
 import { help, rowHelp } from "./en/help.ts";
 import type { StoreMessage, Version } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { isHybrid, unconfirmed, type ReplicaContext, type ReplicaDisk } from "./state.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const stampOf = (at: HLC | null) => (at === null ? "no timestamp" : printHLC(at));
+const stampOf = (at: HLC | null) => (at === null ? "no timestamp" : formatHLC(at));
 /** A client may bring no timestamp: then nothing is said of it. */
-const stamped = (at: HLC | null, what: string) => (at === null ? what : `${printHLC(at)}: ${what}`);
+const stamped = (at: HLC | null, what: string) =>
+  at === null ? what : `${formatHLC(at)}: ${what}`;
 
-const messages: MessageLooks<StoreMessage> = {
+const messages: MessageStyles<StoreMessage> = {
   Read: {
-    ...{ glyph: "diamond", tone: "client", means: "Read, Write" },
+    ...{ glyph: "diamond", tone: "client", legend: "Read, Write" },
     label: ({ at, key }) => stamped(at, `Read ${key}`),
   },
   Write: {
@@ -28,21 +29,21 @@ const messages: MessageLooks<StoreMessage> = {
     label: ({ at, key, value }) => stamped(at, `Write ${key}=${value}`),
   },
   Reply: {
-    ...{ glyph: "circle", tone: "client", means: "Reply" },
+    ...{ glyph: "circle", tone: "client", legend: "Reply" },
     label: ({ at, f, version }) =>
       `${stampOf(at)}: ${f === "write" ? "done" : (version?.value ?? "nothing")}`,
   },
   Replicate: {
-    ...{ glyph: "square", tone: "leader", means: "Replicate" },
+    ...{ glyph: "square", tone: "leader", legend: "Replicate" },
     label: ({ at, key, version }) => `${stampOf(at)}: ${key}=${version.value}`,
   },
   Ack: {
-    ...{ glyph: "circle", tone: "follower", means: "Ack" },
+    ...{ glyph: "circle", tone: "follower", legend: "Ack" },
     label: ({ at }) => `${stampOf(at)}: Ack`,
   },
 };
 
-const look = messageView(messages);
+const style = messageView(messages);
 
 function viewMessage(message: Message): MessageView {
   const store = message as StoreMessage;
@@ -53,29 +54,29 @@ function viewMessage(message: Message): MessageView {
       ? [{ name: "version", value: describeVersion(store.version) }]
       : []),
   ];
-  return { ...look(message), fields };
+  return { ...style(message), fields };
 }
 
 function describeVersion({ value, stamp }: Version): string {
-  return `${value}, ${printHLC(unpack(stamp.counter))} by ${stamp.by}`;
+  return `${value}, ${formatHLC(unpack(stamp.counter))} by ${stamp.by}`;
 }
 
 // ── Replicas ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const hybridLook: ModeLook = {
+const hybridStyle: StateStyle = {
   role: "replica",
   tone: "follower",
   shape: "circle",
-  means: "replica, on hybrid time",
+  legend: "replica, on hybrid time",
 };
-const physicalLook: ModeLook = {
+const physicalStyle: StateStyle = {
   role: "replica",
   tone: "candidate",
   shape: "dashed",
-  means: "replica, on its clock alone",
+  legend: "replica, on its clock alone",
 };
-const replicaModes = {
-  settled: hybridLook,
+const replicaStyles = {
+  settled: hybridStyle,
   spreading: { role: "replica", tone: "leader", shape: "circle" },
 } as const;
 
@@ -93,20 +94,20 @@ function badgeOf({ clock, pt }: ReplicaContext): Badge {
 
 /** The clock’s reading at the last event, and the timestamp that it was given. */
 function captionOf({ clock, pt }: ReplicaContext): string {
-  return `pt ${printTime(pt)} · l ${printTime(clock.l)} · c ${clock.c}`;
+  return `pt ${formatTime(pt)} · l ${formatTime(clock.l)} · c ${clock.c}`;
 }
 
 function cellsOf({ registers = {}, owed = {} }: Partial<ReplicaDisk>): Cell[] {
   return Object.entries(registers).map(([key, version]): Cell => {
-    const at = printHLC(unpack(version.stamp.counter));
+    const at = formatHLC(unpack(version.stamp.counter));
     const waiting = Object.keys(owed).filter((peer) => owed[peer]!.includes(key));
     const what = `${key} = ${version.value}, stamped ${at} by ${version.stamp.by}`;
     return {
       ...{
         text: `${key}=${version.value}`,
-        value: tellHLC(unpack(version.stamp.counter)),
+        value: describeHLC(unpack(version.stamp.counter)),
         column: key,
-        epoch: colourOf(version),
+        epoch: colorOf(version),
       },
       settled: waiting.length === 0,
       title: waiting.length === 0 ? what : `${what}; not yet confirmed by ${waiting.join(" ")}`,
@@ -115,7 +116,7 @@ function cellsOf({ registers = {}, owed = {} }: Partial<ReplicaDisk>): Cell[] {
 }
 
 /** Writes of one client after another get different colours of the cycle of eight, those of two clients too. */
-function colourOf({ client, op }: Version): number {
+function colorOf({ client, op }: Version): number {
   return (op + 3 * Number(client.replace(/\D/g, ""))) % 8;
 }
 
@@ -126,23 +127,23 @@ function durableFields(
   if (clock === undefined || pt === undefined) return [];
   const { l, c } = clock;
   return [
-    ...onDisk({ pt: `${printTime(pt)} s` }),
-    ...(hybrid ? onDisk({ l: `${printTime(l)} s`, c, "l − pt": `${l - pt} ms` }) : []),
+    ...onDisk({ pt: `${formatTime(pt)} s` }),
+    ...(hybrid ? onDisk({ l: `${formatTime(l)} s`, c, "l − pt": `${l - pt} ms` }) : []),
     ...Object.entries(registers).flatMap(([key, version]) =>
       onDisk([key, describeVersion(version), rowHelp.key]),
     ),
   ];
 }
 
-export const replicaPresenter = presenterOf<ReplicaContext, ReplicaDisk>({
-  modes: replicaModes,
-  notes,
+export const replicaRenderer = rendererOf<ReplicaContext, ReplicaDisk>({
+  stateStyles: replicaStyles,
+  logEvents,
   help,
   message: viewMessage,
   view(replica) {
     const hybrid = isHybrid(replica);
     const open = unconfirmed(replica).map(([peer, key]) => `${peer} ${key}`);
-    const { means: _, ...shown } = hybrid ? hybridLook : physicalLook;
+    const { legend: _, ...shown } = hybrid ? hybridStyle : physicalStyle;
     return {
       ...shown,
       ...(hybrid ? { badge: badgeOf(replica) } : {}),
@@ -161,23 +162,24 @@ export const replicaPresenter = presenterOf<ReplicaContext, ReplicaDisk>({
 
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const clientLook = { role: "client", tone: "client", shape: "rounded", means: "client" } as const;
+const clientStyle = { role: "client", tone: "client", shape: "rounded", legend: "client" } as const;
 
-const client = presenterOf<ClientContext>({
-  modes: { idle: clientLook, asking: clientLook },
-  notes,
+const client = rendererOf<ClientContext>({
+  stateStyles: { idle: clientStyle, asking: clientStyle },
+  logEvents,
   help,
   message: viewMessage,
-  view(context, mode) {
-    const { op, operation, seen, target, knobs, queue } = context;
-    const caption = mode === "asking" ? `${describeOperation(operation!)} …` : outcomeOf(context);
+  view(context, stateName) {
+    const { op, operation, seen, target, parameters, queue } = context;
+    const caption =
+      stateName === "asking" ? `${describeOperation(operation!)} …` : outcomeOf(context);
     return {
       ...(caption === undefined ? {} : { caption }),
       fields: [
-        ...onDisk({ operations: op, "has met": seen === null ? "nothing yet" : printHLC(seen) }),
+        ...onDisk({ operations: op, "has met": seen === null ? "nothing yet" : formatHLC(seen) }),
         ...inMemory({
           asks: target,
-          workload: workloadLabel(knobs),
+          workload: workloadLabel(parameters),
           waiting: queue.map(describeOperation).join(", ") || null,
         }),
       ],
@@ -185,10 +187,10 @@ const client = presenterOf<ClientContext>({
   },
 });
 
-export const clientPresenter = {
+export const clientRenderer = {
   ...client,
-  tone: (mode: string) => (mode === "asking" ? "client" : "plain"),
-} satisfies Presenter;
+  tone: (stateName: string) => (stateName === "asking" ? "client" : "plain"),
+} satisfies NodeRenderer;
 
 /** What became of its last operation. */
 function outcomeOf({ last }: ClientContext): string | undefined {
@@ -196,8 +198,11 @@ function outcomeOf({ last }: ClientContext): string | undefined {
   const asked = describeOperation(last.operation);
   if (last.outcome !== "ok") return `${asked}: no answer`;
   return last.operation.f === "read"
-    ? `${asked} = ${last.value === null ? "nothing" : printValue(last.value)}`
+    ? `${asked} = ${last.value === null ? "nothing" : formatValue(last.value)}`
     : `${asked}: done`;
 }
 
-export const storeLegend = legendOf([{ hybridLook, physicalLook, clientLook }], messages);
+export const storeLegend = legendOf(
+  [{ hybridLook: hybridStyle, physicalLook: physicalStyle, clientLook: clientStyle }],
+  messages,
+);

@@ -5,15 +5,15 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { StepView } from "../../kernel/monitor.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { forget, judging, violated, type Violation } from "../judging.ts";
-import { noteIn } from "../notes.ts";
+import { forget, defineChecks, violated, type Violation } from "../judging.ts";
+import { logEventIn } from "../notes.ts";
 import { nameOf } from "./clock.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { keyOf, type ProcessMessage, type Update } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
-const noted = noteIn<typeof notes>();
-const { promise } = judging<typeof notes, ProcessMessage>();
+const noted = logEventIn<typeof logEvents>();
+const { defineInvariant } = defineChecks<typeof logEvents, ProcessMessage>();
 
 // ── The clock condition ───────────────────────────────────────────────────────────────────────────────────────
 
@@ -31,23 +31,23 @@ interface ClockEvent extends Stamp {
 /** The local events, sendings and receipts of a step, in order. The copies of one multicast are one event. */
 function clockEvents({ events }: StepView): ClockEvent[] {
   const found: ClockEvent[] = [];
-  let delivered: (TraceEvent & { kind: "deliver" }) | null = null;
+  let delivered: (TraceEvent & { type: "deliver" }) | null = null;
   let sent = false;
   for (const event of events) {
     if (event.node === null) continue;
     const local = noted(event, "local");
-    if (local) found.push({ node: event.node, event: event.id, ...local.about, sent: null });
-    else if (event.kind === "deliver") delivered = event;
-    else if (event.kind === "note" && delivered) {
+    if (local) found.push({ node: event.node, event: event.id, ...local.data, sent: null });
+    else if (event.type === "deliver") delivered = event;
+    else if (event.type === "log" && delivered) {
       const receipt = noted(event, "merged") ?? noted(event, "ticked");
       if (!receipt) continue;
       const { clock } = delivered.data.message as ProcessMessage;
       found.push({
         ...{ node: event.node, event: delivered.id },
-        clock: receipt.about.clock,
+        clock: receipt.data.clock,
         sent: { by: delivered.peer!, clock, event: delivered.cause },
       });
-    } else if (event.kind === "send" && !sent) {
+    } else if (event.type === "send" && !sent) {
       sent = true;
       const { clock } = event.data.message as ProcessMessage;
       found.push({ node: event.node, event: event.id, clock, sent: null });
@@ -78,8 +78,8 @@ function misstamped(event: ClockEvent, before: Stamp | undefined): Violation | n
  * a → b implies C(a) < C(b): for neighbours on one process (C1) and for a message's two ends (C2), and so for all. It remembers the last
  * event of each process.
  */
-export const clockCondition = promise<ReadonlyMap<NodeId, Stamp>>({
-  ...cards.clockCondition,
+export const clockCondition = defineInvariant<ReadonlyMap<NodeId, Stamp>>({
+  ...invariantInfo.clockCondition,
   start: () => new Map(),
   step(before, step) {
     const events = clockEvents(step);
@@ -111,15 +111,15 @@ interface Lists {
 }
 
 /** Everybody applies the same updates in the same order. */
-export const sameOrder = promise<Lists>({
-  ...cards.sameOrder,
+export const sameOrder = defineInvariant<Lists>({
+  ...invariantInfo.sameOrder,
   start: ({ nodes }) => ({
     agreed: [],
     from: 0,
     counts: new Map(nodes.map(({ spec }) => [spec.id, 0])),
   }),
   on: {
-    note: {
+    log: {
       applied({ agreed, from, counts }, { ts, origin, number }, { id, node }) {
         const place = counts.get(node)!;
         const update = { ts, origin, number, by: node, event: id };
@@ -169,35 +169,35 @@ function raised(all: ReadonlyMap<NodeId, Counts>, node: NodeId, of: NodeId, to: 
 }
 
 /** An update whose maker had got another one before it made it is applied after that one. */
-export const causesFirst = promise<Causes>({
-  ...cards.causesFirst,
+export const causesFirst = defineInvariant<Causes>({
+  ...invariantInfo.causesFirst,
   start: () => ({ got: new Map(), knew: new Map(), applied: new Map() }),
   on: {
     deliver: {
-      Multicast(memory, { update: { origin, number } }, { node }) {
+      Multicast(state, { update: { origin, number } }, { node }) {
         // One that came too early is not taken; it comes again.
-        if (number !== (memory.got.get(node)?.get(origin) ?? 0) + 1) return memory;
-        return { ...memory, got: raised(memory.got, node, origin, number) };
+        if (number !== (state.got.get(node)?.get(origin) ?? 0) + 1) return state;
+        return { ...state, got: raised(state.got, node, origin, number) };
       },
     },
-    note: {
-      made: (memory, made, { node }) => ({
-        ...memory,
-        knew: new Map(memory.knew).set(keyOf(made), memory.got.get(node) ?? new Map()),
-        got: raised(memory.got, node, made.origin, made.number),
+    log: {
+      made: (state, made, { node }) => ({
+        ...state,
+        knew: new Map(state.knew).set(keyOf(made), state.got.get(node) ?? new Map()),
+        got: raised(state.got, node, made.origin, made.number),
       }),
-      applied(memory, update, { id, node }, { nodes }) {
+      applied(state, update, { id, node }, { nodes }) {
         const { origin, number } = update;
-        const has = memory.applied.get(node);
-        for (const [cause, count] of memory.knew.get(keyOf(update)) ?? [])
+        const has = state.applied.get(node);
+        for (const [cause, count] of state.knew.get(keyOf(update)) ?? [])
           if ((has?.get(cause) ?? 0) < count)
             return upsideDown({ ...update, by: node, event: id }, cause, count);
-        const applied = raised(memory.applied, node, origin, number);
+        const applied = raised(state.applied, node, origin, number);
         const everywhere = nodes.every(
           ({ spec }) => (applied.get(spec.id)?.get(origin) ?? 0) >= number,
         );
-        const knew = everywhere ? forget(memory.knew, keyOf(update)) : memory.knew;
-        return { ...memory, applied, knew };
+        const knew = everywhere ? forget(state.knew, keyOf(update)) : state.knew;
+        return { ...state, applied, knew };
       },
     },
   },

@@ -11,18 +11,18 @@
  * For exercises, a hand that rings `nextUpdate` may name a receiver: instead of an update there is then a plain letter, or a local event.
  */
 import { between } from "../../kernel/chance.ts";
-import type { StepInput, Received, Rung } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import type { StepInput, Received, TimerEvent } from "../machine.ts";
+import { listProtocol, type Started } from "../program.ts";
 import { nameOf, tick } from "./clock.ts";
 import type { Acknowledge, Letter, ProcessMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { lastMade, multicastOf, overdue, standingOf, type ProcessContext } from "./state.ts";
 
-const kit = program<ProcessContext, typeof notes, ProcessMessage | Letter>()({
+const kit = listProtocol<ProcessContext, typeof logEvents, ProcessMessage | Letter>()({
   guards: {
-    "told: to nobody": (_, { to }: Rung) => to === state.NOBODY,
-    "told: to one process": (_, { to }: Rung) => to !== undefined,
+    "told: to nobody": (_, { to }: TimerEvent) => to === state.NOBODY,
+    "told: to one process": (_, { to }: TimerEvent) => to !== undefined,
     "room in the queue": state.hasRoom,
     "the next of its origin": (process, { update }: ProcessMessage) =>
       standingOf(process, update) === "next",
@@ -33,12 +33,12 @@ const kit = program<ProcessContext, typeof notes, ProcessMessage | Letter>()({
     "something is overdue": (process, timer: StepInput) => overdue(process, timer).length > 0,
   },
   delays: {
-    nextUpdate: ({ config, knobs }, luck) =>
-      between(luck, ...config.pauses[knobs["workload"] ?? ""]!),
+    nextUpdate: ({ config, parameters }, random) =>
+      between(random, ...config.pauses[parameters["workload"] ?? ""]!),
     resend: ({ config }) => config.resend,
   },
 });
-const { broadcast, change, note, reply, restart, send, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, send, sendEach } = kit;
 
 const persist = kit.persist(state.durablePart);
 
@@ -56,23 +56,23 @@ const receipt =
       ? { from, stamp, own: process.clock, clock }
       : null;
   };
-const noteReceipt = [note("merged", receipt(true)), note("ticked", receipt(false))];
+const logReceipt = [log("merged", receipt(true)), log("ticked", receipt(false))];
 
-const takeIn = [...noteReceipt, change(state.takeIn), persist];
-const takeInAndTick = [...noteReceipt, change(state.takeInAndTick), persist];
+const takeIn = [...logReceipt, assign(state.takeIn), persist];
+const takeInAndTick = [...logReceipt, assign(state.takeInAndTick), persist];
 
-const ticks = [change(({ clock }) => ({ clock: tick(clock) })), persist];
+const ticks = [assign(({ clock }) => ({ clock: tick(clock) })), persist];
 
 const applyFirst = {
   guard: "wait for all: all heard from",
   actions: [
-    note("applied", (process) => {
+    log("applied", (process) => {
       const { ts, origin, number } = process.queue[0]!;
       const update = nameOf({ ts, origin });
       const [place, unheard] = [process.applied + 1, state.waitsFor(process)];
       return { ts, origin, number, update, place, unheard };
     }),
-    change(state.apply),
+    assign(state.apply),
     persist,
   ],
 } as const;
@@ -80,8 +80,8 @@ const applyFirst = {
 /** A process. `config` of its node is `ProcessConfig`. */
 export const processNode = kit.machine({
   id: "process",
-  context: ({ input }) => state.wake(input),
-  entry: note("woke", ({ clock, applied }, { input }: Started) =>
+  context: ({ input }) => state.initialContext(input),
+  entry: log("woke", ({ clock, applied }, { input }: Started) =>
     "applied" in input.disk ? { clock, applied } : null,
   ),
   initial: "settled",
@@ -108,8 +108,8 @@ export const processNode = kit.machine({
     Acknowledge: { actions: takeIn },
     Letter: {
       actions: [
-        ...noteReceipt,
-        change((process, { clock }: Letter) => ({ clock: state.receiptOf(process, clock) })),
+        ...logReceipt,
+        assign((process, { clock }: Letter) => ({ clock: state.receiptOf(process, clock) })),
         persist,
       ],
     },
@@ -118,26 +118,29 @@ export const processNode = kit.machine({
     nextUpdate: [
       {
         guard: "told: to nobody",
-        actions: [...ticks, note("local", ({ clock }) => ({ clock })), restart("nextUpdate")],
+        actions: [...ticks, log("local", ({ clock }) => ({ clock })), restart("nextUpdate")],
       },
       {
         guard: "told: to one process",
         actions: [
           ...ticks,
-          send(({ clock }, { to }: Rung) => ({ to: to!, message: { type: "Letter", clock } })),
+          send(({ clock }, { to }: TimerEvent) => ({
+            to: to!,
+            message: { type: "Letter", clock },
+          })),
           restart("nextUpdate"),
         ],
       },
       {
         guard: "room in the queue",
         actions: [
-          change(state.make),
+          assign(state.make),
           persist,
           broadcast((process) => ({
             to: process.peers,
             message: multicastOf(process, lastMade(process), process.clock),
           })),
-          note("made", (process) => {
+          log("made", (process) => {
             const update = lastMade(process);
             return { ...update, clock: process.clock, update: nameOf(update) };
           }),
@@ -156,7 +159,7 @@ export const processNode = kit.machine({
           {
             guard: "something is overdue",
             actions: [
-              note("sent-again", (process, timer) => {
+              log("sent-again", (process, timer) => {
                 const gone = overdue(process, timer);
                 return {
                   to: [...new Set(gone.map(({ to }) => to))],
@@ -171,7 +174,7 @@ export const processNode = kit.machine({
                   message: multicastOf(process, update, tick(process.clock)),
                 })),
               ),
-              change(state.goneAgain),
+              assign(state.goneAgain),
               persist,
               restart("resend"),
             ],

@@ -1,9 +1,9 @@
 /** What a total order costs, in messages and in time. */
 import type { Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { reading, span } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { metricValue, span } from "../readings.ts";
 import { keyOf } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { processesOf } from "./world.ts";
 
 interface Costs {
@@ -18,7 +18,7 @@ interface Costs {
 }
 
 /** Updates applied everywhere, how long each took from its making until then, and messages for each update made. */
-export const orderingCosts = judging<typeof notes>().meter<Costs>({
+export const orderingCosts = defineChecks<typeof logEvents>().defineMetric<Costs>({
   id: "ordering",
   start: (world) => ({
     processes: processesOf(world).length,
@@ -31,7 +31,7 @@ export const orderingCosts = judging<typeof notes>().meter<Costs>({
   on: {
     send: (costs, { data }) =>
       data.message.type === "Letter" ? costs : { ...costs, messages: costs.messages + 1 },
-    note: {
+    log: {
       made: (costs, update, { time }) => ({
         ...costs,
         made: costs.made + 1,
@@ -41,8 +41,8 @@ export const orderingCosts = judging<typeof notes>().meter<Costs>({
     },
   },
   read: ({ messages, made, everywhere, waited }) => [
-    reading("everywhere", "on all lists", everywhere),
-    reading(
+    metricValue("everywhere", "on all lists", everywhere),
+    metricValue(
       "messages",
       "messages each",
       made === 0 ? null : Math.round((10 * messages) / made) / 10,

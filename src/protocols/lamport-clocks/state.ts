@@ -77,12 +77,12 @@ const EMPTY: ProcessDisk = {
 };
 
 /** A process as it wakes up with what its disk holds. */
-export function wake({ id, peers, disk, settings, config }: Boot): ProcessContext {
+export function initialContext({ id, peers, disk, settings, config }: Boot): ProcessContext {
   return {
     ...EMPTY,
     ...(disk as Partial<ProcessDisk>),
     ...{ id, peers, config: config as ProcessConfig },
-    ...{ rules: settings.rules, knobs: settings.knobs },
+    ...{ rules: settings.rules, parameters: settings.parameters },
   };
 }
 

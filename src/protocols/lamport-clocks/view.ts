@@ -2,13 +2,13 @@
 import type { Message, NodeId } from "../../kernel/behavior.ts";
 import type { Badge, Cell, Field, MessageView } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLook, MessageLooks, ModeLook } from "../look.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyle, MessageStyles, StateStyle } from "../look.ts";
 import { nameOf } from "./clock.ts";
 import { help } from "./en/help.ts";
 import type { Letter, Multicast, ProcessMessage, Update } from "./messages.ts";
-import { printVector } from "../../structures/version-vector.ts";
-import { notes } from "./en/notes.ts";
+import { formatVector } from "../../structures/version-vector.ts";
+import { logEvents } from "./en/notes.ts";
 import { waitsFor, type ProcessContext, type ProcessDisk } from "./state.ts";
 
 /** So many of the updates applied are drawn. */
@@ -65,54 +65,54 @@ function fieldsOf(disk: Partial<ProcessDisk>): Field[] {
     C: clock,
     applied: plural(applied, "{n} update", "{n} updates"),
     queue: queue.map(nameOf).join(" ") || "empty",
-    heard: printVector(heard),
-    got: printVector(got),
+    heard: formatVector(heard),
+    got: formatVector(got),
     unconfirmed: outbox.map(nameOf).join(" ") || "none",
   });
 }
 
-const modes = {
+const stateStyles = {
   settled: {
     role: "settled",
     tone: "follower",
     shape: "circle",
-    means: "process, its list complete",
+    legend: "process, its list complete",
   },
   waiting: {
     role: "waiting",
     tone: "candidate",
     shape: "dashed",
-    means: "process that waits to hear from others",
+    legend: "process that waits to hear from others",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const again: MessageLook<Multicast> = {
+const again: MessageStyle<Multicast> = {
   glyph: "square",
   tone: "candidate",
   label: ({ clock, update }) => `${clock}: again ${nameOf(update)}`,
-  means: "Multicast: one that goes again",
+  legend: "Multicast: one that goes again",
 };
 
-const messages: MessageLooks<ProcessMessage> = {
+const messages: MessageStyles<ProcessMessage> = {
   Multicast: {
     glyph: "square",
     tone: "leader",
     label: ({ clock, update }) => `${clock}: new ${nameOf(update)}`,
-    means: "Multicast: an update",
+    legend: "Multicast: an update",
   },
   Acknowledge: {
     glyph: "circle",
     tone: "follower",
     label: ({ clock, update }) => `${clock}: has ${nameOf(update)}`,
-    means: "Acknowledge",
+    legend: "Acknowledge",
   },
 };
 
-const letter: MessageLook<Letter> = {
+const letter: MessageStyle<Letter> = {
   glyph: "diamond",
   tone: "client",
   label: ({ clock }) => `${clock}: letter`,
-  means: "Letter: sent by hand",
+  legend: "Letter: sent by hand",
 };
 
 const shown = messageView(messages);
@@ -130,27 +130,27 @@ function viewMessage(message: Message): MessageView {
     fields: [
       { name: "C", value: String(clock) },
       { name: "update", value: `${nameOf(update)} (${update.origin} ${update.number})` },
-      { name: "got", value: printVector(got) },
+      { name: "got", value: formatVector(got) },
     ],
   };
 }
 
-export const processLegend = legendOf([modes], {
+export const processLegend = legendOf([stateStyles], {
   Multicast: messages.Multicast,
   again,
   Acknowledge: messages.Acknowledge,
   Letter: letter,
 });
 
-export const processPresenter = presenterOf<ProcessContext, ProcessDisk>({
-  modes,
-  notes,
+export const processRenderer = rendererOf<ProcessContext, ProcessDisk>({
+  stateStyles,
+  logEvents,
   help,
   message: viewMessage,
   view: (process) => ({
     badge: badgeOf(process.clock),
     caption: captionOf(process),
-    ...(process.knobs["workload"] === "off" ? {} : { ring: "nextUpdate" }),
+    ...(process.parameters["workload"] === "off" ? {} : { ring: "nextUpdate" }),
     cells: cellsOf(process),
     fields: fieldsOf(process),
   }),

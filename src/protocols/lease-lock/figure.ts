@@ -1,10 +1,10 @@
 /** To whom the lock is lent, and who believes to hold it: trouble begins where two bars overlap. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Colour, TimeLine } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { Color, TimeLine } from "../../sdk/view/figure.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { noteIn } from "../notes.ts";
-import type { notes } from "./en/notes.ts";
+import { logEventIn } from "../notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { believes, HOLDER, serviceOf } from "./world.ts";
 
 interface Turn {
@@ -33,7 +33,7 @@ const SHORTEST = 4 * SECOND;
 /** And go on for so much of their length, so that what has just begun can be seen. */
 const AHEAD = 0.1;
 
-const noted = noteIn<typeof notes>();
+const noted = logEventIn<typeof logEvents>();
 
 /** The turns with one that goes on or ends now. */
 function now(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
@@ -44,18 +44,18 @@ function now(turns: readonly Turn[], client: NodeId | null, has: boolean, time: 
     : turns.map((turn) => (turn === open ? { ...turn, to: time } : turn));
 }
 
-export const lockTurns: VisualMeter<Turns> = {
+export const lockTurns: VisualMetric<Turns> = {
   id: "turns",
   start: () => ({ lent: [], believed: [], written: [] }),
-  observe(memory, { node, events }, world) {
-    if (!node) return memory;
+  observe(state, { node, events }, world) {
+    if (!node) return state;
     const { time } = world;
-    let { lent, believed, written } = memory;
+    let { lent, believed, written } = state;
     if (node.spec.kind === HOLDER)
       believed = now(
         believed,
         node.spec.id,
-        node.status !== "crashed" && believes(node.mode),
+        node.status !== "crashed" && believes(node.stateName),
         time,
       );
     const holder = serviceOf(world)?.lease?.client ?? null;
@@ -66,11 +66,11 @@ export const lockTurns: VisualMeter<Turns> = {
       if (wrote)
         written = [
           ...written,
-          { client: wrote.about.client, value: wrote.about.value ?? 0, at: time },
+          { client: wrote.data.client, value: wrote.data.value ?? 0, at: time },
         ].slice(-SHOWN);
     }
-    return lent === memory.lent && believed === memory.believed && written === memory.written
-      ? memory
+    return lent === state.lent && believed === state.believed && written === state.written
+      ? state
       : { lent, believed, written };
   },
   read: () => [],
@@ -80,7 +80,7 @@ export const lockTurns: VisualMeter<Turns> = {
     const clients = [...new Set([...lent, ...believed].map(({ client }) => client))].toSorted();
     const mistaken = believed.some((turn) => beliefsOf(turn, lent).length > 1);
     return {
-      is: "times",
+      type: "times",
       title: "Who has the lock, and who believes it",
       from,
       to: Math.max(time + (time - from) * AHEAD, from + SHORTEST),
@@ -110,10 +110,13 @@ export const lockTurns: VisualMeter<Turns> = {
 };
 
 /** A belief, and in another colour what of it is wrong because the lock is lent to somebody else. */
-function beliefsOf(turn: Turn, lent: readonly Turn[]): readonly (Omit<Turn, "client"> & Colour)[] {
+function beliefsOf(turn: Turn, lent: readonly Turn[]): readonly (Omit<Turn, "client"> & Color)[] {
   const { from, to } = turn;
   const other = lent.find(
-    (each) => each.client !== turn.client && each.from > from && each.from < (to ?? Infinity),
+    (candidate) =>
+      candidate.client !== turn.client &&
+      candidate.from > from &&
+      candidate.from < (to ?? Infinity),
   );
   if (!other) return [{ from, to, tone: "leader" }];
   return [

@@ -24,7 +24,7 @@ export interface HolderConfig {
 export interface HolderContext {
   readonly id: NodeId;
   readonly config: HolderConfig;
-  readonly knobs: Settings["knobs"];
+  readonly parameters: Settings["parameters"];
   /** The turn under way or the last one; on disk, so that no number is used twice. */
   readonly op: number;
   /** What its clock showed when it last asked for the lock. */
@@ -43,13 +43,13 @@ export interface HolderContext {
 export const NEVER: Micros = 3_600 * SECOND;
 
 /** How long it works on what it has read. */
-export function workTime({ knobs }: HolderContext): Micros {
-  return parseDuration(knobs["work"] ?? "") ?? 0;
+export function workTime({ parameters }: HolderContext): Micros {
+  return parseDuration(parameters["work"] ?? "") ?? 0;
 }
 
 /** Whether it has turns by itself. */
-export function hasWork({ knobs }: Pick<HolderContext, "knobs">): boolean {
-  return knobs["workload"] !== "off";
+export function hasWork({ parameters }: Pick<HolderContext, "parameters">): boolean {
+  return parameters["workload"] !== "off";
 }
 
 /**

@@ -11,13 +11,13 @@ import { between } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { atWorkload, lastOp } from "../client-parts.ts";
 import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import * as state from "./holder-state.ts";
 import type { HolderConfig, HolderContext } from "./holder-state.ts";
 import type { Contents, Grant, LeaseMessage, Refused, StorageAnswer } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
-const kit = program<HolderContext, typeof notes, LeaseMessage>()({
+const kit = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
   guards: {
     "workload turned": (holder, { settings }: { readonly settings: Settings }) =>
       state.hasWork(settings) !== state.hasWork(holder),
@@ -31,12 +31,12 @@ const kit = program<HolderContext, typeof notes, LeaseMessage>()({
     "lease not over": (holder, { monotonic }: StepInput) => state.leftAt(holder, monotonic) > 0,
   },
   delays: {
-    nextTurn(holder, luck) {
+    nextTurn(holder, random) {
       const { firstTurn, pauseLow, pauseHigh } = holder.config;
       if (!state.hasWork(holder)) return state.NEVER;
       return holder.op === 0
         ? firstTurn
-        : atWorkload(between(luck, pauseLow, pauseHigh), holder.knobs["workload"]);
+        : atWorkload(between(random, pauseLow, pauseHigh), holder.parameters["workload"]);
     },
     askAgain: ({ config }) => config.askAgain,
     readAgain: ({ config }) => config.askAgain,
@@ -49,7 +49,7 @@ const kit = program<HolderContext, typeof notes, LeaseMessage>()({
       Math.max(holder.config.askAgain, state.leftAt(holder, monotonic)),
   },
 });
-const { call, change, learnSettings, note, persist } = kit;
+const { call, assign, learnSettings, log, persist } = kit;
 
 const send = (to: "lock" | "storage", message: (holder: HolderContext) => LeaseMessage) =>
   kit.send((holder) => ({ to: holder.config[to], message: message(holder) }));
@@ -59,8 +59,8 @@ const returnUnwanted = kit.send(({ config }, { token }: Grant) => ({
   message: { type: "Release", token },
 }));
 
-const noteTurn = (name: "holds" | "checked" | "done" | "lease-over" | "unanswered") =>
-  note(name, (holder, { monotonic }: StepInput) => {
+const logTurn = (name: "holds" | "checked" | "done" | "lease-over" | "unanswered") =>
+  log(name, (holder, { monotonic }: StepInput) => {
     const { op, token, read, until } = holder;
     return { op, token, read, left: until === null ? null : state.leftAt(holder, monotonic) };
   });
@@ -70,17 +70,17 @@ const settle = (outcome: Outcome, about?: { reason: string; answered?: boolean }
     op,
     outcome,
     ...(outcome === "ok" ? { value: read! + 1 } : {}),
-    about: { token, ...about },
+    data: { token, ...about },
   }));
 
-const end = (last: Outcome) => change(() => ({ ...state.EMPTY_HANDED, last }));
+const end = (last: Outcome) => assign(() => ({ ...state.EMPTY_HANDED, last }));
 
 const fenced = {
   guard: "answers this",
   target: "#holder.idle",
   actions: [
     settle("fail", { reason: "the storage has heard from a newer holder", answered: true }),
-    note("fenced", ({ token }, { newest }: Refused) => ({ token, newest })),
+    log("fenced", ({ token }, { newest }: Refused) => ({ token, newest })),
     end("fail"),
   ],
 } as const;
@@ -90,7 +90,7 @@ const stopsInTime = {
   target: "#holder.idle",
   actions: [
     settle("fail", { reason: "the lease was over before the write" }),
-    noteTurn("lease-over"),
+    logTurn("lease-over"),
     end("fail"),
   ],
 } as const;
@@ -101,7 +101,7 @@ export const holderNode = kit.machine({
   context: ({ input }) => ({
     id: input.id,
     config: input.config as HolderConfig,
-    knobs: input.settings.knobs,
+    parameters: input.settings.parameters,
     op: lastOp(input),
     asked: 0,
     ...state.EMPTY_HANDED,
@@ -124,7 +124,7 @@ export const holderNode = kit.machine({
         nextTurn: {
           target: "waiting",
           actions: [
-            change(({ op }) => ({ op: op + 1, ...state.EMPTY_HANDED })),
+            assign(({ op }) => ({ op: op + 1, ...state.EMPTY_HANDED })),
             // Before it is used: a node that forgets a number might use it for another turn.
             persist(({ op }) => ({ op })),
             call(({ op }) => ({ op, operation: { f: "add" } })),
@@ -134,7 +134,7 @@ export const holderNode = kit.machine({
     },
     waiting: {
       entry: [
-        change((_, { monotonic }) => ({ asked: monotonic })),
+        assign((_, { monotonic }) => ({ asked: monotonic })),
         send("lock", ({ op, asked }) => ({ type: "Acquire", op, asked })),
       ],
       on: {
@@ -143,18 +143,18 @@ export const holderNode = kit.machine({
             guard: "for this turn, and not over",
             target: "holding",
             actions: [
-              change(({ config }, grant: Grant) => ({
+              assign(({ config }, grant: Grant) => ({
                 token: grant.token,
                 until: state.believedUntil(grant, config),
                 read: null,
               })),
-              noteTurn("holds"),
+              logTurn("holds"),
             ],
           },
           // By its own clock that lease is over already. It goes on asking.
           {
             guard: "for this turn",
-            actions: note("granted-too-late", (_, { token }: Grant) => ({ token })),
+            actions: log("granted-too-late", (_, { token }: Grant) => ({ token })),
           },
           { actions: returnUnwanted },
         ],
@@ -170,7 +170,7 @@ export const holderNode = kit.machine({
             Contents: {
               guard: "answers this",
               target: "working",
-              actions: change((_, { value }: Contents) => ({ read: value })),
+              actions: assign((_, { value }: Contents) => ({ read: value })),
             },
             Refused: fenced,
           },
@@ -179,7 +179,7 @@ export const holderNode = kit.machine({
         working: {
           after: {
             workTime: [
-              { guard: "lease not over", target: "sending", actions: noteTurn("checked") },
+              { guard: "lease not over", target: "sending", actions: logTurn("checked") },
               stopsInTime,
             ],
             leaseOver: stopsInTime,
@@ -202,7 +202,7 @@ export const holderNode = kit.machine({
               actions: [
                 settle("ok"),
                 send("lock", ({ token }) => ({ type: "Release", token: token! })),
-                noteTurn("done"),
+                logTurn("done"),
                 end("ok"),
               ],
             },
@@ -218,7 +218,7 @@ export const holderNode = kit.machine({
                   reason: "the lease was over before an answer came",
                   answered: false,
                 }),
-                noteTurn("unanswered"),
+                logTurn("unanswered"),
                 end("unknown"),
               ],
             },

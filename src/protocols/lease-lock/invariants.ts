@@ -7,14 +7,14 @@ import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, violated } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { defineChecks, violated } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { named } from "./names.ts";
-import type { notes, Served } from "./en/notes.ts";
+import type { logEvents, Served } from "./en/notes.ts";
 import type { Lease } from "./service-state.ts";
 import { lockNode, serviceOf } from "./world.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 // ── The storage ───────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -25,11 +25,11 @@ const newer = (newest: Request, { client, token }: Served, event: EventId): Requ
   token > newest.token ? { token, client, event } : newest;
 
 /** Once the storage has heard from a newer holder, it takes no write of an older one. It remembers the request with the greatest token. */
-export const fencing = promise<Request>({
-  ...cards.fencing,
+export const fencing = defineInvariant<Request>({
+  ...invariantInfo.fencing,
   start: () => ({ token: 0, client: "", event: 0 }),
   on: {
-    note: {
+    log: {
       read: (newest, request, { id }) => newer(newest, request, id),
       wrote(newest, request, { id }) {
         const { client, token } = request;
@@ -52,11 +52,11 @@ interface Updates {
 }
 
 /** Every write that is taken rests on what stands there: nobody’s update is overwritten unseen. */
-export const noLostUpdate = promise<Updates>({
-  ...cards.noLostUpdate,
+export const noLostUpdate = defineInvariant<Updates>({
+  ...invariantInfo.noLostUpdate,
   start: () => ({ reads: new Map(), last: null }),
   on: {
-    note: {
+    log: {
       read: ({ reads, last }, { client }, { id }) => ({
         reads: new Map(reads).set(client, id),
         last,
@@ -79,11 +79,11 @@ export const noLostUpdate = promise<Updates>({
 type Granted = (Lease & { readonly event: EventId }) | null;
 
 /** The service lends the lock to nobody while, by its own clock, somebody else’s lease has not ended. */
-export const oneLease = promise<Granted>({
-  ...cards.oneLease,
+export const oneLease = defineInvariant<Granted>({
+  ...invariantInfo.oneLease,
   start: () => null,
   on: {
-    note: {
+    log: {
       released: () => null,
       expired: () => null,
       granted(before, lease, { id, time }, world) {
@@ -101,11 +101,11 @@ export const oneLease = promise<Granted>({
 });
 
 /** Every grant bears a greater token than all before. */
-export const tokensGrow = promise<Granted>({
-  ...cards.tokensGrow,
+export const tokensGrow = defineInvariant<Granted>({
+  ...invariantInfo.tokensGrow,
   start: () => null,
   on: {
-    note: {
+    log: {
       granted(last, lease, { id }) {
         if (last === null || lease.token > last.token) return { ...lease, event: id };
         return violated({
@@ -144,20 +144,19 @@ function isWell(world: World): boolean {
 }
 
 /** While the service runs, nobody who holds the lock keeps others waiting for longer than a lease. */
-export const boundedWait = promise<Locked>({
-  ...cards.boundedWait,
+export const boundedWait = defineInvariant<Locked>({
+  ...invariantInfo.boundedWait,
   start: () => ({ since: null, token: 0, granted: 0 }),
-  on: { note: { granted: (memory, _, { id }) => ({ ...memory, granted: id }) } },
-  step(memory, _, world) {
-    const { since, token, granted } = memory;
+  on: { log: { granted: (state, _, { id }) => ({ ...state, granted: id }) } },
+  step(state, _, world) {
+    const { since, token, granted } = state;
     const { lease = null, waiting = [] } = serviceOf(world) ?? {};
-    if (lease === null || !isWell(world))
-      return since === null ? memory : { ...memory, since: null };
+    if (lease === null || !isWell(world)) return since === null ? state : { ...state, since: null };
     if (since === null || token !== lease.token)
-      return { ...memory, since: world.time, token: lease.token };
+      return { ...state, since: world.time, token: lease.token };
     const most = lease.term / (1 - NEARLY_TRUE) + SLACK;
     const [first] = waiting;
-    if (!first || world.time - since <= most) return memory;
+    if (!first || world.time - since <= most) return state;
     return violated({
       ...verdicts.endlessWait(first.client, lease, world.time - since),
       nodes: [lease.client, first.client],

@@ -1,16 +1,16 @@
 /** What the lock comes to, in numbers; and who believes to hold it while it is lent to somebody else. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Remark } from "../../kernel/monitor.ts";
+import type { Annotation } from "../../kernel/monitor.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { judging } from "../judging.ts";
-import { badAbove, mishaps, reading, span } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { badAbove, errorCount, metricValue, span } from "../readings.ts";
 import { remarks } from "./en/remarks.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Lease } from "./service-state.ts";
 import { believes } from "./world.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 interface Tally {
   /** Writes that the storage took, and by how much the count rose by them. */
@@ -23,7 +23,7 @@ interface Tally {
   readonly longest: Micros | null;
   /** Who believes that it holds the lock. */
   readonly believers: ReadonlySet<NodeId>;
-  readonly remark: Remark | null;
+  readonly remark: Annotation | null;
 }
 
 function toggled<T>(set: ReadonlySet<T>, one: T, there: boolean): ReadonlySet<T> {
@@ -34,7 +34,7 @@ function toggled<T>(set: ReadonlySet<T>, one: T, there: boolean): ReadonlySet<T>
   return next;
 }
 
-function remarkOutlived(old: NodeId, lease: Lease, cause: EventId): Remark {
+function remarkOutlived(old: NodeId, lease: Lease, cause: EventId): Annotation {
   return { node: old, ...remarks.outlived(lease, old), cause };
 }
 
@@ -45,7 +45,7 @@ function believing(tally: Tally, node: NodeId, there: boolean): Tally {
 
 function afterGrant(tally: Tally, lease: Lease, { id, time }: TraceEvent): Tally {
   const since = tally.waiting.get(lease.client);
-  const old = [...tally.believers].find((each) => each !== lease.client);
+  const old = [...tally.believers].find((believer) => believer !== lease.client);
   const longest = since === undefined ? tally.longest : Math.max(tally.longest ?? 0, time - since);
   const waiting = new Map(tally.waiting);
   waiting.delete(lease.client);
@@ -54,7 +54,7 @@ function afterGrant(tally: Tally, lease: Lease, { id, time }: TraceEvent): Tally
 }
 
 /** Lambs written and lost, writes refused, believers at this moment, and the longest wait for the lock. */
-export const lockTally = meter<Tally>({
+export const lockTally = defineMetric<Tally>({
   id: "lock",
   start: () => ({
     taken: 0,
@@ -71,8 +71,8 @@ export const lockTally = meter<Tally>({
       waiting: new Map(tally.waiting).set(node, time),
     }),
     crash: (tally, { node }) => believing(tally, node, false),
-    mode: (tally, { node, data }) => believing(tally, node, believes(data.to)),
-    note: {
+    stateName: (tally, { node, data }) => believing(tally, node, believes(data.to)),
+    log: {
       granted: afterGrant,
       wrote: (tally, { before, value = 0 }) => ({
         ...tally,
@@ -86,11 +86,11 @@ export const lockTally = meter<Tally>({
     },
   },
   read: ({ taken, risen, refused, longest, believers }) => [
-    reading("taken", "writes taken", taken),
-    mishaps("lost", "updates lost", taken - risen),
-    reading("refused", "writes refused", refused),
-    reading("believers", "believe to hold it", believers.size, badAbove(1)),
+    metricValue("taken", "writes taken", taken),
+    errorCount("lost", "updates lost", taken - risen),
+    metricValue("refused", "writes refused", refused),
+    metricValue("believers", "believe to hold it", believers.size, badAbove(1)),
     span("wait", "longest wait", longest),
   ],
-  remark: ({ remark }, before) => (remark === before.remark ? null : remark),
+  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
 });

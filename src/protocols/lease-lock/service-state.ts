@@ -38,14 +38,14 @@ export interface ServiceContext extends Settings {
 }
 
 /** What it knows when it starts: what stands on its disk. */
-export function wake(disk: Disk, { rules, knobs }: Settings): ServiceContext {
+export function initialContext(disk: Disk, { rules, parameters }: Settings): ServiceContext {
   const { lastToken = 0, lease = null } = disk as ServiceDisk;
-  return { rules, knobs, lastToken, lease, waiting: [] };
+  return { rules, parameters, lastToken, lease, waiting: [] };
 }
 
 /** How long a lease is that is granted now. */
-export function termOf({ knobs }: Pick<ServiceContext, "knobs">): Micros {
-  return parseDuration(knobs["lease"] ?? "") ?? 0;
+export function termOf({ parameters }: Pick<ServiceContext, "parameters">): Micros {
+  return parseDuration(parameters["lease"] ?? "") ?? 0;
 }
 
 /** Whether leases end by themselves. */

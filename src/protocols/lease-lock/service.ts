@@ -11,9 +11,9 @@ import type { EffectParams } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type { Acquire, Grant, Release, LeaseMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { DURABLE_LEASE } from "./rules.ts";
 import * as state from "./service-state.ts";
 import { expires, isOver, type ServiceContext, type Waiting } from "./service-state.ts";
@@ -24,7 +24,7 @@ const requestIn = ({ from, op, asked }: Received<Acquire>): Waiting => ({
   asked,
 });
 
-const kit = program<ServiceContext, typeof notes, LeaseMessage>()({
+const kit = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
   guards: {
     "has a lease": ({ lease }) => lease !== null,
     "somebody waits": ({ waiting }) => waiting.length > 0,
@@ -44,9 +44,9 @@ const kit = program<ServiceContext, typeof notes, LeaseMessage>()({
     leaseTerm: ({ lease }, _, { monotonic }) => Math.max(1, (lease?.expires ?? 0) - monotonic),
   },
 });
-const { change, learnSettings, note, reply, send } = kit;
+const { assign, learnSettings, log, reply, send } = kit;
 
-const enqueue = change((service, request: Received<Acquire>) =>
+const enqueue = assign((service, request: Received<Acquire>) =>
   state.enqueue(service, requestIn(request)),
 );
 
@@ -61,16 +61,16 @@ function grantOf(service: ServiceContext, asked: Micros, now: Micros): Grant {
 }
 
 const end = (how: "released" | "expired") => [
-  note(how, ({ lease }) => ({ client: lease!.client, token: lease!.token })),
+  log(how, ({ lease }) => ({ client: lease!.client, token: lease!.token })),
   persist(() => ({ lease: null })),
-  change(() => ({ lease: null })),
+  assign(() => ({ lease: null })),
 ];
 
 /** The lock service. */
 export const serviceNode = kit.machine({
   id: "service",
-  context: ({ input }) => ({ ...state.wake(input.disk, input.settings) }),
-  entry: note("started", ({ lastToken, lease }) => ({ lastToken, holder: lease?.client ?? null })),
+  context: ({ input }) => ({ ...state.initialContext(input.disk, input.settings) }),
+  entry: log("started", ({ lastToken, lease }) => ({ lastToken, holder: lease?.client ?? null })),
   initial: "waking",
   states: {
     waking: {
@@ -82,13 +82,13 @@ export const serviceNode = kit.machine({
         target: "held",
         // Written down before it is granted.
         actions: [
-          change((service, { monotonic }) => state.grantNext(service, monotonic)),
+          assign((service, { monotonic }) => state.grantNext(service, monotonic)),
           persist(({ lastToken, lease }) => ({ lastToken, lease })),
           send((service, { monotonic }) => {
             const { client, asked } = service.lease!;
             return { to: client, message: grantOf(service, asked, monotonic) };
           }),
-          note("granted", (service) => ({ ...service.lease!, endless: !expires(service) })),
+          log("granted", (service) => ({ ...service.lease!, endless: !expires(service) })),
         ],
       },
       on: { Acquire: { actions: enqueue } },

@@ -3,8 +3,18 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { SECOND } from "../../kernel/time.ts";
 import { believedUntil, type HolderConfig } from "./holder-state.ts";
-import { enqueue, grantNext, wake as wakeService, type ServiceContext } from "./service-state.ts";
-import { serve, wake as wakeStorage, type Asked, type StorageContext } from "./storage-state.ts";
+import {
+  enqueue,
+  grantNext,
+  initialContext as initialServiceContext,
+  type ServiceContext,
+} from "./service-state.ts";
+import {
+  serve,
+  initialContext as initialStorageContext,
+  type Asked,
+  type StorageContext,
+} from "./storage-state.ts";
 
 const CLIENTS = ["alice", "bob", "carol"];
 
@@ -30,7 +40,11 @@ interface Coming {
 
 /** What the storage takes of them. */
 function played(all: readonly Coming[], fenced: boolean) {
-  let storage: StorageContext = wakeStorage({}, { serviceTime: 0 }, { "fencing-token": fenced });
+  let storage: StorageContext = initialStorageContext(
+    {},
+    { serviceTime: 0 },
+    { "fencing-token": fenced },
+  );
   const taken: { readonly client: string; readonly op: number; readonly token: number }[] = [];
   for (const { client, write, token, op, value } of all) {
     const asked: Asked = {
@@ -68,9 +82,9 @@ describe("the storage", () => {
 });
 
 describe("the lock service", () => {
-  const service: ServiceContext = wakeService(
+  const service: ServiceContext = initialServiceContext(
     { lastToken: 32, lease: null },
-    { knobs: { lease: "3s" }, rules: {} },
+    { parameters: { lease: "3s" }, rules: {} },
   );
 
   test("grants in the order in which clients first asked, with tokens one greater each", () => {
@@ -103,7 +117,7 @@ describe("a holder", () => {
   const config = { allowance: 0.1 } as HolderConfig;
 
   test("believes no longer than the service lends, whatever both clocks do within 5 %", () => {
-    const rate = fc.integer({ min: 950, max: 1050 }).map((each) => each / 1_000);
+    const rate = fc.integer({ min: 950, max: 1050 }).map((value) => value / 1_000);
     const span = fc.integer({ min: 0, max: 10 * SECOND });
     fc.assert(
       fc.property(rate, rate, span, span, (own, theirs, asks, way) => {

@@ -54,7 +54,11 @@ export interface StorageContext {
 export const REMEMBERED = 6;
 
 /** What it knows when it starts. */
-export function wake(disk: Disk, config: StorageConfig, rules: Settings["rules"]): StorageContext {
+export function initialContext(
+  disk: Disk,
+  config: StorageConfig,
+  rules: Settings["rules"],
+): StorageContext {
   const { value = 0, newest = 0, done = {}, writes = [] } = disk as StorageDisk;
   return { config, rules, value, newest, done, writes, queue: [] };
 }

@@ -6,14 +6,14 @@
  * and what it writes rests on what still stands there; with tokens on writes alone, an older holder’s write could still fall between the two.
  * The fence is on disk. A copy of a write that was taken is answered and not taken again.
  */
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type { LeaseMessage } from "./messages.ts";
-import type { notes, Served } from "./en/notes.ts";
-import { serve, wake, type StorageConfig, type StorageContext } from "./storage-state.ts";
+import type { logEvents, Served } from "./en/notes.ts";
+import { serve, initialContext, type StorageConfig, type StorageContext } from "./storage-state.ts";
 
-const { change, machine, note, persist, send } = program<
+const { assign, machine, log, persist, send } = listProtocol<
   StorageContext,
-  typeof notes,
+  typeof logEvents,
   LeaseMessage
 >()({
   guards: { "has a request": ({ queue }) => queue.length > 0 },
@@ -23,8 +23,8 @@ const { change, machine, note, persist, send } = program<
 const served = (storage: StorageContext) => serve(storage, storage.queue[0]!);
 
 /** Before what it changes: it tells what stood there. */
-const noteServed = (["read", "wrote", "refused", "copy"] as const).map((name) =>
-  note(name, (storage): Served | null => {
+const logServed = (["read", "wrote", "refused", "copy"] as const).map((name) =>
+  log(name, (storage): Served | null => {
     if (served(storage).note !== name) return null;
     const { client, request } = storage.queue[0]!;
     const { op, token } = request;
@@ -38,17 +38,17 @@ const noteServed = (["read", "wrote", "refused", "copy"] as const).map((name) =>
 export const storageNode = machine({
   id: "storage",
   context: ({ input }) => ({
-    ...wake(input.disk, input.config as StorageConfig, input.settings.rules),
+    ...initialContext(input.disk, input.config as StorageConfig, input.settings.rules),
   }),
   initial: "ready",
   on: {
     Read: {
-      actions: change(({ queue }, { from: client, op, token }) => ({
+      actions: assign(({ queue }, { from: client, op, token }) => ({
         queue: [...queue, { client, request: { type: "Read", op, token } }],
       })),
     },
     Write: {
-      actions: change(({ queue }, { from: client, op, token, value }) => ({
+      actions: assign(({ queue }, { from: client, op, token, value }) => ({
         queue: [...queue, { client, request: { type: "Write", op, token, value } }],
       })),
     },
@@ -68,8 +68,8 @@ export const storageNode = machine({
               const { answer: message } = served(storage);
               return message && { to: storage.queue[0]!.client, message };
             }),
-            ...noteServed,
-            change((storage) => ({ ...served(storage).changes, queue: storage.queue.slice(1) })),
+            ...logServed,
+            assign((storage) => ({ ...served(storage).changes, queue: storage.queue.slice(1) })),
           ],
         },
       },

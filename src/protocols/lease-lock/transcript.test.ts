@@ -13,9 +13,9 @@ import { boundedWait, fencing, noLostUpdate, oneLease, tokensGrow } from "./inva
 import { lockTally } from "./meters.ts";
 import { serviceNode } from "./service.ts";
 import { storageNode } from "./storage.ts";
-import { holderPresenter, servicePresenter, storagePresenter } from "./view.ts";
+import { holderRenderer, serviceRenderer, storageRenderer } from "./view.ts";
 import { HOLDER, LOCK, STORAGE } from "./world.ts";
-import { bareKnob, bareRule } from "../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../kernel/testing/bare.ts";
 
 const holder: HolderConfig = {
   lock: "lock",
@@ -47,16 +47,16 @@ const scenario = lesson({
   links: (a, b) =>
     (a.kind === HOLDER) === (b.kind === HOLDER)
       ? null
-      : { latency: { kind: "uniform", low: 100 * MILLISECOND, high: 100 * MILLISECOND } },
-  knobs: [
-    bareKnob("lease", "2s", "4s"),
-    bareKnob("work", "400ms", "1s"),
-    bareKnob("workload", "off", "on"),
+      : { latency: { type: "uniform", low: 100 * MILLISECOND, high: 100 * MILLISECOND } },
+  parameters: [
+    bareParameter("lease", "2s", "4s"),
+    bareParameter("work", "400ms", "1s"),
+    bareParameter("workload", "off", "on"),
   ],
   rules: [bareRule("fencing-token"), bareRule("lease-expiry"), bareRule("durable-lease")],
   monitors: [fencing, noLostUpdate, oneLease, tokensGrow, boundedWait],
-  meters: [lockTally],
-  presenters: { [LOCK]: servicePresenter, [STORAGE]: storagePresenter, [HOLDER]: holderPresenter },
+  metrics: [lockTally],
+  renderers: { [LOCK]: serviceRenderer, [STORAGE]: storageRenderer, [HOLDER]: holderRenderer },
   layout: {},
   legend: [],
 });

@@ -1,52 +1,52 @@
 /** How the lock service, its clients, the storage and what goes between them show. */
 import type { Message } from "../../kernel/behavior.ts";
-import { tellSpan } from "../../kernel/time.ts";
+import { formatSpan } from "../../kernel/time.ts";
 import type { Badge, Cell, Field, MessageView, NodeView } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageFields, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, legendOf, messageFields, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { help } from "./en/help.ts";
 import type { HolderContext } from "./holder-state.ts";
 import type { LeaseMessage } from "./messages.ts";
 import { named } from "./names.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { DURABLE_LEASE, FENCING_TOKEN } from "./rules.ts";
 import { expires, termOf } from "./service-state.ts";
 import type { Lease, ServiceContext, ServiceDisk } from "./service-state.ts";
 import type { StorageContext, StorageDisk, Taken } from "./storage-state.ts";
 
-const messages: MessageLooks<LeaseMessage> = {
-  Acquire: { glyph: "triangle", tone: "candidate", label: "Acquire", means: "Acquire" },
+const messages: MessageStyles<LeaseMessage> = {
+  Acquire: { glyph: "triangle", tone: "candidate", label: "Acquire", legend: "Acquire" },
   Grant: {
     glyph: "star",
     tone: "leader",
     label: ({ token }) => `Grant #${token}`,
-    means: "Grant, with a token",
+    legend: "Grant, with a token",
   },
   Release: {
     glyph: "ring",
     tone: "client",
     label: ({ token }) => `Release #${token}`,
-    means: "Release",
+    legend: "Release",
   },
   Read: {
     glyph: "diamond",
     tone: "follower",
     label: ({ token }) => `Read #${token}`,
-    means: "Read and its answer",
+    legend: "Read and its answer",
   },
   Contents: { glyph: "diamond", tone: "follower", label: ({ value }) => `Contents ${value}` },
   Write: {
     glyph: "square",
     tone: "leader",
     label: ({ value, token }) => `Write ${value} #${token}`,
-    means: "Write",
+    legend: "Write",
   },
-  Done: { glyph: "circle", tone: "leader", label: "Done", means: "Done" },
+  Done: { glyph: "circle", tone: "leader", label: "Done", legend: "Done" },
   Refused: {
     glyph: "cross",
     tone: "crashed",
     label: ({ newest }) => `Refused, #${newest}`,
-    means: "Refused",
+    legend: "Refused",
   },
 };
 
@@ -55,7 +55,7 @@ const shown = messageView(messages);
 function message(sent: Message): MessageView {
   const fields = messageFields(sent).map(({ name, value }) => {
     if (value === "null") return { name, value: "no end" };
-    return { name, value: /^(asked|lease)$/.test(name) ? tellSpan(Number(value)) : value };
+    return { name, value: /^(asked|lease)$/.test(name) ? formatSpan(Number(value)) : value };
   });
   return { ...shown(sent), fields };
 }
@@ -66,13 +66,13 @@ function tokenBadge(token: number): Badge {
 
 // ── The lock service ──────────────────────────────────────────────────────────────────────────────────────────
 
-const service: ModeLook = {
+const service: StateStyle = {
   role: "service",
   tone: "follower",
   shape: "hexagon",
-  means: "lock service",
+  legend: "lock service",
 };
-const serviceModes = { waking: service, free: service, held: service };
+const serviceStyles = { waking: service, free: service, held: service };
 
 function bookFields(durable: boolean, lastToken: number, lease: Lease | null): Field[] {
   return (durable ? onDisk : inMemory)({
@@ -81,9 +81,9 @@ function bookFields(durable: boolean, lastToken: number, lease: Lease | null): F
   });
 }
 
-export const servicePresenter = presenterOf<ServiceContext, ServiceDisk>({
-  modes: serviceModes,
-  notes,
+export const serviceRenderer = rendererOf<ServiceContext, ServiceDisk>({
+  stateStyles: serviceStyles,
+  logEvents,
   help,
   message,
   view(context) {
@@ -102,7 +102,7 @@ export const servicePresenter = presenterOf<ServiceContext, ServiceDisk>({
       fields: [
         ...bookFields(durable, lastToken, lease),
         ...(durable ? onDisk : inMemory)({
-          lease: lease === null ? "none" : expires(context) ? tellSpan(lease.term) : "no end",
+          lease: lease === null ? "none" : expires(context) ? formatSpan(lease.term) : "no end",
         }),
         ...inMemory({ waiting: waiting.map(({ client }) => named(client)).join(", ") || "nobody" }),
       ],
@@ -116,10 +116,10 @@ export const servicePresenter = presenterOf<ServiceContext, ServiceDisk>({
 
 // ── The storage ───────────────────────────────────────────────────────────────────────────────────────────────
 
-const storageModes = {
-  ready: { role: "fenced", tone: "plain", shape: "square", means: "storage" },
+const storageStyles = {
+  ready: { role: "fenced", tone: "plain", shape: "square", legend: "storage" },
   serving: { role: "fenced", tone: "follower", shape: "square", ring: "serviceTime" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** A cell each write, in the colour of its token; what went wrong with it stands out. */
 function cellsOf(writes: readonly Taken[]): Cell[] {
@@ -141,9 +141,9 @@ function storageFields({ value, newest }: Pick<StorageContext, "value" | "newest
   return onDisk({ count: value, "greatest token": newest === 0 ? "none" : newest });
 }
 
-export const storagePresenter = presenterOf<StorageContext, StorageDisk>({
-  modes: storageModes,
-  notes,
+export const storageRenderer = rendererOf<StorageContext, StorageDisk>({
+  stateStyles: storageStyles,
+  logEvents,
   help,
   message,
   view: ({ rules, value, newest, writes }) => ({
@@ -165,39 +165,39 @@ export const storagePresenter = presenterOf<StorageContext, StorageDisk>({
 
 // ── Clients of the lock ───────────────────────────────────────────────────────────────────────────────────────
 
-const holder: ModeLook = {
+const holder: StateStyle = {
   role: "holder",
   tone: "leader",
   shape: "rounded",
-  crown: true,
-  means: "believes that it holds the lock",
+  isLeader: true,
+  legend: "believes that it holds the lock",
 };
 
-const holderModes = {
-  idle: { role: "client", tone: "client", shape: "rounded", means: "client of the lock" },
+const holderStyles = {
+  idle: { role: "client", tone: "client", shape: "rounded", legend: "client of the lock" },
   waiting: {
     role: "client",
     tone: "candidate",
     shape: "rounded",
     ring: "askAgain",
-    means: "waits for the lock",
+    legend: "waits for the lock",
   },
   "holding.reading": holder,
   "holding.working": holder,
   "holding.sending": holder,
   "holding.writing": holder,
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** A holder’s ring is what it believes to be left of its lease, for as long as it looks at the clock. */
-function ringOf(mode: string, holder: HolderContext): Partial<NodeView> {
+function ringOf(stateName: string, holder: HolderContext): Partial<NodeView> {
   const { token, until } = holder;
   if (token === null || until === null) return {};
-  if (mode === "holding.sending" || mode === "holding.writing") return {};
+  if (stateName === "holding.sending" || stateName === "holding.writing") return {};
   return { ring: "leaseOver", ringSpan: termOf(holder) };
 }
 
-function doing(mode: string, { read, last }: HolderContext): string {
-  switch (mode) {
+function doing(stateName: string, { read, last }: HolderContext): string {
+  switch (stateName) {
     case "waiting":
       return "wants the lock";
     case "holding.reading":
@@ -216,23 +216,23 @@ function doing(mode: string, { read, last }: HolderContext): string {
 
 const turnField = (op: number): Field[] => onDisk({ turn: op });
 
-export const holderPresenter = presenterOf<HolderContext, Pick<HolderContext, "op">>({
-  modes: holderModes,
-  notes,
+export const holderRenderer = rendererOf<HolderContext, Pick<HolderContext, "op">>({
+  stateStyles: holderStyles,
+  logEvents,
   help,
   message,
-  view(context, mode) {
+  view(context, stateName) {
     const { token, until, read, op } = context;
     return {
       ...(token === null ? {} : { badge: tokenBadge(token) }),
-      ...(op === 0 && mode === "idle" ? {} : { caption: doing(mode, context) }),
-      ...ringOf(mode, context),
+      ...(op === 0 && stateName === "idle" ? {} : { caption: doing(stateName, context) }),
+      ...ringOf(stateName, context),
       fields: [
         ...turnField(op),
         ...inMemory({
           token: token ?? "none",
           "believes until":
-            token === null ? "not at all" : until === null ? "for ever" : tellSpan(until),
+            token === null ? "not at all" : until === null ? "for ever" : formatSpan(until),
           "has read": read ?? "nothing",
         }),
       ],
@@ -241,4 +241,4 @@ export const holderPresenter = presenterOf<HolderContext, Pick<HolderContext, "o
   down: ({ op = 0 }) => ({ fields: turnField(op) }),
 });
 
-export const leaseLegend = legendOf([serviceModes, storageModes, holderModes], messages);
+export const leaseLegend = legendOf([serviceStyles, storageStyles, holderStyles], messages);

@@ -21,10 +21,10 @@ const fields = fc
 const lucks = fc.array(fc.integer({ min: 0, max: 0xffffffff }), { minLength: 1, maxLength: 60 });
 
 /** The places chosen one after the other. */
-function series(algorithm: (typeof ALGORITHMS)[number], field: Field, luck: readonly number[]) {
+function series(algorithm: (typeof ALGORITHMS)[number], field: Field, random: readonly number[]) {
   let rota: Rota = FRESH_ROTA;
-  return luck.map((each) => {
-    const choice = choose(algorithm, field, rota, each);
+  return random.map((value) => {
+    const choice = choose(algorithm, field, rota, value);
     rota = choice.rota;
     return choice.place;
   });
@@ -33,8 +33,8 @@ function series(algorithm: (typeof ALGORITHMS)[number], field: Field, luck: read
 describe("algorithms", () => {
   test("every one chooses a server that is up", () => {
     fc.assert(
-      fc.property(fields, lucks, fc.constantFrom(...ALGORITHMS), (field, luck, algorithm) => {
-        for (const place of series(algorithm, field, luck)) expect(field.places).toContain(place);
+      fc.property(fields, lucks, fc.constantFrom(...ALGORITHMS), (field, random, algorithm) => {
+        for (const place of series(algorithm, field, random)) expect(field.places).toContain(place);
       }),
     );
   });
@@ -56,9 +56,9 @@ describe("algorithms", () => {
 
   test("least connections never chooses one that has more to do than another", () => {
     fc.assert(
-      fc.property(fields, lucks, (field, luck) => {
+      fc.property(fields, lucks, (field, random) => {
         const fewest = Math.min(...field.places.map((place) => field.active[place]!));
-        for (const place of series("least-connections", field, luck))
+        for (const place of series("least-connections", field, random))
           expect(field.active[place]).toBe(fewest);
       }),
     );
@@ -82,7 +82,7 @@ describe("algorithms", () => {
           Array.from({ length: 2 * total }, () => 0),
         );
         for (const place of field.places) {
-          const times = chosen.slice(0, total).filter((each) => each === place).length;
+          const times = chosen.slice(0, total).filter((value) => value === place).length;
           expect(times).toBe(field.weight(place));
         }
         expect(chosen.slice(total)).toEqual(chosen.slice(0, total));

@@ -2,7 +2,7 @@
  * Which server gets the next request. Each algorithm is a pure function of the servers that may be chosen, of what it remembers and of
  * one draw of chance.
  */
-import { drawAgain, pick, type Luck } from "../../kernel/chance.ts";
+import { drawAgain, pick, type RandomValue } from "../../kernel/chance.ts";
 
 export const ALGORITHMS = [
   "round-robin",
@@ -40,23 +40,28 @@ export interface Choice {
 }
 
 /** Chooses a server for the next request. */
-export function choose(algorithm: Algorithm, field: Field, rota: Rota, luck: Luck): Choice {
+export function choose(
+  algorithm: Algorithm,
+  field: Field,
+  rota: Rota,
+  random: RandomValue,
+): Choice {
   const { places, active } = field;
   switch (algorithm) {
     case "round-robin": {
-      const place = places.find((each) => each > rota.turn) ?? places[0]!;
+      const place = places.find((candidate) => candidate > rota.turn) ?? places[0]!;
       return { place, rota: { ...rota, turn: place } };
     }
     case "random":
-      return { place: pick(luck, places), rota };
+      return { place: pick(random, places), rota };
     case "least-connections": {
       const fewest = Math.min(...places.map((place) => active[place]!));
       const idlest = places.filter((place) => active[place] === fewest);
-      return { place: pick(luck, idlest), rota };
+      return { place: pick(random, idlest), rota };
     }
     case "two-choices": {
       // Two independent draws, which may fall on the same server (Mitzenmacher 2001).
-      const [a, b] = [pick(drawAgain(luck, 1), places), pick(drawAgain(luck, 2), places)];
+      const [a, b] = [pick(drawAgain(random, 1), places), pick(drawAgain(random, 2), places)];
       return { place: active[b]! < active[a]! ? b : a, rota };
     }
     case "weighted":

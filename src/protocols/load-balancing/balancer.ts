@@ -16,7 +16,7 @@ import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { Received } from "../machine.ts";
 import type { Alive, Request, Response } from "../request-queue.ts";
 import { choose, type Algorithm } from "./algorithms.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { BalancerMessage } from "./messages.ts";
 import {
   HEALTH_CHECK,
@@ -28,7 +28,7 @@ import {
 } from "./state.ts";
 import type { BalancerContext, Dispatched } from "./state.ts";
 
-type BalancerNode = ProtocolNode<BalancerMessage, typeof notes, BalancerContext>;
+type BalancerNode = ProtocolNode<BalancerMessage, typeof logEvents, BalancerContext>;
 
 /** How many resent requests the balancer remembers, so that it can recognize a second response. */
 const MAX_REPEATED = 64;
@@ -44,7 +44,7 @@ function numberIn(id: string): number {
  */
 function dispatch(node: BalancerNode, request: Dispatched, index: number): boolean {
   const balancer = node.context;
-  const { servers, active, requests, round, knobs } = balancer;
+  const { servers, active, requests, round, parameters } = balancer;
   const { id, client } = request;
   const places = placesUp(balancer);
   if (places.length === 0) {
@@ -54,7 +54,7 @@ function dispatch(node: BalancerNode, request: Dispatched, index: number): boole
   // Requests that arrive at the same instant share a random value, so mix in the ID.
   const random = drawAgain(node.random, index + 1_000 * numberIn(id));
   const weight = (place: number) => weightOf(balancer, servers[place]!.id);
-  const algorithm = knobs["algorithm"] as Algorithm;
+  const algorithm = parameters["algorithm"] as Algorithm;
   const { place, rota } = choose(algorithm, { places, active, weight }, balancer.rota, random);
   const server = servers[place]!.id;
   const attempt = request.attempt + 1;
@@ -109,7 +109,7 @@ function sendProbes(node: BalancerNode): void {
   if (probing) for (const { id } of servers) node.send(id, { type: "Probe", round });
 }
 
-const { machine, action } = protocol<BalancerMessage, typeof notes, BalancerContext>()({
+const { machine, action } = protocol<BalancerMessage, typeof logEvents, BalancerContext>()({
   initialContext,
   guards: {
     "a server is up": (balancer) => placesUp(balancer).length > 0,
@@ -190,7 +190,7 @@ const receiveAlive = action((node, { round, start, from: server }: Received<Aliv
 
 /** Applies new settings. Without health checks, every server is assumed to be up. */
 const updateSettings = action((node, { settings }: { readonly settings: Settings }) => {
-  node.assign({ knobs: settings.knobs, rules: settings.rules });
+  node.assign({ parameters: settings.parameters, rules: settings.rules });
   if (ruleOn(settings, HEALTH_CHECK)) return;
   const servers = node.context.servers.map((server) =>
     server.up && server.fails === 0 ? server : { ...server, up: true, fails: 0, passes: 0 },

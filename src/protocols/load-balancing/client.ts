@@ -3,13 +3,13 @@
  * an open-loop client: it keeps sending at the same rate however slow the service gets. A user who waits too long leaves, and the servers
  * aren't told.
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { exponentialTime, type Response } from "../request-queue.ts";
 import type { Refused, BalancerMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { SERVER } from "./state.ts";
 
 /** Times in local µs. */
@@ -18,7 +18,7 @@ export interface CrowdConfig {
   /** Mean time of service of one request. */
   readonly service: Micros;
   /** How long one waits for an answer. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 interface Waiting {
@@ -29,7 +29,7 @@ interface Waiting {
 export interface CrowdContext {
   readonly id: NodeId;
   readonly config: CrowdConfig;
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
   /** How many servers the load is for. */
   readonly servers: number;
   /** The last request; on disk, so that no id is used twice. */
@@ -42,8 +42,8 @@ export interface CrowdContext {
 }
 
 /** The offered load that a knob's value means: `70%` is 0.7 of what all servers can do at full speed. */
-export function loadIn(knobs: Readonly<Record<string, string>>): number {
-  return Number.parseFloat(knobs["load"] ?? "0") / 100;
+export function loadIn(parameters: Readonly<Record<string, string>>): number {
+  return Number.parseFloat(parameters["load"] ?? "0") / 100;
 }
 
 type Reply = Response | Refused;
@@ -51,10 +51,10 @@ type Reply = Response | Refused;
 /** The request that a message is about, `c1.17`, as this client's number; 0 when it waits for no such. */
 function opIn({ id, waiting }: CrowdContext, reply: Reply): number {
   const op = Number(reply.id.slice(id.length + 1));
-  return waiting.some((each) => each.op === op) ? op : 0;
+  return waiting.some((candidate) => candidate.op === op) ? op : 0;
 }
 
-type CrowdNode = ProtocolNode<BalancerMessage, typeof notes, CrowdContext>;
+type CrowdNode = ProtocolNode<BalancerMessage, typeof logEvents, CrowdContext>;
 
 /** Sets the one timer that all requests share to the deadline of the oldest request. */
 function startTimeout(node: CrowdNode): void {
@@ -66,11 +66,15 @@ function stopWaiting(node: CrowdNode, op: number): void {
   node.assign({ waiting: node.context.waiting.filter((request) => request.op !== op) });
 }
 
-const { machine, action, restartTimer } = protocol<BalancerMessage, typeof notes, CrowdContext>()({
+const { machine, action, restartTimer } = protocol<
+  BalancerMessage,
+  typeof logEvents,
+  CrowdContext
+>()({
   initialContext: ({ id, config, settings, members, monotonic }) => ({
     id,
     config: config as CrowdConfig,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     servers: (members[SERVER] ?? []).length,
     // If the disk was wiped, numbering requests from the clock ensures that no ID is used twice.
     op: monotonic,
@@ -82,21 +86,21 @@ const { machine, action, restartTimer } = protocol<BalancerMessage, typeof notes
   durable: ["op"],
   guards: {
     "is waited for": (crowd, reply: Reply) => opIn(crowd, reply) > 0,
-    "the first has waited for long enough": ({ waiting }, { monotonic }: Stimulus) =>
+    "the first has waited for long enough": ({ waiting }, { monotonic }: NodeEvent) =>
       waiting.length > 0 && waiting[0]!.until <= monotonic,
-    busy: ({ knobs }) => knobs["workload"] !== "off",
-    quiet: ({ knobs }) => knobs["workload"] === "off",
+    busy: ({ parameters }) => parameters["workload"] !== "off",
+    quiet: ({ parameters }) => parameters["workload"] === "off",
   },
   delays: {
-    arrival: ({ knobs, servers, config }, luck) =>
-      exponentialTime(luck, config.service / (loadIn(knobs) * servers)),
+    arrival: ({ parameters, servers, config }, random) =>
+      exponentialTime(random, config.service / (loadIn(parameters) * servers)),
   },
 });
 
 const sendRequest = action((node) => {
   const { id, config, waiting } = node.context;
   const op = node.context.op + 1;
-  node.assign({ op, waiting: [...waiting, { op, until: node.monotonic + config.patience }] });
+  node.assign({ op, waiting: [...waiting, { op, until: node.monotonic + config.timeout }] });
   node.call(op, { f: "request" });
   node.send(config.balancer, { type: "Request", id: `${id}.${op}`, attempt: 1 });
   // If other requests were waiting, the timer is already running.
@@ -114,7 +118,7 @@ const receiveRefusal = action((node, reply: Reply) => {
   const op = opIn(node.context, reply);
   stopWaiting(node, op);
   node.assign({ refused: node.context.refused + 1 });
-  node.return({ op, outcome: "fail", about: { reason: "no server is up", answered: true } });
+  node.return({ op, outcome: "fail", data: { reason: "no server is up", answered: true } });
 });
 
 const giveUp = action((node) => {
@@ -124,7 +128,7 @@ const giveUp = action((node) => {
   node.return({
     op,
     outcome: "unknown",
-    about: { reason: "nobody answered in time", answered: false },
+    data: { reason: "nobody answered in time", answered: false },
   });
   node.log("left", { op });
   startTimeout(node);

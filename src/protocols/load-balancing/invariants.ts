@@ -7,17 +7,17 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { TRUE_RATE } from "../../kernel/clock.ts";
 import type { Network } from "../../kernel/network.ts";
 import type { Micros } from "../../kernel/time.ts";
-import type { EventId, TraceEvent, TraceKind } from "../../kernel/trace.ts";
+import type { EventId, TraceEvent, TraceEventType } from "../../kernel/trace.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
-import { judging, violated, type Happened } from "../judging.ts";
+import { defineChecks, violated, type Happened } from "../judging.ts";
 import type { Request } from "../request-queue.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { BalancerMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { HEALTH_CHECK, type BalancerConfig, type Dispatched } from "./state.ts";
 import { balancerIn, balancerOf, isOpen, isServer, queueOf, serversIn } from "./world.ts";
 
-const { promise } = judging<typeof notes, BalancerMessage>();
+const { defineInvariant } = defineChecks<typeof logEvents, BalancerMessage>();
 
 /** How long the balancer needs to notice that a server is dead, in simulated µs. */
 function detectionTime(world: World): Micros {
@@ -71,18 +71,18 @@ function isDead(world: World, { spec, status }: NodeState): boolean {
   return status !== "up" || !isOpen(world, balancerIn(world).spec.id, spec.id);
 }
 
-const CHANGES: ReadonlySet<TraceKind> = new Set([
+const CHANGES: ReadonlySet<TraceEventType> = new Set([
   "intervention",
   "crash",
   "restart",
   "pause",
   "resume",
-  "fault",
+  "error",
 ]);
 
 /** No request is sent to a server that has been dead for longer than it takes to notice. */
-const noTrafficToTheDead = promise<Targets>({
-  ...cards.noTrafficToTheDead,
+const noTrafficToTheDead = defineInvariant<Targets>({
+  ...invariantInfo.noTrafficToTheDead,
   start: (world) => ({ watch: startWatch(world), dead: new Map(), network: world.network }),
   on: {
     send: {
@@ -102,7 +102,7 @@ const noTrafficToTheDead = promise<Targets>({
   step(targets, { events }, world) {
     const { network, time } = world;
     const watch = watching(targets.watch, world);
-    const change = events.find(({ kind }) => CHANGES.has(kind));
+    const change = events.find(({ type }) => CHANGES.has(type));
     if (change === undefined && network === targets.network)
       return watch === targets.watch ? targets : { ...targets, watch };
     const dead = serversIn(world)
@@ -145,15 +145,17 @@ function lose(
 
 /** The requests that die with a server: sent there, and neither they nor their answers on their way. */
 function diedWith(world: World, server: NodeId): string[] {
-  const travelling = new Set(
-    [...world.flights.values()].map(({ message }) => (message as Partial<Request>).id),
+  const traveling = new Set(
+    [...world.packets.values()].map(({ message }) => (message as Partial<Request>).id),
   );
   return (balancerOf(world)?.requests ?? [])
-    .filter((each) => each.server === server && !each.answered && !travelling.has(each.id))
+    .filter(
+      (request) => request.server === server && !request.answered && !traveling.has(request.id),
+    )
     .map(({ id }) => id);
 }
 
-function afterCrash(answers: Answers, event: Happened<"crash" | "fault">, world: World): Answers {
+function afterCrash(answers: Answers, event: Happened<"crash" | "error">, world: World): Answers {
   const { node } = event;
   // A node that forgets everything has promised nothing.
   if (node === balancerIn(world).spec.id) return { ...answers, lost: new Map() };
@@ -174,19 +176,19 @@ function afterSending(
 }
 
 /** Every request that a balancer has taken is answered in the end, unless a cut took it or the balancer itself has crashed. */
-const everyRequestAnswered = promise<Answers>({
-  ...cards.everyRequestAnswered,
+const everyRequestAnswered = defineInvariant<Answers>({
+  ...invariantInfo.everyRequestAnswered,
   assumes: [disksSurvive],
   start: (world) => ({ watch: startWatch(world), lost: new Map() }),
   on: {
     crash: afterCrash,
-    fault: afterCrash,
+    error: afterCrash,
     send: { Request: afterSending, Response: afterSending, Refused: afterSending },
     drop: {
       Request(answers, { id }, event, world) {
         if (event.data.reason !== "crashed") return answers;
         // Its former server may be lost long after another one has answered.
-        const request = balancerOf(world)?.requests.find((each) => each.id === id);
+        const request = balancerOf(world)?.requests.find((candidate) => candidate.id === id);
         return request?.server === event.peer && !request.answered
           ? lose(answers, [id], event.peer, event)
           : answers;
@@ -220,8 +222,8 @@ function exists(world: World, { id, server }: Pick<Dispatched, "id" | "server">)
 }
 
 /** What is lost counts against no server for longer than an answer is waited for. */
-const noPhantoms = promise<null>({
-  ...cards.noPhantoms,
+const noPhantoms = defineInvariant<null>({
+  ...invariantInfo.noPhantoms,
   start: () => null,
   step(_, { node }, world) {
     const balancer = node === balancerIn(world) ? balancerOf(world) : null;
@@ -240,4 +242,4 @@ const noPhantoms = promise<null>({
   },
 });
 
-export const balancingPromises = [noTrafficToTheDead, everyRequestAnswered, noPhantoms];
+export const balancingInvariants = [noTrafficToTheDead, everyRequestAnswered, noPhantoms];

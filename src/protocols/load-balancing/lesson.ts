@@ -14,7 +14,7 @@ export interface BalancedService {
   /** Between two probes of a server. */
   readonly interval: Micros;
   /** How long a client waits for an answer. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 const BALANCER_ID = "lb";
@@ -27,17 +27,17 @@ export function balancedNodes({
   servers,
   service,
   interval,
-  patience,
+  timeout,
 }: BalancedService): NodeSpec[] {
   const server: ServerConfig = { workers: 1, service, slow: SLOW_SERVER };
   const balancer: BalancerConfig = {
     interval,
     fall: 2,
     rise: 2,
-    timeout: Math.ceil(patience / interval),
+    timeout: Math.ceil(timeout / interval),
     weighed: SLOW_SERVER,
   };
-  const crowd: CrowdConfig = { balancer: BALANCER_ID, service, patience };
+  const crowd: CrowdConfig = { balancer: BALANCER_ID, service, timeout };
   return [
     { id: CROWD_ID, kind: CLIENTS, behavior: crowdNode, config: crowd },
     { id: BALANCER_ID, kind: BALANCER, behavior: balancerNode, config: balancer },

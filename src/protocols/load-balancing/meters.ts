@@ -6,17 +6,17 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { Series } from "../../sdk/view/plot.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../judging.ts";
-import { axis, measured, mishaps, percentile, published, reading } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { axis, measured, errorCount, percentile, published, metricValue } from "../readings.ts";
 import type { QueueConfig } from "../request-queue.ts";
 import { ALGORITHMS, type Algorithm } from "./algorithms.ts";
 import { loadIn } from "./client.ts";
 import type { BalancerMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { mm1Time, supermarketTime, tailOf } from "./published.ts";
 import { isServer, queueAt, serversIn } from "./world.ts";
 
-const { meter } = judging<typeof notes, BalancerMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, BalancerMessage>();
 
 export const ALGORITHM_NAMES: Readonly<Record<Algorithm, string>> = {
   "round-robin": "round robin",
@@ -27,7 +27,7 @@ export const ALGORITHM_NAMES: Readonly<Record<Algorithm, string>> = {
 };
 
 function algorithmIn({ settings }: World): Algorithm {
-  return settings.knobs["algorithm"] as Algorithm;
+  return settings.parameters["algorithm"] as Algorithm;
 }
 
 // ── Latencies ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -48,8 +48,8 @@ interface Latencies {
   readonly dead: number;
 }
 
-function settingOf({ settings: { knobs } }: World): string {
-  return [knobs["load"], knobs["speed"], knobs["weight"]].join(" ");
+function settingOf({ settings: { parameters } }: World): string {
+  return [parameters["load"], parameters["speed"], parameters["weight"]].join(" ");
 }
 
 function ordered(taken: readonly number[] | undefined): readonly number[] {
@@ -57,7 +57,7 @@ function ordered(taken: readonly number[] | undefined): readonly number[] {
 }
 
 /** p50 and p99 of the last answers, and how many requests have died at a server that was down. */
-export const latencyPercentiles = meter<Latencies>({
+export const latencyPercentiles = defineMetric<Latencies>({
   id: "latency",
   start: (world) => ({
     setting: settingOf(world),
@@ -66,22 +66,22 @@ export const latencyPercentiles = meter<Latencies>({
     dead: 0,
   }),
   on: {
-    return(memory, { time, data: { outcome, began } }) {
-      if (outcome !== "ok") return memory;
-      const { turns, taken } = memory;
+    return(state, { time, data: { outcome, began } }) {
+      if (outcome !== "ok") return state;
+      const { turns, taken } = state;
       const { algorithm } = turns.findLast(({ from }) => from <= began) ?? turns[0]!;
       const latencies = [...(taken[algorithm] ?? []), (time - began) / MILLISECOND].slice(-SAMPLE);
-      return { ...memory, taken: { ...taken, [algorithm]: latencies } };
+      return { ...state, taken: { ...taken, [algorithm]: latencies } };
     },
     drop: {
-      Request: (memory, _, { peer, data: { reason } }, world) =>
+      Request: (state, _, { peer, data: { reason } }, world) =>
         reason === "crashed" && isServer(world.node(peer))
-          ? { ...memory, dead: memory.dead + 1 }
-          : memory,
+          ? { ...state, dead: state.dead + 1 }
+          : state,
     },
   },
-  step(memory, _, world) {
-    let next = memory;
+  step(state, _, world) {
+    let next = state;
     const setting = settingOf(world);
     if (setting !== next.setting) next = { ...next, setting, taken: {} };
     const algorithm = algorithmIn(world);
@@ -95,9 +95,9 @@ export const latencyPercentiles = meter<Latencies>({
     const tail = sorted.length < ENOUGH ? null : percentile(sorted, 0.99);
     const bad = half !== null && tail !== null && tail > 10 * half;
     return [
-      reading("p50", "median (p50)", half, { unit: "ms" }),
-      reading("p99", "p99", tail, { unit: "ms", tone: bad ? "bad" : "plain" }),
-      mishaps("dead", "lost at dead servers", dead),
+      metricValue("p50", "median (p50)", half, { unit: "ms" }),
+      metricValue("p99", "p99", tail, { unit: "ms", tone: bad ? "bad" : "plain" }),
+      errorCount("dead", "lost at dead servers", dead),
     ];
   },
   plots({ taken }) {
@@ -201,15 +201,15 @@ export function timeAtServer(queues: Queues, world: World): number | null {
 }
 
 /** How many draws the algorithm chooses among, where the literature has a formula for it; null where it has none here. */
-function choicesOf({ settings: { knobs } }: World): number | null {
-  if (knobs["speed"] !== "100%") return null;
-  if (knobs["algorithm"] === "random") return 1;
-  return knobs["algorithm"] === "two-choices" ? 2 : null;
+function choicesOf({ settings: { parameters } }: World): number | null {
+  if (parameters["speed"] !== "100%") return null;
+  if (parameters["algorithm"] === "random") return 1;
+  return parameters["algorithm"] === "two-choices" ? 2 : null;
 }
 
 function publishedTime(queues: Queues, world: World): number | null {
   const choices = choicesOf(world);
-  const load = loadIn(world.settings.knobs);
+  const load = loadIn(world.settings.parameters);
   if (choices === null || !queues.whole || load >= 1) return null;
   return choices === 1 ? mm1Time(load) : supermarketTime(load, choices);
 }
@@ -233,13 +233,13 @@ function points(values: readonly number[]): Series["points"] {
 }
 
 /** Maximum load, the mean time at a server, and the tail of queue lengths, beside what is published. */
-export const queueLengths = meter<Queues>({
+export const queueLengths = defineMetric<Queues>({
   id: "queues",
   start: startQueues,
-  step(memory, { node, events }, world) {
-    let next = memory;
-    if (queueSetting(world) !== memory.setting) next = startQueues(world);
-    if (next.whole && events.some(({ kind }) => kind === "intervention") && !isWhole(world))
+  step(state, { node, events }, world) {
+    let next = state;
+    if (queueSetting(world) !== state.setting) next = startQueues(world);
+    if (next.whole && events.some(({ type }) => type === "intervention") && !isWhole(world))
       next = { ...next, whole: false };
     // A server that has crashed is no node of a step: what it had is gone with a hand's action.
     const concerned = node === null ? serversIn(world) : isServer(node) ? [node] : [];
@@ -250,29 +250,29 @@ export const queueLengths = meter<Queues>({
     }
     return next;
   },
-  read(memory, world) {
-    const longest = Math.max(...memory.lengths.map(({ value }) => value));
-    const expected = publishedTime(memory, world);
+  read(state, world) {
+    const longest = Math.max(...state.lengths.map(({ value }) => value));
+    const expected = publishedTime(state, world);
     const model = choicesOf(world) === 1 ? "M/M/1" : "two choices";
     return [
-      reading("longest", "longest queue", longest, { tone: longest >= 12 ? "bad" : "plain" }),
-      reading("time", "× service, measured", timeAtServer(memory, world)),
+      metricValue("longest", "longest queue", longest, { tone: longest >= 12 ? "bad" : "plain" }),
+      metricValue("time", "× service, measured", timeAtServer(state, world)),
       ...(expected === null
         ? []
-        : [reading("published", `× service, published (${model})`, expected)]),
+        : [metricValue("published", `× service, published (${model})`, expected)]),
     ];
   },
-  plots(memory, world) {
-    const load = loadIn(world.settings.knobs);
+  plots(state, world) {
+    const load = loadIn(world.settings.parameters);
     const expected = (choices: number, label: string): Series => {
       const tail = Array.from({ length: TAIL + 1 }, (_, i) => 100 * tailOf(load, choices, i));
       return published(`published-${choices}`, label, "line", points(tail));
     };
-    const whole = load < 1 && memory.whole && world.settings.knobs["speed"] === "100%";
-    const passed = world.time - memory.since;
-    const time = timeAtServer(memory, world);
-    const now = memory.lengths.map(({ value }) => value);
-    const means = memory.lengths.map((level) => areaOf(level, world.time) / passed);
+    const whole = load < 1 && state.whole && world.settings.parameters["speed"] === "100%";
+    const passed = world.time - state.since;
+    const time = timeAtServer(state, world);
+    const now = state.lengths.map(({ value }) => value);
+    const means = state.lengths.map((level) => areaOf(level, world.time) / passed);
     const names = serversIn(world).map(({ spec }) => spec.id);
     return [
       {
@@ -285,7 +285,7 @@ export const queueLengths = meter<Queues>({
             "measured",
             `this run, ${ALGORITHM_NAMES[algorithmIn(world)]}`,
             "points",
-            points(measuredTail(memory, world).slice(0, TAIL + 1)),
+            points(measuredTail(state, world).slice(0, TAIL + 1)),
           ),
           ...(whole
             ? [

@@ -39,19 +39,19 @@ function measure(
   seed: number,
 ) {
   // So short a way that what the balancer knows of a queue is true.
-  const scenario = balanced({ ...SMALL, servers }, { kind: "fixed", value: 1 });
+  const scenario = balanced({ ...SMALL, servers }, { type: "fixed", value: 1 });
   const run = new Run(scenario, {
     ...emptyScript(scenario.id, seed),
-    knobs: { algorithm, load: `${100 * load}%` },
+    parameters: { algorithm, load: `${100 * load}%` },
     rules: { "health-check": false },
     // Measuring begins anew when a weight is turned, which neither algorithm looks at.
-    steps: [{ at: warm * SECOND, what: { do: "set", knob: "weight", value: "50%" } }],
+    steps: [{ at: warm * SECOND, what: { type: "set", parameter: "weight", value: "50%" } }],
   });
   run.seek((warm + long) * SECOND);
-  const memory = run.world.meters[
-    scenario.meters.findIndex(({ id }) => id === "queues")
+  const state = run.world.metrics[
+    scenario.metrics.findIndex(({ id }) => id === "queues")
   ] as ReturnType<typeof queueLengths.start>;
-  return { time: timeAtServer(memory, run.world)!, tail: measuredTail(memory, run.world) };
+  return { time: timeAtServer(state, run.world)!, tail: measuredTail(state, run.world) };
 }
 
 /** Mean and standard error of independent figures. */

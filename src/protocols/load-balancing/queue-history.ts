@@ -1,5 +1,5 @@
 /** How long the queues were when: the longest, and the average of all servers. */
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { axis, measured } from "../readings.ts";
@@ -22,7 +22,7 @@ function sampleOf(world: World): Sample {
   return { at: world.time, longest: Math.max(...lengths), average: sum / lengths.length };
 }
 
-export const queueHistory: VisualMeter<readonly Sample[]> = {
+export const queueHistory: VisualMetric<readonly Sample[]> = {
   id: "queue-history",
   start: (world) => [sampleOf(world)],
   observe: (samples, _, world) =>

@@ -8,9 +8,9 @@ export interface ServerConfig extends QueueConfig {
 }
 
 /** The share of its full speed at which a server works now. */
-export function speedOf({ id, config, knobs }: QueueContext): number {
+export function speedOf({ id, config, parameters }: QueueContext): number {
   return id === (config as ServerConfig).slow
-    ? Number.parseFloat(knobs["speed"] ?? "100%") / 100
+    ? Number.parseFloat(parameters["speed"] ?? "100%") / 100
     : 1;
 }
 

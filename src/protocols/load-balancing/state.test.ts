@@ -11,14 +11,14 @@ const boot: Boot = {
   peers: [],
   members: { server: ["s1", "s2"], client: ["c1"] },
   disk: {},
-  settings: { knobs: { algorithm: "round-robin" }, rules: {} },
+  settings: { parameters: { algorithm: "round-robin" }, rules: {} },
   config: { interval: SECOND, fall: 2, rise: 2, timeout: 15, weighed: "s1" },
   now: 0,
   monotonic: 0,
-  luck: 1,
+  random: 1,
 };
 
-const MOMENT = { now: 0, monotonic: 0, luck: 1 };
+const MOMENT = { now: 0, monotonic: 0, random: 1 };
 
 /** Boots a balancer. Its methods deliver one event each, and return what the balancer sent and logged. */
 function startBalancer() {
@@ -34,7 +34,7 @@ function startBalancer() {
     state = step.state;
     return {
       sends: step.effects.flatMap(({ type, params }) => (type === "send" ? [params] : [])),
-      notes: step.effects.flatMap(({ type, params }) => (type === "note" ? [params] : [])),
+      notes: step.effects.flatMap(({ type, params }) => (type === "log" ? [params] : [])),
     };
   }
 
@@ -66,7 +66,7 @@ function withFailingServer() {
 test("a round's probes leave before what is dispatched again in it, so that a restart in between is seen", () => {
   const balancer = withFailingServer();
   const { sends, notes } = balancer.check();
-  expect(notes).toMatchObject([{ note: "taken-out", about: { servers: "s1", moved: 1 } }]);
+  expect(notes).toMatchObject([{ name: "taken-out", data: { servers: "s1", moved: 1 } }]);
   expect(sends.map(({ to, message }) => [to, message.type])).toEqual([
     ["s1", "Probe"],
     ["s2", "Probe"],
@@ -83,5 +83,5 @@ test("the first answer counts, whichever server gives it", () => {
   expect(balancer.respond("s1", 1).sends).toMatchObject([{ to: "c1" }]);
   const second = balancer.respond("s2", 2);
   expect(second.sends).toEqual([]);
-  expect(second.notes).toMatchObject([{ note: "answered-twice" }]);
+  expect(second.notes).toMatchObject([{ name: "answered-twice" }]);
 });

@@ -32,7 +32,7 @@ export interface BalancerConfig {
 }
 
 /** What the balancer knows of one server. */
-export interface Standing {
+export interface BackendHealth {
   readonly id: NodeId;
   /** Whether it is in the rotation. */
   readonly up: boolean;
@@ -59,7 +59,7 @@ export interface Dispatched {
 export interface BalancerContext extends Settings {
   readonly id: NodeId;
   readonly config: BalancerConfig;
-  readonly servers: readonly Standing[];
+  readonly servers: readonly BackendHealth[];
   /** For each server, the requests that were sent to it and are not answered. */
   readonly active: readonly number[];
   readonly requests: readonly Dispatched[];
@@ -73,12 +73,12 @@ export interface BalancerContext extends Settings {
 }
 
 export function initialContext(input: Boot): BalancerContext {
-  const { rules, knobs } = input.settings;
+  const { rules, parameters } = input.settings;
   const servers = (input.members[SERVER] ?? []).map(freshStanding);
   return {
     id: input.id,
     config: input.config as BalancerConfig,
-    knobs,
+    parameters,
     rules,
     servers,
     active: servers.map(() => 0),
@@ -91,20 +91,20 @@ export function initialContext(input: Boot): BalancerContext {
 }
 
 /** A server is taken for up until it fails. */
-function freshStanding(id: NodeId): Standing {
+function freshStanding(id: NodeId): BackendHealth {
   return { id, up: true, fails: 0, passes: 0, answered: 0, start: null };
 }
 
 /** Whether a server may be chosen. */
-export function isUp({ rules }: Pick<BalancerContext, "rules">, { up }: Standing): boolean {
+export function isUp({ rules }: Pick<BalancerContext, "rules">, { up }: BackendHealth): boolean {
   return up || rules[HEALTH_CHECK] === false;
 }
 
-export function weightOf({ knobs, config }: BalancerContext, id: NodeId): number {
-  return id === config.weighed ? Number.parseFloat(knobs["weight"] ?? "100%") / 100 : 1;
+export function weightOf({ parameters, config }: BalancerContext, id: NodeId): number {
+  return id === config.weighed ? Number.parseFloat(parameters["weight"] ?? "100%") / 100 : 1;
 }
 
 /** The places of the servers that may be chosen. */
 export function placesUp(context: BalancerContext): readonly number[] {
-  return context.servers.flatMap((each, place) => (isUp(context, each) ? [place] : []));
+  return context.servers.flatMap((server, place) => (isUp(context, server) ? [place] : []));
 }

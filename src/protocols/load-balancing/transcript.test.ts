@@ -9,7 +9,7 @@ import { balanced, SMALL } from "./testing/balanced.ts";
 
 const scenario = balanced(
   { ...SMALL, interval: 500 * MILLISECOND },
-  { kind: "fixed", value: 50_000 },
+  { type: "fixed", value: 50_000 },
 );
 
 const ask = (at: number) => `at ${at}s client c1 request`;

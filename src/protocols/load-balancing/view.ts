@@ -1,8 +1,8 @@
 /** How the clients, the balancer, its servers and what goes between them show. */
-import type { Cell, Presenter } from "../../sdk/view/view.ts";
+import type { Cell, NodeRenderer } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook, Row } from "../look.ts";
+import { inMemory, legendOf, messageView, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle, Row } from "../look.ts";
 import { lengthOf, type Job, type QueueContext } from "../request-queue.ts";
 import * as queueView from "../request-queue-view.ts";
 import type { Algorithm } from "./algorithms.ts";
@@ -10,42 +10,49 @@ import type { CrowdContext } from "./client.ts";
 import { help, rowHelp } from "./en/help.ts";
 import type { BalancerMessage } from "./messages.ts";
 import { ALGORITHM_NAMES } from "./meters.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { speedOf } from "./server.ts";
-import { BALANCER, CLIENTS, isUp, SERVER, type BalancerContext, type Standing } from "./state.ts";
+import {
+  BALANCER,
+  CLIENTS,
+  isUp,
+  SERVER,
+  type BalancerContext,
+  type BackendHealth,
+} from "./state.ts";
 
 /** A queue that is worth a warning colour. */
 const LONG = 6;
 
-const messages: MessageLooks<BalancerMessage> = {
-  ...queueView.requestLooks,
+const messages: MessageStyles<BalancerMessage> = {
+  ...queueView.requestStyles,
   Refused: {
     glyph: "cross",
     tone: "candidate",
     label: ({ id }) => `Refused ${queueView.shortId(id)}`,
-    means: "Refused",
+    legend: "Refused",
   },
-  Probe: { glyph: "ring", tone: "plain", label: "Probe", means: "Probe" },
-  Alive: { glyph: "ring", tone: "follower", label: "Alive", means: "Alive" },
+  Probe: { glyph: "ring", tone: "plain", label: "Probe", legend: "Probe" },
+  Alive: { glyph: "ring", tone: "follower", label: "Alive", legend: "Alive" },
 };
 const message = messageView(messages);
 
 // ── The balancer ──────────────────────────────────────────────────────────────────────────────────────────────
 
 const balancer = {
-  routing: { role: "balancer", tone: "leader", shape: "hexagon", means: "load balancer" },
+  routing: { role: "balancer", tone: "leader", shape: "hexagon", legend: "load balancer" },
   refusing: { role: "balancer", tone: "candidate", shape: "hexagon" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const balancerPresenter = presenterOf<BalancerContext>({
-  modes: balancer,
-  notes,
+const balancerRenderer = rendererOf<BalancerContext>({
+  stateStyles: balancer,
+  logEvents,
   help,
   message,
   view(context) {
-    const { servers, requests, knobs, round } = context;
-    const out = servers.filter((each) => !isUp(context, each)).map(({ id }) => id);
-    const algorithm = ALGORITHM_NAMES[knobs["algorithm"] as Algorithm];
+    const { servers, requests, parameters, round } = context;
+    const out = servers.filter((server) => !isUp(context, server)).map(({ id }) => id);
+    const algorithm = ALGORITHM_NAMES[parameters["algorithm"] as Algorithm];
     return {
       caption:
         out.length === 0
@@ -53,16 +60,16 @@ const balancerPresenter = presenterOf<BalancerContext>({
           : out.length > 3
             ? plural(out.length, "{n} server is out", "{n} servers are out")
             : `${algorithm}, without ${out.join(", ")}`,
-      cells: servers.map((each, i) => cellOf(context, each, i)),
+      cells: servers.map((server, i) => cellOf(context, server, i)),
       fields: inMemory(
         { algorithm, "under way": requests.length, "round of probes": round },
-        ...servers.map((each, i) => standingRow(context, each, i)),
+        ...servers.map((server, i) => standingRow(context, server, i)),
       ),
     };
   },
 });
 
-function cellOf(context: BalancerContext, standing: Standing, place: number): Cell {
+function cellOf(context: BalancerContext, standing: BackendHealth, place: number): Cell {
   const { id } = standing;
   const active = context.active[place]!;
   const up = isUp(context, standing);
@@ -78,7 +85,7 @@ function cellOf(context: BalancerContext, standing: Standing, place: number): Ce
   };
 }
 
-function standingRow(context: BalancerContext, standing: Standing, place: number): Row {
+function standingRow(context: BalancerContext, standing: BackendHealth, place: number): Row {
   const { id, fails, passes } = standing;
   const active = context.active[place]!;
   return [
@@ -94,24 +101,24 @@ function standingRow(context: BalancerContext, standing: Standing, place: number
 
 // ── Servers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const busy: ModeLook = {
+const busy: StateStyle = {
   role: "server",
   tone: "follower",
   shape: "square",
   ring: "serviceTime",
-  means: "server at work",
+  legend: "server at work",
 };
-const overloaded: ModeLook = { ...busy, tone: "candidate", means: "server, long queue" };
-const idle: ModeLook = {
+const overloaded: StateStyle = { ...busy, tone: "candidate", legend: "server, long queue" };
+const idle: StateStyle = {
   role: "server",
   tone: "plain",
   shape: "square",
-  means: "server, idle",
+  legend: "server, idle",
 };
 
-const serverPresenter = presenterOf<QueueContext, Pick<QueueContext, "start">>({
-  modes: { busy, idle },
-  notes,
+const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
+  stateStyles: { busy, idle },
+  logEvents,
   help,
   message,
   view(server) {
@@ -146,13 +153,13 @@ function jobCell({ id, attempt }: Job, inService: boolean): Cell {
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 const crowd = {
-  asking: { role: "clients", tone: "client", shape: "rounded", means: "clients" },
+  asking: { role: "clients", tone: "client", shape: "rounded", legend: "clients" },
   quiet: { role: "clients", tone: "plain", shape: "rounded" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const crowdPresenter = presenterOf<CrowdContext, Pick<CrowdContext, "op">>({
-  modes: crowd,
-  notes,
+const crowdRenderer = rendererOf<CrowdContext, Pick<CrowdContext, "op">>({
+  stateStyles: crowd,
+  logEvents,
   help,
   message,
   view: ({ op, waiting, answered, refused, gone }) => ({
@@ -166,10 +173,10 @@ const crowdPresenter = presenterOf<CrowdContext, Pick<CrowdContext, "op">>({
   down: ({ op = 0 }) => ({ fields: queueView.requestsField(op) }),
 });
 
-export const balancingPresenters: Readonly<Record<string, Presenter>> = {
-  [CLIENTS]: crowdPresenter,
-  [BALANCER]: balancerPresenter,
-  [SERVER]: serverPresenter,
+export const balancingRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [CLIENTS]: crowdRenderer,
+  [BALANCER]: balancerRenderer,
+  [SERVER]: serverRenderer,
 };
 
 const { Request: request, ...others } = messages;

@@ -8,7 +8,7 @@
  * is (`max-length` with `reject-publish`). Everything is on disk before it is answered; only the requests that wait are in memory.
  */
 import type { Received } from "../machine.ts";
-import { program, type Started } from "../program.ts";
+import { listProtocol, type Started } from "../program.ts";
 import type {
   ConsumerAck,
   PublisherAck,
@@ -16,13 +16,13 @@ import type {
   QueueMessage,
   SendMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { exhausted, firstDue, nextOffer, type BrokerContext, type StoredMessage } from "./state.ts";
 
-const kit = program<
+const kit = listProtocol<
   BrokerContext,
-  typeof notes,
+  typeof logEvents,
   QueueMessage,
   Exclude<QueueMessage, PublisherAck>
 >()({
@@ -43,7 +43,7 @@ const kit = program<
     recovery: ({ config }) => config.recovery,
   },
 });
-const { change, note, send } = kit;
+const { assign, log, send } = kit;
 
 const persist = kit.persist(({ queue, dead, next }) => ({ queue, dead, next }));
 
@@ -55,8 +55,8 @@ const reply = (type: "basic.ack" | "basic.nack") =>
   );
 
 /** What became of a job that was sent. */
-const noteSent = (outcome: "accepted" | "rejected" | "fell-over") =>
-  note(outcome, ({ queue }, { from, body }: Received<SendMessage>) => ({
+const logSent = (outcome: "accepted" | "rejected" | "fell-over") =>
+  log(outcome, ({ queue }, { from, body }: Received<SendMessage>) => ({
     job: body.id,
     from,
     depth: queue.length,
@@ -70,11 +70,11 @@ const idsOf = (messages: readonly StoredMessage[]) =>
 const putAside = {
   guard: "dead-letter: received too often",
   actions: [
-    note("dead-lettered", (broker) => {
+    log("dead-lettered", (broker) => {
       const { body, receiveCount } = exhausted(broker)!;
       return { job: body.id, poison: body.poison, receives: receiveCount };
     }),
-    change(state.deadLetter),
+    assign(state.deadLetter),
     persist,
   ],
 } as const;
@@ -86,10 +86,10 @@ const handOutNext = {
   actions: [
     send((broker, moment: state.Moment) => {
       const { worker, messages } = nextOffer(broker, moment)!;
-      const deliveries = messages.map((each) => state.deliveryOf(each, broker.settings));
+      const deliveries = messages.map((message) => state.deliveryOf(message, broker.settings));
       return { to: worker, message: { type: "ReceiveMessageResult", messages: deliveries } };
     }),
-    note("handed-out", (broker, moment: state.Moment) => {
+    log("handed-out", (broker, moment: state.Moment) => {
       const { worker, messages } = nextOffer(broker, moment)!;
       return {
         worker,
@@ -100,7 +100,7 @@ const handOutNext = {
         noAck: !state.waitsForAck(broker.settings),
       };
     }),
-    change(state.handOut),
+    assign(state.handOut),
     persist,
   ],
 } as const;
@@ -108,9 +108,9 @@ const handOutNext = {
 /** The broker. `config` of its node is `BrokerConfig`. */
 export const brokerNode = kit.machine({
   id: "broker",
-  context: ({ input }) => state.wake(input),
+  context: ({ input }) => state.initialContext(input),
   // What it has written before tells a restart from the first start.
-  entry: note("woke", (broker, { input }: Started) =>
+  entry: log("woke", (broker, { input }: Started) =>
     Object.keys(input.disk).length === 0 ? null : sizes(broker),
   ),
   initial: "serving",
@@ -119,20 +119,20 @@ export const brokerNode = kit.machine({
       initial: "idle",
       on: {
         SendMessage: [
-          { guard: "backpressure: full", actions: [reply("basic.nack"), noteSent("rejected")] },
-          { guard: "out of memory", target: "fallen", actions: noteSent("fell-over") },
-          { actions: [change(state.accept), persist, reply("basic.ack"), noteSent("accepted")] },
+          { guard: "backpressure: full", actions: [reply("basic.nack"), logSent("rejected")] },
+          { guard: "out of memory", target: "fallen", actions: logSent("fell-over") },
+          { actions: [assign(state.accept), persist, reply("basic.ack"), logSent("accepted")] },
         ],
-        ReceiveMessage: { actions: change(state.ask) },
-        ConnectionClosed: { actions: change(state.hangUp) },
+        ReceiveMessage: { actions: assign(state.ask) },
+        ConnectionClosed: { actions: assign(state.hangUp) },
         "basic.ack": [
           {
             guard: "the latest receipt",
             target: ".idle",
             actions: [
-              change(state.remove),
+              assign(state.remove),
               persist,
-              note("deleted", ({ queue }, { job, from }) => ({
+              log("deleted", ({ queue }, { job, from }) => ({
                 job,
                 worker: from,
                 left: queue.length,
@@ -140,7 +140,7 @@ export const brokerNode = kit.machine({
             ],
           },
           {
-            actions: note("acked-in-vain", ({ queue, dead }, ack: Received<ConsumerAck>) => {
+            actions: log("acked-in-vain", ({ queue, dead }, ack: Received<ConsumerAck>) => {
               const has = ({ body }: StoredMessage) => body.id === ack.job;
               const why = queue.some(has) ? "again" : dead.some(has) ? "dead" : "gone";
               return { job: ack.job, worker: ack.from, why };
@@ -163,14 +163,14 @@ export const brokerNode = kit.machine({
               target: "watching",
               reenter: true,
               actions: [
-                note("visible-again", (broker, moment: state.Moment) => {
+                log("visible-again", (broker, moment: state.Moment) => {
                   const back = state.due(broker, moment);
                   const workers = new Set(back.map(({ receiver }) => receiver!));
                   return back.length === 0
                     ? null
                     : { jobs: idsOf(back), count: back.length, workers: [...workers].join(", ") };
                 }),
-                change(state.giveBack),
+                assign(state.giveBack),
                 persist,
               ],
             },
@@ -179,8 +179,8 @@ export const brokerNode = kit.machine({
       },
     },
     fallen: {
-      entry: change(() => ({ polls: [] })),
-      after: { recovery: { target: "serving", actions: note("woke", sizes) } },
+      entry: assign(() => ({ polls: [] })),
+      after: { recovery: { target: "serving", actions: log("woke", sizes) } },
     },
   },
 });

@@ -1,8 +1,8 @@
 /** Which worker each job was given to, for how long it was hidden from the others, and when it was done. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../judging.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** The lines get longer by so much at a time. */
 const STEP = 5 * SECOND;
@@ -21,33 +21,33 @@ interface Turns {
   readonly done: readonly { readonly worker: NodeId; readonly at: Micros }[];
 }
 
-function end(memory: Turns, jobs: readonly string[], to: Micros): Turns {
-  const turns = memory.turns.map((turn) =>
+function end(state: Turns, jobs: readonly string[], to: Micros): Turns {
+  const turns = state.turns.map((turn) =>
     turn.to === null && jobs.includes(turn.job) ? { ...turn, to } : turn,
   );
-  return { ...memory, turns };
+  return { ...state, turns };
 }
 
-export const jobs = judging<typeof notes>().meter<Turns>({
+export const jobs = defineChecks<typeof logEvents>().defineMetric<Turns>({
   id: "jobs",
   start: () => ({ turns: [], done: [] }),
   on: {
-    note: {
-      "handed-out": (memory, { jobs: handed, worker, noAck }, { time: from }) =>
+    log: {
+      "handed-out": (state, { jobs: handed, worker, noAck }, { time: from }) =>
         noAck
-          ? memory
+          ? state
           : {
-              ...memory,
+              ...state,
               turns: [
-                ...memory.turns,
+                ...state.turns,
                 ...handed.split(", ").map((job) => ({ job, worker, from, to: null })),
               ],
             },
-      "visible-again": (memory, { jobs: back }, { time }) => end(memory, back.split(", "), time),
-      deleted: (memory, { job }, { time }) => end(memory, [job], time),
-      done: (memory, _, { node: worker, time: at }) => ({
-        ...memory,
-        done: [...memory.done, { worker, at }],
+      "visible-again": (state, { jobs: back }, { time }) => end(state, back.split(", "), time),
+      deleted: (state, { job }, { time }) => end(state, [job], time),
+      done: (state, _, { node: worker, time: at }) => ({
+        ...state,
+        done: [...state.done, { worker, at }],
       }),
     },
   },
@@ -57,7 +57,7 @@ export const jobs = judging<typeof notes>().meter<Turns>({
     if (!first) return null;
     const workers = [...new Set(turns.map(({ worker }) => worker))].toSorted();
     return {
-      is: "times",
+      type: "times",
       title: "Which worker has which job (✓: done)",
       from: first.from,
       to: first.from + STEP * Math.max(1, Math.ceil((time - first.from) / STEP)),

@@ -1,24 +1,24 @@
 /** What must hold of a work queue: nothing that was accepted is lost, nothing goes round for ever, and there is never too much of it. */
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, violated } from "../judging.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { defineChecks, violated } from "../judging.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { after, isOpen, type Outcomes } from "./outcomes.ts";
 import { capacityOf } from "./state.ts";
 import { brokerIn, deadOf, isAround, maxReceiveCountIn, queueOf } from "./world.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /**
  * What the broker has accepted stays its own until it is done or put aside. As safety: at no moment is a job neither, and with nobody
  * who could still do it.
  */
-const atLeastOnce = promise<Outcomes>({
-  ...cards.atLeastOnce,
+const atLeastOnce = defineInvariant<Outcomes>({
+  ...invariantInfo.atLeastOnce,
   assumes: [disksSurvive],
   start: () => new Map(),
-  on: { note: after },
+  on: { log: after },
   step(outcomes, { events: [event] }, world) {
     if (!event) return outcomes;
     const kept = new Set([...queueOf(world), ...deadOf(world)].map(({ body }) => body.id));
@@ -35,11 +35,11 @@ const atLeastOnce = promise<Outcomes>({
 });
 
 /** No message is handed out more often than `maxReceiveCount`. What is, goes round for ever: that is how poison takes the workers. */
-const boundedReceives = promise<null>({
-  ...cards.boundedReceives,
+const boundedReceives = defineInvariant<null>({
+  ...invariantInfo.boundedReceives,
   start: () => null,
   on: {
-    note: {
+    log: {
       "handed-out"(_, { worker }, { id }, world) {
         const most = maxReceiveCountIn(world);
         const over = queueOf(world).find(({ receiveCount }) => receiveCount > most);
@@ -56,11 +56,11 @@ const boundedReceives = promise<null>({
 });
 
 /** The broker takes no message beyond its bound: what it cannot keep stays with its producer. It remembers by what the queue grew last. */
-const boundedQueue = promise<readonly EventId[]>({
-  ...cards.boundedQueue,
+const boundedQueue = defineInvariant<readonly EventId[]>({
+  ...invariantInfo.boundedQueue,
   start: () => [],
   on: {
-    note: {
+    log: {
       accepted(before, _, { id }, world) {
         const events = [...before, id].slice(-4);
         const depth = queueOf(world).length;
@@ -76,4 +76,4 @@ const boundedQueue = promise<readonly EventId[]>({
   },
 });
 
-export const queuePromises = [atLeastOnce, boundedReceives, boundedQueue];
+export const queueInvariants = [atLeastOnce, boundedReceives, boundedQueue];

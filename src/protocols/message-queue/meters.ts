@@ -1,11 +1,11 @@
 /** The queue in numbers: how much waits, how much is in flight, and what at-least-once comes to. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Remark } from "../../kernel/monitor.ts";
+import type { Annotation } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../judging.ts";
-import { mishaps, reading } from "../readings.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../judging.ts";
+import { errorCount, metricValue } from "../readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import { remarks } from "./en/remarks.ts";
 import { after, type Outcomes } from "./outcomes.ts";
 import { capacityOf, type StoredMessage } from "./state.ts";
@@ -22,11 +22,11 @@ interface Tally {
   readonly done: number;
   readonly duplicates: number;
   /** What was last noticed. */
-  readonly remark: Remark | null;
+  readonly remark: Annotation | null;
 }
 
 /** On the node that the job came from: its name is in the job's. */
-function remarkTwice(job: string, times: number, worker: NodeId, cause: EventId): Remark {
+function remarkTwice(job: string, times: number, worker: NodeId, cause: EventId): Annotation {
   return {
     node: job.slice(0, job.lastIndexOf(".")),
     ...remarks.doneTwice(job, worker, times),
@@ -40,7 +40,7 @@ const sizes = (world: World) => ({
   capacity: capacityOf(world.settings),
 });
 
-export const queueTally = judging<typeof notes>().meter<Tally>({
+export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   id: "queue",
   start: (world) => ({
     outcomes: new Map(),
@@ -51,7 +51,7 @@ export const queueTally = judging<typeof notes>().meter<Tally>({
     remark: null,
   }),
   on: {
-    note: {
+    log: {
       accepted: (tally, about, event) => ({
         ...tally,
         outcomes: after.accepted(tally.outcomes, about, event),
@@ -78,14 +78,18 @@ export const queueTally = judging<typeof notes>().meter<Tally>({
     return same ? tally : { ...tally, queue, dead, capacity };
   },
   read: ({ queue, dead, capacity, done, redeliveries, duplicates }) => [
-    reading("depth", "in the queue", queue.length, {
+    metricValue("depth", "in the queue", queue.length, {
       tone: queue.length > capacity ? "bad" : "plain",
     }),
-    reading("in-flight", "in flight", queue.filter(({ visibleAt }) => visibleAt !== null).length),
-    reading("done", "done", done),
-    reading("redeliveries", "redeliveries", redeliveries),
-    mishaps("duplicates", "done again", duplicates),
-    reading("dead", "dead-lettered", dead.length),
+    metricValue(
+      "in-flight",
+      "in flight",
+      queue.filter(({ visibleAt }) => visibleAt !== null).length,
+    ),
+    metricValue("done", "done", done),
+    metricValue("redeliveries", "redeliveries", redeliveries),
+    errorCount("duplicates", "done again", duplicates),
+    metricValue("dead", "dead-lettered", dead.length),
   ],
-  remark: ({ remark }, before) => (remark === before.remark ? null : remark),
+  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
 });

@@ -3,14 +3,14 @@
  * it; only then does it forget it and think of the next. When the queue is full it is told so, waits, and tries again: so the broker's
  * workload comes back to its source.
  */
-import type { NodeId, Operation, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, Operation, NodeEvent } from "../../kernel/behavior.ts";
 import { between, drawAgain, happens } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
-import { lastOp, MOST_WAITING } from "../client-parts.ts";
-import { program, type ByHand } from "../program.ts";
+import { lastOp, MAX_WAITING } from "../client-parts.ts";
+import { listProtocol, type ManualRequest } from "../program.ts";
 import type { Job, PublisherAck, QueueMessage, ConsumerAck } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** A producer's parameters. Times are local µs. */
 export interface ProducerConfig {
@@ -45,32 +45,32 @@ export interface ProducerContext {
 export const JOB = "job";
 export const POISON = "poison";
 
-const kit = program<ProducerContext, typeof notes, Exclude<QueueMessage, ConsumerAck>>()({
+const kit = listProtocol<ProducerContext, typeof logEvents, Exclude<QueueMessage, ConsumerAck>>()({
   guards: {
     "has something to send": ({ waiting }) => waiting.length > 0,
-    "at work": ({ settings }) => settings.knobs["workload"] !== "off",
+    "at work": ({ settings }) => settings.parameters["workload"] !== "off",
     "about this job": (producer, { job }: Pick<PublisherAck, "job">) => job === producer.job?.id,
   },
   delays: {
-    thinkTime: ({ config, settings }, luck) => {
-      const pause = between(luck, config.thinkLow, config.thinkHigh);
-      return settings.knobs["workload"] === "rush" ? Math.round(pause / config.rush) : pause;
+    thinkTime: ({ config, settings }, random) => {
+      const pause = between(random, config.thinkLow, config.thinkHigh);
+      return settings.parameters["workload"] === "rush" ? Math.round(pause / config.rush) : pause;
     },
     confirmTimeout: ({ config }) => config.confirmTimeout,
     backoff: ({ config }) => config.backoff,
   },
 });
-const { change, note } = kit;
+const { assign, log } = kit;
 
 const send = kit.send(({ config, job }) => ({
   to: config.broker,
   message: { type: "SendMessage", body: job! },
 }));
-const countAttempt = change(({ attempts }) => ({ attempts: attempts + 1 }));
+const countAttempt = assign(({ attempts }) => ({ attempts: attempts + 1 }));
 
 /** Begins to hand over a job. */
-const begin = <E extends Stimulus>(isPoison: (producer: ProducerContext, event: E) => boolean) => [
-  change((producer, event: E) => {
+const begin = <E extends NodeEvent>(isPoison: (producer: ProducerContext, event: E) => boolean) => [
+  assign((producer, event: E) => {
     const op = producer.op + 1;
     const job = { id: `${producer.id}.${op}`, poison: isPoison(producer, event) };
     return { op, job, attempts: 1, refusals: 0 };
@@ -90,15 +90,15 @@ const about = ({ job, attempts, refusals }: ProducerContext) => ({
 /** While it has a job in its hands. */
 const busy = {
   command: {
-    actions: change(({ waiting }, { operation }: ByHand) => ({
-      waiting: [...waiting, operation].slice(0, MOST_WAITING),
+    actions: assign(({ waiting }, { operation }: ManualRequest) => ({
+      waiting: [...waiting, operation].slice(0, MAX_WAITING),
     })),
   },
   // Also while it is held back: a copy may have been taken before the queue was full.
   "basic.ack": {
     guard: "about this job",
     target: "thinking",
-    actions: [kit.return(({ op }) => ({ op, outcome: "ok" })), change(() => ({ job: null }))],
+    actions: [kit.return(({ op }) => ({ op, outcome: "ok" })), assign(() => ({ job: null }))],
   },
 } as const;
 
@@ -123,13 +123,13 @@ export const producerNode = kit.machine({
         target: "handing over",
         actions: [
           ...begin(({ waiting }) => waiting[0]!.key === POISON),
-          change(({ waiting }) => ({ waiting: waiting.slice(1) })),
+          assign(({ waiting }) => ({ waiting: waiting.slice(1) })),
         ],
       },
       on: {
         command: {
           target: "handing over",
-          actions: begin((_, { operation }: ByHand) => operation.key === POISON),
+          actions: begin((_, { operation }: ManualRequest) => operation.key === POISON),
         },
       },
       after: {
@@ -137,8 +137,8 @@ export const producerNode = kit.machine({
           {
             guard: "at work",
             target: "handing over",
-            actions: begin(({ settings }, { luck }) =>
-              happens(drawAgain(luck, 1), Number(settings.knobs["poison"])),
+            actions: begin(({ settings }, { random }) =>
+              happens(drawAgain(random, 1), Number(settings.parameters["poison"])),
             ),
           },
           { target: "thinking", reenter: true },
@@ -152,8 +152,8 @@ export const producerNode = kit.machine({
           guard: "about this job",
           target: "held back",
           actions: [
-            change(({ refusals }) => ({ refusals: refusals + 1 })),
-            note("held-back", about),
+            assign(({ refusals }) => ({ refusals: refusals + 1 })),
+            log("held-back", about),
           ],
         },
       },
@@ -161,7 +161,7 @@ export const producerNode = kit.machine({
         confirmTimeout: {
           target: "handing over",
           reenter: true,
-          actions: [countAttempt, send, note("sends-again", about)],
+          actions: [countAttempt, send, log("sends-again", about)],
         },
       },
     },

@@ -16,7 +16,7 @@ import {
   isFull,
   nextOffer,
   remove,
-  wake,
+  initialContext,
   type BrokerConfig,
   type BrokerContext,
 } from "./state.ts";
@@ -25,8 +25,8 @@ const config: BrokerConfig = { maxReceiveCount: 3, memory: 12, waitTime: 1_000, 
 
 /** A visibility timeout of 2 ms: in local time, 2,000. */
 function broker(rules: Readonly<Record<string, boolean>> = {}): BrokerContext {
-  const settings = { knobs: { visibility: "2ms", capacity: "3", batch: "1" }, rules };
-  return wake({ disk: {}, config, settings });
+  const settings = { parameters: { visibility: "2ms", capacity: "3", batch: "1" }, rules };
+  return initialContext({ disk: {}, config, settings });
 }
 
 function having(context: BrokerContext, ...jobs: readonly string[]): BrokerContext {
@@ -37,7 +37,7 @@ function having(context: BrokerContext, ...jobs: readonly string[]): BrokerConte
 }
 
 /** A step at this moment. */
-const at = (monotonic: number) => ({ monotonic, now: monotonic, luck: 0 });
+const at = (monotonic: number) => ({ monotonic, now: monotonic, random: 0 });
 
 function asked(context: BrokerContext, worker: string, most: number, now: number): BrokerContext {
   const request = { type: "ReceiveMessage", maxNumberOfMessages: most } as const;
@@ -171,7 +171,7 @@ test("whatever happens, each job is in one place, in order, within its bounds, a
           case "crash": {
             const { queue, dead, next } = context;
             const disk = { queue, dead, next };
-            context = wake({ disk, config, settings: context.settings });
+            context = initialContext({ disk, config, settings: context.settings });
           }
         }
         while (exhausted(context)) context = { ...context, ...deadLetter(context) };

@@ -65,7 +65,11 @@ export const BACKPRESSURE = "backpressure";
 export const ACK_AFTER_WORK = "ack-after-work";
 
 /** The broker as it wakes up with what its disk holds. */
-export function wake({ disk, config, settings }: Pick<Boot, "disk" | "config" | "settings">) {
+export function initialContext({
+  disk,
+  config,
+  settings,
+}: Pick<Boot, "disk" | "config" | "settings">) {
   const { queue = [], dead = [], next = 1 } = disk as Partial<BrokerDisk>;
   const broker = { config: config as BrokerConfig, settings, queue, dead, next, polls: [] };
   return broker satisfies BrokerContext;
@@ -74,8 +78,8 @@ export function wake({ disk, config, settings }: Pick<Boot, "disk" | "config" | 
 // ── Taking jobs in ────────────────────────────────────────────────────────────────────────────────────────────
 
 /** How many messages the queue may hold under these settings. */
-export function capacityOf({ knobs }: Settings): number {
-  return Number(knobs["capacity"]);
+export function capacityOf({ parameters }: Settings): number {
+  return Number(parameters["capacity"]);
 }
 
 /** Ready or in flight: what the bound counts. The dead-letter queue is another queue. */
@@ -116,7 +120,7 @@ export function exhausted({ queue, config, settings }: BrokerContext): StoredMes
 export function deadLetter(broker: BrokerContext) {
   const message = exhausted(broker)!;
   return {
-    queue: broker.queue.filter((each) => each !== message),
+    queue: broker.queue.filter((candidate) => candidate !== message),
     dead: [...broker.dead, message],
   };
 }
@@ -148,8 +152,8 @@ export function nextOffer(
 }
 
 /** For how long a message is handed to nobody else, in µs. */
-export function visibilityOf({ knobs }: Settings): Micros {
-  return parseDuration(knobs["visibility"] ?? "") ?? 0;
+export function visibilityOf({ parameters }: Settings): Micros {
+  return parseDuration(parameters["visibility"] ?? "") ?? 0;
 }
 
 export function handOut(broker: BrokerContext, moment: Moment) {
@@ -190,7 +194,7 @@ export function acknowledged({ queue }: BrokerContext, ack: Receipt): StoredMess
 
 export function remove(broker: BrokerContext, ack: Receipt) {
   const message = acknowledged(broker, ack);
-  return { queue: broker.queue.filter((each) => each !== message) };
+  return { queue: broker.queue.filter((candidate) => candidate !== message) };
 }
 
 /** Messages in flight whose visibility timeout is over. */

@@ -8,12 +8,12 @@ import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { lesson } from "../lesson.ts";
 import { brokerNode } from "./broker.ts";
-import { queuePromises } from "./invariants.ts";
+import { queueInvariants } from "./invariants.ts";
 import { producerNode, type ProducerConfig } from "./producer.ts";
 import { ACK_AFTER_WORK, BACKPRESSURE, DEAD_LETTER, type BrokerConfig } from "./state.ts";
-import { queuePresenters } from "./view.ts";
+import { queueRenderers } from "./view.ts";
 import { workerNode, type WorkerConfig } from "./worker.ts";
-import { bareKnob, bareRule } from "../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../kernel/testing/bare.ts";
 
 const broker: BrokerConfig = {
   maxReceiveCount: 3,
@@ -54,19 +54,19 @@ const scenario = lesson({
   links: (a, b) =>
     a.kind === b.kind || (a.kind !== "broker" && b.kind !== "broker")
       ? null
-      : { latency: { kind: "uniform", low: 100 * MILLISECOND, high: 100 * MILLISECOND } },
-  knobs: [
-    bareKnob("visibility", "2s", "600ms"),
-    bareKnob("batch", "1", "3"),
-    bareKnob("capacity", "3", "1"),
-    bareKnob("poison", "0", "1"),
-    bareKnob("workload", "off", "on"),
+      : { latency: { type: "uniform", low: 100 * MILLISECOND, high: 100 * MILLISECOND } },
+  parameters: [
+    bareParameter("visibility", "2s", "600ms"),
+    bareParameter("batch", "1", "3"),
+    bareParameter("capacity", "3", "1"),
+    bareParameter("poison", "0", "1"),
+    bareParameter("workload", "off", "on"),
   ],
   rules: [bareRule(ACK_AFTER_WORK), bareRule(DEAD_LETTER), bareRule(BACKPRESSURE)],
-  monitors: queuePromises,
+  monitors: queueInvariants,
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: ["job", "poison"],
-  presenters: queuePresenters,
+  renderers: queueRenderers,
   layout: {},
   legend: [],
 });

@@ -1,23 +1,23 @@
 /** How the broker, its workers and producers and what goes between them show. */
-import type { Cell, Field, Presenter } from "../../sdk/view/view.ts";
+import type { Cell, Field, NodeRenderer } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { help } from "./en/help.ts";
 import type { Job, QueueMessage } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { ProducerContext } from "./producer.ts";
 import { capacityOf, isFull, visibilityOf } from "./state.ts";
 import type { BrokerContext, BrokerDisk, StoredMessage } from "./state.ts";
 import type { WorkerContext } from "./worker.ts";
 import { BROKER, PRODUCER, WORKER } from "./world.ts";
 
-const messages: MessageLooks<QueueMessage> = {
+const messages: MessageStyles<QueueMessage> = {
   SendMessage: {
     glyph: "triangle",
     tone: "client",
     label: ({ body }) => named(body),
-    means: "SendMessage",
+    legend: "SendMessage",
     varies: ({ body }) => ({
       tone: body.poison ? "traitor" : "client",
       fields: [{ name: "job", value: named(body) }],
@@ -27,26 +27,26 @@ const messages: MessageLooks<QueueMessage> = {
     glyph: "circle",
     tone: "leader",
     label: ({ job }) => `ack ${job}`,
-    means: "basic.ack",
+    legend: "basic.ack",
   },
   "basic.nack": {
     glyph: "cross",
     tone: "candidate",
     label: ({ job }) => `nack ${job}`,
-    means: "basic.nack: the queue is full",
+    legend: "basic.nack: the queue is full",
   },
   ConnectionClosed: { glyph: "cross", tone: "crashed", label: "connection closed" },
   ReceiveMessage: {
     glyph: "ring",
     tone: "follower",
     label: ({ maxNumberOfMessages }) => `≤ ${maxNumberOfMessages}`,
-    means: "ReceiveMessage: a worker asks",
+    legend: "ReceiveMessage: a worker asks",
   },
   ReceiveMessageResult: {
     glyph: "square",
     tone: "follower",
     label: ({ messages }) => messages.map(({ body }) => body.id).join(" "),
-    means: "jobs for a worker",
+    legend: "jobs for a worker",
     varies: ({ messages }) => ({
       tone: messages.some(({ body }) => body.poison) ? "traitor" : "follower",
       fields: messages.map(({ body, receiptHandle, receiveCount }) => ({
@@ -127,21 +127,25 @@ const broker = {
     tone: "leader",
     shape: "hexagon",
     ring: "visibilityTimeout",
-    means: "broker",
+    legend: "broker",
   },
   fallen: { role: "queue", tone: "crashed", shape: "hexagon", ring: "recovery" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const full: ModeLook = { ...broker.serving, tone: "candidate", means: "broker with a full queue" };
+const full: StateStyle = {
+  ...broker.serving,
+  tone: "candidate",
+  legend: "broker with a full queue",
+};
 
-const brokerPresenter = presenterOf<BrokerContext, BrokerDisk>({
-  modes: broker,
-  notes,
+const brokerRenderer = rendererOf<BrokerContext, BrokerDisk>({
+  stateStyles: broker,
+  logEvents,
   help,
   message,
-  view(context, mode) {
+  view(context, stateName) {
     const { queue, dead, polls, settings } = context;
-    const fallen = mode === "fallen";
+    const fallen = stateName === "fallen";
     const inFlight = queue.filter(({ visibleAt }) => visibleAt !== null).length;
     const capacity = capacityOf(settings);
     return {
@@ -171,26 +175,26 @@ const brokerPresenter = presenterOf<BrokerContext, BrokerDisk>({
 
 // ── Workers ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-const waiting = { role: "worker", tone: "plain", shape: "square" } satisfies ModeLook;
+const waiting = { role: "worker", tone: "plain", shape: "square" } satisfies StateStyle;
 const worker = {
   choosing: waiting,
   asking: waiting,
-  working: { ...waiting, tone: "follower", ring: "workTime", means: "worker" },
+  working: { ...waiting, tone: "follower", ring: "workTime", legend: "worker" },
   choking: {
     ...waiting,
     tone: "candidate",
     ring: "timeLimit",
-    means: "worker on a job that cannot be done",
+    legend: "worker on a job that cannot be done",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const workerPresenter = presenterOf<WorkerContext>({
-  modes: worker,
-  notes,
+const workerRenderer = rendererOf<WorkerContext>({
+  stateStyles: worker,
+  logEvents,
   help,
   message,
-  view({ tasks, done }, mode) {
-    const choking = mode === "choking";
+  view({ tasks, done }, stateName) {
+    const choking = stateName === "choking";
     return {
       tone: choking ? "candidate" : "follower",
       caption: workerCaption(tasks, choking),
@@ -215,26 +219,26 @@ function workerCaption([task, ...rest]: WorkerContext["tasks"], choking: boolean
 
 // ── Producers ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-const thinking = { role: "producer", tone: "plain", shape: "rounded" } satisfies ModeLook;
+const thinking = { role: "producer", tone: "plain", shape: "rounded" } satisfies StateStyle;
 const producer = {
   thinking,
   "handing over": {
     ...thinking,
     tone: "client",
     ring: "confirmTimeout",
-    means: "producer (client)",
+    legend: "producer (client)",
   },
   "held back": { ...thinking, tone: "candidate", ring: "backoff" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const producerPresenter = presenterOf<ProducerContext, Pick<ProducerContext, "op">>({
-  modes: producer,
-  notes,
+const producerRenderer = rendererOf<ProducerContext, Pick<ProducerContext, "op">>({
+  stateStyles: producer,
+  logEvents,
   help,
   message,
-  view(context, mode) {
+  view(context, stateName) {
     const { op, job, attempts, waiting } = context;
-    const heldBack = mode === "held back";
+    const heldBack = stateName === "held back";
     return {
       tone: heldBack ? "candidate" : "client",
       ...(attempts === 0 ? {} : { caption: producerCaption(context, heldBack) }),
@@ -265,10 +269,10 @@ function numberField(op: number): Field[] {
   return onDisk({ "last job": op });
 }
 
-export const queuePresenters: Readonly<Record<string, Presenter>> = {
-  [BROKER]: brokerPresenter,
-  [PRODUCER]: producerPresenter,
-  [WORKER]: workerPresenter,
+export const queueRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [BROKER]: brokerRenderer,
+  [PRODUCER]: producerRenderer,
+  [WORKER]: workerRenderer,
 };
 
 export const queueLegend = legendOf([broker, { full }, producer, worker], messages);

@@ -7,9 +7,9 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { between } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type { Delivery, QueueMessage, ReceiveMessageResult } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** A worker's parameters. Times are local µs. */
 export interface WorkerConfig {
@@ -32,22 +32,22 @@ export interface WorkerContext {
   readonly done: number;
 }
 
-const kit = program<WorkerContext, typeof notes, QueueMessage>()({
+const kit = listProtocol<WorkerContext, typeof logEvents, QueueMessage>()({
   guards: {
     "poison comes next": ({ tasks }) => tasks[0]?.body.poison === true,
     "has a job": ({ tasks }) => tasks.length > 0,
   },
   delays: {
-    workTime: ({ config }, luck) => between(luck, config.workLow, config.workHigh),
+    workTime: ({ config }, random) => between(random, config.workLow, config.workHigh),
     timeLimit: ({ config }) => config.timeLimit,
     waitTime: ({ config }) => config.waitTime,
   },
 });
-const { change, note, send } = kit;
+const { assign, log, send } = kit;
 
 /** What became of the job at hand. */
-const noteTask = (name: "done" | "failed") =>
-  note(name, ({ tasks }) => {
+const logTask = (name: "done" | "failed") =>
+  log(name, ({ tasks }) => {
     const { body, receiveCount, noAck = false } = tasks[0]!;
     const { id: job, poison } = body;
     return { job, poison, receive: receiveCount, noAck, rest: tasks.length - 1 };
@@ -65,7 +65,7 @@ export const workerNode = kit.machine({
   initial: "asking",
   on: {
     ReceiveMessageResult: {
-      actions: change(({ tasks }, { messages }: ReceiveMessageResult) => ({
+      actions: assign(({ tasks }, { messages }: ReceiveMessageResult) => ({
         tasks: [...tasks, ...messages],
       })),
     },
@@ -81,7 +81,10 @@ export const workerNode = kit.machine({
     asking: {
       entry: send(({ config, settings }) => ({
         to: config.broker,
-        message: { type: "ReceiveMessage", maxNumberOfMessages: Number(settings.knobs["batch"]) },
+        message: {
+          type: "ReceiveMessage",
+          maxNumberOfMessages: Number(settings.parameters["batch"]),
+        },
       })),
       always: { guard: "has a job", target: "choosing" },
       after: { waitTime: { target: "asking", reenter: true } },
@@ -91,7 +94,7 @@ export const workerNode = kit.machine({
         workTime: {
           target: "choosing",
           actions: [
-            noteTask("done"),
+            logTask("done"),
             send(({ config, tasks }) => {
               const { body, receiptHandle, noAck } = tasks[0]!;
               if (noAck) return null;
@@ -100,7 +103,7 @@ export const workerNode = kit.machine({
                 message: { type: "basic.ack", job: body.id, receiptHandle },
               };
             }),
-            change(({ tasks, done }) => ({ tasks: tasks.slice(1), done: done + 1 })),
+            assign(({ tasks, done }) => ({ tasks: tasks.slice(1), done: done + 1 })),
           ],
         },
       },
@@ -109,7 +112,7 @@ export const workerNode = kit.machine({
       after: {
         timeLimit: {
           target: "choosing",
-          actions: [noteTask("failed"), change(({ tasks }) => ({ tasks: tasks.slice(1) }))],
+          actions: [logTask("failed"), assign(({ tasks }) => ({ tasks: tasks.slice(1) }))],
         },
       },
     },

@@ -6,20 +6,20 @@
  *
  * It relays what it hears like any other peer, and breaks no rule that others could check.
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { heightOf, mined, spendingOf } from "./chain.ts";
 import { intervalIn, shareIn } from "./lesson.ts";
 import type { Block, Goods, Payment, NakamotoMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as peer from "./peer.ts";
-import { findingTime, type PeerConfig, type PeerContext } from "./peer.ts";
+import { resultTime, type PeerConfig, type PeerContext } from "./peer.ts";
 
 export interface AttackerConfig extends PeerConfig {
   readonly shop: NodeId;
   /** How many blocks behind the public branch it gives up. */
-  readonly patience: number;
+  readonly maxDeficit: number;
 }
 
 export interface AttackerContext extends PeerContext {
@@ -54,7 +54,7 @@ function startOver({ coin }: AttackerContext) {
   return { coin: coin + 1, secret: [], delivered: null };
 }
 
-const kit = program<AttackerContext, typeof notes, NakamotoMessage>()({
+const kit = listProtocol<AttackerContext, typeof logEvents, NakamotoMessage>()({
   guards: {
     ...peer.peerGuards,
     "no hash power": ({ settings }) => shareIn(settings) === 0,
@@ -66,22 +66,22 @@ const kit = program<AttackerContext, typeof notes, NakamotoMessage>()({
     "nothing secret": ({ secret }) => secret.length === 0,
     "for this coin": ({ secret, coin }, goods: Goods) => secret.length > 0 && goods.coin === coin,
     "goods here, and ahead": (attacker) => attacker.delivered !== null && leadOf(attacker) > 0,
-    "too far behind": (attacker) => leadOf(attacker) <= -attacker.config.patience,
+    "too far behind": (attacker) => leadOf(attacker) <= -attacker.config.maxDeficit,
   },
   delays: {
     joining: ({ config }) => config.joining,
-    mining: ({ settings }, luck) => findingTime(settings, shareIn(settings), luck),
+    mining: ({ settings }, random) => resultTime(settings, shareIn(settings), random),
   },
 });
-const { change, learnSettings, note, persist, restart, sendEach } = kit;
+const { assign, learnSettings, log, persist, restart, sendEach } = kit;
 
 /** Pays, as anybody would: its neighbours hear of it, and the shop itself. */
 function payment({ config, coin }: AttackerContext) {
   const message: Payment = { type: "Payment", transaction: { coin, to: config.shop } };
-  return [...config.neighbours, config.shop].map((to) => ({ to, message }));
+  return [...config.neighbors, config.shop].map((to) => ({ to, message }));
 }
 
-const keepSecret = change((attacker, { now }: Stimulus) => ({
+const keepSecret = assign((attacker, { now }: NodeEvent) => ({
   secret: [...attacker.secret, nextSecret(attacker, now)],
 }));
 
@@ -98,13 +98,18 @@ export const attackerNode = kit.machine({
   context: ({ input }) => {
     // What was secret is lost in a crash; that coin is spent.
     const { coin = 0 } = input.disk as { readonly coin?: number };
-    return { ...peer.wake<AttackerConfig>(input), coin: coin + 1, secret: [], delivered: null };
+    return {
+      ...peer.initialContext<AttackerConfig>(input),
+      coin: coin + 1,
+      secret: [],
+      delivered: null,
+    };
   },
   initial: "joining",
   on: peer.peerEvents({
     blocks: [
       // The branch that it has published is left by itself, too: the others have found blocks faster than it got round.
-      note("outpaced", ({ id, growth }) => {
+      log("outpaced", ({ id, growth }) => {
         const left = growth!.left.flatMap(({ transactions }) => transactions);
         return left.find(({ to }) => to === id) ?? null;
       }),
@@ -125,7 +130,7 @@ export const attackerNode = kit.machine({
     watching: { always: { guard: "hash power", target: "attacking" } },
     attacking: {
       initial: "preparing",
-      always: { guard: "no hash power", target: "watching", actions: change(startOver) },
+      always: { guard: "no hash power", target: "watching", actions: assign(startOver) },
       on: {
         settings: [
           { guard: "another rate", actions: [...learnSettings(), restart("mining")] },
@@ -141,11 +146,11 @@ export const attackerNode = kit.machine({
               keepSecret,
               persist(({ coin }) => ({ coin })),
               sendEach(payment),
-              note("attacks", race),
+              log("attacks", race),
               restart("mining"),
             ],
           },
-          { actions: [keepSecret, note("mined-in-secret", race), restart("mining")] },
+          { actions: [keepSecret, log("mined-in-secret", race), restart("mining")] },
         ],
       },
       states: {
@@ -154,7 +159,7 @@ export const attackerNode = kit.machine({
           on: {
             Goods: {
               guard: "for this coin",
-              actions: change((_, { height }: Goods) => ({ delivered: height })),
+              actions: assign((_, { height }: Goods) => ({ delivered: height })),
             },
           },
           always: [
@@ -162,8 +167,8 @@ export const attackerNode = kit.machine({
               guard: "goods here, and ahead",
               target: "preparing",
               actions: [
-                note("published", race),
-                change((attacker) => ({
+                log("published", race),
+                assign((attacker) => ({
                   ...peer.grow(attacker, attacker.secret),
                   ...startOver(attacker),
                 })),
@@ -173,7 +178,7 @@ export const attackerNode = kit.machine({
             {
               guard: "too far behind",
               target: "preparing",
-              actions: [note("gave-up", race), change(startOver)],
+              actions: [log("gave-up", race), assign(startOver)],
             },
           ],
         },

@@ -12,7 +12,7 @@ const KEPT = 288;
 /** They are let go at every height that is a multiple of this. */
 const SHEAF = 32;
 /** More blocks than this are not sent in one answer; Bitcoin's own limit. */
-const MOST_SENT = 500;
+const MAX_SENT = 500;
 
 export interface Chain {
   /** Every block that is known, on whatever branch. */
@@ -60,7 +60,7 @@ export function newest(chain: Chain, count: number): readonly Block[] {
 /** The block by which a coin was spent on the branch below a block; null when it was not. */
 export function spendingOf(chain: Chain, coin: number, id: BlockId = chain.tip): Block | null {
   for (const block of downFrom(chain, id))
-    if (block.transactions.some((each) => each.coin === coin)) return block;
+    if (block.transactions.some((transaction) => transaction.coin === coin)) return block;
   return null;
 }
 
@@ -207,5 +207,5 @@ export function between(
     if (known.has(block.id)) break;
     way.unshift(block);
   }
-  return way.slice(0, MOST_SENT);
+  return way.slice(0, MAX_SENT);
 }

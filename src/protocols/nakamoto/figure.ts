@@ -3,16 +3,16 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { TreeBlock } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { plural } from "../../text/plural.ts";
-import { judging } from "../judging.ts";
+import { defineChecks } from "../judging.ts";
 import { contextOf } from "../machine.ts";
 import { nodesOf } from "../world.ts";
 import type { AttackerContext } from "./attacker.ts";
 import { confirmationsOf, GENESIS, spendingOf } from "./chain.ts";
 import { awaitedIn, shareIn } from "./lesson.ts";
 import type { Block, BlockId } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { PeerContext } from "./peer.ts";
-import { colourOf, markOf } from "./view.ts";
+import { colorOf, markOf } from "./view.ts";
 import { ATTACKER, chainIn, shops } from "./world.ts";
 
 const attackers = nodesOf<AttackerContext>(ATTACKER);
@@ -29,9 +29,9 @@ interface Found {
   readonly secret: readonly Block[];
 }
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
-export const blockTree = meter<Found>({
+export const blockTree = defineMetric<Found>({
   id: "tree",
   start: () => ({ blocks: [], tips: {}, secret: [] }),
   step(found, { node, before }, { settings }) {
@@ -80,7 +80,7 @@ export const blockTree = meter<Found>({
       followers: followers(GENESIS),
     };
     return {
-      is: "tree",
+      type: "tree",
       title: "All blocks, and who follows which branch",
       blocks: [
         ...(blocks.length < KEPT ? [first] : []),
@@ -93,7 +93,7 @@ export const blockTree = meter<Found>({
             height,
             by: miner,
             followers: followers(id),
-            epoch: colourOf(miner),
+            epoch: colorOf(miner),
             ...(mark === "" ? {} : { mark }),
             ...stateOf(block),
           };

@@ -4,19 +4,19 @@
  * by the exact odds and with every fork of the honest counted as a loss; elsewhere a violation is told and stops nobody.
  */
 import type { Latency } from "../../kernel/conditions.ts";
-import { HOLDS, type Finding, type StepView } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type StepView } from "../../kernel/monitor.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { causeOf, excused, judging, violated } from "../judging.ts";
+import { causeOf, outOfModel, defineChecks, violated } from "../judging.ts";
 import { branches, heightOf, spendingOf, type Chain } from "./chain.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { depthIn, intervalIn, isDeepEnough } from "./lesson.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { ShopContext } from "./shop.ts";
 import { chainIn, honestChains, isHonest, shops } from "./world.ts";
 
-const { promise, monitor } = judging<typeof notes>();
+const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 
 // ── Synchrony ─────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -32,7 +32,7 @@ interface Synchrony {
 /** After a partition both sides must have found a block, or nobody can know of the other branch: so many mean intervals are enough. */
 const INTERVALS = 20;
 /** More of the messages are lost than peers make up for by asking. */
-const MOST_LOST = 0.1;
+const MAX_LOST = 0.1;
 
 function slowest({ network }: World): Micros {
   const links = [...network.directions()].map(([from, to]) => network.link(from, to)!);
@@ -40,7 +40,7 @@ function slowest({ network }: World): Micros {
 }
 
 function meanOf(latency: Latency): Micros {
-  switch (latency.kind) {
+  switch (latency.type) {
     case "fixed":
       return latency.value;
     case "uniform":
@@ -57,7 +57,7 @@ function isLate(world: World, usual: Micros): boolean {
     slowest(world) > 2 * usual ||
     [...network.directions()].some(([from, to]) => {
       const { cut, held, conditions } = network.link(from, to)!;
-      return cut || held || conditions.loss > MOST_LOST;
+      return cut || held || conditions.loss > MAX_LOST;
     })
   );
 }
@@ -68,14 +68,14 @@ function startWatching(world: World): Synchrony {
 
 /** Whether a hand has put other settings in force: what began under the old ones is not held against them. */
 function changesSettings(event: TraceEvent): boolean {
-  if (event.kind !== "intervention") return false;
+  if (event.type !== "intervention") return false;
   const { what } = event.data;
-  return what.do === "set" || (what.do === "rule" && what.on);
+  return what.type === "set" || (what.type === "rule" && what.on);
 }
 
 /** The same one while nothing has changed. Only hands change how long blocks travel. */
 function watched(before: Synchrony, { events }: StepView, world: World): Synchrony {
-  if (!events.some(({ kind }) => kind === "intervention")) return before;
+  if (!events.some(({ type }) => type === "intervention")) return before;
   const late = isLate(world, before.usual);
   return late === before.late && !events.some(changesSettings)
     ? before
@@ -96,9 +96,9 @@ function depthOfFork(one: Chain, other: Chain): number {
 }
 
 /** But for their last k blocks, the chains of two honest peers are the beginning of one another. */
-export const commonPrefix = promise<Synchrony>({
-  ...cards.commonPrefix,
-  promised: isDeepEnough,
+export const commonPrefix = defineInvariant<Synchrony>({
+  ...invariantInfo.commonPrefix,
+  guaranteed: isDeepEnough,
   start: startWatching,
   step(watching, step, world) {
     const { node, before } = step;
@@ -135,7 +135,7 @@ interface Sold {
   /** What the shop has delivered, the latest last. */
   readonly accepted: readonly Accepted[];
   readonly synchrony: Synchrony;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 /** Of older sales nothing is asked any more. */
@@ -151,26 +151,26 @@ function reversalIn({ accepted }: Sold, { id, chain }: ShopContext): Accepted | 
 }
 
 /** What the shop has accepted as paid is not spent otherwise in the chain that it follows. */
-export const paymentsStay = monitor<Sold>({
-  ...cards.paymentsStay,
-  promised: isDeepEnough,
-  start: (world) => ({ accepted: [], synchrony: startWatching(world), finding: HOLDS }),
+export const paymentsStay = defineMonitor<Sold>({
+  ...invariantInfo.paymentsStay,
+  guaranteed: isDeepEnough,
+  start: (world) => ({ accepted: [], synchrony: startWatching(world), result: HOLDS }),
   on: {
-    note: {
+    log: {
       delivered(sold, { coin, confirmations }, { id }, { settings }) {
         const sale = { coin, confirmations, deep: isDeepEnough(settings), event: id };
         return { ...sold, accepted: [...sold.accepted, sale].slice(-REMEMBERED) };
       },
     },
   },
-  step(memory, step, world) {
-    const synchrony = watched(memory.synchrony, step, world);
-    const next = synchrony === memory.synchrony ? memory : { ...memory, synchrony };
+  step(state, step, world) {
+    const synchrony = watched(state.synchrony, step, world);
+    const next = synchrony === state.synchrony ? state : { ...state, synchrony };
     const shop = shops.memoryOf(step.node);
     if (!shop || shop.chain.tip === shops.memoryBefore(step)?.chain.tip) return next;
     const lost = reversalIn(next, shop);
     if (!lost) return next;
-    const finding: Finding = {
+    const result: CheckResult = {
       verdict: "violated",
       ...verdicts.reversed(lost),
       nodes: [shop.id],
@@ -179,13 +179,13 @@ export const paymentsStay = monitor<Sold>({
     // Each payment is told once.
     const accepted = next.accepted.filter((sale) => sale !== lost);
     const reason = excuseFor(lost, synchrony, world);
-    if (reason === null) return { ...next, accepted, finding };
+    if (reason === null) return { ...next, accepted, result };
     // What was broken before stays broken.
-    return next.finding.verdict === "violated"
+    return next.result.verdict === "violated"
       ? { ...next, accepted }
-      : { ...next, accepted, finding: excused(finding, reason) };
+      : { ...next, accepted, result: outOfModel(result, reason) };
   },
-  judge: ({ finding }) => finding,
+  check: ({ result }) => result,
 });
 
 /** Why nothing was promised for a payment; null where it was, or where the settings say that nothing is. */

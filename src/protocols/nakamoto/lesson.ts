@@ -18,23 +18,23 @@ const LEAST_DEPTH = 8;
 const HOPS = 2;
 
 /** The attacker's share of all hash power, 0 to 1. */
-export function shareIn({ knobs }: Settings): number {
-  return Number((knobs["share"] ?? "0%").replace("%", "")) / 100;
+export function shareIn({ parameters }: Settings): number {
+  return Number((parameters["share"] ?? "0%").replace("%", "")) / 100;
 }
 
 /** The mean time between two blocks of anybody. */
-export function intervalIn({ knobs }: Settings): Micros {
-  return parseDuration(knobs["interval"] ?? "")!;
+export function intervalIn({ parameters }: Settings): Micros {
+  return parseDuration(parameters["interval"] ?? "")!;
 }
 
 /** How long a block takes from a peer to its neighbour, on the mean. */
-export function delayIn({ knobs }: Settings): Micros {
-  return parseDuration(knobs["delay"] ?? "") ?? 50 * MILLISECOND;
+export function delayIn({ parameters }: Settings): Micros {
+  return parseDuration(parameters["delay"] ?? "") ?? 50 * MILLISECOND;
 }
 
 /** The confirmations that the shop is told to wait for. */
-export function depthIn({ knobs }: Settings): number {
-  return Number(knobs["confirmations"]);
+export function depthIn({ parameters }: Settings): number {
+  return Number(parameters["confirmations"]);
 }
 
 /** Those that it does wait for. */
@@ -68,5 +68,5 @@ export function validateTimes(settings: Settings): string | null {
   const delay = delayIn(settings);
   return delay < interval
     ? null
-    : `a block every ${settings.knobs["interval"]} and ${settings.knobs["delay"]} to the next neighbour make no chain: choose a longer interval, or a shorter delay`;
+    : `a block every ${settings.parameters["interval"]} and ${settings.parameters["delay"]} to the next neighbour make no chain: choose a longer interval, or a shorter delay`;
 }

@@ -1,17 +1,17 @@
 /** What forks and attacks come to, in numbers, beside what was published of them. */
 import type { Plot } from "../../sdk/view/plot.ts";
-import type { Reading } from "../../kernel/monitor.ts";
+import type { MetricValue } from "../../kernel/monitor.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { axis, measured, published, reading, share as shareOf } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { axis, measured, published, metricValue, share as shareOf } from "../readings.ts";
 import { heightOf } from "./chain.ts";
 import { COUNTED, COUNTED_SHARE } from "./counted.ts";
 import { awaitedIn, intervalIn, shareIn } from "./lesson.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { rosenfeldOdds, whitepaperOdds } from "./odds.ts";
 import { honestChains } from "./world.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 // ── The chain ─────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -40,7 +40,7 @@ function timed(growing: Growing, _: unknown, { time }: { readonly time: Micros }
 }
 
 /** How the chain grows: blocks in it and beside it, who agrees, and whether blocks come as a Poisson process. */
-export const chainMeter = meter<Growing>({
+export const chainMetric = defineMetric<Growing>({
   id: "chain",
   start: ({ settings, time }) => ({
     found: 0,
@@ -59,7 +59,7 @@ export const chainMeter = meter<Growing>({
         ? growing
         : { ...growing, interval, last: time, gaps: [] };
     },
-    note: {
+    log: {
       found: (growing, about, event) => ({
         ...timed(growing, about, event),
         found: growing.found + 1,
@@ -86,12 +86,12 @@ export const chainMeter = meter<Growing>({
       : { ...growing, height, agreeing, peers };
   },
   read: ({ found, height, agreeing, peers, deepest }) => [
-    reading("height", "blocks", height),
+    metricValue("height", "blocks", height),
     shareOf("stale", "stale", Math.max(0, found - height), found),
-    reading("apart", "on another tip", peers - agreeing, {
+    metricValue("apart", "on another tip", peers - agreeing, {
       tone: peers === agreeing ? "good" : "plain",
     }),
-    reading("deepest", "deepest reorganisation", deepest),
+    metricValue("deepest", "deepest reorganisation", deepest),
   ],
   plots({ gaps, interval }) {
     const mean = interval / SECOND;
@@ -151,49 +151,49 @@ const NONE: Tally = { won: 0, lost: 0 };
 const REMEMBERED = 8;
 
 /** The attacks with another one for this coin. */
-function withAttack(memory: Attacks, coin: number, change: Partial<Attack>): Attacks {
-  const attacks = memory.attacks.map((each) =>
-    each.coin === coin ? { ...each, ...change } : each,
+function withAttack(state: Attacks, coin: number, change: Partial<Attack>): Attacks {
+  const attacks = state.attacks.map((attack) =>
+    attack.coin === coin ? { ...attack, ...change } : attack,
   );
-  return { ...memory, attacks };
+  return { ...state, attacks };
 }
 
 /** An attack has ended. One that was taken for lost may still win: the published branch can get ahead again. */
-function ended(memory: Attacks, attack: Attack | undefined, outcome: keyof Tally): Attacks {
-  if (!attack || attack.outcome === outcome || attack.outcome === "won") return memory;
+function ended(state: Attacks, attack: Attack | undefined, outcome: keyof Tally): Attacks {
+  if (!attack || attack.outcome === outcome || attack.outcome === "won") return state;
   const { awaited, coin } = attack;
-  const { won, lost } = memory.tallies[awaited] ?? NONE;
+  const { won, lost } = state.tallies[awaited] ?? NONE;
   const tally =
     outcome === "lost"
       ? { won, lost: lost + 1 }
       : { won: won + 1, lost: lost - (attack.outcome === "lost" ? 1 : 0) };
   return {
-    ...withAttack(memory, coin, { outcome }),
-    tallies: { ...memory.tallies, [awaited]: tally },
+    ...withAttack(state, coin, { outcome }),
+    tallies: { ...state.tallies, [awaited]: tally },
   };
 }
 
 const endedAs =
   (outcome: keyof Tally) =>
-  (memory: Attacks, { coin }: { readonly coin: number }): Attacks =>
+  (state: Attacks, { coin }: { readonly coin: number }): Attacks =>
     ended(
-      memory,
-      memory.attacks.find((each) => each.coin === coin),
+      state,
+      state.attacks.find((attack) => attack.coin === coin),
       outcome,
     );
 
 /** Up to so many confirmations the published odds are drawn. */
-const MOST = 12;
+const MAX_CONFIRMATIONS = 12;
 
 function asPercentage(odds: number): number {
   return Math.round(10_000 * odds) / 100;
 }
 
 /** What a paper says of an attack: a percentage, or the odds against it. */
-function publishedOdds(id: string, paper: string, odds: number): Reading {
+function publishedOdds(id: string, paper: string, odds: number): MetricValue {
   return odds >= 0.01
-    ? reading(id, paper, asPercentage(odds), { unit: "%" })
-    : reading(id, `to 1: ${paper}`, Math.round((1 - odds) / odds));
+    ? metricValue(id, paper, asPercentage(odds), { unit: "%" })
+    : metricValue(id, `to 1: ${paper}`, Math.round((1 - odds) / odds));
 }
 
 /** Many runs' attacks beside the white paper's odds. */
@@ -219,7 +219,7 @@ const COUNTED_ODDS: Plot = {
 };
 
 /** How often an attack wins, beside Nakamoto's and Rosenfeld's odds. */
-export const attackMeter = meter<Attacks>({
+export const attackMetric = defineMetric<Attacks>({
   id: "attacks",
   start: ({ settings }) => ({
     share: shareIn(settings),
@@ -228,30 +228,30 @@ export const attackMeter = meter<Attacks>({
     tallies: {},
   }),
   on: {
-    intervention(memory, _, { settings }) {
+    intervention(state, _, { settings }) {
       const share = shareIn(settings);
       const awaited = awaitedIn(settings);
-      const next = share === memory.share ? memory : { ...memory, share, attacks: [], tallies: {} };
+      const next = share === state.share ? state : { ...state, share, attacks: [], tallies: {} };
       if (awaited === next.awaited) return next;
       // Turned while the shop waits, the new number holds for this payment, too.
-      const attacks = next.attacks.map((each) =>
-        each.stage === "racing" ? { ...each, awaited } : each,
+      const attacks = next.attacks.map((attack) =>
+        attack.stage === "racing" ? { ...attack, awaited } : attack,
       );
       return { ...next, attacks, awaited };
     },
-    note: {
-      attacks(memory, { coin }) {
+    log: {
+      attacks(state, { coin }) {
         // An attacker that races for another coin without having published has lost its secret branch in a crash.
-        const crashed = memory.attacks.findLast(({ stage }) => stage !== "published");
-        const { attacks, ...rest } = ended(memory, crashed, "lost");
-        const next: Attack = { coin, awaited: memory.awaited, stage: "racing", outcome: null };
+        const crashed = state.attacks.findLast(({ stage }) => stage !== "published");
+        const { attacks, ...rest } = ended(state, crashed, "lost");
+        const next: Attack = { coin, awaited: state.awaited, stage: "racing", outcome: null };
         return { ...rest, attacks: [...attacks, next].slice(-REMEMBERED) };
       },
-      delivered: (memory, { coin }) =>
-        memory.attacks.some((each) => each.coin === coin && each.stage === "racing")
-          ? withAttack(memory, coin, { stage: "delivered" })
-          : memory,
-      published: (memory, { coin }) => withAttack(memory, coin, { stage: "published" }),
+      delivered: (state, { coin }) =>
+        state.attacks.some((attack) => attack.coin === coin && attack.stage === "racing")
+          ? withAttack(state, coin, { stage: "delivered" })
+          : state,
+      published: (state, { coin }) => withAttack(state, coin, { stage: "published" }),
       "gave-up": endedAs("lost"),
       outpaced: endedAs("lost"),
       reversed: endedAs("won"),
@@ -261,8 +261,8 @@ export const attackMeter = meter<Attacks>({
     const { won, lost } = tallies[awaited] ?? NONE;
     const all = won + lost;
     return [
-      reading("attacks", "attacks", all),
-      reading("won", "won", all === 0 ? null : asPercentage(won / all), {
+      metricValue("attacks", "attacks", all),
+      metricValue("won", "won", all === 0 ? null : asPercentage(won / all), {
         unit: "%",
         tone: won > 0 ? "bad" : "good",
       }),
@@ -279,12 +279,15 @@ export const attackMeter = meter<Attacks>({
       ([z, { won, lost }]) => [Number(z), (100 * won) / (won + lost)] as const,
     );
     const odds = (f: (q: number, z: number) => number) =>
-      Array.from({ length: share === 0 ? 0 : MOST + 1 }, (_, z) => [z, 100 * f(share, z)] as const);
+      Array.from(
+        { length: share === 0 ? 0 : MAX_CONFIRMATIONS + 1 },
+        (_, z) => [z, 100 * f(share, z)] as const,
+      );
     return [
       {
         id: "odds",
         title: `Attacks that succeed, by confirmations waited for (q = ${100 * share} %)`,
-        x: axis("confirmations z", { from: 0, to: MOST }),
+        x: axis("confirmations z", { from: 0, to: MAX_CONFIRMATIONS }),
         y: axis("attacks that succeed", { unit: "%", from: 0, to: 100 }),
         series: [
           measured("measured", "this run", "points", succeeded),

@@ -7,29 +7,29 @@
  * is a fingerprint of what it holds. All blocks are equally hard, so the longest chain is the one with the most work. Blocks are sent
  * unasked; Bitcoin today announces them first.
  */
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { mined } from "./chain.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as peer from "./peer.ts";
-import { findingTime, honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
+import { resultTime, honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
 import type { NakamotoMessage } from "./messages.ts";
 
-const { change, learnSettings, machine, note, restart } = program<
+const { assign, learnSettings, machine, log, restart } = listProtocol<
   PeerContext,
-  typeof notes,
+  typeof logEvents,
   NakamotoMessage
 >()({
   guards: peer.peerGuards,
   delays: {
     joining: ({ config }) => config.joining,
-    mining: (miner, luck) => findingTime(miner.settings, honestShare(miner), luck),
+    mining: (miner, random) => resultTime(miner.settings, honestShare(miner), random),
   },
 });
 
 /** An honest miner. `config` of its node is `PeerConfig`. */
 export const minerNode = machine({
   id: "miner",
-  context: ({ input }) => ({ ...peer.wake<PeerConfig>(input) }),
+  context: ({ input }) => ({ ...peer.initialContext<PeerConfig>(input) }),
   initial: "joining",
   on: {
     // Time to the next block has no memory: it may be drawn anew at any moment.
@@ -42,12 +42,12 @@ export const minerNode = machine({
       after: {
         mining: {
           actions: [
-            change((miner, { now }) => {
+            assign((miner, { now }) => {
               const { chain, id, pool } = miner;
               return peer.grow(miner, [mined(chain, chain.tip, id, pool, now)]);
             }),
             ...peer.spread,
-            note("found", ({ growth }) => {
+            log("found", ({ growth }) => {
               const { height, transactions } = growth!.added[0]!;
               return { height, coins: transactions.map(({ coin }) => coin) };
             }),

@@ -49,7 +49,7 @@ export function rosenfeldOdds(q: number, z: number): number {
 }
 
 /** The same for an attacker who gives up when the secret branch is `patience` blocks behind the public one. */
-export function impatientOdds(q: number, z: number, patience: number): number {
+export function impatientOdds(q: number, z: number, maxDeficit: number): number {
   if (z === 0) return 1;
   if (q <= 0) return 0;
   const p = 1 - q;
@@ -59,7 +59,7 @@ export function impatientOdds(q: number, z: number, patience: number): number {
   for (let honest = 0; honest < z; honest++) {
     const next = new Map<number, number>();
     const come = (lead: number, chance: number): void => {
-      if (lead > -patience) next.set(lead, (next.get(lead) ?? 0) + chance);
+      if (lead > -maxDeficit) next.set(lead, (next.get(lead) ?? 0) + chance);
     };
     for (const [lead, chance] of odds) {
       let left = chance;
@@ -73,7 +73,7 @@ export function impatientOdds(q: number, z: number, patience: number): number {
   }
   let success = 0;
   for (const [lead, chance] of odds)
-    success += chance * (lead >= 1 ? 1 : ahead(p / q, 1 - lead, lead + patience));
+    success += chance * (lead >= 1 ? 1 : ahead(p / q, 1 - lead, lead + maxDeficit));
   return success;
 }
 

@@ -3,21 +3,21 @@
  * follows a branch. A peer that meets a block whose parent it lacks asks its sender for the way there (Nakamoto 2008 §5).
  */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { exponential, type Luck } from "../../kernel/chance.ts";
+import { exponential, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { between, EMPTY, grown, heightOf, knows, locator } from "./chain.ts";
 import type { Chain, Growth } from "./chain.ts";
 import { followsMostWork, intervalIn, shareIn } from "./lesson.ts";
 import type { Block, Blocks, GetBlocks, PeerMessage, Payment, Transaction } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** A peer's parameters. */
 export interface PeerConfig {
   /** Whom it tells what is new. */
-  readonly neighbours: readonly NodeId[];
+  readonly neighbors: readonly NodeId[];
   /** Its share of the honest hash power, 0 to 1; the attacker's is a knob. */
   readonly power?: number;
   /** How long it asks around for blocks before it mines, in local µs. */
@@ -43,7 +43,7 @@ export interface PeerContext extends PeerDisk {
 const POOL = 8;
 
 /** @typeParam C the peer's parameters */
-export function wake<C extends PeerConfig>({ id, config, disk, settings }: Boot) {
+export function initialContext<C extends PeerConfig>({ id, config, disk, settings }: Boot) {
   const { chain = EMPTY } = disk as Partial<PeerDisk>;
   return { id, config: config as C, settings, chain, pool: [], growth: null };
 }
@@ -53,12 +53,12 @@ export function grow({ chain, settings }: PeerContext, blocks: readonly Block[])
   return grown(chain, blocks, followsMostWork(settings));
 }
 
-const kit = program<PeerContext, typeof notes, PeerMessage>()({ guards: {}, delays: {} });
-const { note, persist, send, sendEach } = kit;
+const kit = listProtocol<PeerContext, typeof logEvents, PeerMessage>()({ guards: {}, delays: {} });
+const { log, persist, send, sendEach } = kit;
 
 /** Fits the charts of peers that remember more, too. */
 const change = <M>(f: (peer: PeerContext, message: M) => Partial<PeerContext>) =>
-  kit.change(f) as never;
+  kit.assign(f) as never;
 
 export const peerGuards = {
   news: ({ chain }: PeerContext, { blocks }: Blocks) => blocks.some(({ id }) => !knows(chain, id)),
@@ -68,7 +68,7 @@ export const peerGuards = {
 
 /** To all neighbours but the one who said it. */
 function others({ config }: PeerContext, from: NodeId | undefined): readonly NodeId[] {
-  return config.neighbours.filter((id) => id !== from);
+  return config.neighbors.filter((id) => id !== from);
 }
 
 /** After blocks have joined the tree: what is new is kept, and goes on. */
@@ -90,19 +90,19 @@ const receiveBlocks = [
       ? null
       : { to: from, message: { type: "GetBlocks", want: growth!.missing, have: locator(chain) } },
   ),
-  note("reorganised", ({ chain, growth }) => {
+  log("reorganised", ({ chain, growth }) => {
     const { left } = growth!;
     return left.length === 0
       ? null
       : { depth: left.length, fork: left.at(-1)!.height - 1, to: heightOf(chain) };
   }),
-  note("rival", ({ chain, growth }) => {
+  log("rival", ({ chain, growth }) => {
     const rival = growth!.added.at(-1);
     if (!rival || growth!.left.length > 0 || rival.id === chain.tip) return null;
     const { height, miner } = rival;
     return { height, miner, mine: chain.blocks[chain.tip]!.miner, tip: heightOf(chain) };
   }),
-  note("asks", ({ growth }, { from, blocks }: Received<Blocks>) =>
+  log("asks", ({ growth }, { from, blocks }: Received<Blocks>) =>
     growth!.missing === null ? null : { peer: from, height: blocks.at(-1)!.height },
   ),
 ] as const;
@@ -135,9 +135,9 @@ export const peerEvents = <A extends readonly object[], B extends readonly objec
 export const askAround = [
   sendEach(({ chain, config }) => {
     const message: GetBlocks = { type: "GetBlocks", want: null, have: locator(chain) };
-    return config.neighbours.map((to) => ({ to, message }));
+    return config.neighbors.map((to) => ({ to, message }));
   }),
-  note("joined", ({ chain }) => (heightOf(chain) === 0 ? null : { height: heightOf(chain) })),
+  log("joined", ({ chain }) => (heightOf(chain) === 0 ? null : { height: heightOf(chain) })),
 ] as const;
 
 // ── Mining ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -148,9 +148,9 @@ export const askAround = [
  * nothing is lost by changing over, and so the timer goes on.
  * @param share of all hash power, above 0.
  */
-export function findingTime(settings: Settings, share: number, luck: Luck): Micros {
+export function resultTime(settings: Settings, share: number, random: RandomValue): Micros {
   const mean = intervalIn(settings) / share;
-  return Math.max(1, Math.round(mean * exponential(luck)));
+  return Math.max(1, Math.round(mean * exponential(random)));
 }
 
 /** A miner's share of all hash power: the honest share that it has of what the attacker leaves. */

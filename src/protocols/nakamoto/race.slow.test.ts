@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
-import type { Reading } from "../../kernel/monitor.ts";
+import type { MetricValue } from "../../kernel/monitor.ts";
 import { Run } from "../../kernel/run.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { impatientOdds, whitepaperOdds } from "./odds.ts";
@@ -18,22 +18,23 @@ const LENGTH = 200 * SECOND;
 function attacks(
   share: string,
   confirmations: string,
-  patience: number,
+  maxDeficit: number,
   off: Readonly<Record<string, boolean>> = {},
 ): { readonly all: number; readonly won: number } {
-  const scenario = networkOf(1, 1, patience);
+  const scenario = networkOf(1, 1, maxDeficit);
   let all = 0;
   let won = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = new Run(scenario, {
       ...emptyScript(scenario.id, seed),
-      knobs: { share, confirmations },
+      parameters: { share, confirmations },
       rules: off,
     });
     run.seek(LENGTH);
-    const meter = scenario.meters[1]!;
-    const readings: readonly Reading[] = meter.read(run.world.meters[1], run.world);
-    const value = (id: string): number => readings.find((each) => each.id === id)?.value ?? 0;
+    const metric = scenario.metrics[1]!;
+    const metricValues: readonly MetricValue[] = metric.read(run.world.metrics[1], run.world);
+    const value = (id: string): number =>
+      metricValues.find((reading) => reading.id === id)?.value ?? 0;
     const count = value("attacks");
     all += count;
     won += Math.round((value("won") * count) / 100);

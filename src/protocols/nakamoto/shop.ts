@@ -3,11 +3,11 @@
  * enough: z confirmations are that block and z - 1 on top of it (Nakamoto 2008 §11). What it has handed over does not come back.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { downFrom, heightOf } from "./chain.ts";
 import { awaitedIn } from "./lesson.ts";
 import type { NakamotoMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as peer from "./peer.ts";
 import type { PeerConfig, PeerContext, PeerDisk } from "./peer.ts";
 
@@ -73,7 +73,7 @@ function isWaiting({ sales }: ShopContext): boolean {
   return sales.some(({ state }) => state === "unpaid");
 }
 
-const kit = program<ShopContext, typeof notes, NakamotoMessage>()({
+const kit = listProtocol<ShopContext, typeof logEvents, NakamotoMessage>()({
   guards: {
     ...peer.peerGuards,
     "waits for confirmations": isWaiting,
@@ -88,7 +88,7 @@ const changedTo =
     changed.find((sale) => sale.state === state) ?? null;
 
 const review = [
-  kit.change(reviewed),
+  kit.assign(reviewed),
   kit.persist(({ sales, changed }) => (changed.length === 0 ? null : { sales })),
   kit.sendEach(({ chain, changed, config }) =>
     changed
@@ -98,15 +98,15 @@ const review = [
         message: { type: "Goods", coin, height: heightOf(chain) },
       })),
   ),
-  kit.note("delivered", changedTo("delivered")),
-  kit.note("reversed", changedTo("reversed")),
+  kit.log("delivered", changedTo("delivered")),
+  kit.log("reversed", changedTo("reversed")),
 ] as const;
 
 /** The shop. `config` of its node is {@link ShopConfig}. */
 export const shopNode = kit.machine({
   id: "shop",
   context: ({ input }) => ({
-    ...peer.wake<ShopConfig>(input),
+    ...peer.initialContext<ShopConfig>(input),
     sales: (input.disk as Partial<ShopDisk>).sales ?? [],
     changed: [],
   }),

@@ -1,16 +1,16 @@
 /** How peers and what goes between them show: the newest blocks of the chain that a peer follows, coloured by who found them. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Cell, MessageView, Presenter } from "../../sdk/view/view.ts";
+import type { Cell, MessageView, NodeRenderer } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook, Row } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle, Row } from "../look.ts";
 import { leadOf, type AttackerContext } from "./attacker.ts";
 import { confirmationsOf, EMPTY, GENESIS, heightOf, newest, spendingOf } from "./chain.ts";
 import type { Chain } from "./chain.ts";
 import { help, rowHelp } from "./en/help.ts";
 import { awaitedIn, shareIn } from "./lesson.ts";
 import type { Block, NakamotoMessage, Transaction } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { honestShare, type PeerContext, type PeerDisk } from "./peer.ts";
 import type { Sale, ShopContext } from "./shop.ts";
 import { ATTACKER, MINER, SHOP } from "./world.ts";
@@ -20,10 +20,10 @@ import { ATTACKER, MINER, SHOP } from "./world.ts";
 const fieldsOf = (fields: Readonly<Record<string, string>>): MessageView["fields"] =>
   Object.entries(fields).map(([name, value]) => ({ name, value }));
 
-const printPayments = (payments: readonly Transaction[]) =>
+const formatPayments = (payments: readonly Transaction[]) =>
   payments.map(({ coin, to }) => `${coin} → ${to}`).join(", ");
 
-const messages: MessageLooks<NakamotoMessage> = {
+const messages: MessageStyles<NakamotoMessage> = {
   Blocks: {
     glyph: "square",
     tone: "leader",
@@ -31,7 +31,7 @@ const messages: MessageLooks<NakamotoMessage> = {
       const [first, last] = [blocks[0]!.height, blocks.at(-1)!.height];
       return first === last ? `Block ${first}` : `Blocks ${first} to ${last}`;
     },
-    means: "Blocks",
+    legend: "Blocks",
     varies({ blocks }) {
       const { height, id, miner, transactions } = blocks.at(-1)!;
       return {
@@ -41,7 +41,7 @@ const messages: MessageLooks<NakamotoMessage> = {
           id,
           parent: blocks[0]!.parent,
           miner,
-          transactions: printPayments(transactions) || "–",
+          transactions: formatPayments(transactions) || "–",
         }),
       };
     },
@@ -50,7 +50,7 @@ const messages: MessageLooks<NakamotoMessage> = {
     glyph: "ring",
     tone: "plain",
     label: "GetBlocks",
-    means: "GetBlocks: what have I missed?",
+    legend: "GetBlocks: what have I missed?",
     varies: ({ want, have }) => ({
       fields: fieldsOf({ want: want ?? "your tip", have: have.slice(0, 3).join(", ") || "–" }),
     }),
@@ -59,14 +59,14 @@ const messages: MessageLooks<NakamotoMessage> = {
     glyph: "circle",
     tone: "client",
     label: ({ transaction }) => `Payment ${transaction.coin}`,
-    means: "Payment",
+    legend: "Payment",
     varies: ({ transaction: { coin, to } }) => ({ fields: fieldsOf({ coin: String(coin), to }) }),
   },
   Goods: {
     glyph: "star",
     tone: "candidate",
     label: ({ coin }) => `Goods for coin ${coin}`,
-    means: "Goods",
+    legend: "Goods",
     varies: ({ coin }) => ({ fields: fieldsOf({ coin: String(coin) }) }),
   },
 };
@@ -81,7 +81,7 @@ const SHOWN = 5;
 const FRESH = 3;
 
 /** A miner's colour: its number's. The attacker, who has none, takes the first. */
-export function colourOf(miner: NodeId): number {
+export function colorOf(miner: NodeId): number {
   return Number(/\d+$/.exec(miner)?.[0] ?? 0);
 }
 
@@ -102,7 +102,7 @@ function cellOf(block: Block, stale: boolean): Omit<Cell, "settled"> {
   return {
     text: `${height} ${markOf(block)}`.trim(),
     column: stale ? `${height}′` : String(height),
-    epoch: colourOf(miner),
+    epoch: colorOf(miner),
     title: `Block ${height}, ${id}, found by ${miner}${about && `: ${about}`}`,
   };
 }
@@ -128,7 +128,7 @@ function viewChain({ chain = EMPTY }: Partial<PeerDisk>) {
   return {
     badge: {
       text: String(heightOf(chain)),
-      ...(block ? { epoch: colourOf(block.miner) } : {}),
+      ...(block ? { epoch: colorOf(block.miner) } : {}),
       title: block
         ? `Height ${block.height}; the last block was found by ${block.miner}`
         : "No block yet",
@@ -144,7 +144,7 @@ function viewChain({ chain = EMPTY }: Partial<PeerDisk>) {
 
 const poolRow = ({ pool }: PeerContext): Row => [
   "payments heard of",
-  printPayments(pool) || "none",
+  formatPayments(pool) || "none",
 ];
 
 function percent(share: number): string {
@@ -153,22 +153,22 @@ function percent(share: number): string {
 
 // ── Miners ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-const minerModes = {
-  mining: { role: "miner", tone: "follower", shape: "circle", means: "miner" },
+const minerStyles = {
+  mining: { role: "miner", tone: "follower", shape: "circle", legend: "miner" },
   joining: { role: "miner", tone: "candidate", shape: "circle", ring: "joining" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const minerPresenter = presenterOf<PeerContext, PeerDisk>({
-  modes: minerModes,
-  notes,
+const minerRenderer = rendererOf<PeerContext, PeerDisk>({
+  stateStyles: minerStyles,
+  logEvents,
   help,
   message,
-  view(miner, mode) {
+  view(miner, stateName) {
     const { fields, ...chain } = viewChain(miner);
     const share = percent(honestShare(miner));
     return {
       ...chain,
-      caption: mode === "joining" ? "asks around" : `${share} of the power`,
+      caption: stateName === "joining" ? "asks around" : `${share} of the power`,
       fields: [...fields, ...inMemory(["hash power", share, rowHelp.hashPower], poolRow(miner))],
     };
   },
@@ -177,22 +177,22 @@ const minerPresenter = presenterOf<PeerContext, PeerDisk>({
 
 // ── The shop ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const shopModes = {
-  waiting: { role: "shop", tone: "client", shape: "rounded", means: "shop" },
+const shopStyles = {
+  waiting: { role: "shop", tone: "client", shape: "rounded", legend: "shop" },
   selling: { role: "shop", tone: "plain", shape: "rounded" },
   joining: { role: "shop", tone: "plain", shape: "rounded" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const shopPresenter = presenterOf<ShopContext, PeerDisk>({
-  modes: shopModes,
-  notes,
+const shopRenderer = rendererOf<ShopContext, PeerDisk>({
+  stateStyles: shopStyles,
+  logEvents,
   help,
   message,
   view(shop) {
     const { fields, ...chain } = viewChain(shop);
     return {
       ...chain,
-      tone: shopModes.waiting.tone,
+      tone: shopStyles.waiting.tone,
       caption: shopCaption(shop),
       fields: [
         ...fields,
@@ -235,20 +235,20 @@ function shopCaption({ chain, sales, settings, id }: ShopContext): string {
 
 // ── The attacker ──────────────────────────────────────────────────────────────────────────────────────────────
 
-const attackerModes = {
+const attackerStyles = {
   attacking: {
     role: "attacker",
     tone: "traitor",
     shape: "diamond",
-    means: "attacker: mines in secret",
+    legend: "attacker: mines in secret",
   },
   watching: { role: "customer", tone: "plain", shape: "diamond" },
   joining: { role: "attacker", tone: "plain", shape: "diamond" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const attackerPresenter = presenterOf<AttackerContext, PeerDisk>({
-  modes: attackerModes,
-  notes,
+const attackerRenderer = rendererOf<AttackerContext, PeerDisk>({
+  stateStyles: attackerStyles,
+  logEvents,
   help,
   message,
   view(attacker) {
@@ -290,10 +290,10 @@ function attackCaption(context: AttackerContext): string {
 /** Nobody can know when a block is found. */
 const chance = { mining: "find a block" };
 
-export const nakamotoPresenters: Readonly<Record<string, Presenter>> = {
-  [MINER]: { ...minerPresenter, chance },
-  [SHOP]: shopPresenter,
-  [ATTACKER]: { ...attackerPresenter, chance },
+export const nakamotoRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [MINER]: { ...minerRenderer, chance },
+  [SHOP]: shopRenderer,
+  [ATTACKER]: { ...attackerRenderer, chance },
 };
 
-export const nakamotoLegend = legendOf([minerModes, attackerModes, shopModes], messages);
+export const nakamotoLegend = legendOf([minerStyles, attackerStyles, shopStyles], messages);

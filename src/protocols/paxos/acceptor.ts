@@ -5,10 +5,10 @@
  * promised and what it has accepted go to disk before it answers anybody (§2.5), learners that ask included, and the answer
  * leaves only when the disk is done; meanwhile it serves others.
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import * as state from "./acceptor-state.ts";
 import type { AcceptorContext } from "./acceptor-state.ts";
 import type {
@@ -20,10 +20,10 @@ import type {
   Proposal,
   PaxosMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Params } from "../program.ts";
 
-const kit = program<AcceptorContext, typeof notes, PaxosMessage>()({
+const kit = listProtocol<AcceptorContext, typeof logEvents, PaxosMessage>()({
   guards: {
     "asked before": ({ promised }, { number }: Prepare) => number === promised,
     "has promised more": (acceptor, prepare: Prepare) => !state.mayPromise(acceptor, prepare),
@@ -31,7 +31,7 @@ const kit = program<AcceptorContext, typeof notes, PaxosMessage>()({
       !state.mayAccept(acceptor, accept),
     "does not write": (acceptor) => !ruleOn(acceptor, "durable-acceptor"),
     "is writing": ({ withheld }) => withheld.length > 0,
-    "more to write": ({ withheld }, { monotonic }: Stimulus) =>
+    "more to write": ({ withheld }, { monotonic }: NodeEvent) =>
       withheld.some(({ due }) => due > monotonic),
   },
   delays: {
@@ -42,7 +42,7 @@ const kit = program<AcceptorContext, typeof notes, PaxosMessage>()({
     },
   },
 });
-const { change, note, restart, reply, sendEach } = kit;
+const { assign, log, restart, reply, sendEach } = kit;
 
 const persist = kit.persist(state.acceptorDisk);
 
@@ -53,7 +53,7 @@ type Answers = Params<PaxosMessage>["sendEach"];
 /** That it has accepted a proposal, to whom it matters. */
 const acceptedTo = (to: readonly NodeId[], { number, value }: Proposal): Answers => {
   const message: Accepted = { type: "Accepted", number, value };
-  return to.map((each) => ({ to: each, message }));
+  return to.map((item) => ({ to: item, message }));
 };
 
 const answerPrepare = ({ accepted }: AcceptorContext, { from, number }: Received<Prepare>) => [
@@ -68,13 +68,13 @@ const answerAsk = ({ accepted }: AcceptorContext, { from }: Received<Ask>) =>
 // ── What it does ──────────────────────────────────────────────────────────────────────────────────────────────
 
 const promise = [
-  note("promised", (acceptor, { from, number }: Received<Prepare>) => ({
+  log("promised", (acceptor, { from, number }: Received<Prepare>) => ({
     to: from,
     number,
     accepted: acceptor.accepted,
     written: ruleOn(acceptor, "durable-acceptor"),
   })),
-  change(state.promise),
+  assign(state.promise),
 ] as const;
 
 /** Noted before it accepts, while it still knows what it had promised. */
@@ -91,9 +91,9 @@ const acceptance =
       : null;
 
 const accept = [
-  note("accepted", acceptance(true)),
-  note("promise-broken", acceptance(false)),
-  change(state.accept),
+  log("accepted", acceptance(true)),
+  log("promise-broken", acceptance(false)),
+  assign(state.accept),
 ] as const;
 
 const refuse = [
@@ -102,7 +102,7 @@ const refuse = [
     number,
     promised,
   })),
-  note("refused", ({ promised }, { type, from, number }: Received<Prepare | Accept>) => ({
+  log("refused", ({ promised }, { type, from, number }: Received<Prepare | Accept>) => ({
     what: type,
     from,
     number,
@@ -113,7 +113,7 @@ const refuse = [
 /** The answer leaves when what it says is on disk. */
 const writeThen = <M>(answer: (acceptor: AcceptorContext, request: Received<M>) => Answers) =>
   [
-    change((acceptor, request: Received<M>) => {
+    assign((acceptor, request: Received<M>) => {
       const due = request.monotonic + acceptor.config.write;
       return { withheld: [...acceptor.withheld, { due, sends: answer(acceptor, request) }] };
     }),
@@ -121,10 +121,10 @@ const writeThen = <M>(answer: (acceptor: AcceptorContext, request: Received<M>) 
   ] as const;
 
 const answerWritten = [
-  sendEach(({ withheld }, { monotonic }: Stimulus) =>
+  sendEach(({ withheld }, { monotonic }: NodeEvent) =>
     withheld.filter(({ due }) => due <= monotonic).flatMap(({ sends }) => sends),
   ),
-  change(({ withheld }, { monotonic }: Stimulus) => ({
+  assign(({ withheld }, { monotonic }: NodeEvent) => ({
     withheld: withheld.filter(({ due }) => due > monotonic),
   })),
 ] as const;
@@ -134,7 +134,7 @@ export const acceptor = kit.machine({
   id: "acceptor",
   context: ({ input }) => state.startAcceptor(input),
   initial: "ready",
-  entry: note("acceptor-recovered", (acceptor) =>
+  entry: log("acceptor-recovered", (acceptor) =>
     acceptor.promised === 0 ? null : state.acceptorDisk(acceptor),
   ),
   on: {
@@ -142,7 +142,7 @@ export const acceptor = kit.machine({
       {
         guard: "is writing",
         // It leaves when everything written so far is safe.
-        actions: change((acceptor, ask) => {
+        actions: assign((acceptor, ask) => {
           const { due } = acceptor.withheld.at(-1)!;
           return { withheld: [...acceptor.withheld, { due, sends: answerAsk(acceptor, ask) }] };
         }),

@@ -6,8 +6,8 @@ import type { Proposal } from "./messages.ts";
 /** The proposal with the highest number; null when there is none. */
 export function highestOf(proposals: readonly (Proposal | null)[]): Proposal | null {
   let highest: Proposal | null = null;
-  for (const each of proposals)
-    if (each && (highest === null || each.number > highest.number)) highest = each;
+  for (const proposal of proposals)
+    if (proposal && (highest === null || proposal.number > highest.number)) highest = proposal;
   return highest;
 }
 

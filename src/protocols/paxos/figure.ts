@@ -2,12 +2,12 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
 import { majority } from "../../structures/quorum.ts";
-import { judging } from "../judging.ts";
+import { defineChecks } from "../judging.ts";
 import type { Ballot, PaxosMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { acceptors } from "./world.ts";
 
-const { meter } = judging<typeof notes, PaxosMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, PaxosMessage>();
 
 /** So many rows fit below the text: those of the highest numbers. */
 const SHOWN = 4;
@@ -34,16 +34,16 @@ function withCell(
   };
 }
 
-export const ballots = meter<Ballots>({
+export const ballots = defineMetric<Ballots>({
   id: "ballots",
   start: () => ({ rows: new Map(), promised: new Map() }),
   on: {
-    note: {
-      promised: (memory, { number }, { node }) =>
-        memory.rows.get(number)?.has(node) ? memory : withCell(memory, node, number, null),
-      accepted: (memory, { number, value }, { node }) => withCell(memory, node, number, value),
-      "promise-broken": (memory, { number, value }, { node }) =>
-        withCell(memory, node, number, value),
+    log: {
+      promised: (state, { number }, { node }) =>
+        state.rows.get(number)?.has(node) ? state : withCell(state, node, number, null),
+      accepted: (state, { number, value }, { node }) => withCell(state, node, number, value),
+      "promise-broken": (state, { number, value }, { node }) =>
+        withCell(state, node, number, value),
     },
   },
   read: () => [],
@@ -52,7 +52,7 @@ export const ballots = meter<Ballots>({
     const numbers = [...rows.keys()].toSorted((a, b) => a - b).slice(-SHOWN);
     if (numbers.length === 0) return null;
     return {
-      is: "table",
+      type: "table",
       title: "Ballot by ballot: what each acceptor has done",
       columns,
       rows: numbers.map((number): TableRow => {
@@ -60,7 +60,7 @@ export const ballots = meter<Ballots>({
         const chosen = [...new Set(row.values())].some(
           (value) =>
             value !== null &&
-            [...row.values()].filter((each) => each === value).length >= majority(columns.length),
+            [...row.values()].filter((item) => item === value).length >= majority(columns.length),
         );
         return {
           label: String(number),

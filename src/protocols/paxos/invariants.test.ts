@@ -8,7 +8,7 @@ import type { Behavior, Effect, EffectParams } from "../../kernel/behavior.ts";
 import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { isSafe } from "./invariants.ts";
 import type { Proposal } from "./messages.ts";
@@ -26,8 +26,8 @@ function sayingAccepted(value: string, behavior: Behavior): Behavior {
       : effect;
   return {
     ...behavior,
-    react(state, stimulus) {
-      const step = behavior.react(state, stimulus);
+    react(state, event) {
+      const step = behavior.react(state, event);
       return { ...step, effects: step.effects.map(lie) };
     },
   };
@@ -52,8 +52,8 @@ function liars(value: string): LessonScenario {
 
 /** The promises that are broken at the first break of any. */
 function brokenFirst(run: Run): readonly string[] {
-  brokenPromise(run, 5 * SECOND);
-  return run.world.findings.flatMap(({ verdict }, i) =>
+  brokenInvariant(run, 5 * SECOND);
+  return run.world.results.flatMap(({ verdict }, i) =>
     verdict === "violated" ? run.scenario.monitors[i]!.id : [],
   );
 }
@@ -74,19 +74,19 @@ describe("what is promised is watched", () => {
     const down = ["a1", "a2", "a3"].map((acceptor) => `at 1ms crash ${acceptor}`);
     const up = ["a1", "a2", "a3"].map((acceptor) => `at 30s restart ${acceptor}`);
     const run = play(paxosCluster(), [...down, ...up]);
-    expect(brokenPromise(run, 45 * SECOND)).toBe(null);
-    expect(run.world.node("l1").mode).toBe("learned");
+    expect(brokenInvariant(run, 45 * SECOND)).toBe(null);
+    expect(run.world.node("l1").stateName).toBe("learned");
   });
 
   test("progress asks for somebody who proposes", () => {
-    const byHand = paxosCluster({ proposing: { beginLow: 1e9, beginHigh: 1e9, again: 1e9 } });
+    const manual = paxosCluster({ proposing: { beginLow: 1e9, beginHigh: 1e9, again: 1e9 } });
     const gone = ["at 1s fire p1 begin", "at 1.1s crash p1", "at 1.2s restart p1"];
-    expect(brokenPromise(play(byHand, gone), 20 * SECOND)).toBe(null);
+    expect(brokenInvariant(play(manual, gone), 20 * SECOND)).toBe(null);
   });
 
   test("progress: proposers that overtake each other at once never come to an end, those that wait do", () => {
     const together = ["at 300ms fire p1 begin", "at 480ms fire p2 begin"];
-    const steady = paxosCluster({ latency: { kind: "fixed", value: 50_000 } });
+    const steady = paxosCluster({ latency: { type: "fixed", value: 50_000 } });
     const idle = {
       ...steady,
       nodes: steady.nodes.map((node) =>
@@ -95,10 +95,10 @@ describe("what is promised is watched", () => {
           : node,
       ),
     };
-    expect(brokenPromise(play(idle, ["rule backoff off", ...together]), 20 * SECOND)).toBe(
+    expect(brokenInvariant(play(idle, ["rule backoff off", ...together]), 20 * SECOND)).toBe(
       "progress",
     );
-    expect(brokenPromise(play(idle, together), 20 * SECOND)).toBe(null);
+    expect(brokenInvariant(play(idle, together), 20 * SECOND)).toBe(null);
   });
 });
 
@@ -114,10 +114,11 @@ function safeByTheBook(
   return sets
     .filter((set) => 2 * set.length > accepted.length)
     .some((set) => {
-      const lower = set.flatMap((i) => accepted[i]!.filter((each) => each.number < number));
-      const highest = Math.max(...lower.map((each) => each.number));
+      const lower = set.flatMap((i) => accepted[i]!.filter((proposal) => proposal.number < number));
+      const highest = Math.max(...lower.map((proposal) => proposal.number));
       return (
-        lower.length === 0 || lower.some((each) => each.number === highest && each.value === value)
+        lower.length === 0 ||
+        lower.some((proposal) => proposal.number === highest && proposal.value === value)
       );
     });
 }
@@ -132,8 +133,8 @@ test("P2c is judged as the paper words it", () => {
     fc.property(
       fc.record({ number: fc.integer({ min: 1, max: 7 }), value: fc.constantFrom("fig", "kiwi") }),
       accepted,
-      (issued, each) => {
-        expect(isSafe(issued, each)).toBe(safeByTheBook(issued, each));
+      (issued, item) => {
+        expect(isSafe(issued, item)).toBe(safeByTheBook(issued, item));
       },
     ),
   );

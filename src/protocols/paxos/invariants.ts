@@ -10,11 +10,11 @@ import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import { majority } from "../../structures/quorum.ts";
-import { causeOf, judging, violated } from "../judging.ts";
+import { causeOf, defineChecks, violated } from "../judging.ts";
 import { highestOf } from "./ballots.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Proposal } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import {
   acceptanceIn,
   acceptors,
@@ -27,7 +27,7 @@ import {
   willPropose,
 } from "./world.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 // ── What is chosen ────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -74,12 +74,12 @@ function votesAfter(votes: Votes, step: StepView, world: World): Votes {
 }
 
 function isChosen({ chosen }: Votes, value: string): boolean {
-  return chosen.some((each) => each.value === value);
+  return chosen.some((ballots) => ballots.value === value);
 }
 
 /** Only a single value is chosen. */
-const agreement = promise<Votes>({
-  ...cards.agreement,
+const agreement = defineInvariant<Votes>({
+  ...invariantInfo.agreement,
   start: noVotes,
   step(before, step, world) {
     const votes = votesAfter(before, step, world);
@@ -94,8 +94,8 @@ const agreement = promise<Votes>({
 });
 
 /** Only a value that has been proposed may be chosen, or learned. */
-const validity = promise<Votes>({
-  ...cards.validity,
+const validity = defineInvariant<Votes>({
+  ...invariantInfo.validity,
   start: noVotes,
   step(before, step, world) {
     const votes = votesAfter(before, step, world);
@@ -117,8 +117,8 @@ function isWished(world: World, value: string): boolean {
 }
 
 /** A process never learns that a value has been chosen unless it actually has been. */
-const learnedOnlyIfChosen = promise<Votes>({
-  ...cards.learnedOnlyIfChosen,
+const learnedOnlyIfChosen = defineInvariant<Votes>({
+  ...invariantInfo.learnedOnlyIfChosen,
   start: noVotes,
   step(before, step, world) {
     const votes = votesAfter(before, step, world);
@@ -145,11 +145,11 @@ interface Progress {
  * Once failures are repaired and none are new for long enough, a value is chosen and every learner has learned it, as long as
  * there is a proposer that issues proposals.
  */
-const progress = promise<Progress>({
-  ...cards.progress,
+const progress = defineInvariant<Progress>({
+  ...invariantInfo.progress,
   start: () => ({ since: 0, began: null }),
-  step(memory, step, world) {
-    let next = memory;
+  step(state, step, world) {
+    let next = state;
     const tried = world.nodes.some((node) => willPropose(node, WITHIN));
     if (next.since !== world.time && (disturbs(step) || !faultless(world) || !tried))
       next = { ...next, since: world.time };
@@ -158,7 +158,9 @@ const progress = promise<Progress>({
     const learner = learners.memoryOf(step.node);
     if (!learner || learner.learned !== null || next.began === null) return next;
     if (world.time - Math.max(next.since, next.began) < WITHIN) return next;
-    const atWork = world.nodes.filter((node) => proposers.memoryOf(node) && node.mode !== "done");
+    const atWork = world.nodes.filter(
+      (node) => proposers.memoryOf(node) && node.stateName !== "done",
+    );
     return violated({
       ...verdicts.nothingLearned(learner.id, next.since),
       nodes: [learner.id, ...atWork.map(({ spec }) => spec.id)],
@@ -206,15 +208,15 @@ function withNew<T>(all: readonly T[] = [], each: T): readonly T[] {
  * It stays so for good, since the acceptors of S have promised: what is accepted later is compared, too. What the proof
  * stands on is no promise to anybody: its loss is told, and the run goes on.
  */
-export const p2c = promise<Proposals>({
-  ...cards.p2c,
-  promised: () => false,
+export const p2c = defineInvariant<Proposals>({
+  ...invariantInfo.p2c,
+  guaranteed: () => false,
   start: () => ({ accepted: new Map(), issued: [] }),
-  step(memory, step, world) {
-    let { accepted, issued } = memory;
+  step(state, step, world) {
+    let { accepted, issued } = state;
     const accepts = acceptanceIn(step);
     const proposal = proposalIn(step);
-    if (!accepts && !proposal) return memory;
+    if (!accepts && !proposal) return state;
     const { id } = step.node!.spec;
     const event = causeOf(step);
     if (accepts) accepted = new Map(accepted).set(id, withNew(accepted.get(id), accepts));
@@ -246,12 +248,13 @@ export function isSafe(
 ): boolean {
   const needed = majority(accepted.length);
   const highest = accepted.map((proposals) =>
-    highestOf(proposals.filter((each) => each.number < number)),
+    highestOf(proposals.filter((proposal) => proposal.number < number)),
   );
-  if (highest.filter((each) => each === null).length >= needed) return true;
+  if (highest.filter((proposal) => proposal === null).length >= needed) return true;
   return highest.some(
     (top) =>
       top?.value === value &&
-      highest.filter((each) => each === null || each.number <= top.number).length >= needed,
+      highest.filter((proposal) => proposal === null || proposal.number <= top.number).length >=
+        needed,
   );
 }

@@ -5,10 +5,10 @@
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { completes } from "./ballots.ts";
 import type { Accepted, Proposal, PaxosMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** A learner's parameters. Times are local µs. */
 export interface LearnerConfig {
@@ -54,7 +54,7 @@ function start({ id, members, config, disk }: Boot): LearnerContext {
 
 /** Who has accepted this proposal, as far as it has heard. */
 function acceptedBy({ tallies }: LearnerContext, { number, value }: Proposal): readonly NodeId[] {
-  return tallies.find((each) => each.number === number && each.value === value)?.by ?? [];
+  return tallies.find((tally) => tally.number === number && tally.value === value)?.by ?? [];
 }
 
 /** It counts an acceptance. Received twice, it counts once. */
@@ -62,7 +62,9 @@ function count(learner: LearnerContext, accepted: Received<Accepted>): Partial<L
   const { number, value, from } = accepted;
   const by = acceptedBy(learner, accepted);
   if (by.includes(from)) return {};
-  const others = learner.tallies.filter((each) => each.number !== number || each.value !== value);
+  const others = learner.tallies.filter(
+    (tally) => tally.number !== number || tally.value !== value,
+  );
   const tallies = [...others, { number, value, by: [...by, from] }]
     .toSorted((a, b) => b.number - a.number)
     .slice(0, REMEMBERED);
@@ -73,7 +75,7 @@ function count(learner: LearnerContext, accepted: Received<Accepted>): Partial<L
 const isChosen = (learner: LearnerContext, accepted: Received<Accepted>) =>
   completes(learner, acceptedBy(learner, accepted), accepted.from);
 
-const kit = program<LearnerContext, typeof notes, PaxosMessage>()({
+const kit = listProtocol<LearnerContext, typeof logEvents, PaxosMessage>()({
   guards: {
     "knows already": ({ learned }) => learned !== null,
     "majority has accepted": isChosen,
@@ -84,9 +86,9 @@ const kit = program<LearnerContext, typeof notes, PaxosMessage>()({
   },
   delays: { ask: ({ config }) => config.ask },
 });
-const { broadcast, change, note, restart } = kit;
+const { broadcast, assign, log, restart } = kit;
 
-const countAcceptance = change(count);
+const countAcceptance = assign(count);
 const persist = kit.persist(({ learned, contradicted }) => ({ learned, contradicted }));
 const chosen = (learner: LearnerContext, { number, value }: Accepted) => ({
   number,
@@ -109,9 +111,9 @@ export const learner = kit.machine({
             target: "learned",
             actions: [
               countAcceptance,
-              change((_, { number, value }: Accepted) => ({ learned: { number, value } })),
+              assign((_, { number, value }: Accepted) => ({ learned: { number, value } })),
               persist,
-              note("learned", chosen),
+              log("learned", chosen),
             ],
           },
           { actions: countAcceptance },
@@ -133,9 +135,9 @@ export const learner = kit.machine({
             guard: "majority has accepted another value",
             actions: [
               countAcceptance,
-              change((_, { number, value }: Accepted) => ({ contradicted: { number, value } })),
+              assign((_, { number, value }: Accepted) => ({ contradicted: { number, value } })),
               persist,
-              note("contradicted", (learner, accepted: Accepted) => ({
+              log("contradicted", (learner, accepted: Accepted) => ({
                 ...chosen(learner, accepted),
                 learned: learner.learned!,
               })),

@@ -2,13 +2,13 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Micros } from "../../kernel/time.ts";
 import { majority } from "../../structures/quorum.ts";
-import { judging } from "../judging.ts";
-import { reading, span } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { metricValue, span } from "../readings.ts";
 import type { PaxosMessage, Proposal } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { acceptanceIn, acceptors, learnedIn } from "./world.ts";
 
-const { meter } = judging<typeof notes, PaxosMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, PaxosMessage>();
 
 // ── Who has accepted what ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -20,7 +20,7 @@ interface Count extends Proposal {
  * How many acceptors have accepted the newest proposal that any has, which is the one with the highest number: with a majority it is
  * chosen, even if nobody knows.
  */
-export const acceptances = meter<Count | null>({
+export const acceptances = defineMetric<Count | null>({
   id: "acceptances",
   start: () => null,
   step(newest, step) {
@@ -34,11 +34,13 @@ export const acceptances = meter<Count | null>({
     return by.includes(id) ? newest : { number, value, by: [...by, id] };
   },
   read(newest, world) {
-    if (newest === null) return [reading("accepted", "accepted", null)];
+    if (newest === null) return [metricValue("accepted", "accepted", null)];
     const { number, value, by } = newest;
     const chosen = by.length >= majority(acceptors.names(world).length);
     const label = `accepted “${number}: ${value}”${chosen ? " (chosen)" : ""}`;
-    return [reading("accepted", label, by.length, { tone: chosen ? "good" : "plain", nodes: by })];
+    return [
+      metricValue("accepted", label, by.length, { tone: chosen ? "good" : "plain", nodes: by }),
+    ];
   },
 });
 
@@ -58,11 +60,11 @@ interface Cost {
  * Rounds, messages and time from the first round's beginning until a learner knows the value. A round that nothing disturbs
  * takes four one-way delays and two writes; n acceptors and l learners send and get 4n + nl messages in it.
  */
-export const cost = meter<Cost>({
+export const cost = defineMetric<Cost>({
   id: "cost",
   start: () => ({ rounds: 0, began: null, messages: 0, took: null }),
   on: {
-    note: {
+    log: {
       "round-begun": (cost, _, { time }) =>
         cost.took === null ? { ...cost, rounds: cost.rounds + 1, began: cost.began ?? time } : cost,
     },
@@ -76,8 +78,8 @@ export const cost = meter<Cost>({
       ? { ...cost, took: time - cost.began }
       : cost,
   read: ({ rounds, messages, took }) => [
-    reading("rounds", "rounds begun", rounds),
-    reading("messages-to-learn", "messages until known", took === null ? null : messages),
+    metricValue("rounds", "rounds begun", rounds),
+    metricValue("messages-to-learn", "messages until known", took === null ? null : messages),
     span("time-to-learn", "until known", took),
   ],
 });

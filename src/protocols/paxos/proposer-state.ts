@@ -1,6 +1,6 @@
 /** What a proposer knows, what of it is on its disk, and the pure functions that move it. */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, type Luck } from "../../kernel/chance.ts";
+import { between, type RandomValue } from "../../kernel/chance.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import { nextBallot } from "../../structures/ballots.ts";
@@ -80,7 +80,7 @@ export function takePromise(
   { promises }: ProposerContext,
   { from, accepted }: Pick<Promised, "accepted"> & { readonly from: NodeId },
 ): Partial<ProposerContext> {
-  return promises.some((each) => each.from === from)
+  return promises.some((promise) => promise.from === from)
     ? {}
     : { promises: [...promises, { from, accepted }] };
 }
@@ -103,8 +103,8 @@ export function fail(context: ProposerContext, promised: Ballot): Partial<Propos
 }
 
 /** A random wait, within a bound that doubles with every failure. */
-export function backoffTime({ config, failures }: ProposerContext, luck: Luck): Micros {
+export function backoffTime({ config, failures }: ProposerContext, random: RandomValue): Micros {
   const { backoff, longestBackoff } = config;
   const bound = Math.min(longestBackoff, backoff * 2 ** Math.min(16, Math.max(0, failures - 1)));
-  return between(luck, 1, Math.max(1, bound));
+  return between(random, 1, Math.max(1, bound));
 }

@@ -12,23 +12,23 @@
 import { between } from "../../kernel/chance.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { completes } from "./ballots.ts";
 import type { Accepted, Nack, Promised, PaxosMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./proposer-state.ts";
 import { binding, type ProposerContext } from "./proposer-state.ts";
 
 const ofOtherRound = (proposer: ProposerContext, { number }: Promised | Accepted | Nack) =>
   number !== proposer.number;
 
-const kit = program<ProposerContext, typeof notes, PaxosMessage>()({
+const kit = listProtocol<ProposerContext, typeof logEvents, PaxosMessage>()({
   guards: {
     "other round's promise": ofOtherRound,
     "majority has promised": (proposer, { from }: Received<Promised>) =>
       completes(
         proposer,
-        proposer.promises.map((each) => each.from),
+        proposer.promises.map((promise) => promise.from),
         from,
       ),
     "other round's acceptance": ofOtherRound,
@@ -38,16 +38,16 @@ const kit = program<ProposerContext, typeof notes, PaxosMessage>()({
     "no backoff": (proposer) => !ruleOn(proposer, "backoff"),
   },
   delays: {
-    begin: ({ config }, luck) => between(luck, config.beginLow, config.beginHigh),
+    begin: ({ config }, random) => between(random, config.beginLow, config.beginHigh),
     phaseTimeout: ({ config }) => config.phaseTimeout,
     backoff: state.backoffTime,
     again: ({ config }) => config.again,
   },
 });
-const { broadcast, change, note, persist } = kit;
+const { broadcast, assign, log, persist } = kit;
 
-const takePromise = change(state.takePromise);
-const takeAccepted = change(
+const takePromise = assign(state.takePromise);
+const takeAccepted = assign(
   ({ acceptedBy }, { from }: Received<Accepted>): Partial<ProposerContext> =>
     acceptedBy.includes(from) ? {} : { acceptedBy: [...acceptedBy, from] },
 );
@@ -62,24 +62,24 @@ const giveUp = <A extends readonly object[]>(...actions: A) =>
 const refused = [
   { guard: "other round's refusal" },
   ...giveUp(
-    note("round-refused", (proposer, { from, promised }: Received<Nack>) => ({
+    log("round-refused", (proposer, { from, promised }: Received<Nack>) => ({
       by: from,
       number: proposer.number,
       promised,
       waits: ruleOn(proposer, "backoff"),
     })),
-    change((proposer, { promised }: Nack) => state.fail(proposer, promised)),
+    assign((proposer, { promised }: Nack) => state.fail(proposer, promised)),
   ),
 ] as const;
 
 const timedOut = giveUp(
-  note("round-timed-out", ({ number, proposal, promises, acceptedBy, acceptors }) => ({
+  log("round-timed-out", ({ number, proposal, promises, acceptedBy, acceptors }) => ({
     number,
     phase: proposal === null ? 1 : 2,
     answers: proposal === null ? promises.length : acceptedBy.length,
     acceptors: acceptors.length,
   })),
-  change((proposer) => state.fail(proposer, 0)),
+  assign((proposer) => state.fail(proposer, 0)),
 );
 
 /** A proposer. `config` of its node is `ProposerConfig`. */
@@ -91,14 +91,14 @@ export const proposer = kit.machine({
     idle: { after: { begin: "preparing" } },
     preparing: {
       entry: [
-        change(state.beginRound),
+        assign(state.beginRound),
         // It is on disk before anybody hears it: after a crash it must not be used for another value.
         persist(({ number }) => ({ number })),
         broadcast(({ acceptors, number }) => ({
           to: acceptors,
           message: { type: "Prepare", number },
         })),
-        note("round-begun", ({ number }) => ({ number })),
+        log("round-begun", ({ number }) => ({ number })),
       ],
       on: {
         Promise: [
@@ -112,12 +112,12 @@ export const proposer = kit.machine({
     },
     accepting: {
       entry: [
-        change(state.propose),
+        assign(state.propose),
         broadcast(({ acceptors, proposal }) => ({
           to: acceptors,
           message: { type: "Accept", ...proposal! },
         })),
-        note("proposed", (proposer) => ({
+        log("proposed", (proposer) => ({
           ...proposer.proposal!,
           own: proposer.config.value,
           promised: proposer.promises.map(({ from }) => from),
@@ -137,8 +137,8 @@ export const proposer = kit.machine({
     backingOff: { after: { backoff: "preparing" } },
     done: {
       entry: [
-        change(() => ({ failures: 0 })),
-        note("round-completed", ({ proposal, acceptedBy, config }) => ({
+        assign(() => ({ failures: 0 })),
+        log("round-completed", ({ proposal, acceptedBy, config }) => ({
           ...proposal!,
           by: acceptedBy,
           own: config.value,

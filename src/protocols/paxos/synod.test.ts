@@ -59,9 +59,9 @@ describe("numbers", () => {
     fc.assert(
       fc.property(fc.array(proposal), (all) => {
         const highest = highestOf(all);
-        if (highest === null) expect(all.every((each) => each === null)).toBe(true);
+        if (highest === null) expect(all.every((item) => item === null)).toBe(true);
         else expect(all).toContain(highest);
-        for (const each of all) expect(each?.number ?? 0).toBeLessThanOrEqual(highest?.number ?? 0);
+        for (const item of all) expect(item?.number ?? 0).toBeLessThanOrEqual(highest?.number ?? 0);
       }),
     );
   });
@@ -85,20 +85,20 @@ function boot(id: string, disk: Boot["disk"], value = ""): Boot {
     peers: [],
     members: MEMBERS,
     disk,
-    settings: { knobs: {}, rules: {} },
+    settings: { parameters: {}, rules: {} },
     config: id.startsWith("p") ? { ...config, value } : { write: 0 },
     now: 0,
     monotonic: 0,
-    luck: 0,
+    random: 0,
   };
 }
 
 test("the wait is random within a bound that doubles with every failure, up to the longest", () => {
   fc.assert(
-    fc.property(fc.nat(40), fc.nat(0xffffffff), (failures, luck) => {
+    fc.property(fc.nat(40), fc.nat(0xffffffff), (failures, random) => {
       let context = startProposer(boot("p1", {}));
       for (let i = 0; i < failures; i++) context = { ...context, ...fail(context, 0) };
-      const wait = backoffTime(context, luck);
+      const wait = backoffTime(context, random);
       expect(wait).toBeGreaterThan(0);
       expect(wait).toBeLessThanOrEqual(Math.min(2_400, 300 * 2 ** Math.max(0, failures - 1)));
     }),
@@ -112,15 +112,20 @@ type Act =
   | { readonly does: "restart acceptor"; readonly at: number };
 
 type Sent =
-  | { readonly is: "Prepare"; readonly from: number; readonly number: number; readonly to: number }
   | {
-      readonly is: "Promise";
+      readonly type: "Prepare";
+      readonly from: number;
+      readonly number: number;
+      readonly to: number;
+    }
+  | {
+      readonly type: "Promise";
       readonly from: number;
       readonly number: number;
       readonly to: number;
       readonly accepted: Proposal | null;
     }
-  | ({ readonly is: "Accept"; readonly from: number; readonly to: number } & Proposal);
+  | ({ readonly type: "Accept"; readonly from: number; readonly to: number } & Proposal);
 
 const place = fc.nat(2);
 const act: fc.Arbitrary<Act> = fc.oneof(
@@ -158,13 +163,13 @@ function play(acts: readonly Act[]): Synod {
   const soup: Sent[] = [];
 
   const deliver = (sent: Sent): void => {
-    if (sent.is === "Promise") {
+    if (sent.type === "Promise") {
       const proposer = proposing[sent.to]!;
       if (idle.has(sent.to) || sent.number !== proposer.number || proposer.proposal) return;
       const from = MEMBERS.acceptor[sent.from]!;
       const enough = completes(
         proposer,
-        proposer.promises.map((each) => each.from),
+        proposer.promises.map((other) => other.from),
         from,
       );
       let next = { ...proposer, ...takePromise(proposer, { from, accepted: sent.accepted }) };
@@ -172,16 +177,16 @@ function play(acts: readonly Act[]): Synod {
         next = { ...next, ...propose(next) };
         issued.push(next.proposal!);
         for (const to of [0, 1, 2])
-          soup.push({ is: "Accept", from: sent.to, to, ...next.proposal! });
+          soup.push({ type: "Accept", from: sent.to, to, ...next.proposal! });
       }
       proposing[sent.to] = next;
       return;
     }
     const acceptor = accepting[sent.to]!;
-    if (sent.is === "Prepare") {
+    if (sent.type === "Prepare") {
       if (!mayPromise(acceptor, sent)) return;
       const { from: to, to: from } = sent;
-      soup.push({ is: "Promise", from, to, number: sent.number, accepted: acceptor.accepted });
+      soup.push({ type: "Promise", from, to, number: sent.number, accepted: acceptor.accepted });
       accepting[sent.to] = { ...acceptor, ...promise(acceptor, sent) };
     } else if (mayAccept(acceptor, sent)) {
       accepting[sent.to] = { ...acceptor, ...accept(acceptor, sent) };
@@ -189,25 +194,27 @@ function play(acts: readonly Act[]): Synod {
     }
   };
 
-  for (const each of acts) {
-    if (each.does === "deliver") {
+  for (const other of acts) {
+    if (other.does === "deliver") {
       // The newest more often than the oldest: so rounds come to an end.
       const newest = soup.slice(-12);
-      const from = each.which % 3 === 0 ? soup : newest;
-      if (from.length > 0) deliver(from[each.which % from.length]!);
-    } else if (each.does === "begin") {
-      const next = { ...proposing[each.at]!, ...beginRound(proposing[each.at]!) };
-      proposing[each.at] = next;
-      idle.delete(each.at);
+      const from = other.which % 3 === 0 ? soup : newest;
+      if (from.length > 0) deliver(from[other.which % from.length]!);
+    } else if (other.does === "begin") {
+      const next = { ...proposing[other.at]!, ...beginRound(proposing[other.at]!) };
+      proposing[other.at] = next;
+      idle.delete(other.at);
       for (const to of [0, 1, 2])
-        soup.push({ is: "Prepare", from: each.at, to, number: next.number });
-    } else if (each.does === "restart proposer") {
-      const disk = { number: proposing[each.at]!.number };
-      idle.add(each.at);
-      proposing[each.at] = startProposer(boot(MEMBERS.proposer[each.at]!, disk, values[each.at]!));
+        soup.push({ type: "Prepare", from: other.at, to, number: next.number });
+    } else if (other.does === "restart proposer") {
+      const disk = { number: proposing[other.at]!.number };
+      idle.add(other.at);
+      proposing[other.at] = startProposer(
+        boot(MEMBERS.proposer[other.at]!, disk, values[other.at]!),
+      );
     } else {
-      const disk = acceptorDisk(accepting[each.at]!);
-      accepting[each.at] = startAcceptor(boot(MEMBERS.acceptor[each.at]!, disk));
+      const disk = acceptorDisk(accepting[other.at]!);
+      accepting[other.at] = startAcceptor(boot(MEMBERS.acceptor[other.at]!, disk));
     }
   }
   return { issued, accepted };
@@ -219,7 +226,7 @@ function chosenIn({ issued, accepted }: Synod): ReadonlySet<string> {
     issued
       .filter(
         ({ number: of }) =>
-          accepted.filter((all) => all.some((each) => each.number === of)).length >= 2,
+          accepted.filter((all) => all.some((proposal) => proposal.number === of)).length >= 2,
       )
       .map(({ value }) => value),
   );

@@ -11,7 +11,7 @@ const NEVER = 1_000 * SECOND;
 
 /** Everybody acts by hand alone. */
 const cluster = paxosCluster({
-  latency: { kind: "fixed", value: 10 * MILLISECOND },
+  latency: { type: "fixed", value: 10 * MILLISECOND },
   proposing: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
   accepting: { write: 20 * MILLISECOND },
   learning: { ask: NEVER },
@@ -27,7 +27,7 @@ const ROUND = "at 1s fire p1 begin";
 const OVERTAKE = "at 1.035s fire p2 begin";
 
 const cut = (at: string, from: string, to: readonly string[]) =>
-  to.map((each) => `at ${at} cut ${from}>${each}`);
+  to.map((item) => `at ${at} cut ${from}>${item}`);
 
 /** Only a1 accepts p1's proposal, and p1 is gone. */
 const ONE_ACCEPTS = [

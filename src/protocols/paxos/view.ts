@@ -1,60 +1,60 @@
 /** How proposers, acceptors and learners show: a number is an epoch, so a round has one colour wherever it is seen. */
 import { ruleOn } from "../../kernel/settings.ts";
-import type { Badge, Cell, Presenter } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import type { Badge, Cell, NodeRenderer } from "../../sdk/view/view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import type { AcceptorContext, AcceptorDisk } from "./acceptor-state.ts";
 import { help } from "./en/help.ts";
 import type { LearnerContext, LearnerDisk } from "./learner.ts";
 import type { Ballot, PaxosMessage, Proposal } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { binding, type ProposerContext } from "./proposer-state.ts";
 import { ACCEPTOR, LEARNER, PROPOSER } from "./world.ts";
 
-const messages: MessageLooks<PaxosMessage> = {
+const messages: MessageStyles<PaxosMessage> = {
   Prepare: {
     glyph: "square",
     tone: "candidate",
     label: ({ number }) => `prepare ${number}`,
-    means: "prepare",
+    legend: "prepare",
   },
   Promise: {
     glyph: "circle",
     tone: "follower",
     label: ({ number, accepted }) =>
-      `promise ${number}${accepted ? `, has ${printProposal(accepted)}` : ""}`,
-    means: "promise",
+      `promise ${number}${accepted ? `, has ${formatProposal(accepted)}` : ""}`,
+    legend: "promise",
   },
   Accept: {
     glyph: "triangle",
     tone: "leader",
-    label: (proposal) => `accept ${printProposal(proposal)}`,
-    means: "accept",
+    label: (proposal) => `accept ${formatProposal(proposal)}`,
+    legend: "accept",
   },
   Accepted: {
     glyph: "star",
     tone: "follower",
-    label: (proposal) => `accepted ${printProposal(proposal)}`,
-    means: "accepted",
+    label: (proposal) => `accepted ${formatProposal(proposal)}`,
+    legend: "accepted",
   },
   Nack: {
     glyph: "cross",
     tone: "crashed",
     label: ({ number, promised }) => `no to ${number}: promised ${promised}`,
-    means: "refused",
+    legend: "refused",
   },
   Ask: {
     glyph: "ring",
     tone: "client",
     label: "what is accepted?",
-    means: "what is accepted?",
+    legend: "what is accepted?",
   },
 };
 
 const message = messageView(messages);
 
 /** `5: fig`. */
-function printProposal(proposal: Proposal | null): string {
+function formatProposal(proposal: Proposal | null): string {
   return proposal === null ? "none" : `${proposal.number}: ${proposal.value}`;
 }
 
@@ -68,31 +68,31 @@ function cellOf({ number, value }: Proposal, settled: boolean, title: string): C
 
 // ── A proposer ────────────────────────────────────────────────────────────────────────────────────────────────
 
-const proposerModes = {
-  idle: { role: "proposer", tone: "plain", shape: "hexagon", ring: "begin", means: "proposer" },
+const proposerStyles = {
+  idle: { role: "proposer", tone: "plain", shape: "hexagon", ring: "begin", legend: "proposer" },
   preparing: {
     role: "preparing",
     tone: "candidate",
     shape: "dashed",
     ring: "phaseTimeout",
-    means: "asks for promises",
+    legend: "asks for promises",
   },
   accepting: {
     role: "proposing",
     tone: "leader",
     shape: "hexagon",
     ring: "phaseTimeout",
-    means: "asks to accept",
+    legend: "asks to accept",
   },
   backingOff: { role: "waiting", tone: "plain", shape: "hexagon", ring: "backoff" },
-  done: { role: "done", tone: "leader", shape: "hexagon", ring: "again", crown: true },
-} satisfies Record<string, ModeLook>;
+  done: { role: "done", tone: "leader", shape: "hexagon", ring: "again", isLeader: true },
+} satisfies Record<string, StateStyle>;
 
 const numberField = (number: Ballot) => onDisk({ number: number || "none" });
 
-function proposerCaption(mode: string, proposer: ProposerContext): string {
+function proposerCaption(stateName: string, proposer: ProposerContext): string {
   const { promises, acceptedBy, acceptors, proposal, config } = proposer;
-  switch (mode) {
+  switch (stateName) {
     case "preparing":
       return `${promises.length} of ${acceptors.length} promised`;
     case "accepting":
@@ -104,28 +104,30 @@ function proposerCaption(mode: string, proposer: ProposerContext): string {
   }
 }
 
-const proposerPresenter = presenterOf<ProposerContext, Pick<ProposerContext, "number">>({
-  modes: proposerModes,
-  notes,
+const proposerRenderer = rendererOf<ProposerContext, Pick<ProposerContext, "number">>({
+  stateStyles: proposerStyles,
+  logEvents,
   help,
   message,
-  view(proposer, mode) {
+  view(proposer, stateName) {
     const { number, heard, promises, proposal, acceptedBy, failures, config } = proposer;
     const votes = promises.map(({ from, accepted }) =>
-      accepted ? `${from} (${printProposal(accepted)})` : from,
+      accepted ? `${from} (${formatProposal(accepted)})` : from,
     );
     return {
       ...badgeOf(number, `its round has number ${number}`),
-      caption: proposerCaption(mode, proposer),
+      caption: proposerCaption(stateName, proposer),
       cells:
-        proposal === null || mode === "backingOff" ? [] : [proposedCell(proposal, mode === "done")],
+        proposal === null || stateName === "backingOff"
+          ? []
+          : [proposedCell(proposal, stateName === "done")],
       fields: [
         ...numberField(number),
         ...inMemory({
           "own value": config.value,
           promises: votes.join(" ") || "none",
-          "bound to": printProposal(binding(proposer)),
-          proposal: printProposal(proposal),
+          "bound to": formatProposal(binding(proposer)),
+          proposal: formatProposal(proposal),
           "accepted by": acceptedBy.join(" ") || "nobody",
           "highest heard": heard || "none",
           failures,
@@ -148,10 +150,10 @@ function proposedCell(proposal: Proposal, chosen: boolean): Cell {
 
 // ── An acceptor ───────────────────────────────────────────────────────────────────────────────────────────────
 
-const acceptorModes = {
-  ready: { role: "acceptor", tone: "follower", shape: "circle", means: "acceptor" },
+const acceptorStyles = {
+  ready: { role: "acceptor", tone: "follower", shape: "circle", legend: "acceptor" },
   writing: { role: "acceptor", tone: "follower", shape: "circle", ring: "write" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** What an acceptor has promised and accepted. `fields`: where it keeps that. */
 function acceptorHoldings(
@@ -164,21 +166,21 @@ function acceptorHoldings(
     cells: accepted
       ? [cellOf(accepted, false, `has accepted ${accepted.value} under number ${accepted.number}`)]
       : [],
-    fields: fields({ promised: promised || "none", accepted: printProposal(accepted) }),
+    fields: fields({ promised: promised || "none", accepted: formatProposal(accepted) }),
   };
 }
 
-const acceptorPresenter = presenterOf<AcceptorContext, AcceptorDisk>({
-  modes: acceptorModes,
-  notes,
+const acceptorRenderer = rendererOf<AcceptorContext, AcceptorDisk>({
+  stateStyles: acceptorStyles,
+  logEvents,
   help,
   message,
-  view(acceptor, mode) {
+  view(acceptor, stateName) {
     const keeps = ruleOn(acceptor, "durable-acceptor") ? onDisk : inMemory;
     const { fields, ...holdings } = acceptorHoldings(acceptor, keeps);
     return {
       ...holdings,
-      ...(mode === "writing" ? { caption: "writing …" } : {}),
+      ...(stateName === "writing" ? { caption: "writing …" } : {}),
       fields: [...fields, ...inMemory({ writing: acceptor.withheld.length || "nothing" })],
     };
   },
@@ -187,23 +189,27 @@ const acceptorPresenter = presenterOf<AcceptorContext, AcceptorDisk>({
 
 // ── A learner ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-const learnerModes = {
-  learned: { role: "learner", tone: "client", shape: "square", means: "learner" },
+const learnerStyles = {
+  learned: { role: "learner", tone: "client", shape: "square", legend: "learner" },
   learning: { role: "learner", tone: "plain", shape: "square", ring: "ask" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 function learnerHoldings({ learned = null, contradicted = null }: Partial<LearnerDisk>) {
   const conflict = contradicted === null ? {} : { conflict: true };
   return {
     cells: [learned, contradicted]
       .filter((proposal) => proposal !== null)
-      .map((each) => ({
-        ...cellOf(each, true, `knows that ${each.value} is chosen, under number ${each.number}`),
+      .map((proposal) => ({
+        ...cellOf(
+          proposal,
+          true,
+          `knows that ${proposal.value} is chosen, under number ${proposal.number}`,
+        ),
         ...conflict,
       })),
     fields: onDisk({
-      learned: printProposal(learned),
-      "contradicted by": printProposal(contradicted),
+      learned: formatProposal(learned),
+      "contradicted by": formatProposal(contradicted),
     }),
   };
 }
@@ -217,16 +223,18 @@ function learnerCaption({ learned, contradicted, tallies, acceptors }: LearnerCo
     : "has heard nothing";
 }
 
-const learnerPresenter = presenterOf<LearnerContext, LearnerDisk>({
-  modes: learnerModes,
-  notes,
+const learnerRenderer = rendererOf<LearnerContext, LearnerDisk>({
+  stateStyles: learnerStyles,
+  logEvents,
   help,
   message,
   view(learner) {
     const { cells, fields } = learnerHoldings(learner);
-    const heard = learner.tallies.map((each) => `${printProposal(each)} (${each.by.join(" ")})`);
+    const heard = learner.tallies.map(
+      (tally) => `${formatProposal(tally)} (${tally.by.join(" ")})`,
+    );
     return {
-      tone: learnerModes.learned.tone,
+      tone: learnerStyles.learned.tone,
       caption: learnerCaption(learner),
       cells,
       fields: [...fields, ...inMemory({ "has heard": heard.join(", ") || "nothing" })],
@@ -235,10 +243,10 @@ const learnerPresenter = presenterOf<LearnerContext, LearnerDisk>({
   down: learnerHoldings,
 });
 
-export const paxosPresenters: Readonly<Record<string, Presenter>> = {
-  [PROPOSER]: proposerPresenter,
-  [ACCEPTOR]: acceptorPresenter,
-  [LEARNER]: learnerPresenter,
+export const paxosRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [PROPOSER]: proposerRenderer,
+  [ACCEPTOR]: acceptorRenderer,
+  [LEARNER]: learnerRenderer,
 };
 
-export const paxosLegend = legendOf([proposerModes, acceptorModes, learnerModes], messages);
+export const paxosLegend = legendOf([proposerStyles, acceptorStyles, learnerStyles], messages);

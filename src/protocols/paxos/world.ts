@@ -47,8 +47,8 @@ export function willPropose(node: NodeState, within: Micros): boolean {
   const proposer = proposers.memoryOf(node);
   if (!proposer) return false;
   const { beginHigh, again } = proposer.config;
-  if (node.mode === "idle") return beginHigh < within;
-  return node.mode !== "done" || again < within;
+  if (node.stateName === "idle") return beginHigh < within;
+  return node.stateName !== "done" || again < within;
 }
 
 // ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
@@ -57,12 +57,12 @@ const DISTURBANCES = new Set(["crash", "restart", "pause", "resume", "drop", "in
 
 /** Whether a step is a failure, or a hand's that may be one. */
 export function disturbs({ events }: StepView): boolean {
-  return events.some(({ kind }) => DISTURBANCES.has(kind));
+  return events.some(({ type }) => DISTURBANCES.has(type));
 }
 
 /** Nothing is wrong, and a request, its writing and its answer take less than a proposer's patience. */
 export const faultless = faultlessWhen((slowest, { nodes }) => {
-  const patience = nodes.map((node) => proposers.memoryOf(node)?.config.phaseTimeout ?? Infinity);
+  const timeout = nodes.map((node) => proposers.memoryOf(node)?.config.phaseTimeout ?? Infinity);
   const writing = nodes.map((node) => acceptors.memoryOf(node)?.config.write ?? 0);
-  return 1.2 * (2 * slowest + Math.max(...writing)) <= Math.min(...patience);
+  return 1.2 * (2 * slowest + Math.max(...writing)) <= Math.min(...timeout);
 });

@@ -21,7 +21,7 @@ export function takeCheckpoint(node: ReplicaNode): void {
   const { checkpoints, executed, service } = node.context;
   node.assign({ checkpoints: { ...checkpoints, [executed]: service } });
   multicast(node, ownCheckpoint(node.context, executed));
-  stabilise(node, executed);
+  stabilize(node, executed);
 }
 
 export function countCheckpoint(node: ReplicaNode, from: NodeId, vote: Checkpoint): void {
@@ -31,10 +31,10 @@ export function countCheckpoint(node: ReplicaNode, from: NodeId, vote: Checkpoin
   if (!believes(replica, from, checkpointText(seq, digest), signature)) return;
   const ofSeq = { ...replica.checkpointVotes[seq], [from]: { type, seq, digest, signature } };
   node.assign({ checkpointVotes: { ...replica.checkpointVotes, [seq]: ofSeq } });
-  stabilise(node, seq);
+  stabilize(node, seq);
 }
 
-function stabilise(node: ReplicaNode, seq: number): void {
+function stabilize(node: ReplicaNode, seq: number): void {
   const replica = node.context;
   const service = replica.checkpoints[seq];
   if (!service) return;

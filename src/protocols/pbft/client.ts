@@ -2,13 +2,13 @@
  * A client of PBFT (§4.1). It signs a request, sends it to all replicas, and repeats it until f + 1 of them have replied alike. The
  * paper’s client asks the primary alone at first.
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { enqueue, idleState, lastOp, thinkTime } from "../client-parts.ts";
 import type { ClosedLoop, NextOperation } from "../client-parts.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { nextDataOperation } from "../workload.ts";
 import { signRequest, type Reply, type Request } from "./messages.ts";
 import { faultsOf, MATCHING_REPLIES, REPLICA } from "./state.ts";
@@ -24,25 +24,25 @@ export interface Client extends ClosedLoop, Settings {
 
 const CALM = { thinkLow: SECOND, thinkHigh: 4 * SECOND };
 
-const kit = program<Client, Record<never, never>, Request, Reply>()({
+const kit = listProtocol<Client, Record<never, never>, Request, Reply>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "answers an earlier request": ({ op }, reply: Reply) => reply.op !== op,
     "f + 1 say the same": (client, { from, result }: Received<Reply>) =>
       !ruleOn(client, MATCHING_REPLIES) ||
-      Object.values({ ...client.results, [from]: result }).filter((each) => each === result)
+      Object.values({ ...client.results, [from]: result }).filter((item) => item === result)
         .length > faultsOf(client),
   },
   delays: {
-    thinkTime: ({ knobs }, luck) =>
-      knobs["workload"] === "busy" ? 1 : thinkTime({ config: CALM }, luck),
+    thinkTime: ({ parameters }, random) =>
+      parameters["workload"] === "busy" ? 1 : thinkTime({ config: CALM }, random),
     retransmit: () => 2_500 * MILLISECOND,
   },
 });
 
-const begin = <E extends Stimulus>(next: NextOperation<Client, E>) => [
-  kit.change((client, event: E) => ({
+const begin = <E extends NodeEvent>(next: NextOperation<Client, E>) => [
+  kit.assign((client, event: E) => ({
     op: client.op + 1,
     operation: next(client, event),
     results: {},
@@ -51,13 +51,13 @@ const begin = <E extends Stimulus>(next: NextOperation<Client, E>) => [
   kit.call(({ op, operation }) => ({ op, operation: operation! })),
 ];
 
-const keep = kit.change(({ results }, { from, result }: Received<Reply>) => ({
+const keep = kit.assign(({ results }, { from, result }: Received<Reply>) => ({
   results: { ...results, [from]: result },
 }));
 
 const finish = [
   keep,
-  kit.change(({ operation }, { result }: Reply) => ({
+  kit.assign(({ operation }, { result }: Reply) => ({
     last: { operation: operation!, outcome: "ok", value: result },
   })),
   kit.return(({ op, operation }, { result }: Reply) => ({
@@ -82,8 +82,8 @@ export const client = kit.machine({
   initial: "idle",
   on: { settings: { actions: kit.learnSettings({ workload: ["thinkTime"] }) } },
   states: {
-    idle: idleState(kit, "busy", begin, ({ op, id }, { luck }) =>
-      nextDataOperation({ is: "data", keys: [KEY], reads: 0.4 }, luck, op + 1, id),
+    idle: idleState(kit, "busy", begin, ({ op, id }, { random }) =>
+      nextDataOperation({ type: "data", keys: [KEY], reads: 0.4 }, random, op + 1, id),
     ),
     busy: {
       entry: kit.broadcast(({ id, replicas, op, operation }) => ({
@@ -92,7 +92,7 @@ export const client = kit.machine({
       })),
       after: { retransmit: { target: "busy", reenter: true } },
       on: {
-        command: { actions: kit.change(enqueue) },
+        command: { actions: kit.assign(enqueue) },
         Reply: [
           { guard: "answers an earlier request" },
           { guard: "f + 1 say the same", target: "idle", actions: finish },

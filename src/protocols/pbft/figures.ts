@@ -1,6 +1,6 @@
 /** Who has counted which votes, and which replies a client has. */
 import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { picture } from "../judging.ts";
 import { nodesOf } from "../world.ts";
 import type { Client } from "./client.ts";
@@ -41,7 +41,7 @@ export const phases = picture("phases", (world) => {
   const all = replicas.all(world);
   const seq = 1 + Math.max(...all.map((node) => replicas.knownTo(node).stable?.seq ?? 0));
   return {
-    is: "table",
+    type: "table",
     title: `Sequence number ${seq}`,
     columns: ["pre-prepare", "prepares", "commits"],
     rows: all.map((node) => {
@@ -59,12 +59,12 @@ export const replies = picture("replies", (world) => {
   const client = clients.memoryOf(clients.one(world));
   return (
     client && {
-      is: "table",
+      type: "table",
       title: `Replies that ${client.id} has counted`,
       rows: client.replicas.map((id) => ({
         label: id,
         cells: [
-          id in client.results ? { text: printValue(client.results[id]), tone: "client" } : null,
+          id in client.results ? { text: formatValue(client.results[id]), tone: "client" } : null,
         ],
       })),
     }

@@ -6,29 +6,29 @@ import { TRUTH } from "../../kernel/lies.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import {
-  judging,
+  defineChecks,
   remember,
   violated,
   type Happened,
   type Proof,
   type Violation,
 } from "../judging.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, tooManyTraitors, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, tooManyTraitors, verdicts } from "./en/promises.ts";
 import { clientOf, sign, type PbftMessage } from "./messages.ts";
 import { WINDOW } from "./state.ts";
 
-const { promise } = judging<typeof notes, PbftMessage>();
+const { defineInvariant } = defineChecks<typeof logEvents, PbftMessage>();
 
 function traitorIn(what: Intervention): NodeId | null {
-  if (what.do === "traitor") return what.as === null ? null : what.node;
-  return what.do === "lie" && what.claim !== TRUTH ? what.node : null;
+  if (what.type === "traitor") return what.as === null ? null : what.node;
+  return what.type === "lie" && what.claim !== TRUTH ? what.node : null;
 }
 
 /** A replica that has lied once stays faulty: what it has signed is still around. */
 function atMost(f: number): Assumption {
   return (breaches, event) => {
-    const node = event.kind === "intervention" ? traitorIn(event.data.what) : null;
+    const node = event.type === "intervention" ? traitorIn(event.data.what) : null;
     if (node === null || breaches.some(({ what }) => what.startsWith(`${node} `))) return breaches;
     // The first f are only counted: they explain nothing, and are never taken away.
     const isTooMany = breaches.length >= f;
@@ -49,11 +49,11 @@ interface Faulty {
   readonly faulty: readonly NodeId[];
 }
 
-function noteFaulty<M extends Faulty>(memory: M, { data }: Happened<"intervention">): M {
+function logFaulty<M extends Faulty>(state: M, { data }: Happened<"intervention">): M {
   const node = traitorIn(data.what);
-  return node === null || memory.faulty.includes(node)
-    ? memory
-    : { ...memory, faulty: [...memory.faulty, node] };
+  return node === null || state.faulty.includes(node)
+    ? state
+    : { ...state, faulty: [...state.faulty, node] };
 }
 
 interface Witness {
@@ -72,15 +72,15 @@ const REMEMBERED = 4 * WINDOW;
 
 /** All correct replicas must take the same request for a place. */
 function compare(
-  memory: Firsts,
+  state: Firsts,
   place: string,
   own: Witness,
-  accuse: (other: Witness, own: Witness) => Pick<Proof, "simple" | "expert">,
+  accuse: (other: Witness, own: Witness) => Pick<Proof, "eli5" | "expert">,
 ): Firsts | Violation {
-  if (memory.faulty.includes(own.node)) return memory;
-  const other = memory.first.get(place);
-  if (!other) return { ...memory, first: remember(memory.first, place, own, REMEMBERED) };
-  if (other.digest === own.digest) return memory;
+  if (state.faulty.includes(own.node)) return state;
+  const other = state.first.get(place);
+  if (!other) return { ...state, first: remember(state.first, place, own, REMEMBERED) };
+  if (other.digest === own.digest) return state;
   return violated({
     ...accuse(other, own),
     nodes: [other.node, own.node],
@@ -89,15 +89,15 @@ function compare(
 }
 
 export function agreement(f: number): Monitor {
-  return promise<Firsts>({
-    ...cards.agreement,
+  return defineInvariant<Firsts>({
+    ...invariantInfo.agreement,
     assumes: assumptionsFor(f),
     start: () => ({ faulty: [], first: new Map() }),
     on: {
-      intervention: noteFaulty,
-      note: {
-        executed: (memory, { seq, digest }, { node, id }) =>
-          compare(memory, String(seq), { node, digest, event: id }, (a, b) =>
+      intervention: logFaulty,
+      log: {
+        executed: (state, { seq, digest }, { node, id }) =>
+          compare(state, String(seq), { node, digest, event: id }, (a, b) =>
             verdicts.split(seq, a, b),
           ),
       },
@@ -107,15 +107,15 @@ export function agreement(f: number): Monitor {
 
 /** What the prepare phase is for, and what a view change relies on. */
 export function oneCertificate(f: number): Monitor {
-  return promise<Firsts>({
-    ...cards.oneCertificate,
+  return defineInvariant<Firsts>({
+    ...invariantInfo.oneCertificate,
     assumes: assumptionsFor(f),
     start: () => ({ faulty: [], first: new Map() }),
     on: {
-      intervention: noteFaulty,
-      note: {
-        prepared: (memory, { view, seq, digest }, { node, id }) =>
-          compare(memory, `${view} ${seq}`, { node, digest, event: id }, (a, b) =>
+      intervention: logFaulty,
+      log: {
+        prepared: (state, { view, seq, digest }, { node, id }) =>
+          compare(state, `${view} ${seq}`, { node, digest, event: id }, (a, b) =>
             verdicts.twoCertificates(seq, view, a, b),
           ),
       },
@@ -125,17 +125,17 @@ export function oneCertificate(f: number): Monitor {
 
 /** A client signs only what it asks for, and the judge can check signatures even where the replicas cannot. */
 export function validity(f: number): Monitor {
-  return promise<Faulty>({
-    ...cards.validity,
+  return defineInvariant<Faulty>({
+    ...invariantInfo.validity,
     assumes: assumptionsFor(f),
     start: () => ({ faulty: [] }),
     on: {
-      intervention: noteFaulty,
-      note: {
-        executed(memory, { digest, signature }, { node, id }) {
-          if (signature === null || memory.faulty.includes(node)) return memory;
+      intervention: logFaulty,
+      log: {
+        executed(state, { digest, signature }, { node, id }) {
+          if (signature === null || state.faulty.includes(node)) return state;
           const client = clientOf(digest);
-          if (signature === sign(client, digest)) return memory;
+          if (signature === sign(client, digest)) return state;
           return violated({
             ...verdicts.madeUp(node, digest, client),
             nodes: [node],

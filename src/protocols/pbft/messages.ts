@@ -4,7 +4,7 @@
  */
 import type { NodeId, Operation } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 
 /** Stands in for a digital signature: it fits one signer and one text. Every program, a traitor’s too, signs in its own name only. */
 export type Signature = number;
@@ -25,7 +25,7 @@ export interface Request {
 export function digestOf(request: Omit<Request, "signature"> | null): string {
   if (request === null) return "no-op";
   const { client, op, operation } = request;
-  return `${client}#${op} ${operation.f === "read" ? "read" : printValue(operation.value)}`;
+  return `${client}#${op} ${operation.f === "read" ? "read" : formatValue(operation.value)}`;
 }
 
 /** What the stage calls a request: `Oslo`. */

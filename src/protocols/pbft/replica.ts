@@ -10,7 +10,7 @@ import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { Received } from "../machine.ts";
 import { adopt, countCheckpoint, isProven } from "./checkpoints.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { assignmentText, digestOf, nameOf } from "./messages.ts";
 import type {
   NewView,
@@ -59,10 +59,10 @@ export const TIMEOUT = SECOND;
 const STATUS = 700 * MILLISECOND;
 
 /** How long the first replica holds each request back while it is the primary. */
-export const stallOf = ({ knobs }: Pick<Replica, "knobs">): Micros =>
-  Number(knobs["stall"]) * MILLISECOND;
+export const stallOf = ({ parameters }: Pick<Replica, "parameters">): Micros =>
+  Number(parameters["stall"]) * MILLISECOND;
 
-const { machine, action } = protocol<PbftMessage | Vote, typeof notes, Replica, PbftMessage>()({
+const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Replica, PbftMessage>()({
   initialContext: startReplica,
   durable: [
     "view",
@@ -159,7 +159,7 @@ const handle = <E>(handler: (node: ReplicaNode, event: E) => void) =>
 const holdBack = handle((node, request: Request) => {
   const { client } = request;
   awaitRequest(node, request);
-  node.assign({ held: [...node.context.held.filter((each) => each !== client), client] });
+  node.assign({ held: [...node.context.held.filter((item) => item !== client), client] });
   node.setTimer("stall", stallOf(node.context), { id: `stall ${client}`, data: { client } });
 });
 
@@ -233,7 +233,7 @@ export const replica = machine({
     },
     stall: {
       actions: handle((node, { client }: { readonly client: NodeId }) =>
-        node.assign({ held: node.context.held.filter((each) => each !== client) }),
+        node.assign({ held: node.context.held.filter((item) => item !== client) }),
       ),
     },
   },

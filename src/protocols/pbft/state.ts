@@ -2,7 +2,7 @@
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { sign } from "./messages.ts";
 import type {
   Certificate,
@@ -80,7 +80,7 @@ export interface Replica extends Durable, Settings {
   readonly timing: Readonly<Record<"viewTimeout" | "status", string | null>>;
 }
 
-export type ReplicaNode = ProtocolNode<PbftMessage | Vote, typeof notes, Replica>;
+export type ReplicaNode = ProtocolNode<PbftMessage | Vote, typeof logEvents, Replica>;
 
 /** Sends a message to all other replicas. */
 export function multicast(node: ReplicaNode, message: PbftMessage | Vote): void {

@@ -1,9 +1,9 @@
 /** Requests a second under each stall of the primary, beside what can be computed. */
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../judging.ts";
-import { reading } from "../readings.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../judging.ts";
+import { metricValue } from "../readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import { stallOf } from "./replica.ts";
 
 /** The requests that began and ended under one stall. Times are simulated µs. */
@@ -31,7 +31,7 @@ export const perSecond = ({ requests, waited }: Tally, world: World): number =>
 /** Five hops and the stall; null where hops differ. */
 function computed(stall: Micros, world: World): number | null {
   const { latency } = world.network.link(0, 1)!.conditions;
-  return latency.kind === "fixed"
+  return latency.type === "fixed"
     ? (clientsIn(world) * SECOND) / (5 * latency.value + stall)
     : null;
 }
@@ -39,39 +39,39 @@ function computed(stall: Micros, world: World): number | null {
 const rounded = (rate: number): number =>
   rate < 100 ? Math.round(10 * rate) / 10 : Math.round(rate);
 
-export const throughput = judging<typeof notes>().meter<Throughput>({
+export const throughput = defineChecks<typeof logEvents>().defineMetric<Throughput>({
   id: "throughput",
   start: () => ({ since: 0, tallies: [], view: 0 }),
   on: {
-    intervention(memory, { data: { what }, time }) {
+    intervention(state, { data: { what }, time }) {
       // What was measured on another network cannot stand beside what is computed for this one.
-      if (what.do === "latency") return { ...memory, since: time, tallies: [] };
-      return what.do === "set" ? { ...memory, since: time } : memory;
+      if (what.type === "latency") return { ...state, since: time, tallies: [] };
+      return what.type === "set" ? { ...state, since: time } : state;
     },
-    note: { entered: (memory, { view }) => (view > memory.view ? { ...memory, view } : memory) },
-    return(memory, { data: { began, outcome }, time }, { settings }) {
-      if (settings.knobs["workload"] !== "busy" || outcome !== "ok" || began < memory.since)
-        return memory;
+    log: { entered: (state, { view }) => (view > state.view ? { ...state, view } : state) },
+    return(state, { data: { began, outcome }, time }, { settings }) {
+      if (settings.parameters["workload"] !== "busy" || outcome !== "ok" || began < state.since)
+        return state;
       const stall = stallOf(settings);
-      const before = memory.tallies.find((tally) => tally.stall === stall);
+      const before = state.tallies.find((tally) => tally.stall === stall);
       const now = {
         stall,
         requests: (before?.requests ?? 0) + 1,
         waited: (before?.waited ?? 0) + time - began,
       };
-      return { ...memory, tallies: [...memory.tallies.filter((tally) => tally !== before), now] };
+      return { ...state, tallies: [...state.tallies.filter((tally) => tally !== before), now] };
     },
   },
   read({ tallies, view }, world) {
     const now = tallies.at(-1);
     if (!now) return [];
     return [
-      reading("rate", "requests a second", rounded(perSecond(now, world))),
-      reading("views", "view changes", view),
+      metricValue("rate", "requests a second", rounded(perSecond(now, world))),
+      metricValue("views", "view changes", view),
     ];
   },
   figure: ({ tallies, view }, world) => ({
-    is: "table",
+    type: "table",
     title: "Requests a second",
     columns: ["measured", "computed"],
     rows: tallies.map((tally) => {

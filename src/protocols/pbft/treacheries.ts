@@ -4,7 +4,7 @@
  */
 import type { Message, NodeId } from "../../kernel/behavior.ts";
 import type { Topic } from "../../kernel/lies.ts";
-import type { Treachery } from "../../kernel/scenario.ts";
+import type { ByzantineBehavior } from "../../kernel/scenario.ts";
 import { KEY } from "./client.ts";
 import { prePrepareOf, signRequest, signViewChange, voteOf } from "./messages.ts";
 import type { Assignment, PbftMessage } from "./messages.ts";
@@ -22,10 +22,12 @@ function reassigning(change: <A extends Assignment>(assignment: A, from: NodeId)
     if (message.type === "ViewChange")
       return signViewChange(from, {
         ...message,
-        prepared: message.prepared.map((each) => change(each, from)),
+        prepared: message.prepared.map((certificate) => change(certificate, from)),
       });
     if (message.type !== "NewView") return message;
-    const prePrepares = message.prePrepares.map((each) => prePrepareOf(from, change(each, from)));
+    const prePrepares = message.prePrepares.map((prePrepare) =>
+      prePrepareOf(from, change(prePrepare, from)),
+    );
     return { ...message, prePrepares };
   };
 }
@@ -62,11 +64,11 @@ const hide: Lie = (message, from) =>
   message.type === "ViewChange" ? signViewChange(from, { ...message, prepared: [] }) : message;
 
 const saying =
-  (lie: Lie): Treachery["says"] =>
+  (lie: Lie): ByzantineBehavior["says"] =>
   (message, { from }) =>
     lie(message as PbftMessage, from);
 
-export const treacheries: readonly Treachery[] = [
+export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   {
     id: "equivocates",
     label: "equivocates",
@@ -104,7 +106,7 @@ function topic(
   claims: Topic["claims"],
 ): Topic {
   const to = types.includes("Reply") ? "client" : REPLICA;
-  const covers = ({ type }: Message): boolean => types.some((each) => each === type);
+  const covers = ({ type }: Message): boolean => types.some((candidate) => candidate === type);
   return { id, label, from: REPLICA, to, covers, claims };
 }
 

@@ -58,8 +58,10 @@ export function isValidChange(replica: Replica, change: ViewChange): boolean {
     believes(replica, change.replica, viewChangeText(change), change.signature) &&
     isProven(replica, change.stable) &&
     change.prepared.every(
-      (each) =>
-        each.view < change.view && isInWindow(change, each.seq) && isCertified(replica, each),
+      (certificate) =>
+        certificate.view < change.view &&
+        isInWindow(change, certificate.seq) &&
+        isCertified(replica, certificate),
     )
   );
 }
@@ -69,10 +71,12 @@ export function countChange(node: ReplicaNode, change: ViewChange): void {
   const { type, view, replica: sender, stable, prepared, signature } = change;
   const kept = { type, view, replica: sender, stable, prepared, signature };
   node.assign({ changes: { ...replica.changes, [sender]: kept } });
-  const ahead = Object.values(node.context.changes).filter((each) => each.view > replica.view);
+  const ahead = Object.values(node.context.changes).filter(
+    (candidate) => candidate.view > replica.view,
+  );
   // Of f + 1 one is correct. Fewer could be traitors that want to depose a good primary.
   if (ahead.length <= faultsOf(replica)) return announce(node);
-  const nearest = Math.min(...ahead.map((each) => each.view));
+  const nearest = Math.min(...ahead.map((other) => other.view));
   node.log("joined", { view: nearest });
   leaveFor(node, nearest);
 }
@@ -102,10 +106,10 @@ function announce(node: ReplicaNode): void {
   const { id, view } = replica;
   if (!isChanging(replica) || primaryOf(replica, view) !== id) return;
   const changes = replica.replicas
-    .flatMap((each) => (each === id ? ownViewChange(replica) : (replica.changes[each] ?? [])))
+    .flatMap((other) => (other === id ? ownViewChange(replica) : (replica.changes[other] ?? [])))
     .filter((change) => change.view === view);
   if (changes.length < quorumOf(replica)) return;
-  const prePrepares = carriedOver(view, changes).map((each) => prePrepareOf(id, each));
+  const prePrepares = carriedOver(view, changes).map((assignment) => prePrepareOf(id, assignment));
   const signature = sign(id, newViewText({ view, changes }));
   const newView: NewView = { type: "NewView", view, changes, prePrepares, signature };
   multicast(node, newView);
@@ -125,7 +129,9 @@ export function isValidNewView(replica: Replica, newView: NewView): boolean {
   const textOf = (each: Assignment) => assignmentText(each.view, each.seq, digestOf(each.request));
   return (
     carriedOver(view, changes).map(textOf).join() === prePrepares.map(textOf).join() &&
-    prePrepares.every((each) => believes(replica, primary, textOf(each), each.signature))
+    prePrepares.every((prePrepare) =>
+      believes(replica, primary, textOf(prePrepare), prePrepare.signature),
+    )
   );
 }
 
@@ -140,5 +146,6 @@ export function enter(
     kept: prePrepares.map(({ seq, request }) => `#${seq} ${nameOf(digestOf(request))}`),
   });
   adopt(node, latestStable(changes));
-  for (const each of prePrepares) if (isInWindow(node.context, each.seq)) accept(node, each);
+  for (const prePrepare of prePrepares)
+    if (isInWindow(node.context, prePrepare.seq)) accept(node, prePrepare);
 }

@@ -1,37 +1,37 @@
 /** How replicas, clients and their messages show. */
 import type { Message } from "../../kernel/behavior.ts";
-import { describeOperation, printValue } from "../../kernel/operation.ts";
+import { describeOperation, formatValue } from "../../kernel/operation.ts";
 import type { Cell, Field, MessageView, NodeView } from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { clientLook, outcomeOf } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { clientStyle, outcomeOf } from "../client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import type { Client } from "./client.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { digestOf, nameOf, type Assignment, type PbftMessage } from "./messages.ts";
 import { NEW_DISK, quorumOf, REPLICA, WINDOW, type Durable, type Replica } from "./state.ts";
 import { supporters } from "./view-change.ts";
 
 const ring = "viewTimeout";
-const modes = {
+const stateStyles = {
   primary: {
     role: "primary",
     tone: "leader",
     shape: "hexagon",
-    crown: true,
+    isLeader: true,
     ring,
-    means: "primary",
+    legend: "primary",
   },
-  backup: { role: "backup", tone: "follower", shape: "circle", ring, means: "backup" },
+  backup: { role: "backup", tone: "follower", shape: "circle", ring, legend: "backup" },
   changing: {
     role: "changing",
     tone: "candidate",
     shape: "dashed",
     ring,
-    means: "changing the view",
+    legend: "changing the view",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 const numbered = ({ seq, request }: Assignment): string => `#${seq} ${nameOf(digestOf(request))}`;
 /** The first of them: a label must fit between two nodes. */
@@ -40,65 +40,65 @@ function listed(all: readonly Assignment[]): string {
   return first ? ` ${numbered(first)}${more.length > 0 ? " …" : ""}` : "";
 }
 
-const messages: MessageLooks<PbftMessage> = {
+const messages: MessageStyles<PbftMessage> = {
   Request: {
     glyph: "diamond",
     tone: "client",
     label: ({ operation }) => describeOperation(operation),
-    means: "request",
+    legend: "request",
   },
   PrePrepare: {
     glyph: "triangle",
     tone: "leader",
     label: (message) => `pre-prepare ${numbered(message)}`,
-    means: "pre-prepare",
+    legend: "pre-prepare",
   },
   Prepare: {
     glyph: "ring",
     tone: "follower",
     label: ({ seq, digest }) => `prepare #${seq} ${nameOf(digest)}`,
-    means: "prepare",
+    legend: "prepare",
   },
   Commit: {
     glyph: "square",
     tone: "follower",
     label: ({ seq, digest }) => `commit #${seq} ${nameOf(digest)}`,
-    means: "commit",
+    legend: "commit",
   },
   Reply: {
     glyph: "circle",
     tone: "client",
-    label: ({ result }) => printValue(result),
-    means: "reply",
+    label: ({ result }) => formatValue(result),
+    legend: "reply",
   },
   Checkpoint: {
     glyph: "bar",
     tone: "leader",
     label: ({ seq }) => `checkpoint ${seq}`,
-    means: "checkpoint",
+    legend: "checkpoint",
   },
   ViewChange: {
     glyph: "star",
     tone: "candidate",
     label: ({ prepared }) => `view-change${listed(prepared)}`,
-    means: "view-change",
+    legend: "view-change",
   },
   NewView: {
     glyph: "star",
     tone: "leader",
     label: ({ prePrepares }) => `new-view${listed(prePrepares)}`,
-    means: "new-view",
+    legend: "new-view",
   },
-  Status: { glyph: "ring", tone: "plain", label: "status", means: "status: what have I missed?" },
+  Status: { glyph: "ring", tone: "plain", label: "status", legend: "status: what have I missed?" },
   State: {
     glyph: "square",
     tone: "leader",
-    label: ({ stable }) => `state at ${stable.seq}: ${printValue(stable.service.value)}`,
-    means: "state transfer",
+    label: ({ stable }) => `state at ${stable.seq}: ${formatValue(stable.service.value)}`,
+    legend: "state transfer",
   },
 };
 
-export const legend = legendOf([modes, { clientLook }], messages);
+export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);
 
 /** The checkpoint, what it has executed since, and what it has only accepted. */
 function cellsOf({ stable, done, log }: Durable): Cell[] {
@@ -124,7 +124,7 @@ function durableView(disk: Durable): Pick<NodeView, "badge" | "cells"> {
 function durableFields({ view, service, executed, stable, prepared }: Durable): Field[] {
   return onDisk({
     view,
-    x: printValue(service.value),
+    x: formatValue(service.value),
     executed,
     "stable checkpoint": stable.seq,
     "water marks": `${stable.seq + 1} to ${stable.seq + WINDOW}`,
@@ -132,14 +132,14 @@ function durableFields({ view, service, executed, stable, prepared }: Durable): 
   });
 }
 
-function captionOf(replica: Replica, mode: string): string | null {
+function captionOf(replica: Replica, stateName: string): string | null {
   const { held, service, view } = replica;
   const quorum = quorumOf(replica);
-  if (mode === "changing")
+  if (stateName === "changing")
     return `${Math.min(supporters(replica), quorum)} of ${quorum} want v${view}`;
   if (held.length > 0)
     return plural(held.length, "holds {n} request back", "holds {n} requests back");
-  return service.value === null ? null : `x = ${printValue(service.value)}`;
+  return service.value === null ? null : `x = ${formatValue(service.value)}`;
 }
 
 /** A space–time diagram names the phase once where it is sent, as Figure 1 of the paper does, not on each of its arrows. */
@@ -148,14 +148,14 @@ function message(sent: Message): MessageView {
   return { ...messageView(messages)(sent), mark };
 }
 
-export const presenters = {
-  [REPLICA]: presenterOf<Replica, Durable>({
-    modes,
-    notes,
+export const renderers = {
+  [REPLICA]: rendererOf<Replica, Durable>({
+    stateStyles,
+    logEvents,
     help,
     message,
-    view(replica, mode) {
-      const caption = captionOf(replica, mode);
+    view(replica, stateName) {
+      const caption = captionOf(replica, stateName);
       return { ...durableView(replica), ...(caption !== null && { caption }) };
     },
     fields: (replica) => [
@@ -167,16 +167,16 @@ export const presenters = {
       return { ...durableView(disk), fields: durableFields(disk) };
     },
   }),
-  client: presenterOf<Client>({
-    modes: { idle: clientLook, busy: clientLook },
-    notes: {},
+  client: rendererOf<Client>({
+    stateStyles: { idle: clientStyle, busy: clientStyle },
+    logEvents: {},
     help,
     message,
-    view(client, mode) {
+    view(client, stateName) {
       const caption =
-        mode === "busy" ? `${describeOperation(client.operation!)} …` : outcomeOf(client);
+        stateName === "busy" ? `${describeOperation(client.operation!)} …` : outcomeOf(client);
       const replies = Object.entries(client.results).map(
-        ([id, result]) => `${id}: ${printValue(result)}`,
+        ([id, result]) => `${id}: ${formatValue(result)}`,
       );
       return {
         ...(caption !== undefined && { caption }),

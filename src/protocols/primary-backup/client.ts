@@ -15,7 +15,8 @@ interface Memory {
 /** A client. `config` of its node is {@link CallerConfig}. */
 export const caller = defineClient<CallerConfig, Memory>({
   remembers: ({ members }) => ({ operator: members["operator"]?.[0] ?? "" }),
-  thinks: ({ config: { workload }, op, id }, luck) => nextDataOperation(workload, luck, op + 1, id),
+  thinks: ({ config: { workload }, op, id }, random) =>
+    nextDataOperation(workload, random, op + 1, id),
   // A client that has called the operator last asks a server again, which knows who is primary.
   asks: ({ operator, servers, target }, { f }) =>
     f === "failover" ? operator : target === operator ? (servers[0] ?? target) : target,

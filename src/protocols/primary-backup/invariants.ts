@@ -4,12 +4,12 @@
  */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type Finding, type Monitor, type StepView } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type Monitor, type StepView } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import type { ClientReply } from "../client.ts";
-import { causeOf, judging, violated } from "../judging.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { causeOf, defineChecks, violated } from "../judging.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Epoch } from "./messages.ts";
 import { isKept, logOf, newPrimary, SERVER, type Present } from "./world.ts";
 
@@ -33,7 +33,7 @@ export interface Acknowledgements {
   /** The primary of the highest epoch so far. */
   readonly present: Present | null;
   /** The answers that servers have sent under settings that promise to keep the write, as `client op`. */
-  readonly promised: ReadonlySet<string>;
+  readonly guaranteed: ReadonlySet<string>;
   readonly writes: readonly Acknowledged[];
   /** What this step has found to be lost. It is no longer among the others. */
   readonly lost: readonly Acknowledged[];
@@ -44,7 +44,7 @@ const REMEMBERED = 256;
 
 export const NOTHING_YET: Acknowledgements = {
   present: null,
-  promised: new Set(),
+  guaranteed: new Set(),
   writes: [],
   lost: [],
 };
@@ -66,39 +66,39 @@ export function afterStep(
   let next = before.lost.length === 0 ? before : { ...before, lost: [] };
   if (node?.spec.kind === SERVER && isKept(world.settings))
     for (const event of events) {
-      if (event.kind !== "send" || event.data.message.type !== "ClientReply") continue;
+      if (event.type !== "send" || event.data.message.type !== "ClientReply") continue;
       const { ok, op } = event.data.message as ClientReply;
       const name = nameOf({ client: event.peer!, op });
-      if (ok && !next.promised.has(name))
-        next = { ...next, promised: new Set([...next.promised, name].slice(-REMEMBERED)) };
+      if (ok && !next.guaranteed.has(name))
+        next = { ...next, guaranteed: new Set([...next.guaranteed, name].slice(-REMEMBERED)) };
     }
   const primary = newPrimary(step);
   if (primary && primary.epoch > (next.present?.epoch ?? 0))
-    next = judged({ ...next, present: primary }, world);
+    next = checked({ ...next, present: primary }, world);
   for (const event of events) {
-    if (event.kind !== "return" || event.data.outcome !== "ok") continue;
+    if (event.type !== "return" || event.data.outcome !== "ok") continue;
     const { op, operation } = event.data;
     if (operation.f !== "write") continue;
     const { key = "", value } = operation;
     const by = { client: event.node!, op };
     const write: Acknowledged = {
       ...{ ...by, key, value, event: event.id, at: event.time },
-      kept: next.promised.has(nameOf(by)),
+      kept: next.guaranteed.has(nameOf(by)),
     };
-    next = judged({ ...next, writes: [...next.writes, write].slice(-REMEMBERED) }, world);
+    next = checked({ ...next, writes: [...next.writes, write].slice(-REMEMBERED) }, world);
   }
   return next;
 }
 
 /** Sets those apart which the present primary lacks. */
-function judged(memory: Acknowledgements, world: World): Acknowledgements {
-  const { present, writes } = memory;
-  if (present === null) return memory;
+function checked(state: Acknowledgements, world: World): Acknowledgements {
+  const { present, writes } = state;
+  if (present === null) return state;
   const held = new Set(logOf(world.node(present.id)).map(nameOf));
   const lost = writes.filter((write) => !held.has(nameOf(write)));
   return lost.length === 0
-    ? memory
-    : { ...memory, lost, writes: writes.filter((write) => !lost.includes(write)) };
+    ? state
+    : { ...state, lost, writes: writes.filter((write) => !lost.includes(write)) };
 }
 
 // ── No acknowledged write is lost ─────────────────────────────────────────────────────────────────────────────
@@ -106,43 +106,42 @@ function judged(memory: Acknowledgements, world: World): Acknowledgements {
 interface Kept {
   readonly acknowledgements: Acknowledgements;
   /** Whether anything is promised now. */
-  readonly promised: boolean;
+  readonly guaranteed: boolean;
   /** The write that is lost was to be kept: that stays so, whatever is promised later. */
   readonly broken: boolean;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 const noAcknowledgedWriteLost: Monitor<Kept> = {
-  ...cards.noAcknowledgedWriteLost,
-  promised: isKept,
+  ...invariantInfo.noAcknowledgedWriteLost,
+  guaranteed: isKept,
   start: (world) => ({
     acknowledgements: NOTHING_YET,
-    promised: isKept(world.settings),
+    guaranteed: isKept(world.settings),
     broken: false,
-    finding: HOLDS,
+    result: HOLDS,
   }),
-  observe(memory, step, world) {
-    const acknowledgements = afterStep(memory.acknowledgements, step, world);
-    let next =
-      acknowledgements === memory.acknowledgements ? memory : { ...memory, acknowledgements };
-    const promised = isKept(world.settings);
+  observe(state, step, world) {
+    const acknowledgements = afterStep(state.acknowledgements, step, world);
+    let next = acknowledgements === state.acknowledgements ? state : { ...state, acknowledgements };
+    const guaranteed = isKept(world.settings);
     // What was lost while nothing was promised says nothing of what is promised now.
-    if (promised !== next.promised)
-      next = { ...next, promised, finding: next.broken ? next.finding : HOLDS };
-    if (next.finding.verdict === "violated") return next;
+    if (guaranteed !== next.guaranteed)
+      next = { ...next, guaranteed, result: next.broken ? next.result : HOLDS };
+    if (next.result.verdict === "violated") return next;
     const { lost, present } = acknowledgements;
-    const found = lost.find(({ kept }) => kept || !promised);
+    const found = lost.find(({ kept }) => kept || !guaranteed);
     if (!found || present === null) return next;
     const { client, key, value, event, kept } = found;
-    const finding: Finding = {
+    const result: CheckResult = {
       verdict: "violated",
       ...verdicts.writeLost(client, key, value, present),
       nodes: [client, present.id],
       events: [event, step.events[0]?.id ?? event],
     };
-    return { ...next, broken: kept, finding };
+    return { ...next, broken: kept, result };
   },
-  judge: (memory) => memory.finding,
+  check: (state) => state.result,
 };
 
 // ── One primary in an epoch ───────────────────────────────────────────────────────────────────────────────────
@@ -150,8 +149,8 @@ const noAcknowledgedWriteLost: Monitor<Kept> = {
 /** The first primary of each epoch. */
 type Primaries = ReadonlyMap<Epoch, { readonly id: NodeId; readonly event: EventId }>;
 
-const onePrimary = judging().promise<Primaries>({
-  ...cards.onePrimary,
+const onePrimary = defineChecks().defineInvariant<Primaries>({
+  ...invariantInfo.onePrimary,
   assumes: [disksSurvive],
   start: () => new Map(),
   step(primaries, step) {
@@ -169,7 +168,7 @@ const onePrimary = judging().promise<Primaries>({
   },
 });
 
-export const replicationPromises: readonly Monitor[] = [
+export const replicationInvariants: readonly Monitor[] = [
   assuming(noAcknowledgedWriteLost, disksSurvive),
   onePrimary,
 ];

@@ -65,13 +65,13 @@ export interface Seal {
 }
 
 /** “Promised. My log is that of this epoch's primary up to here.” */
-export interface Sealed extends Standing {
+export interface Sealed extends LogPosition {
   readonly type: "Sealed";
   readonly epoch: Epoch;
 }
 
 /** How complete a log is. */
-export interface Standing {
+export interface LogPosition {
   /** The last epoch in which it has followed a primary. */
   readonly synced: Epoch;
   readonly length: number;

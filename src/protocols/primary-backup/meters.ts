@@ -3,11 +3,11 @@
  * the new primary has answered a client (the recovery time, RTO); and what waiting for backups costs when nothing is broken.
  */
 import type { Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { mishaps, span } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { errorCount, span } from "../readings.ts";
 import { afterStep, NOTHING_YET, type Acknowledgements } from "./invariants.ts";
 
-const { meter } = judging();
+const { defineMetric } = defineChecks();
 
 // ── Recovery ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -26,7 +26,7 @@ interface Recovery {
   readonly now: Micros;
 }
 
-export const recovery = meter<Recovery>({
+export const recovery = defineMetric<Recovery>({
   id: "recovery",
   start: () => ({
     acknowledgements: NOTHING_YET,
@@ -38,11 +38,11 @@ export const recovery = meter<Recovery>({
     rto: null,
     now: 0,
   }),
-  step(memory, step, world) {
-    const { present } = memory.acknowledgements;
-    let next = memory;
-    for (const { kind, node, time } of step.events)
-      if ((kind === "crash" || kind === "pause") && node === present?.id && next.failed === null)
+  step(state, step, world) {
+    const { present } = state.acknowledgements;
+    let next = state;
+    for (const { type, node, time } of step.events)
+      if ((type === "crash" || type === "pause") && node === present?.id && next.failed === null)
         next = { ...next, failed: time };
     const acknowledgements = afterStep(next.acknowledgements, step, world);
     if (acknowledgements !== next.acknowledgements) next = { ...next, acknowledgements };
@@ -62,8 +62,8 @@ export const recovery = meter<Recovery>({
       };
     }
     for (const event of step.events) {
-      if (event.kind !== "return" || event.data.outcome !== "ok") continue;
-      const answer = step.events.find(({ kind }) => kind === "deliver");
+      if (event.type !== "return" || event.data.outcome !== "ok") continue;
+      const answer = step.events.find(({ type }) => type === "deliver");
       if (event.data.operation.f === "write") next = { ...next, told: event.time };
       if (next.since !== null && answer?.peer === now?.id)
         next = { ...next, since: null, rto: event.time - next.since };
@@ -74,7 +74,7 @@ export const recovery = meter<Recovery>({
   read({ lost, rpo, rto, since, now }) {
     const waiting = since === null ? null : now - since;
     return [
-      mishaps("lost-writes", "acknowledged and lost", lost),
+      errorCount("lost-writes", "acknowledged and lost", lost),
       span("rpo", "RPO, last failover", rpo, {
         tone: rpo === null ? "plain" : rpo > 0 ? "bad" : "good",
       }),
@@ -94,13 +94,13 @@ const SAMPLE = 5;
 type Durations = Readonly<Record<string, readonly Micros[]>>;
 
 /** Medians of the latest acknowledged writes under each way of replicating, side by side. */
-export const writeLatency = meter<Durations>({
+export const writeLatency = defineMetric<Durations>({
   id: "write-latency",
   start: () => ({}),
   on: {
-    return(durations, { data, time }, { settings: { knobs } }) {
+    return(durations, { data, time }, { settings: { parameters } }) {
       if (data.outcome !== "ok" || data.operation.f !== "write") return durations;
-      const way = knobs["replication"]!;
+      const way = parameters["replication"]!;
       const last = [...(durations[way] ?? []), time - data.began].slice(-SAMPLE);
       return { ...durations, [way]: last };
     },

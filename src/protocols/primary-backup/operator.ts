@@ -13,7 +13,7 @@ import type { Micros } from "../../kernel/time.ts";
 import { majority } from "../../structures/quorum.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type {
   Epoch,
   Ping,
@@ -21,10 +21,10 @@ import type {
   Promote,
   Seal,
   Sealed,
-  Standing,
+  LogPosition,
   ReplicationMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { LONGEST_LOG } from "./state.ts";
 
 /** Times are local µs. */
@@ -53,14 +53,14 @@ export interface OperatorContext extends Settings {
   /** Who was primary before. */
   readonly former: NodeId | null;
   /** Who has promised this epoch, in the order of their answers. */
-  readonly sealed: Readonly<Record<NodeId, Standing>>;
+  readonly sealed: Readonly<Record<NodeId, LogPosition>>;
   readonly callers: readonly Caller[];
   /** The last call of each client that it has answered: a repeated one is the same. */
   readonly served: Readonly<Record<NodeId, number>>;
 }
 
 /** Whether a log is more complete than another. */
-export function isMoreComplete(a: Standing, b: Standing): boolean {
+export function isMoreComplete(a: LogPosition, b: LogPosition): boolean {
   return a.synced > b.synced || (a.synced === b.synced && a.length > b.length);
 }
 
@@ -77,10 +77,10 @@ export function choose({
   return rest.reduce((best, id) => (isMoreComplete(sealed[id]!, sealed[best]!) ? id : best), first);
 }
 
-const kit = program<OperatorContext, typeof notes, ReplicationMessage>()({
+const kit = listProtocol<OperatorContext, typeof logEvents, ReplicationMessage>()({
   guards: {
     "has not chosen": ({ primary }) => primary === null,
-    "acts by itself": ({ knobs }) => knobs["failover"] !== "by-hand",
+    "acts by itself": ({ parameters }) => parameters["failover"] !== "by-hand",
     "is the primary's": (operator, { from, epoch, primary }: Received<Pong>) =>
       primary && from === operator.primary && epoch === operator.epoch,
     "promises this epoch": (operator, { from, epoch }: Received<Sealed>) =>
@@ -96,7 +96,7 @@ const kit = program<OperatorContext, typeof notes, ReplicationMessage>()({
     suspicion: ({ config }) => config.suspicion,
   },
 });
-const { broadcast, change, note, restart, send, sendEach } = kit;
+const { broadcast, assign, log, restart, send, sendEach } = kit;
 
 const persist = kit.persist(({ epoch, primary }) => ({ epoch, primary }));
 
@@ -133,7 +133,7 @@ const others = [
     ),
   },
 ] as const;
-const queueCall = change(({ callers }, { from, op }: Received<ClientRequest>) => ({
+const queueCall = assign(({ callers }, { from, op }: Received<ClientRequest>) => ({
   callers: [...callers.filter(({ client }) => client !== from), { client: from, op }],
 }));
 
@@ -141,11 +141,11 @@ const atWork = {
   guard: "is the primary's",
   target: "watching",
   actions: [
-    note("at-work", ({ epoch, primary }) => ({ epoch, primary: primary ?? "" })),
+    log("at-work", ({ epoch, primary }) => ({ epoch, primary: primary ?? "" })),
     sendEach(({ callers, primary }) =>
       callers.map(({ client, op }) => replyTo(client, op, true, { value: primary })),
     ),
-    change(({ callers, served }) => ({
+    assign(({ callers, served }) => ({
       callers: [],
       served: { ...served, ...Object.fromEntries(callers.map(({ client, op }) => [client, op])) },
     })),
@@ -155,13 +155,13 @@ const atWork = {
 const failOver = {
   guard: "acts by itself",
   target: "sealing",
-  actions: note("suspects", ({ primary, epoch }) => ({ primary: primary ?? "", epoch })),
+  actions: log("suspects", ({ primary, epoch }) => ({ primary: primary ?? "", epoch })),
 } as const;
 const suspicion = [
   failOver,
   {
     target: "alarmed",
-    actions: note("alarm", ({ primary, epoch }) => ({ primary: primary ?? "", epoch })),
+    actions: log("alarm", ({ primary, epoch }) => ({ primary: primary ?? "", epoch })),
   },
 ] as const;
 
@@ -175,7 +175,7 @@ export const operator = kit.machine({
       id: input.id,
       servers: input.members["server"] ?? [],
       config,
-      knobs: input.settings.knobs,
+      parameters: input.settings.parameters,
       rules: input.settings.rules,
       epoch: disk.epoch ?? 1,
       primary: disk.primary === undefined ? config.first : disk.primary,
@@ -193,7 +193,7 @@ export const operator = kit.machine({
         target: ".sealing",
         actions: [
           queueCall,
-          note("called", ({ primary }, { from }) => ({
+          log("called", ({ primary }, { from }) => ({
             client: from,
             primary: primary ?? "",
           })),
@@ -218,23 +218,23 @@ export const operator = kit.machine({
     },
     sealing: {
       entry: [
-        change(({ epoch, primary, former }) => ({
+        assign(({ epoch, primary, former }) => ({
           epoch: epoch + 1,
           former: primary ?? former,
           primary: null,
           sealed: {},
         })),
         persist,
-        note("epoch-begun", ({ epoch, servers }) => ({ epoch, servers })),
+        log("epoch-begun", ({ epoch, servers }) => ({ epoch, servers })),
         sealOthers,
       ],
       always: {
         guard: "a majority has promised",
         target: "promoting",
         actions: [
-          change((operator) => ({ primary: choose(operator) })),
+          assign((operator) => ({ primary: choose(operator) })),
           persist,
-          note("chose", ({ epoch, primary, sealed, rules }) => ({
+          log("chose", ({ epoch, primary, sealed, rules }) => ({
             epoch,
             primary: primary ?? "",
             length: sealed[primary ?? ""]?.length ?? 0,
@@ -246,7 +246,7 @@ export const operator = kit.machine({
       on: {
         Sealed: {
           guard: "promises this epoch",
-          actions: change(({ sealed }, { from, synced, length }) => ({
+          actions: assign(({ sealed }, { from, synced, length }) => ({
             sealed: { ...sealed, [from]: { synced, length } },
           })),
         },

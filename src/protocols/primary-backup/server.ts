@@ -11,7 +11,7 @@
  */
 import type { ClientRequest } from "../client.ts";
 import type { Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type {
   Ping,
   Promote,
@@ -21,12 +21,12 @@ import type {
   UpdateAck,
   ReplicationMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./state.ts";
 import { answerable, backupsWaitedFor, isPrimary } from "./state.ts";
 import type { ServerContext, Shipment } from "./state.ts";
 
-const kit = program<ServerContext, typeof notes, ReplicationMessage>()({
+const kit = listProtocol<ServerContext, typeof logEvents, ReplicationMessage>()({
   guards: {
     "is primary": isPrimary,
     "is primary of this epoch": (server, { epoch }: Update) =>
@@ -51,30 +51,30 @@ const kit = program<ServerContext, typeof notes, ReplicationMessage>()({
     "joins an epoch": ({ synced }, { epoch, previous }: Update) => synced < epoch && previous === 0,
     "acknowledges this epoch": (server, { epoch }: UpdateAck) =>
       epoch === server.epoch && isPrimary(server),
-    "may answer alone": ({ knobs }) => knobs["silence"] === "carry-on",
+    "may answer alone": ({ parameters }) => parameters["silence"] === "carry-on",
   },
   delays: {
     shipInterval: ({ config }) => config.ship,
     fallback: ({ config }) => config.fallback,
   },
 });
-const { change, note, reply, restart, sendEach } = kit;
+const { assign, log, reply, restart, sendEach } = kit;
 
 const persist = kit.persist(state.serverDisk);
 const ship = (which: (server: ServerContext) => readonly Shipment[]) =>
   sendEach((server) => which(server).map(({ to, update }) => ({ to, message: update })));
 
-const accept = change((server, request: Received<ClientRequest>) =>
+const accept = assign((server, request: Received<ClientRequest>) =>
   state.accept(server, request.from, request),
 );
 const answer = [
   sendEach((server) =>
-    answerable(server).map((each) => ({
-      to: each.client,
-      message: state.answerFor(server, each),
+    answerable(server).map((waiting) => ({
+      to: waiting.client,
+      message: state.answerFor(server, waiting),
     })),
   ),
-  change(state.withoutAnswered),
+  assign(state.withoutAnswered),
 ];
 const sendElsewhere = reply((server, { op, operation }: ClientRequest) => ({
   type: "ClientReply",
@@ -84,23 +84,23 @@ const sendElsewhere = reply((server, { op, operation }: ClientRequest) => ({
   leader: operation.f === "failover" ? server.operator : server.primary,
 }));
 
-const promise = change((_, { epoch }: Seal | Refused) => state.sealedAt(epoch));
+const promise = assign((_, { epoch }: Seal | Refused) => state.sealedAt(epoch));
 const sendSealed = reply((server, { epoch }: Seal) => ({
   ...{ type: "Sealed", epoch, ...state.standingOf(server) },
 }));
 
 /** Comes before it follows, while it still is a primary. */
-const noteReplaced = note("deposed", (server, { from, epoch }: Received<Ping | Promote | Update>) =>
+const logReplaced = log("deposed", (server, { from, epoch }: Received<Ping | Promote | Update>) =>
   isPrimary(server) ? { epoch: server.epoch, newer: epoch, by: from } : null,
 );
 
 /** What a backup writes, and acknowledges. */
 const copy = [
-  noteReplaced,
-  change((server, { epoch, from }: Received<Update>) =>
+  logReplaced,
+  assign((server, { epoch, from }: Received<Update>) =>
     server.primary === from && server.epoch === epoch ? {} : state.follow(server, epoch, from),
   ),
-  change((server, update: Received<Update>) => state.write(server, update)),
+  assign((server, update: Received<Update>) => state.write(server, update)),
   persist,
   reply((server, { epoch }: Update) => ({
     ...{ type: "UpdateAck", epoch, length: state.heldOf(server) },
@@ -114,8 +114,8 @@ const learnPrimary = [
   {
     guard: "brings news of the primary",
     actions: [
-      noteReplaced,
-      change((server, { epoch, primary }: Ping | Promote) => state.follow(server, epoch, primary)),
+      logReplaced,
+      assign((server, { epoch, primary }: Ping | Promote) => state.follow(server, epoch, primary)),
       persist,
       sendPong,
     ],
@@ -136,7 +136,7 @@ export const server = kit.machine({
         guard: "is of an older epoch",
         actions: [
           reply(({ epoch }) => ({ type: "Refused", epoch })),
-          note("refused-update", (server, { from, epoch }) => ({
+          log("refused-update", (server, { from, epoch }) => ({
             from,
             epoch,
             newer: server.epoch,
@@ -149,7 +149,7 @@ export const server = kit.machine({
         guard: "joins an epoch",
         actions: [
           ...copy,
-          note("joined", ({ primary, epoch, log, dropped }) => ({
+          log("joined", ({ primary, epoch, log, dropped }) => ({
             primary: primary ?? "",
             epoch,
             length: log.length,
@@ -163,7 +163,7 @@ export const server = kit.machine({
       {
         guard: "is of a newer epoch",
         actions: [
-          note("sealed", (server, { epoch }: Seal) => ({
+          log("sealed", (server, { epoch }: Seal) => ({
             epoch,
             was: isPrimary(server),
             ...state.standingOf(server),
@@ -186,7 +186,7 @@ export const server = kit.machine({
     primary: {
       initial: "serving",
       entry: [
-        note("took-over", ({ epoch, log, restarted }) =>
+        log("took-over", ({ epoch, log, restarted }) =>
           epoch === 1 && log.length === 0 && !restarted ? null : { epoch, length: log.length },
         ),
         ship(state.wholeLog),
@@ -199,7 +199,7 @@ export const server = kit.machine({
             actions: [
               accept,
               persist,
-              note("wrote", (server, { from, operation }) => ({
+              log("wrote", (server, { from, operation }) => ({
                 client: from,
                 key: operation.key ?? "",
                 waits: backupsWaitedFor(server),
@@ -207,7 +207,7 @@ export const server = kit.machine({
               })),
               // Updates that somebody waits for leave at once, the others with the next interval.
               ship((server) => (backupsWaitedFor(server) > 0 ? state.freshShipments(server) : [])),
-              change((server) =>
+              assign((server) =>
                 backupsWaitedFor(server) > 0 ? state.shipped(server, false) : {},
               ),
               ...answer,
@@ -219,8 +219,8 @@ export const server = kit.machine({
         UpdateAck: {
           guard: "acknowledges this epoch",
           actions: [
-            change((server, { from, length }) => state.acknowledged(server, from, length)),
-            note("answers", (server, { from }) => {
+            assign((server, { from, length }) => state.acknowledged(server, from, length)),
+            log("answers", (server, { from }) => {
               const clients = answerable(server).map(({ client }) => client);
               return clients.length === 0
                 ? null
@@ -232,7 +232,7 @@ export const server = kit.machine({
         Refused: {
           guard: "is of a newer epoch",
           actions: [
-            note("deposed", ({ epoch }, { epoch: newer, from }) => ({
+            log("deposed", ({ epoch }, { epoch: newer, from }) => ({
               epoch,
               newer,
               by: from,
@@ -246,7 +246,7 @@ export const server = kit.machine({
         shipInterval: {
           actions: [
             ship(state.shipments),
-            change((server) => state.shipped(server, true)),
+            assign((server) => state.shipped(server, true)),
             restart("shipInterval"),
           ],
         },
@@ -260,8 +260,8 @@ export const server = kit.machine({
               {
                 guard: "may answer alone",
                 actions: [
-                  change(() => ({ alone: true })),
-                  note("answers-alone", ({ waiting }) => ({
+                  assign(() => ({ alone: true })),
+                  log("answers-alone", ({ waiting }) => ({
                     clients: waiting.map(({ client }) => client),
                   })),
                   ...answer,

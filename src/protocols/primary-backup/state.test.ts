@@ -1,7 +1,7 @@
 /** Logs, progress and the choice of a primary: the pure parts, in examples and under random order. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Entry, Standing, Update } from "./messages.ts";
+import type { Entry, LogPosition, Update } from "./messages.ts";
 import { choose, isMoreComplete } from "./operator.ts";
 import {
   accept,
@@ -19,14 +19,14 @@ import {
 } from "./state.ts";
 
 function serverOf(id: string, change: Partial<ServerContext> = {}): ServerContext {
-  const peers = ["n1", "n2", "n3"].filter((each) => each !== id);
+  const peers = ["n1", "n2", "n3"].filter((item) => item !== id);
   const context: ServerContext = {
     id,
     peers,
     operator: "op",
     config: { first: "n1", ship: 1, fallback: 1 },
     rules: {},
-    knobs: { replication: "semi-synchronous", silence: "wait" },
+    parameters: { replication: "semi-synchronous", silence: "wait" },
     epoch: 0,
     primary: null,
     synced: 0,
@@ -60,9 +60,9 @@ describe("a backup", () => {
     fc.assert(
       fc.property(fc.array(update, { maxLength: 30 }), (updates) => {
         let backup = serverOf("n2");
-        for (const each of updates) {
+        for (const other of updates) {
           const before = heldOf(backup);
-          backup = { ...backup, ...write(backup, each) };
+          backup = { ...backup, ...write(backup, other) };
           expect(heldOf(backup)).toBeGreaterThanOrEqual(before);
           expect(backup.log).toEqual(whole.slice(0, backup.log.length));
         }
@@ -88,7 +88,7 @@ describe("a primary", () => {
     ["semi-synchronous", [-1, 2, 3]],
     ["synchronous", [-1, -1, 2]],
   ])("%s counts what enough backups hold", (replication, safe) => {
-    let primary = serverOf("n1", { log: entries(3), knobs: { replication } });
+    let primary = serverOf("n1", { log: entries(3), parameters: { replication } });
     const seen = [safeLength(primary)];
     for (const [peer, length] of [
       ["n2", 2],
@@ -153,7 +153,7 @@ describe("the operator", () => {
       fc.property(
         fc.dictionary(fc.constantFrom("n1", "n2", "n3"), standing, { minKeys: 1 }),
         fc.constantFrom("n1", "n2", null),
-        (sealed: Record<string, Standing>, former) => {
+        (sealed: Record<string, LogPosition>, former) => {
           const chosen = choose({ sealed, former, rules: {} });
           const best = sealed[chosen]!;
           const others = Object.entries(sealed);

@@ -3,7 +3,7 @@ import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Epoch, Entry, Standing, Update } from "./messages.ts";
+import type { Epoch, Entry, LogPosition, Update } from "./messages.ts";
 
 /** Off: the primary answers before any backup has the write. */
 export const WAIT_FOR_BACKUP = "wait-for-backup";
@@ -84,7 +84,7 @@ export function startServer(boot: Boot): ServerContext {
     operator: boot.members["operator"]?.[0] ?? "",
     config,
     rules: boot.settings.rules,
-    knobs: boot.settings.knobs,
+    parameters: boot.settings.parameters,
     epoch: disk.epoch ?? 1,
     primary: disk.primary === undefined ? config.first : disk.primary,
     synced: disk.synced ?? 1,
@@ -107,15 +107,18 @@ export function isPrimary({ id, primary }: ServerContext): boolean {
   return primary === id;
 }
 
-export function standingOf({ synced, log }: Pick<ServerContext, "synced" | "log">): Standing {
+export function standingOf({ synced, log }: Pick<ServerContext, "synced" | "log">): LogPosition {
   return { synced, length: log.length };
 }
 
 // ── What is waited for ────────────────────────────────────────────────────────────────────────────────────────
 
 /** How many backups must hold a write before it is acknowledged, by the knob `replication`. */
-export function backupsAsked(knobs: Readonly<Record<string, string>>, backups: number): number {
-  switch (knobs["replication"]) {
+export function backupsAsked(
+  parameters: Readonly<Record<string, string>>,
+  backups: number,
+): number {
+  switch (parameters["replication"]) {
     case "asynchronous":
       return 0;
     case "synchronous":
@@ -126,8 +129,8 @@ export function backupsAsked(knobs: Readonly<Record<string, string>>, backups: n
 }
 
 /** How many it waits for as things are. */
-export function backupsWaitedFor({ knobs, rules, peers, alone }: ServerContext): number {
-  return alone || rules[WAIT_FOR_BACKUP] === false ? 0 : backupsAsked(knobs, peers.length);
+export function backupsWaitedFor({ parameters, rules, peers, alone }: ServerContext): number {
+  return alone || rules[WAIT_FOR_BACKUP] === false ? 0 : backupsAsked(parameters, peers.length);
 }
 
 /** How much of the log so many backups hold, as far as the primary knows. */
@@ -152,7 +155,7 @@ export function withoutAnswered(context: ServerContext): Change {
   const done = answerable(context);
   return done.length === 0
     ? {}
-    : { waiting: context.waiting.filter((each) => !done.includes(each)) };
+    : { waiting: context.waiting.filter((waiting) => !done.includes(waiting)) };
 }
 
 /** What a client that waited is told. A read sees the log as it was when it was asked. */
@@ -168,7 +171,7 @@ export function valueOf(log: readonly Entry[], key: string): unknown {
 
 /** Enough backups for what the knob asks hold the whole log: waiting for them makes sense again. */
 export function backupsHaveCaughtUp(context: ServerContext): boolean {
-  const asked = backupsAsked(context.knobs, context.peers.length);
+  const asked = backupsAsked(context.parameters, context.peers.length);
   return heldBy(context, asked) >= context.log.length;
 }
 
@@ -192,7 +195,7 @@ export function accept(
   { op, operation }: ClientRequest,
 ): Change {
   const { waiting, log, epoch } = context;
-  if (waiting.some((each) => each.client === client && each.op === op)) return {};
+  if (waiting.some((candidate) => candidate.client === client && candidate.op === op)) return {};
   const key = operation.key ?? "";
   if (operation.f === "read")
     return { waiting: [...waiting, { client, op, length: log.length, reads: key }] };

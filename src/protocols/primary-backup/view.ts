@@ -1,15 +1,22 @@
 /** How servers, their operator and their messages show: logs as cells in the colour of the epoch in which a write was accepted. */
 import type { Message } from "../../kernel/behavior.ts";
-import { printValue } from "../../kernel/operation.ts";
-import type { Badge, Cell, Field, MessageView, NodeView, Presenter } from "../../sdk/view/view.ts";
+import { formatValue } from "../../kernel/operation.ts";
+import type {
+  Badge,
+  Cell,
+  Field,
+  MessageView,
+  NodeView,
+  NodeRenderer,
+} from "../../sdk/view/view.ts";
 import { plural } from "../../text/plural.ts";
-import { clientPresenter } from "../client-view.ts";
+import { clientRenderer } from "../client-view.ts";
 import type { ClientRequest } from "../client.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { help, operatorHelp } from "./en/help.ts";
 import type { Entry, Epoch, ReplicationMessage } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { OperatorContext } from "./operator.ts";
 import { backupsWaitedFor, isPrimary, safeLength } from "./state.ts";
 import type { ServerContext, ServerDisk } from "./state.ts";
@@ -17,7 +24,7 @@ import { OPERATOR, SERVER } from "./world.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const messages: MessageLooks<ReplicationMessage> = {
+const messages: MessageStyles<ReplicationMessage> = {
   Update: {
     glyph: "square",
     tone: "leader",
@@ -25,45 +32,45 @@ const messages: MessageLooks<ReplicationMessage> = {
       previous === 0 && entries.length !== 1
         ? `epoch ${epoch}: the whole log`
         : entries.length === 1
-          ? `Update: ${printValue(entries[0]!.value)}`
+          ? `Update: ${formatValue(entries[0]!.value)}`
           : plural(entries.length, "Update, {n} write", "Update, {n} writes"),
-    means: "Update",
+    legend: "Update",
   },
   UpdateAck: {
     glyph: "circle",
     tone: "follower",
     label: ({ length }) => (length < 0 ? "needs the whole log" : `has ${length}`),
-    means: "has so many",
+    legend: "has so many",
   },
   Refused: {
     glyph: "cross",
     tone: "follower",
     label: ({ epoch }) => `refused: epoch ${epoch} has begun`,
-    means: "refused",
+    legend: "refused",
   },
   Seal: {
     glyph: "ring",
     tone: "candidate",
     label: ({ epoch }) => `Seal, epoch ${epoch}`,
-    means: "Seal",
+    legend: "Seal",
   },
   Sealed: { glyph: "ring", tone: "follower", label: ({ length }) => `promised; has ${length}` },
   Promote: {
     glyph: "star",
     tone: "leader",
     label: ({ epoch, primary }) => `epoch ${epoch}: ${primary} is primary`,
-    means: "Promote",
+    legend: "Promote",
   },
-  Ping: { glyph: "bar", tone: "plain", label: "Ping", means: "Ping, Pong" },
+  Ping: { glyph: "bar", tone: "plain", label: "Ping", legend: "Ping, Pong" },
   Pong: { glyph: "bar", tone: "plain", label: "Pong" },
 };
 
-const look = messageView(messages);
+const style = messageView(messages);
 
 function viewMessage(message: Message): MessageView {
   const { type, operation } = message as ClientRequest;
   const manual = type === "ClientRequest" && operation.f === "failover";
-  return { ...look(message), ...(manual ? { glyph: "triangle" } : {}) };
+  return { ...style(message), ...(manual ? { glyph: "triangle" } : {}) };
 }
 
 // ── Servers ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -80,9 +87,9 @@ function cellsOf(log: readonly Entry[], safe: number): Cell[] {
   const first = Math.max(0, log.length - SHOWN);
   return log.slice(first).map(({ epoch, client, key, value }, i): Cell => {
     const place = first + i + 1;
-    const what = `${key} = ${printValue(value)}`;
+    const what = `${key} = ${formatValue(value)}`;
     return {
-      text: printValue(value),
+      text: formatValue(value),
       column: String(place),
       epoch,
       settled: place <= safe,
@@ -91,24 +98,24 @@ function cellsOf(log: readonly Entry[], safe: number): Cell[] {
   });
 }
 
-const primary = { role: "primary", tone: "leader", shape: "hexagon", crown: true } as const;
+const primary = { role: "primary", tone: "leader", shape: "hexagon", isLeader: true } as const;
 const backup = { role: "backup", tone: "follower", shape: "circle" } as const;
 
-const serverModes = {
+const serverStyles = {
   starting: backup,
-  primary: { ...primary, means: "primary" },
+  primary: { ...primary, legend: "primary" },
   "primary.serving": primary,
   "primary.waiting": { ...primary, ring: "fallback" },
-  backup: { ...backup, means: "backup" },
+  backup: { ...backup, legend: "backup" },
   "backup.following": backup,
   "backup.behind": backup,
   "backup.sealed": {
     role: "promised",
     tone: "candidate",
     shape: "dashed",
-    means: "promised, knows no primary",
+    legend: "promised, knows no primary",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 function durableFields({ epoch = 1, primary: leader = null, synced = 1, log = [] }: ServerDisk) {
   return onDisk({
@@ -119,8 +126,8 @@ function durableFields({ epoch = 1, primary: leader = null, synced = 1, log = []
   });
 }
 
-function serverCaption(server: ServerContext, mode: string): Pick<NodeView, "caption"> {
-  switch (mode) {
+function serverCaption(server: ServerContext, stateName: string): Pick<NodeView, "caption"> {
+  switch (stateName) {
     case "primary.serving":
       return server.alone ? { caption: "answers alone" } : {};
     case "primary.waiting": {
@@ -150,13 +157,13 @@ function progressFields({ peers, progress }: ServerContext): Field[] {
   });
 }
 
-const serverPresenter = presenterOf<ServerContext, ServerDisk>({
-  modes: serverModes,
-  notes,
+const serverRenderer = rendererOf<ServerContext, ServerDisk>({
+  stateStyles: serverStyles,
+  logEvents,
   help,
   message: viewMessage,
-  view: (server, mode) => ({
-    ...serverCaption(server, mode),
+  view: (server, stateName) => ({
+    ...serverCaption(server, stateName),
     badge: epochBadge(server.epoch),
     cells: cellsOf(server.log, isPrimary(server) ? safeLength(server) : server.log.length),
     fields: [
@@ -178,19 +185,19 @@ const serverPresenter = presenterOf<ServerContext, ServerDisk>({
 
 const busy = { role: "operator", tone: "candidate", shape: "square" } as const;
 
-const operatorModes = {
+const operatorStyles = {
   starting: busy,
-  watching: { ...busy, tone: "plain", ring: "suspicion", means: "operator" },
+  watching: { ...busy, tone: "plain", ring: "suspicion", legend: "operator" },
   alarmed: { ...busy, tone: "traitor" },
   sealing: busy,
   promoting: { ...busy, ring: "suspicion" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 function operatorCaption(
   { primary, sealed, servers, epoch }: OperatorContext,
-  mode: string,
+  stateName: string,
 ): string {
-  switch (mode) {
+  switch (stateName) {
     case "alarmed":
       return `${primary ?? ""} is silent: fail over?`;
     case "sealing":
@@ -209,20 +216,20 @@ function operatorHoldings({ epoch = 1, primary: chosen = null }: Partial<Operato
   };
 }
 
-const operatorPresenter = presenterOf<OperatorContext, OperatorContext>({
-  modes: operatorModes,
-  notes,
+const operatorRenderer = rendererOf<OperatorContext, OperatorContext>({
+  stateStyles: operatorStyles,
+  logEvents,
   help: operatorHelp,
   message: viewMessage,
-  view(operator, mode) {
+  view(operator, stateName) {
     const { badge, fields } = operatorHoldings(operator);
     const promised = Object.entries(operator.sealed).map(
       ([id, { synced, length }]) => `${id}: ${length}, epoch ${synced}`,
     );
     return {
-      ...(mode === "alarmed" ? { tone: busy.tone } : {}),
+      ...(stateName === "alarmed" ? { tone: busy.tone } : {}),
       badge,
-      caption: operatorCaption(operator, mode),
+      caption: operatorCaption(operator, stateName),
       fields: [
         ...fields,
         ...inMemory({
@@ -235,14 +242,14 @@ const operatorPresenter = presenterOf<OperatorContext, OperatorContext>({
   down: operatorHoldings,
 });
 
-export const replicationPresenters: Readonly<Record<string, Presenter>> = {
-  [SERVER]: serverPresenter,
-  [OPERATOR]: operatorPresenter,
-  client: clientPresenter(viewMessage),
+export const replicationRenderers: Readonly<Record<string, NodeRenderer>> = {
+  [SERVER]: serverRenderer,
+  [OPERATOR]: operatorRenderer,
+  client: clientRenderer(viewMessage),
 };
 
-export const replicationLegend = legendOf([serverModes, operatorModes], {
+export const replicationLegend = legendOf([serverStyles, operatorStyles], {
   ...messages,
-  ClientRequest: { glyph: "diamond", tone: "client", label: "", means: "read, write" },
-  Failover: { glyph: "triangle", tone: "client", label: "", means: "call for a failover" },
+  ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "read, write" },
+  Failover: { glyph: "triangle", tone: "client", label: "", legend: "call for a failover" },
 });

@@ -47,6 +47,6 @@ export function presentPrimary(world: World): Present | null {
 }
 
 /** Whether a write that is acknowledged under such settings is meant to survive the loss of its primary. */
-export function isKept({ knobs }: Settings): boolean {
-  return backupsAsked(knobs, 2) > 0 && knobs["silence"] !== "carry-on";
+export function isKept({ parameters }: Settings): boolean {
+  return backupsAsked(parameters, 2) > 0 && parameters["silence"] !== "carry-on";
 }

@@ -15,7 +15,7 @@ import { kit } from "./setup.ts";
 import { followSnapshot, installSnapshotReply } from "./snapshots.ts";
 import { adoptTerm, type RaftContext, type RaftDisk } from "./state.ts";
 
-const { change, note, persist, reply, send, sendEach } = kit;
+const { assign, log, persist, reply, send, sendEach } = kit;
 
 // ── Disk ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -31,8 +31,8 @@ export const persistAll = persist((server) => ({ ...durableVote(server), ...dura
 const vote = (voteGranted: boolean) =>
   reply(({ currentTerm: term }) => ({ type: "RequestVoteReply", term, voteGranted }));
 
-export const grantVote = [change(castVote), persistVote, vote(true)];
-export const noteGranted = note(
+export const grantVote = [assign(castVote), persistVote, vote(true)];
+export const logGranted = log(
   "vote-granted",
   ({ currentTerm: term }, { from: candidate }: Received<RequestVote>) => ({ candidate, term }),
 );
@@ -46,7 +46,7 @@ export const ends = (server: RaftContext, { lastLogIndex, lastLogTerm }: LogEnd)
 export const refuseVote = [
   vote(false),
   /** The reason is found again after the term was adopted: adopting changes none of the reasons that remain. */
-  note("vote-refused", (server, request: Received<RequestVote>) => ({
+  log("vote-refused", (server, request: Received<RequestVote>) => ({
     candidate: request.from,
     term: request.term,
     reason: voteRefusal(server, request)!,
@@ -58,10 +58,10 @@ export const refuseVote = [
 ];
 
 export const enterTerm = [
-  change((server, { term }: { readonly term: number }) => adoptTerm(server, term)),
+  assign((server, { term }: { readonly term: number }) => adoptTerm(server, term)),
   persistVote,
 ];
-export const noteStepDown = note(
+export const logStepDown = log(
   "stepped-down",
   ({ currentTerm: ownTerm }, { term, from }: Received<ProgressReply>) => ({ term, ownTerm, from }),
 );
@@ -69,7 +69,7 @@ export const noteStepDown = note(
 export const stepDown = {
   guard: "newer term",
   target: "#raft.follower",
-  actions: [noteStepDown, ...enterTerm],
+  actions: [logStepDown, ...enterTerm],
 } as const;
 
 // ── Replication and snapshots ─────────────────────────────────────────────────────────────────────────────────
@@ -77,24 +77,24 @@ export const stepDown = {
 export const sendToAll = sendEach(replication.messagesForAll);
 
 /** Told before the new leader is taken over, when it can still be seen that it is new. */
-export const noteLeader = note(
+export const logLeader = log(
   "leader-recognised",
   (_, { from: leader, term }: Received<Replication>) => ({ leader, term }),
 );
-export const follow = change(replication.followLeader);
+export const follow = assign(replication.followLeader);
 export const replyEntries = reply(replication.appendEntriesReply);
-export const takeOverSnapshot = change(followSnapshot);
+export const takeOverSnapshot = assign(followSnapshot);
 export const replySnapshot = [
   persistAll,
   reply(installSnapshotReply),
-  note(
+  log(
     "snapshot-installed",
     ({ snapshotMoved }, { from: leader, snapshot }: Received<InstallSnapshot>) =>
       snapshotMoved ? { leader, index: snapshot.lastIncludedIndex } : null,
   ),
 ];
 
-const noteStale = note(
+const logStale = log(
   "stale-leader",
   ({ currentTerm: ownTerm }, { from: leader, term }: Received<Replication>) => ({
     leader,
@@ -112,7 +112,7 @@ export const refuseEntries = {
       index: 0,
       conflictTerm: 0,
     })),
-    noteStale,
+    logStale,
   ],
 } as const;
 export const refuseSnapshot = {
@@ -123,11 +123,11 @@ export const refuseSnapshot = {
       term,
       index: 0,
     })),
-    noteStale,
+    logStale,
   ],
 } as const;
 
-export const noteSnapshotTaken = note("snapshot-taken", ({ snapshotMoved, snapshot }) =>
+export const logSnapshotTaken = log("snapshot-taken", ({ snapshotMoved, snapshot }) =>
   snapshotMoved && snapshot
     ? { index: snapshot.lastIncludedIndex, term: snapshot.lastIncludedTerm }
     : null,
@@ -140,14 +140,14 @@ export const answerReads = sendEach(repliesForReads);
 /** What a leader does with what it has just appended. */
 export const replicate = [persistLog, sendToAll];
 
-export const noteReadConfirmed = note("read-confirmed", ({ served }) =>
+export const logReadConfirmed = log("read-confirmed", ({ served }) =>
   served.length === 0
     ? null
     : { clients: served.map(({ client }) => client), index: served[0]!.readIndex },
 );
 
 export const advance = [
-  change((server, message: Received<ProgressReply>) =>
+  assign((server, message: Received<ProgressReply>) =>
     receiveProgress(server, message, replication.recordProgress(server, message)),
   ),
   // What a leader commits changes nothing on its disk, but for a snapshot.
@@ -155,17 +155,17 @@ export const advance = [
   answerClients,
   answerReads,
   send((server, { from }: Received<ProgressReply>) => replication.nextFor(server, from)),
-  note("entry-committed", ({ applied, currentTerm: term }) =>
+  log("entry-committed", ({ applied, currentTerm: term }) =>
     applied.length === 0 ? null : { from: applied[0]!.index, index: applied.at(-1)!.index, term },
   ),
 ];
 
-const receive = change((server, message: Received<ProgressReply>) =>
+const receive = assign((server, message: Received<ProgressReply>) =>
   receiveProgress(server, message),
 );
 /** An answer that says nothing new of the follower's log. */
 export const acknowledged = [
-  { guard: "confirms a round", actions: [receive, answerReads, noteReadConfirmed] },
+  { guard: "confirms a round", actions: [receive, answerReads, logReadConfirmed] },
   { guard: "first since check", actions: receive },
 ] as const;
 
@@ -175,7 +175,7 @@ export const answerLocally = {
   guard: "any server answers",
   actions: [
     answerAtOnce,
-    note("follower-read", ({ commitIndex: index }, { from: client }: Received<ClientRequest>) => ({
+    log("follower-read", ({ commitIndex: index }, { from: client }: Received<ClientRequest>) => ({
       client,
       index,
     })),

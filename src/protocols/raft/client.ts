@@ -5,7 +5,7 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { drawAgain, pick } from "../../kernel/chance.ts";
-import { defineClient, type ClientConfig, type Habits } from "../client.ts";
+import { defineClient, type ClientConfig, type ClientStrategy } from "../client.ts";
 import { nextDataOperation } from "../workload.ts";
 import { nextChange, type Workload } from "./workload.ts";
 
@@ -20,20 +20,22 @@ interface Memory {
   readonly voters: readonly NodeId[];
 }
 
-export const raftClientHabits: Habits<RaftClientConfig, Memory> = {
+export const raftClientStrategy: ClientStrategy<RaftClientConfig, Memory> = {
   remembers: (_, config, servers) => ({ voters: config.voters ?? servers }),
-  thinks: ({ config: { workload }, id, op, voters, servers, knobs }, luck) =>
-    workload.is === "data"
-      ? nextDataOperation(workload, luck, op + 1, id)
-      : nextChange(workload, luck, voters, servers, knobs["method"] === "joint"),
+  thinks: ({ config: { workload }, id, op, voters, servers, parameters }, random) =>
+    workload.type === "data"
+      ? nextDataOperation(workload, random, op + 1, id)
+      : nextChange(workload, random, voters, servers, parameters["method"] === "joint"),
   // Where reads are served by any server, each is asked of another.
-  asks: ({ servers, target, knobs }, { f }, luck) =>
-    f === "read" && knobs["reads"] === "follower" ? pick(drawAgain(luck, 7), servers) : target,
+  asks: ({ servers, target, parameters }, { f }, random) =>
+    f === "read" && parameters["reads"] === "follower"
+      ? pick(drawAgain(random, 7), servers)
+      : target,
   learns: ({ config }, value) =>
-    config.workload.is === "membership" && typeof value === "string"
+    config.workload.type === "membership" && typeof value === "string"
       ? { voters: value.split(" ") }
       : {},
 };
 
 /** A client of Raft servers. `config` of its node is {@link RaftClientConfig}. */
-export const raftClient = defineClient(raftClientHabits);
+export const raftClient = defineClient(raftClientStrategy);

@@ -1,7 +1,7 @@
 /** The knobs that every lesson on Raft has: how long election timeouts are, and whether they are random (§5.2, §5.6). */
 import type { NodeSpec } from "../../kernel/scenario.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { printDuration, SECOND } from "../../kernel/time.ts";
+import { formatDuration, SECOND } from "../../kernel/time.ts";
 import { electionTimeout, randomTimeouts } from "./en/knobs.ts";
 import type { RaftConfig } from "./state.ts";
 import { SERVER } from "./world.ts";
@@ -10,15 +10,15 @@ import { SERVER } from "./world.ts";
 const FACTORS = [1, 2, 0.5, 0.25];
 
 /** The lesson with both knobs. The timeout is chosen before the start: leases and pre-votes count on all servers having the same. */
-export function withElectionKnobs(scenario: LessonScenario): LessonScenario {
+export function withElectionParameters(scenario: LessonScenario): LessonScenario {
   const own = scenario.nodes.find(({ kind }) => kind === SERVER)!.config as RaftConfig;
   const values = FACTORS.map((factor) => ({
-    value: printDuration(own.electionLow * factor),
+    value: formatDuration(own.electionLow * factor),
     label: `${(own.electionLow * factor) / SECOND} to ${(own.electionHigh * factor) / SECOND} s`,
   }));
   return {
     ...scenario,
-    knobs: [...scenario.knobs, { ...electionTimeout, values }, randomTimeouts],
+    parameters: [...scenario.parameters, { ...electionTimeout, values }, randomTimeouts],
     variant(choices, seed) {
       const variant = scenario.variant?.(choices, seed) ?? {};
       const chosen = values.findIndex(({ value }) => value === choices[electionTimeout.id]);

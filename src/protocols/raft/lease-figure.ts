@@ -1,7 +1,7 @@
 /** How long the leader may answer reads alone, beside how long the others have promised to elect nobody else: in true time. */
 import { readMonotonic, TRUE_RATE, type Clock } from "../../kernel/clock.ts";
 import type { TimeLine } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
 import { leaseEnd } from "./reads.ts";
@@ -10,7 +10,7 @@ import { became, raftOf, serversOf } from "./world.ts";
 /** When each server was elected last. */
 type Elected = Readonly<Record<string, Micros>>;
 
-export const leases: VisualMeter<Elected> = {
+export const leases: VisualMetric<Elected> = {
   id: "lease",
   start: () => ({}),
   observe: (elected, step, { time }) =>
@@ -23,7 +23,7 @@ export const leases: VisualMeter<Elected> = {
     const longest = Math.max(
       ...serversOf(world).map((node) => raftOf(node)?.config.electionLow ?? 0),
     );
-    return { is: "times", title: "Lease and promises", from, to: from + 1.5 * longest, lines };
+    return { type: "times", title: "Lease and promises", from, to: from + 1.5 * longest, lines };
   },
 };
 
@@ -33,7 +33,7 @@ function lineOf(node: NodeState, { time }: World, elected: Elected): TimeLine {
   const at = (local: Micros) => trueTime(node.clock, local, time);
   const line = (...spans: TimeLine["spans"]): TimeLine => ({ label: id, spans });
   if (!raft) return line();
-  if (node.mode !== "leader") {
+  if (node.stateName !== "leader") {
     const { lastHeard, config } = raft;
     if (lastHeard === null) return line();
     const to = at(lastHeard + config.electionLow);

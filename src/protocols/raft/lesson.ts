@@ -1,10 +1,10 @@
 /** What every lesson on Raft shares: its nodes' looks, the names of its timers, what clients may be asked by hand. */
 import type { OperationSpec } from "../../kernel/scenario.ts";
-import type { Presenter } from "../../sdk/view/view.ts";
-import { clientPresenter } from "../client-view.ts";
+import type { NodeRenderer } from "../../sdk/view/view.ts";
+import { clientRenderer } from "../client-view.ts";
 import { USUAL_FAULTS } from "../lesson.ts";
 import { clientTimers } from "../workload.ts";
-import { serverPresenter, viewMessage } from "./view.ts";
+import { serverRenderer, viewMessage } from "./view.ts";
 
 export const raftTimers: readonly string[] = [
   "electionTimeout",
@@ -17,9 +17,9 @@ export const raftTimers: readonly string[] = [
 /** What five servers of a Raft cluster must bear: two of them down, anything lost or doubled, clocks that are nearly right. */
 export const raftFaults = { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 };
 
-export const raftPresenters: Readonly<Record<string, Presenter>> = {
-  server: serverPresenter,
-  client: clientPresenter(viewMessage),
+export const raftRenderers: Readonly<Record<string, NodeRenderer>> = {
+  server: serverRenderer,
+  client: clientRenderer(viewMessage),
 };
 
 /** What an administrator may be asked by hand. Several servers are written `n1+n4`. */

@@ -31,11 +31,11 @@ import {
   enterTerm,
   follow,
   grantVote,
-  noteGranted,
-  noteLeader,
-  noteReadConfirmed,
-  noteSnapshotTaken,
-  noteStepDown,
+  logGranted,
+  logLeader,
+  logReadConfirmed,
+  logSnapshotTaken,
+  logStepDown,
   persistAll,
   persistLog,
   persistVote,
@@ -61,7 +61,7 @@ import { numbersRounds, startState, type RaftContext } from "./state.ts";
 type Request = Received<ClientRequest>;
 type Reply = Received<AppendEntriesReply>;
 
-const { broadcast, change, note, reply, restart, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, sendEach } = kit;
 
 const restartElectionTimer = restart("electionTimeout");
 
@@ -92,16 +92,16 @@ const countOf = ({ currentTerm: term, granted: votes, refused }: RaftContext) =>
   votes,
   refused,
 });
-const noteSplit = note("split-vote", countOf);
+const logSplit = log("split-vote", countOf);
 
-const forgetLeader = change(() => ({ leader: null, lastHeard: null }));
+const forgetLeader = assign(() => ({ leader: null, lastHeard: null }));
 
 const toldOf = (configuration: Configuration) => ({
   voters: configuration.voters,
   old: configuration.outgoing,
   joint: isJoint(configuration),
 });
-const noteChangeCommitted = note("change-committed", ({ applied }) => {
+const logChangeCommitted = log("change-committed", ({ applied }) => {
   const last = applied.findLast(({ command }) => command.is === "configuration")?.command;
   return last?.is === "configuration" ? toldOf(last.configuration) : null;
 });
@@ -111,13 +111,13 @@ const progressed = {
   guard: "further than known",
   actions: [
     ...advance,
-    note("duplicate-recognised", ({ applied }) => {
+    log("duplicate-recognised", ({ applied }) => {
       const again = applied.find(({ how }) => how === "duplicate")?.command;
       return again?.is === "operation" ? { client: again.client, op: again.op } : null;
     }),
-    noteChangeCommitted,
-    noteReadConfirmed,
-    noteSnapshotTaken,
+    logChangeCommitted,
+    logReadConfirmed,
+    logSnapshotTaken,
   ],
 } as const;
 
@@ -127,20 +127,20 @@ export const raftServer = kit.machine({
   context: ({ input }) => startState(input),
   initial: "follower",
   on: {
-    settings: { actions: change(learnSettings) },
+    settings: { actions: assign(learnSettings) },
     RequestVote: [
       { guard: "bound by a lease", actions: refuseVote },
       {
         guard: "grants vote in a newer term",
         target: ".follower",
-        actions: [...grantVote, noteGranted],
+        actions: [...grantVote, logGranted],
       },
       // Having voted for itself a candidate grants nobody else a vote of its own term, unless one vote is not the rule.
-      { guard: "grants vote", actions: [...grantVote, noteGranted] },
+      { guard: "grants vote", actions: [...grantVote, logGranted] },
       {
         guard: "newer term",
         target: ".follower",
-        actions: [noteStepDown, ...enterTerm, ...refuseVote],
+        actions: [logStepDown, ...enterTerm, ...refuseVote],
       },
       { actions: refuseVote },
     ],
@@ -149,7 +149,7 @@ export const raftServer = kit.machine({
         guard: "grants pre-vote",
         actions: [
           answerPreVote(true),
-          note("pre-vote-granted", (_, { from: candidate, term }) => ({
+          log("pre-vote-granted", (_, { from: candidate, term }) => ({
             candidate,
             term,
           })),
@@ -158,7 +158,7 @@ export const raftServer = kit.machine({
       {
         actions: [
           answerPreVote(false),
-          note("pre-vote-refused", (server, request) => ({
+          log("pre-vote-refused", (server, request) => ({
             candidate: request.from,
             term: request.term,
             reason: elections.preVoteRefusal(server, request)!,
@@ -174,11 +174,11 @@ export const raftServer = kit.machine({
     PreVoteReply: refusedByNewerTerm,
     AppendEntries: [
       refuseEntries,
-      { target: ".follower", actions: [noteLeader, follow, persistAll, replyEntries] },
+      { target: ".follower", actions: [logLeader, follow, persistAll, replyEntries] },
     ],
     InstallSnapshot: [
       refuseSnapshot,
-      { target: ".follower", actions: [noteLeader, takeOverSnapshot, ...replySnapshot] },
+      { target: ".follower", actions: [logLeader, takeOverSnapshot, ...replySnapshot] },
     ],
     AppendEntriesReply: stepDown,
     InstallSnapshotReply: stepDown,
@@ -193,7 +193,7 @@ export const raftServer = kit.machine({
             value: null,
             leader,
           })),
-          note("redirected", ({ leader }, { from: client }: Request) => ({ client, leader })),
+          log("redirected", ({ leader }, { from: client }: Request) => ({ client, leader })),
         ],
       },
     ],
@@ -209,7 +209,7 @@ export const raftServer = kit.machine({
       },
       on: {
         RequestVote: [
-          { guard: "grants vote", actions: [...grantVote, restartElectionTimer, noteGranted] },
+          { guard: "grants vote", actions: [...grantVote, restartElectionTimer, logGranted] },
           { guard: "bound by a lease", actions: refuseVote },
           { guard: "newer term", actions: [...enterTerm, ...refuseVote] },
           { actions: refuseVote },
@@ -218,7 +218,7 @@ export const raftServer = kit.machine({
           {
             guard: "mere heartbeat",
             actions: [
-              change((_, { monotonic: lastHeard }) => ({ lastHeard })),
+              assign((_, { monotonic: lastHeard }) => ({ lastHeard })),
               restartElectionTimer,
               replyEntries,
             ],
@@ -226,16 +226,16 @@ export const raftServer = kit.machine({
           refuseEntries,
           {
             guard: "known leader",
-            actions: [follow, restartElectionTimer, persistLog, replyEntries, noteSnapshotTaken],
+            actions: [follow, restartElectionTimer, persistLog, replyEntries, logSnapshotTaken],
           },
           {
             actions: [
-              noteLeader,
+              logLeader,
               follow,
               restartElectionTimer,
               persistAll,
               replyEntries,
-              noteSnapshotTaken,
+              logSnapshotTaken,
             ],
           },
         ],
@@ -247,7 +247,7 @@ export const raftServer = kit.machine({
     },
     preCandidate: {
       entry: [
-        change((server) => ({ poll: server.poll + 1, ...elections.beginCount(server) })),
+        assign((server) => ({ poll: server.poll + 1, ...elections.beginCount(server) })),
         broadcast((server) => ({
           to: elections.electorate(server),
           message: {
@@ -257,7 +257,7 @@ export const raftServer = kit.machine({
             ...elections.logEnd(server),
           },
         })),
-        note("pre-vote-started", ({ currentTerm }) => ({ term: currentTerm + 1 })),
+        log("pre-vote-started", ({ currentTerm }) => ({ term: currentTerm + 1 })),
       ],
       always: [
         { guard: "has majority", target: "candidate" },
@@ -272,20 +272,20 @@ export const raftServer = kit.machine({
       },
       on: {
         RequestVote: [
-          { guard: "grants vote", target: "follower", actions: [...grantVote, noteGranted] },
+          { guard: "grants vote", target: "follower", actions: [...grantVote, logGranted] },
           { guard: "bound by a lease", actions: refuseVote },
           { guard: "newer term", target: "follower", actions: [...enterTerm, ...refuseVote] },
           { actions: refuseVote },
         ],
         PreVoteReply: [
           refusedByNewerTerm,
-          { guard: "answers this poll", actions: change(elections.countVote) },
+          { guard: "answers this poll", actions: assign(elections.countVote) },
         ],
       },
     },
     candidate: {
       entry: [
-        change((server) => ({
+        assign((server) => ({
           currentTerm: server.currentTerm + 1,
           votedFor: server.id,
           lastHeard: null,
@@ -293,14 +293,14 @@ export const raftServer = kit.machine({
         })),
         persistVote,
         broadcast((server) => ({ to: elections.electorate(server), message: requestVote(server) })),
-        note("election-started", ({ currentTerm: term }) => ({ term })),
+        log("election-started", ({ currentTerm: term }) => ({ term })),
       ],
       always: [
         { guard: "has majority", target: "leader" },
         {
           guard: "majority refused",
           target: "follower",
-          actions: note("election-lost", countOf),
+          actions: log("election-lost", countOf),
         },
       ],
       after: {
@@ -316,47 +316,47 @@ export const raftServer = kit.machine({
         },
         electionTimeout: [
           { guard: "may not stand", target: "follower" },
-          { guard: "pre-vote", target: "preCandidate", actions: noteSplit },
-          { target: "candidate", reenter: true, actions: noteSplit },
+          { guard: "pre-vote", target: "preCandidate", actions: logSplit },
+          { target: "candidate", reenter: true, actions: logSplit },
         ],
       },
       on: {
         RequestVoteReply: [
           stepDown,
-          { guard: "of this term", actions: change(elections.countVote) },
+          { guard: "of this term", actions: assign(elections.countVote) },
         ],
       },
     },
     leader: {
       entry: [
-        note("election-won", ({ currentTerm: term, granted: votes, rules }) => ({
+        log("election-won", ({ currentTerm: term, granted: votes, rules }) => ({
           term,
           votes,
           ...(rules["empty-entry"] === false && { empty: false }),
         })),
-        change((server, heard) => {
+        assign((server, heard) => {
           const begun = { ...server, ...replication.startLeading(server) };
           return numbersRounds(server) ? { ...begun, ...beginRound(begun, heard) } : begun;
         }),
         ...replicate,
       ],
-      exit: change(() => ({ catchingUp: null, reads: [], rounds: [], confirmed: null })),
+      exit: assign(() => ({ catchingUp: null, reads: [], rounds: [], confirmed: null })),
       always: [
         {
           guard: "caught up",
           actions: [
-            change(membership.appendChange),
+            assign(membership.appendChange),
             ...replicate,
-            note("change-appended", ({ members }) => toldOf(members.configuration)),
+            log("change-appended", ({ members }) => toldOf(members.configuration)),
             answerClients,
           ],
         },
         {
           guard: "joint configuration committed",
           actions: [
-            change(membership.appendLeaveJoint),
+            assign(membership.appendLeaveJoint),
             ...replicate,
-            note("joint-left", ({ members }) => ({ voters: members.configuration.voters })),
+            log("joint-left", ({ members }) => ({ voters: members.configuration.voters })),
             answerClients,
           ],
         },
@@ -365,7 +365,7 @@ export const raftServer = kit.machine({
           target: "follower",
           actions: [
             sendToAll,
-            note("removed-steps-down", ({ members, currentTerm: term }) => ({
+            log("removed-steps-down", ({ members, currentTerm: term }) => ({
               voters: members.configuration.voters,
               term,
             })),
@@ -377,7 +377,7 @@ export const raftServer = kit.machine({
         heartbeatInterval: [
           {
             guard: "numbers rounds",
-            actions: [change(beginRound), sendToAll, restart("heartbeatInterval")],
+            actions: [assign(beginRound), sendToAll, restart("heartbeatInterval")],
           },
           { actions: [sendToAll, restart("heartbeatInterval")] },
         ],
@@ -386,19 +386,19 @@ export const raftServer = kit.machine({
             guard: "lost quorum",
             target: "follower",
             actions: [
-              note("lost-quorum", ({ currentTerm: term, heard }) => ({ term, heard })),
+              log("lost-quorum", ({ currentTerm: term, heard }) => ({ term, heard })),
               forgetLeader,
             ],
           },
           {
             guard: "waited long enough",
             actions: [
-              note("change-refused", ({ catchingUp }) => ({
+              log("change-refused", ({ catchingUp }) => ({
                 client: catchingUp!.request.client,
                 reason: "catch-up-failed",
                 servers: catchingUp!.servers,
               })),
-              change(membership.giveUpChange),
+              assign(membership.giveUpChange),
               ...replicate,
               answerClients,
               restart("quorumCheck"),
@@ -406,7 +406,7 @@ export const raftServer = kit.machine({
           },
           {
             actions: [
-              change(({ catchingUp }) => ({
+              assign(({ catchingUp }) => ({
                 heard: [],
                 catchingUp: catchingUp && { ...catchingUp, checks: catchingUp.checks + 1 },
               })),
@@ -420,7 +420,7 @@ export const raftServer = kit.machine({
           {
             guard: "newer term",
             target: "follower",
-            actions: [noteStepDown, follow, persistAll, replyEntries],
+            actions: [logStepDown, follow, persistAll, replyEntries],
           },
           refuseEntries,
           // Two leaders of one term: cannot be while a vote is cast once, and shows as a violation when it is.
@@ -430,7 +430,7 @@ export const raftServer = kit.machine({
           {
             guard: "newer term",
             target: "follower",
-            actions: [noteStepDown, takeOverSnapshot, ...replySnapshot],
+            actions: [logStepDown, takeOverSnapshot, ...replySnapshot],
           },
           refuseSnapshot,
           {},
@@ -441,22 +441,22 @@ export const raftServer = kit.machine({
           {
             guard: "log differs",
             actions: [
-              change((server, message: Reply) =>
+              assign((server, message: Reply) =>
                 receiveProgress(server, message, replication.stepBack(server, message)),
               ),
               reply(replication.messageAfterRefusal),
               answerReads,
-              note("log-repair", ({ nextIndex }, { from, index }: Reply) => ({
+              log("log-repair", ({ nextIndex }, { from, index }: Reply) => ({
                 follower: from,
                 index,
                 next: nextIndex[from]!,
               })),
-              note("snapshot-sent", ({ nextIndex, log, snapshot }, { from }: Reply) =>
+              log("snapshot-sent", ({ nextIndex, log, snapshot }, { from }: Reply) =>
                 snapshot && (nextIndex[from] ?? 1) <= log.baseIndex
                   ? { follower: from, index: snapshot.lastIncludedIndex }
                   : null,
               ),
-              noteReadConfirmed,
+              logReadConfirmed,
             ],
           },
           ...acknowledged,
@@ -468,14 +468,14 @@ export const raftServer = kit.machine({
             guard: "asks nobody",
             actions: [
               answerAtOnce,
-              note("read-unconfirmed", (_, { from: client }: Request) => ({ client })),
+              log("read-unconfirmed", (_, { from: client }: Request) => ({ client })),
             ],
           },
           {
             guard: "holds a lease",
             actions: [
               answerAtOnce,
-              note("lease-read", (server, { from, monotonic }: Request) => ({
+              log("lease-read", (server, { from, monotonic }: Request) => ({
                 client: from,
                 left: leaseEnd(server)! - monotonic,
               })),
@@ -484,10 +484,10 @@ export const raftServer = kit.machine({
           {
             guard: "reads by index",
             actions: [
-              change(queueRead),
+              assign(queueRead),
               sendToAll,
               answerReads,
-              note("read-queued", ({ commitIndex: index, round }, { from: client }: Request) => ({
+              log("read-queued", ({ commitIndex: index, round }, { from: client }: Request) => ({
                 client,
                 index,
                 round,
@@ -500,7 +500,7 @@ export const raftServer = kit.machine({
               reply(({ id, machine }, { from, op }: Request) =>
                 replication.replyWith(id, op, decidedBefore(machine, from, op)!),
               ),
-              note("duplicate-recognised", (_, { from: client, op }: Request) => ({ client, op })),
+              log("duplicate-recognised", (_, { from: client, op }: Request) => ({ client, op })),
             ],
           },
           // Nobody waits for it any more.
@@ -510,23 +510,23 @@ export const raftServer = kit.machine({
           {
             guard: "changes nothing",
             actions: [
-              note("change-refused", (server, { from, operation }: Request) => {
+              log("change-refused", (server, { from, operation }: Request) => {
                 const plan = membership.plannedChange(server, operation);
                 return "answer" in plan && plan.answer.refusal !== undefined
                   ? { client: from, reason: plan.answer.refusal }
                   : null;
               }),
-              change(membership.appendAnswer),
+              assign(membership.appendAnswer),
               ...replicate,
               answerClients,
-              noteSnapshotTaken,
+              logSnapshotTaken,
             ],
           },
           {
             guard: "changes members",
             actions: [
-              change(membership.beginChange),
-              note("change-requested", ({ catchingUp }, { from, operation }: Request) => ({
+              assign(membership.beginChange),
+              log("change-requested", ({ catchingUp }, { from, operation }: Request) => ({
                 client: from,
                 what: describeOperation(operation),
                 servers: catchingUp!.servers,
@@ -542,12 +542,12 @@ export const raftServer = kit.machine({
           },
           {
             actions: [
-              change((server, { from: client, op, operation }: Request) =>
+              assign((server, { from: client, op, operation }: Request) =>
                 replication.appendCommand(server, { is: "operation", operation, client, op }),
               ),
               ...replicate,
               answerClients,
-              noteSnapshotTaken,
+              logSnapshotTaken,
             ],
           },
         ],

@@ -10,7 +10,7 @@ import { logIn, raftOf, serversOf } from "./world.ts";
 
 /** A row of seats for each list of members that is in use: who votes by it, and who has stored it. */
 export const members = picture("members", (world) => ({
-  is: "table",
+  type: "table",
   title: "Who goes by which list of members",
   rows: usersOf(world).flatMap((users) => {
     const { members: list, log } = users[0]!;
@@ -38,7 +38,7 @@ function usersOf(world: World): readonly (readonly RaftContext[])[] {
   const groups = new Map<string, RaftContext[]>();
   for (const server of serversOf(world)) {
     const raft = raftOf(server);
-    if (!raft || !(server.mode === "leader" || isVoter(raft.members.configuration, raft.id)))
+    if (!raft || !(server.stateName === "leader" || isVoter(raft.members.configuration, raft.id)))
       continue;
     const { index } = raft.members;
     const name = `${index} ${termAt(raft.log, index)}`;
@@ -64,9 +64,9 @@ function listsIn({ voters, outgoing }: Configuration): readonly List[] {
 
 /** Around each leader those who have elected it, or have stored all that it has; counted by its own list. */
 export const majorities = picture("majorities", (world) => ({
-  is: "outlines",
+  type: "outlines",
   outlines: serversOf(world)
-    .flatMap((server) => (server.mode === "leader" ? (raftOf(server) ?? []) : []))
+    .flatMap((server) => (server.stateName === "leader" ? (raftOf(server) ?? []) : []))
     .toSorted((a, b) => a.currentTerm - b.currentTerm)
     .flatMap((leader) => listsIn(leader.members.configuration).map((list) => ({ leader, ...list })))
     .map(({ leader, name, voters }, i): Outline => {

@@ -13,7 +13,7 @@ import {
   votersOnly,
   type Configuration,
 } from "../../structures/configuration.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { entriesAfter, lastIndex } from "../../structures/log.ts";
 import type { Received } from "../machine.ts";
@@ -22,7 +22,7 @@ import { appendCommand, ownTermCommitted } from "./replication.ts";
 import type { CatchingUp, Patch, RaftContext } from "./state.ts";
 
 /** Waiting longer than so many quorum checks, a change is given up. */
-const PATIENCE = 4;
+const TIMEOUT = 4;
 
 export function isChange(operation: Operation): boolean {
   return operation.f === "add" || operation.f === "remove" || operation.f === "members";
@@ -30,7 +30,7 @@ export function isChange(operation: Operation): boolean {
 
 /** The voters that a change asks for: `add n4`, `remove n1`, `members n1+n4+n5`; null where it names nobody. */
 function wanted(voters: readonly NodeId[], operation: Operation): readonly NodeId[] | null {
-  const named = printValue(operation.value ?? "")
+  const named = formatValue(operation.value ?? "")
     .split("+")
     .filter((server) => server !== "");
   if (named.length === 0) return null;
@@ -63,7 +63,7 @@ export function plannedChange(
   const added = voters.filter((server) => !configuration.voters.includes(server));
   const removed = configuration.voters.filter((server) => !voters.includes(server));
   if (added.length + removed.length === 0) return { answer: { value: voters.join(" ") } };
-  if (context.knobs["method"] === "joint") {
+  if (context.parameters["method"] === "joint") {
     // Two joint phases at once have no meaning, whatever the rules.
     if (isJoint(configuration)) return refused("change-under-way");
     return {
@@ -157,7 +157,7 @@ export function caughtUp({ catchingUp, matchIndex }: RaftContext): boolean {
 
 /** Whether a change has waited for its new servers long enough, with this quorum check. */
 export function waitedEnough({ catchingUp }: RaftContext): boolean {
-  return catchingUp !== null && catchingUp.checks + 1 >= PATIENCE;
+  return catchingUp !== null && catchingUp.checks + 1 >= TIMEOUT;
 }
 
 /** The new configuration enters the log, and counts from now on. */

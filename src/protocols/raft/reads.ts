@@ -22,10 +22,10 @@ const ROUNDS = 32;
  */
 export function learnSettings(
   context: RaftContext,
-  { settings: { knobs, rules } }: { readonly settings: Settings },
+  { settings: { parameters, rules } }: { readonly settings: Settings },
 ): Patch {
-  const asBefore = readsOf({ knobs }) === readsOf(context);
-  return asBefore ? { knobs, rules } : { knobs, rules, rounds: [], confirmed: null };
+  const asBefore = readsOf({ parameters }) === readsOf(context);
+  return asBefore ? { parameters, rules } : { parameters, rules, rounds: [], confirmed: null };
 }
 
 /** A new round of heartbeats begins. */
@@ -71,8 +71,10 @@ function confirmRounds(context: RaftContext): Patch {
   const round = jointCommitted(context.members.configuration, (server) =>
     server === context.id ? context.round : (context.answeredRound[server] ?? 0),
   );
-  const began = context.rounds.findLast((each) => each.round <= round);
-  const rounds = began ? context.rounds.filter((each) => each.round > round) : context.rounds;
+  const began = context.rounds.findLast((candidate) => candidate.round <= round);
+  const rounds = began
+    ? context.rounds.filter((candidate) => candidate.round > round)
+    : context.rounds;
   const confirmed = began ? began.began : context.confirmed;
   const known = ownTermCommitted(context);
   const served: ServedRead[] = [];

@@ -30,8 +30,8 @@ import {
 const BATCH = 16;
 
 function batchOf(context: RaftContext): number {
-  const knob = context.knobs["batch"];
-  return knob === undefined ? (context.config.batch ?? BATCH) : Number(knob);
+  const parameter = context.parameters["batch"];
+  return parameter === undefined ? (context.config.batch ?? BATCH) : Number(parameter);
 }
 
 // ── What a leader sends ───────────────────────────────────────────────────────────────────────────────────────

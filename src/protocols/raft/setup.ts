@@ -2,7 +2,7 @@
 import { between } from "../../kernel/chance.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import * as elections from "./elections.ts";
 import * as membership from "./membership.ts";
 import type {
@@ -16,7 +16,7 @@ import type {
   RequestVoteReply,
   RaftMessage,
 } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { leaseHolds, trustsItself } from "./reads.ts";
 import { agrees, asksForMore } from "./replication.ts";
 import { decidedBefore } from "./state-machine.ts";
@@ -32,7 +32,7 @@ const isRead = ({ operation }: ClientRequest) => operation.f === "read";
 const earlier = (server: RaftContext, { from, op }: Received<ClientRequest>) =>
   ruleOn(server, "client-sessions") ? decidedBefore(server.machine, from, op)?.how : undefined;
 
-export const kit = program<RaftContext, typeof notes, RaftMessage>()({
+export const kit = listProtocol<RaftContext, typeof logEvents, RaftMessage>()({
   guards: {
     "newer term": (server, { term }: InTerm) => term > server.currentTerm,
     "older term": (server, { term }: InTerm) => term < server.currentTerm,
@@ -93,10 +93,10 @@ export const kit = program<RaftContext, typeof notes, RaftMessage>()({
     "waited long enough": membership.waitedEnough,
   },
   delays: {
-    electionTimeout: ({ config, knobs }, luck) =>
-      knobs["random-timeouts"] === "off"
+    electionTimeout: ({ config, parameters }, random) =>
+      parameters["random-timeouts"] === "off"
         ? config.electionLow
-        : between(luck, config.electionLow, config.electionHigh),
+        : between(random, config.electionLow, config.electionHigh),
     heartbeatInterval: ({ config }) => config.heartbeat,
     quorumCheck: ({ config }) => config.electionLow,
     retryInterval: ({ config }) => config.heartbeat,

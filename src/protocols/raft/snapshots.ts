@@ -7,9 +7,9 @@ import { adoptTerm, baseConfiguration, type Patch, type RaftContext } from "./st
 
 /** After how many applied entries a server takes a snapshot; 0: never. */
 function snapshotEvery(context: RaftContext): number {
-  const knob = context.knobs["snapshots"];
-  if (knob === undefined) return context.config.snapshotEvery ?? 0;
-  return knob === "off" ? 0 : Number(knob);
+  const parameter = context.parameters["snapshots"];
+  if (parameter === undefined) return context.config.snapshotEvery ?? 0;
+  return parameter === "off" ? 0 : Number(parameter);
 }
 
 /** Whether so much has been applied since the last snapshot that the next is due. */

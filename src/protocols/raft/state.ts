@@ -121,12 +121,12 @@ export function baseConfiguration({
     : first;
 }
 
-export function readsOf(context: Pick<RaftContext, "knobs">): Reads {
-  return (context.knobs["reads"] as Reads | undefined) ?? "log";
+export function readsOf(context: Pick<RaftContext, "parameters">): Reads {
+  return (context.parameters["reads"] as Reads | undefined) ?? "log";
 }
 
 /** Whether leaders number their rounds of heartbeats, because reads depend on a majority's answers. */
-export function numbersRounds(context: Pick<RaftContext, "knobs">): boolean {
+export function numbersRounds(context: Pick<RaftContext, "parameters">): boolean {
   const reads = readsOf(context);
   return reads === "read-index" || reads === "lease";
 }
@@ -140,13 +140,13 @@ export function startState(boot: Boot): RaftContext {
   const snapshot = disk.snapshot ?? null;
   const first: Located = { index: 0, configuration: votersOnly(config.voters ?? all) };
   const restarted = Object.keys(boot.disk).length > 0;
-  const { knobs, rules } = boot.settings;
+  const { parameters, rules } = boot.settings;
   return {
     id: boot.id,
     peers: boot.peers,
     config,
     rules,
-    knobs,
+    parameters,
     currentTerm: disk.currentTerm ?? 0,
     votedFor: disk.votedFor ?? null,
     log,
@@ -158,7 +158,7 @@ export function startState(boot: Boot): RaftContext {
     first,
     leader: null,
     // What it may have promised a leader's lease before it went down still holds.
-    lastHeard: restarted && readsOf({ knobs }) === "lease" ? boot.monotonic : null,
+    lastHeard: restarted && readsOf({ parameters }) === "lease" ? boot.monotonic : null,
     granted: [],
     refused: [],
     poll: boot.monotonic,

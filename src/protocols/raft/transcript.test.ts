@@ -9,7 +9,7 @@ import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { raftClient, type RaftClientConfig } from "./client.ts";
 import { dataOperations } from "../workload.ts";
-import { membershipOperations, raftPresenters, raftTimers } from "./lesson.ts";
+import { membershipOperations, raftRenderers, raftTimers } from "./lesson.ts";
 import { raftServer } from "./machine.ts";
 import type { RaftConfig } from "./state.ts";
 
@@ -22,11 +22,11 @@ const times: RaftConfig = {
 /** A client that asks only by hand. */
 const silent: RaftClientConfig = {
   servers: "server",
-  workload: { is: "data", keys: ["x"], reads: 0 },
+  workload: { type: "data", keys: ["x"], reads: 0 },
   thinkLow: 1_000 * SECOND,
   thinkHigh: 2_000 * SECOND,
   attempt: 0.5 * SECOND,
-  patience: 4 * SECOND,
+  timeout: 4 * SECOND,
   retry: 0.05 * SECOND,
 };
 
@@ -43,11 +43,11 @@ function clusterOf(servers: readonly string[], config: Partial<RaftConfig>): Les
       })),
       { id: "c1", kind: "client", behavior: raftClient, config: silent },
     ],
-    links: () => ({ latency: { kind: "fixed", value: 10_000 } }),
+    links: () => ({ latency: { type: "fixed", value: 10_000 } }),
     keys: ["x"],
     timers: raftTimers,
     operations: [...dataOperations, ...membershipOperations],
-    presenters: raftPresenters,
+    renderers: raftRenderers,
   });
 }
 
@@ -59,8 +59,8 @@ const cluster = bareLesson({
     behavior: raftServer,
     config: times,
   })),
-  links: () => ({ latency: { kind: "fixed", value: 10_000 } }),
-  presenters: raftPresenters,
+  links: () => ({ latency: { type: "fixed", value: 10_000 } }),
+  renderers: raftRenderers,
 });
 
 test.each<[string, readonly string[], number]>([
@@ -173,7 +173,7 @@ test("joint consensus exchanges two servers at once", async () => {
   const scenario = clusterOf(["n1", "n2", "n3", "n4", "n5"], {});
   const joint = {
     ...scenario,
-    knobs: [
+    parameters: [
       {
         id: "method",
         label: "Changes",
@@ -194,7 +194,7 @@ test.each([
 ])("%s", async (name, reads) => {
   const scenario = {
     ...clusterOf(THREE, {}),
-    knobs: [
+    parameters: [
       {
         id: "reads",
         label: "Reads",

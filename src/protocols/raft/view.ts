@@ -1,67 +1,67 @@
 /** How Raft's servers and their messages show. */
-import { describeOperation, printValue } from "../../kernel/operation.ts";
-import { tellTime } from "../../kernel/time.ts";
+import { describeOperation, formatValue } from "../../kernel/operation.ts";
+import { formatSeconds } from "../../kernel/time.ts";
 import type { Badge, Cell, Field, LegendEntry } from "../../sdk/view/view.ts";
 import { isJoint, isVoter, type Configuration } from "../../structures/configuration.ts";
 import { EMPTY_LOG, lastIndex, lastTerm, type Log } from "../../structures/log.ts";
 import { majority } from "../../structures/quorum.ts";
 import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook, NodeLook, Rows } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle, NodeStyle, Rows } from "../look.ts";
 import { help } from "./en/help.ts";
 import type { Command, RaftMessage } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { leaseEnd } from "./reads.ts";
 import { numbersRounds, type RaftContext, type RaftDisk } from "./state.ts";
 
-const modes = {
-  leader: { role: "leader", tone: "leader", shape: "hexagon", crown: true, means: "leader" },
-  follower: { role: "follower", tone: "follower", shape: "circle", means: "follower" },
+const stateStyles = {
+  leader: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
+  follower: { role: "follower", tone: "follower", shape: "circle", legend: "follower" },
   candidate: {
     role: "candidate",
     tone: "candidate",
     shape: "dashed",
     ring: "electionTimeout",
-    means: "candidate",
+    legend: "candidate",
   },
   preCandidate: { role: "asking", tone: "candidate", shape: "dashed", ring: "electionTimeout" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** A follower without a vote: one that waits to be added, or has been removed. */
 const SPARE = { role: "no vote", tone: "plain", shape: "rounded" } as const;
 
 const reply = { glyph: "circle", tone: "follower" } as const;
 
-const messages: MessageLooks<RaftMessage> = {
+const messages: MessageStyles<RaftMessage> = {
   RequestVote: {
     glyph: "triangle",
     tone: "candidate",
     label: ({ term }) => `RequestVote ${term}`,
-    means: "RequestVote",
+    legend: "RequestVote",
   },
   PreVote: {
     glyph: "ring",
     tone: "candidate",
     label: ({ term }) => `PreVote ${term}`,
-    means: "PreVote",
+    legend: "PreVote",
   },
   AppendEntries: {
     glyph: "square",
     tone: "leader",
     label: ({ entries }) =>
       entries.length === 0 ? "heartbeat" : `AppendEntries +${entries.length}`,
-    means: "AppendEntries",
+    legend: "AppendEntries",
   },
   InstallSnapshot: {
     glyph: "star",
     tone: "leader",
     label: ({ snapshot }) => `snapshot to ${snapshot.lastIncludedIndex}`,
-    means: "InstallSnapshot",
+    legend: "InstallSnapshot",
   },
   RequestVoteReply: {
     ...reply,
     label: ({ term }) => `vote for term ${term}`,
-    means: "reply",
+    legend: "reply",
     varies: ({ voteGranted }) => (voteGranted ? {} : { glyph: "cross", label: "no vote" }),
   },
   PreVoteReply: {
@@ -80,26 +80,26 @@ const messages: MessageLooks<RaftMessage> = {
 export const viewMessage = messageView(messages);
 
 export const raftLegend: readonly LegendEntry[] = [
-  ...legendOf([modes], messages),
+  ...legendOf([stateStyles], messages),
   { label: "client", tone: "client", glyph: "diamond" },
 ];
 
-const look: NodeLook<RaftContext, RaftDisk> = {
-  modes,
-  notes,
+const style: NodeStyle<RaftContext, RaftDisk> = {
+  stateStyles,
+  logEvents,
   help,
   message: viewMessage,
-  view(server, mode) {
-    const caption = captionOf(server, mode);
+  view(server, stateName) {
+    const caption = captionOf(server, stateName);
     const spare = !isVoter(server.members.configuration, server.id);
     return {
-      ...(mode === "follower" && (spare ? SPARE : { ring: "electionTimeout" })),
+      ...(stateName === "follower" && (spare ? SPARE : { ring: "electionTimeout" })),
       badge: termBadge(server.currentTerm),
       ...(caption === null ? {} : { caption }),
       cells: cellsOf(server.log, server.commitIndex),
     };
   },
-  fields: (server, mode) => [...durableFields(server), ...memoryFields(server, mode)],
+  fields: (server, stateName) => [...durableFields(server), ...memoryFields(server, stateName)],
   down({ currentTerm = 0, votedFor = null, log = EMPTY_LOG, snapshot = null }) {
     return {
       badge: termBadge(currentTerm),
@@ -109,36 +109,36 @@ const look: NodeLook<RaftContext, RaftDisk> = {
   },
 };
 
-export const serverPresenter = presenterOf(look);
+export const serverRenderer = rendererOf(style);
 
 /** Also says what a server has carried out: what it would answer by itself. */
-export const storePresenter = presenterOf<RaftContext, RaftDisk>({
-  ...look,
-  view(server, mode) {
-    const view = look.view(server, mode);
+export const storeRenderer = rendererOf<RaftContext, RaftDisk>({
+  ...style,
+  view(server, stateName) {
+    const view = style.view(server, stateName);
     const store = describeStore(server.machine.store);
     return { ...view, caption: view.caption ? `${store} · ${view.caption}` : store };
   },
 });
 
 /** What a server is busy with, in a few words; null when nothing is worth a line. */
-function captionOf(server: RaftContext, mode: string): string | null {
+function captionOf(server: RaftContext, stateName: string): string | null {
   const { configuration, index } = server.members;
   const { voters, outgoing } = configuration;
-  if (mode === "candidate" || mode === "preCandidate") {
+  if (stateName === "candidate" || stateName === "preCandidate") {
     const { length } = server.granted;
     const count =
-      mode === "candidate"
+      stateName === "candidate"
         ? plural(length, "{n} vote", "{n} votes")
         : plural(length, "{n} promise", "{n} promises");
     return `${count}, needs ${isJoint(configuration) ? "two majorities" : majority(voters.length)}`;
   }
   // Until a leader is known, everybody wants to know who got the vote.
-  if (mode === "follower" && server.leader === null && server.votedFor !== null)
+  if (stateName === "follower" && server.leader === null && server.votedFor !== null)
     return isVoter(configuration, server.id) || server.votedFor !== server.id
       ? `voted for ${server.votedFor}`
       : null;
-  if (mode !== "leader") return null;
+  if (stateName !== "leader") return null;
   if (server.catchingUp) return `${server.catchingUp.servers.join(" ")} catching up`;
   if (isJoint(configuration)) return `${outgoing.join(" ")} → ${voters.join(" ")}`;
   if (index > server.commitIndex) return `members to be ${voters.join(" ")}`;
@@ -164,14 +164,14 @@ function durableFields({ currentTerm, votedFor, log, snapshot }: RaftDisk): Fiel
   });
 }
 
-function memoryFields(server: RaftContext, mode: string): Field[] {
+function memoryFields(server: RaftContext, stateName: string): Field[] {
   const { leader, commitIndex, lastHeard, machine, members, granted } = server;
   const sessions = Object.entries(machine.sessions).map(([client, { op }]) => `${client}:${op}`);
   return inMemory(
     {
       leader: leader ?? "none known",
       commitIndex,
-      "last heard": lastHeard === null ? "never" : tellTime(lastHeard),
+      "last heard": lastHeard === null ? "never" : formatSeconds(lastHeard),
       store: describeStore(machine.store),
       sessions: sessions.join("  ") || "none",
     },
@@ -182,8 +182,8 @@ function memoryFields(server: RaftContext, mode: string): Field[] {
         ? `Entry ${members.index} of its log says so; it is not committed yet.`
         : "Who votes, as its log says.",
     ],
-    { granted: /candidate/i.test(mode) ? granted.join(" ") || "nobody" : null },
-    mode === "leader" ? leaderRows(server) : {},
+    { granted: /candidate/i.test(stateName) ? granted.join(" ") || "nobody" : null },
+    stateName === "leader" ? leaderRows(server) : {},
   );
 }
 
@@ -200,7 +200,7 @@ function leaderRows(server: RaftContext): Rows {
     "heard from": server.heard.join(" ") || "nobody",
     round: numbered ? server.round : null,
     "reads waiting": numbered ? server.reads.length : null,
-    "lease until": lease === null ? null : tellTime(lease),
+    "lease until": lease === null ? null : formatSeconds(lease),
   };
 }
 
@@ -252,7 +252,7 @@ function makeCells(log: Log<Command>, commitIndex: number): Cell[] {
 /** What an entry writes. */
 function valueIn(command: Command): string | null {
   if (command.is !== "operation" || command.operation.f !== "write") return null;
-  return printValue(command.operation.value);
+  return formatValue(command.operation.value);
 }
 
 function describeCommand(command: Command): string {

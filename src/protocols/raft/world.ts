@@ -31,7 +31,7 @@ export function appliedIn(step: StepView): RaftContext["applied"] {
 /** The trace event of this step by which the node's mode became `mode`; 0 when it did not. */
 export function became(step: StepView, mode: string): EventId {
   for (const event of step.events) {
-    if (event.kind === "mode" && event.data.to === mode && event.node === step.node?.spec.id)
+    if (event.type === "stateName" && event.data.to === mode && event.node === step.node?.spec.id)
       return event.id;
   }
   return 0;
@@ -46,7 +46,7 @@ export function serversUp(world: World): NodeId[] {
 export function leaderOf(world: World): NodeId | null {
   let found: RaftContext | null = null;
   for (const node of world.nodes) {
-    const raft = node.mode === "leader" && node.status === "up" ? raftOf(node) : null;
+    const raft = node.stateName === "leader" && node.status === "up" ? raftOf(node) : null;
     if (raft && (found === null || raft.currentTerm > found.currentTerm)) found = raft;
   }
   return found?.id ?? null;

@@ -3,7 +3,7 @@
  * that may have got lost is sent again to the same replica, which knows it for a copy; never to another one, which
  * would do it a second time. When its patience ends, a write may or may not have happened: the outcome is unknown.
  */
-import type { Behavior, NodeId, Operation, Stimulus } from "../../kernel/behavior.ts";
+import type { Behavior, NodeId, Operation, NodeEvent } from "../../kernel/behavior.ts";
 import { drawAgain, happens, pick } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
@@ -21,9 +21,9 @@ import {
   type NextOperation,
   type ThinkTime,
 } from "../client-parts.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import type { ClientMessage, Reply } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 export interface StoreClientConfig extends ThinkTime {
   /** Replicas, nearest first. */
@@ -37,7 +37,7 @@ export interface StoreClientConfig extends ThinkTime {
   /** Share of reads in the workload, 0 to 1. */
   readonly reads: number;
   /** How long it waits for an answer, in local µs. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** It sends the request again after this. */
   readonly resend: Micros;
   /** For how long it avoids a replica that has not answered. */
@@ -76,11 +76,11 @@ function goesBack({ operation, met }: StoreClientContext, { result }: Reply): bo
   return result.tag === null || compareTags(result.tag, newest) < 0;
 }
 
-const workloadIn = ({ knobs }: Settings): string => knobs["workload"] ?? "on";
+const workloadIn = ({ parameters }: Settings): string => parameters["workload"] ?? "on";
 
 const answers = ({ op }: StoreClientContext, reply: Reply) => reply.op === op;
 
-const kit = program<StoreClientContext, typeof notes, ClientMessage>()({
+const kit = listProtocol<StoreClientContext, typeof logEvents, ClientMessage>()({
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
     working: ({ workload }) => workload !== "off",
@@ -90,16 +90,16 @@ const kit = program<StoreClientContext, typeof notes, ClientMessage>()({
   },
   delays: {
     firstThought: ({ config }) => config.firstThought,
-    thinkTime: (client, luck) => atWorkload(thinkTime(client, luck), client.workload),
-    patience: ({ config }) => config.patience,
+    thinkTime: (client, random) => atWorkload(thinkTime(client, random), client.workload),
+    patience: ({ config }) => config.timeout,
     resendInterval: ({ config }) => config.resend,
   },
 });
-const { change } = kit;
+const { assign } = kit;
 
 /** Begins an operation. */
-const begin = <E extends Stimulus>(next: NextOperation<StoreClientContext, E>) => [
-  change((client, event: E) => {
+const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) => [
+  assign((client, event: E) => {
     const { via, ...operation } = next(client, event);
     return { op: client.op + 1, operation, target: via ?? choose(client, event.monotonic) };
   }),
@@ -107,10 +107,10 @@ const begin = <E extends Stimulus>(next: NextOperation<StoreClientContext, E>) =
 ];
 
 /** The next operation of its workload. */
-function think({ config, op }: StoreClientContext, { luck }: Stimulus): Operation {
+function think({ config, op }: StoreClientContext, { random }: NodeEvent): Operation {
   const { keys, reads, first, step } = config;
-  const key = pick(drawAgain(luck, 1), keys);
-  return happens(drawAgain(luck, 2), reads)
+  const key = pick(drawAgain(random, 1), keys);
+  return happens(drawAgain(random, 2), reads)
     ? { f: "read", key }
     : { f: "write", key, value: String(first + step * op) };
 }
@@ -129,10 +129,10 @@ const ask = kit.send(({ target, operation, op, contexts }) => {
 const returnAnswer = kit.return(({ op }, { result }: Reply) => {
   const { outcome, value, context: _, ...about } = result;
   const told = outcome === "ok" ? { value } : {};
-  return { op, outcome, ...told, about: { ...about, answered: true } };
+  return { op, outcome, ...told, data: { ...about, answered: true } };
 });
 
-const takeAnswer = change((client, reply: Reply) => {
+const takeAnswer = assign((client, reply: Reply) => {
   const { outcome, value, tag, siblings, context: read } = reply.result;
   const operation = client.operation!;
   const key = operation.key!;
@@ -170,7 +170,7 @@ const clientNode = kit.machine({
   initial: "starting",
   on: {
     settings: {
-      actions: change((_, { settings }: { readonly settings: Settings }) => ({
+      actions: assign((_, { settings }: { readonly settings: Settings }) => ({
         workload: workloadIn(settings),
       })),
     },
@@ -181,14 +181,14 @@ const clientNode = kit.machine({
     asking: {
       entry: [kit.persist(({ op }) => ({ op })), ask],
       on: {
-        command: { actions: change(enqueue) },
+        command: { actions: assign(enqueue) },
         Reply: [
           {
             guard: "goes back in time",
             target: "idle",
             actions: [
               returnAnswer,
-              kit.note("went-back", ({ operation, met }, { result }: Reply) => {
+              kit.log("went-back", ({ operation, met }, { result }: Reply) => {
                 const { value, tag, coordinator } = result;
                 const key = operation!.key!;
                 return { key, value, tag, coordinator, met: met[key] };
@@ -207,13 +207,13 @@ const clientNode = kit.machine({
             kit.return((client) => ({
               op: client.op,
               outcome: timeoutOutcome(client),
-              about: { coordinator: client.target, reason: "{0} does not answer", answered: false },
+              data: { coordinator: client.target, reason: "{0} does not answer", answered: false },
             })),
-            kit.note("no-answer", (client) => {
+            kit.log("no-answer", (client) => {
               const { f, key = "", value } = client.operation!;
               return { f, key, value, replica: client.target, outcome: timeoutOutcome(client) };
             }),
-            change((client, { monotonic }) => ({
+            assign((client, { monotonic }) => ({
               avoided: { ...client.avoided, [client.target]: monotonic + client.config.avoid },
               last: {
                 operation: client.operation!,

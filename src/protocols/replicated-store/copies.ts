@@ -32,8 +32,8 @@ export function valuesPresent(world: World): ReadonlyMap<string, readonly unknow
   };
   for (const node of replicas)
     for (const [key, versions] of Object.entries(onDisk(node))) add(key, versions);
-  for (const flight of world.flights.values()) {
-    const message = flight.message as StoreMessage;
+  for (const packet of world.packets.values()) {
+    const message = packet.message as StoreMessage;
     if (message.type === "Store" || message.type === "Replicate")
       add(message.key, message.versions);
     else if (message.type === "Sync" || message.type === "SyncReply")

@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Boot, Disk, Effect, Message, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, Disk, Effect, Message, NodeEvent } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { compareTags, highestCounter, type Siblings, type Tag } from "../../structures/siblings.ts";
@@ -13,8 +13,8 @@ import type { Mode, StoreMessage } from "./messages.ts";
 import type { ReplicaContext, StoreTimes } from "./state.ts";
 
 const times: StoreTimes = {
-  patience: SECOND,
-  forwardPatience: SECOND,
+  timeout: SECOND,
+  forwardTimeout: SECOND,
   resend: SECOND,
   hint: SECOND,
   heartbeat: SECOND,
@@ -23,7 +23,7 @@ const times: StoreTimes = {
 };
 
 function settings(mode: Mode, conflicts = "last-write-wins"): Settings {
-  return { knobs: { mode, conflicts, silence: "stop" }, rules: {} };
+  return { parameters: { mode, conflicts, silence: "stop" }, rules: {} };
 }
 
 /** A replica with its disk, stepped by hand. */
@@ -48,22 +48,22 @@ class Bench {
       config: times,
       now: this.now,
       monotonic: this.now,
-      luck: 1,
+      random: 1,
     };
     this.take(replica.boot(boot));
   }
 
   deliver(from: string, message: Message & Readonly<Record<string, unknown>>): void {
     const now = (this.now += 1_000);
-    const stimulus: Stimulus = { ...message, from, now, monotonic: now, luck: 1 };
-    this.take(replica.react(this.state, stimulus));
+    const event: NodeEvent = { ...message, from, now, monotonic: now, random: 1 };
+    this.take(replica.react(this.state, event));
   }
 
   /** Everything sent in the last step. */
   sent(): { to: string; message: StoreMessage; disk: Disk }[] {
     return this.done.flatMap(({ effect, disk }) => {
       if (effect.type === "send") return [{ ...effect.params, disk }];
-      if (effect.type === "sendEach") return effect.params.map((each) => ({ ...each, disk }));
+      if (effect.type === "sendEach") return effect.params.map((param) => ({ ...param, disk }));
       if (effect.type === "broadcast")
         return effect.params.to.map((to) => ({ to, message: effect.params.message, disk }));
       return [];
@@ -84,8 +84,8 @@ const tag = fc.record({
   counter: fc.integer({ min: 1, max: 6 }),
   by: fc.constantFrom("n2", "n3", "n4"),
 });
-const versions: fc.Arbitrary<Siblings> = tag.map((each) => [
-  { value: `${each.by}-${each.counter}`, tag: each, vector: { [each.by]: each.counter - 1 } },
+const versions: fc.Arbitrary<Siblings> = tag.map((item) => [
+  { value: `${item.by}-${item.counter}`, tag: item, vector: { [item.by]: item.counter - 1 } },
 ]);
 const key = fc.constantFrom("x", "y");
 const op = fc.integer({ min: 1, max: 12 });
@@ -93,7 +93,7 @@ const peer = fc.constantFrom("n2", "n3", "n4", "n5");
 const ticket = { client: fc.constant("c1"), op };
 const type = <T extends string>(name: T) => fc.constant(name);
 
-const stimulus = fc.oneof(
+const event = fc.oneof(
   fc.tuple(
     fc.constant("c1"),
     fc.record({ type: type("Write"), op, key, value: op.map(String), context: fc.constant({}) }),
@@ -132,7 +132,7 @@ function has(disk: Disk, where: string, wanted: Tag): boolean {
 describe.each(["CP", "AP", "CA"] as const)("%s", (mode) => {
   test("nothing is told that is not on disk", () => {
     fc.assert(
-      fc.property(fc.array(stimulus, { maxLength: 40 }), (history) => {
+      fc.property(fc.array(event, { maxLength: 40 }), (history) => {
         const bench = new Bench(settings(mode));
         for (const [from, message] of history) {
           bench.deliver(from, message);
@@ -140,7 +140,7 @@ describe.each(["CP", "AP", "CA"] as const)("%s", (mode) => {
             if (told.type === "StoreReply" && message.type === "Store")
               expect(has(disk, message.key, message.versions[0]!.tag)).toBe(true);
             if (told.type === "Ack")
-              for (const each of told.tags) expect(has(disk, told.key, each)).toBe(true);
+              for (const other of told.tags) expect(has(disk, told.key, other)).toBe(true);
             if (told.type === "Store" || told.type === "Replicate") {
               const own = told.versions[0]!.tag;
               if (own.by === "n1") {
@@ -159,7 +159,7 @@ describe.each(["CP", "AP", "CA"] as const)("%s", (mode) => {
 
   test("a restart finds everything that counts as it was", () => {
     fc.assert(
-      fc.property(fc.array(stimulus, { maxLength: 40 }), (history) => {
+      fc.property(fc.array(event, { maxLength: 40 }), (history) => {
         const bench = new Bench(settings(mode, "keep-both"));
         for (const [from, message] of history) bench.deliver(from, message);
         const durable = ({ copies: held, issued, asked, hints }: ReplicaContext) => ({
@@ -195,13 +195,13 @@ test("no counter is given twice, also across crashes", () => {
   fc.assert(
     fc.property(
       fc.constantFrom("CP", "AP"),
-      fc.array(fc.oneof(stimulus, fc.constant("crash" as const)), { maxLength: 60 }),
+      fc.array(fc.oneof(event, fc.constant("crash" as const)), { maxLength: 60 }),
       (mode, history) => {
         const bench = new Bench(settings(mode as Mode));
         const values = new Map<number, unknown>();
-        for (const each of history) {
-          if (each === "crash") bench.start();
-          else bench.deliver(each[0], each[1]);
+        for (const item of history) {
+          if (item === "crash") bench.start();
+          else bench.deliver(item[0], item[1]);
           for (const { message } of bench.sent()) {
             if (message.type !== "Store" && message.type !== "Replicate") continue;
             for (const version of message.versions) {

@@ -29,7 +29,7 @@ import { store } from "./setup.ts";
 import { startState, type ReplicaContext } from "./state.ts";
 import type { Action } from "../chart.ts";
 
-const { broadcast, change, note, persist, restart, send } = store;
+const { broadcast, assign, log, persist, restart, send } = store;
 
 const persistCopies = persist(({ copies }) => ({ copies }));
 const persistWrite = persist(({ issued, copies, hints }) => ({ issued, copies, hints }));
@@ -42,13 +42,13 @@ function operationOf({ current }: ReplicaContext) {
   return { client, f, key, value };
 }
 
-const enqueue = [change(requests.accept), persist(({ asked }) => ({ asked }))];
-const begin = [...enqueue, change(requests.takeNext)];
+const enqueue = [assign(requests.accept), persist(({ asked }) => ({ asked }))];
+const begin = [...enqueue, assign(requests.takeNext)];
 
 /** Answers the operation under way and is done with it. Both see the same state, so they agree. */
 const answer = (result: (replica: ReplicaContext) => Result) => [
   send((replica) => requests.replyTo(replica.current!.request, result(replica))),
-  change((replica) => requests.finish(replica, result(replica))),
+  assign((replica) => requests.finish(replica, result(replica))),
 ];
 
 const answerStored = answer((replica) => requests.done(replica, replica.current!.versions ?? []));
@@ -74,12 +74,12 @@ const known = [
 const takeRequest = [...known, { actions: enqueue }];
 
 /** Before a write: which versions stay beside it, since its client has not read them; or that it replaces several at once. */
-const noteSiblings = [
-  note("unread", (replica) => {
+const logSiblings = [
+  log("unread", (replica) => {
     const unread = merging.unreadBy(replica, replica.current!.request).map(({ value }) => value);
     return unread.length > 0 ? { ...operationOf(replica), siblings: unread } : null;
   }),
-  note("merged", (replica) => {
+  log("merged", (replica) => {
     const { request } = replica.current!;
     const own = merging.copyOf(replica, request.key).map(({ value }) => value);
     const all = own.length > 1 && merging.unreadBy(replica, request).length === 0;
@@ -93,8 +93,8 @@ const readHere = { actions: [...begin, ...answerOwnCopy] };
 const writeHere = {
   actions: [
     ...begin,
-    ...noteSiblings,
-    change(writeLocally),
+    ...logSiblings,
+    assign(writeLocally),
     persistWrite,
     broadcast((replica) => ({
       to: replica.peers,
@@ -107,13 +107,13 @@ const writeHere = {
 // ── What others bring ─────────────────────────────────────────────────────────────────────────────────────────
 
 /** What becomes of writes that did not know of each other: one of them is lost, or all stay. */
-const noteConflict = (outcome: "write-lost" | "conflict") =>
-  note(outcome, (replica, brought: Received<Replicate | Sync>) => {
+const logConflict = (outcome: "write-lost" | "conflict") =>
+  log(outcome, (replica, brought: Received<Replicate | Sync>) => {
     const conflicts = conflictsIn(replica, brought);
     const isLossy = conflicts.some(({ lost }) => lost.length > 0);
     return isLossy === (outcome === "write-lost") ? { conflicts, from: brought.from } : null;
   });
-const noteConflicts = [noteConflict("write-lost"), noteConflict("conflict")];
+const logConflicts = [logConflict("write-lost"), logConflict("conflict")];
 
 function conflictsIn(replica: ReplicaContext, brought: Replicate | Sync): readonly Conflict[] {
   return "copies" in brought
@@ -126,9 +126,9 @@ const takeVersions = <E>(reply: Action<E>) => [
   { guard: "brings nothing new", actions: reply } as const,
   {
     guard: "conflicts with own copy",
-    actions: [...noteConflicts, change(merging.take), persistCopies, reply],
+    actions: [...logConflicts, assign(merging.take), persistCopies, reply],
   } as const,
-  { actions: [change(merging.take), persistCopies, reply] },
+  { actions: [assign(merging.take), persistCopies, reply] },
 ];
 
 // ── What is asked of others, and again while they do not answer ───────────────────────────────────────────────
@@ -161,7 +161,7 @@ const ready = { guard: "operation waiting", target: "coordinating" } as const;
 
 /** CA: another primary's copies, and the own ones in return. */
 const takeSync = [
-  change(merging.takeAll),
+  assign(merging.takeAll),
   persistCopies,
   send(({ copies }, { from, round }: Received<Sync>) => ({
     to: from,
@@ -170,7 +170,7 @@ const takeSync = [
 ];
 
 /** Everything open is answered before the store works another way. */
-const switchOver = [store.sendEach(requests.answersAtSwitch), change(learnSettings), persistWrite];
+const switchOver = [store.sendEach(requests.answersAtSwitch), assign(learnSettings), persistWrite];
 
 /** A replica of the store. `config` of its node is `StoreTimes`. */
 export const replica = store.machine({
@@ -182,7 +182,7 @@ export const replica = store.machine({
       { guard: "to CP", target: ".CP", actions: switchOver },
       { guard: "to AP", target: ".AP", actions: switchOver },
       { guard: "to CA", target: ".CA", actions: switchOver },
-      { actions: [change(learnSettings), persistWrite] },
+      { actions: [assign(learnSettings), persistWrite] },
     ],
     Read: takeRequest,
     Write: takeRequest,
@@ -205,7 +205,7 @@ export const replica = store.machine({
         message: { type: "Ack", key, tags: versions.map(({ tag }) => tag) },
       })),
     ),
-    Ack: { guard: "has it all", actions: [change(dropHint), persist(({ hints }) => ({ hints }))] },
+    Ack: { guard: "has it all", actions: [assign(dropHint), persist(({ hints }) => ({ hints }))] },
   },
   states: {
     starting: {
@@ -222,16 +222,16 @@ export const replica = store.machine({
         /** It serves all the same: it only shows that it has just had to refuse. */
         refusing: {
           always: ready,
-          after: { grudge: { target: "serving", actions: change(() => ({ refusal: null })) } },
+          after: { grudge: { target: "serving", actions: assign(() => ({ refusal: null })) } },
         },
         coordinating: {
           initial: "querying",
-          entry: change(requests.takeNext),
+          entry: assign(requests.takeNext),
           after: {
             patience: {
               target: "refusing",
               actions: [
-                note("refused", (context) => ({
+                log("refused", (context) => ({
                   ...operationOf(context),
                   outcome: requests.outcomeWhenGivenUp(context.current!),
                   heard: Object.keys(context.current!.copies),
@@ -255,7 +255,7 @@ export const replica = store.machine({
                 {
                   guard: "read finds old copies",
                   target: "storing",
-                  actions: note("read-repair", (context) => ({
+                  actions: log("read-repair", (context) => ({
                     ...operationOf(context),
                     value: register.newestFound(context)[0]?.value ?? null,
                     behind: register.behind(context),
@@ -265,11 +265,11 @@ export const replica = store.machine({
               ],
               after: again(askQuery),
               on: {
-                QueryReply: { guard: "about this operation", actions: change(register.recordCopy) },
+                QueryReply: { guard: "about this operation", actions: assign(register.recordCopy) },
               },
             },
             storing: {
-              entry: [change(register.beginStoring), persistWrite, askStore],
+              entry: [assign(register.beginStoring), persistWrite, askStore],
               always: {
                 guard: "store majority",
                 target: "#store.CP.serving",
@@ -279,7 +279,7 @@ export const replica = store.machine({
               on: {
                 StoreReply: {
                   guard: "about this operation",
-                  actions: change(register.recordStored),
+                  actions: assign(register.recordStored),
                 },
               },
             },
@@ -302,7 +302,7 @@ export const replica = store.machine({
           after: {
             hintInterval: {
               actions: [
-                note("handing-off", ({ hints }) => ({ hints })),
+                log("handing-off", ({ hints }) => ({ hints })),
                 store.sendEach(handOff),
                 restart("hintInterval"),
               ],
@@ -313,15 +313,15 @@ export const replica = store.machine({
     },
     CA: {
       initial: "backup",
-      entry: [change(site.enterCA), sendHeartbeat],
+      entry: [assign(site.enterCA), sendHeartbeat],
       on: {
-        Heartbeat: { actions: change(site.markAlive) },
+        Heartbeat: { actions: assign(site.markAlive) },
         Sync: [
           {
             guard: "conflicts with own copies",
-            actions: [change(site.markAlive), ...noteConflicts, ...takeSync],
+            actions: [assign(site.markAlive), ...logConflicts, ...takeSync],
           },
-          { actions: [change(site.markAlive), ...takeSync] },
+          { actions: [assign(site.markAlive), ...takeSync] },
         ],
       },
       after: {
@@ -329,13 +329,13 @@ export const replica = store.machine({
           {
             guard: "gives somebody up",
             actions: [
-              change(site.lookAround),
-              note("view-changed", ({ view, silent }) => ({ view, silent })),
+              assign(site.lookAround),
+              log("view-changed", ({ view, silent }) => ({ view, silent })),
               sendHeartbeat,
               restart("heartbeatInterval"),
             ],
           },
-          { actions: [change(site.lookAround), sendHeartbeat, restart("heartbeatInterval")] },
+          { actions: [assign(site.lookAround), sendHeartbeat, restart("heartbeatInterval")] },
         ],
       },
       states: {
@@ -348,8 +348,8 @@ export const replica = store.machine({
         },
         forwarding: {
           entry: [
-            change(requests.takeNext),
-            change((context) => ({
+            assign(requests.takeNext),
+            assign((context) => ({
               current: { ...context.current!, primary: site.primaryOf(context) },
             })),
             askPrimary,
@@ -359,7 +359,7 @@ export const replica = store.machine({
             forwardPatience: {
               target: "backup",
               actions: [
-                note("primary-silent", (context) => ({
+                log("primary-silent", (context) => ({
                   ...operationOf(context),
                   primary: context.current!.primary,
                   outcome: requests.outcomeWhenGivenUp(context.current!),
@@ -376,7 +376,7 @@ export const replica = store.machine({
                 send(({ current }, { result }: ForwardReply) =>
                   requests.replyTo(current!.request, result),
                 ),
-                change((context, { result }: ForwardReply) => requests.finish(context, result)),
+                assign((context, { result }: ForwardReply) => requests.finish(context, result)),
               ],
             },
           },
@@ -388,13 +388,13 @@ export const replica = store.machine({
             { guard: "view not compared", target: "comparing" },
             {
               guard: "read waiting",
-              actions: [change(requests.takeNext), ...answerOwnCopy],
+              actions: [assign(requests.takeNext), ...answerOwnCopy],
             },
             { guard: "write waiting", target: "storing" },
           ],
         },
         comparing: {
-          entry: [change(site.beginSync), askSync],
+          entry: [assign(site.beginSync), askSync],
           always: [
             { guard: "somebody is silent", target: "refusing" },
             { guard: "is not primary", target: "backup" },
@@ -402,8 +402,8 @@ export const replica = store.machine({
               guard: "copies agree",
               target: "primary",
               actions: [
-                change(() => ({ synced: true, sync: null })),
-                note("primary", ({ view }) => ({ view })),
+                assign(() => ({ synced: true, sync: null })),
+                log("primary", ({ view }) => ({ view })),
               ],
             },
             { guard: "copies differed", target: "comparing", reenter: true },
@@ -413,17 +413,17 @@ export const replica = store.machine({
             SyncReply: [
               {
                 guard: "round answered with conflicts",
-                actions: [...noteConflicts, change(site.recordSync), persistCopies],
+                actions: [...logConflicts, assign(site.recordSync), persistCopies],
               },
-              { guard: "of this round", actions: [change(site.recordSync), persistCopies] },
+              { guard: "of this round", actions: [assign(site.recordSync), persistCopies] },
             ],
           },
         },
         storing: {
           entry: [
-            change(requests.takeNext),
-            ...noteSiblings,
-            change(site.beginPrimaryWrite),
+            assign(requests.takeNext),
+            ...logSiblings,
+            assign(site.beginPrimaryWrite),
             persistWrite,
             askStore,
           ],
@@ -437,7 +437,7 @@ export const replica = store.machine({
             patience: {
               target: "primary",
               actions: [
-                note("not-everybody", (context) => ({
+                log("not-everybody", (context) => ({
                   ...operationOf(context),
                   missing: context.view.filter((id) => !context.current!.stored.includes(id)),
                 })),
@@ -446,18 +446,18 @@ export const replica = store.machine({
             },
           },
           on: {
-            StoreReply: { guard: "about this operation", actions: change(register.recordStored) },
+            StoreReply: { guard: "about this operation", actions: assign(register.recordStored) },
           },
         },
         refusing: {
-          entry: note("store-stops", ({ silent }) => ({ silent })),
+          entry: log("store-stops", ({ silent }) => ({ silent })),
           always: [
             { guard: "everybody answers", target: "backup" },
             {
               guard: "operation waiting",
               actions: [
-                change(requests.takeNext),
-                note("refused-stopped", (context) => ({
+                assign(requests.takeNext),
+                log("refused-stopped", (context) => ({
                   ...operationOf(context),
                   silent: context.silent,
                 })),
@@ -467,7 +467,7 @@ export const replica = store.machine({
               ],
             },
           ],
-          exit: note("store-resumes", () => ({})),
+          exit: log("store-resumes", () => ({})),
         },
       },
     },

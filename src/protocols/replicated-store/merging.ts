@@ -106,7 +106,7 @@ export function conflictsBetween(context: ReplicaContext, { copies }: BroughtAll
 }
 
 function has(versions: Siblings, version: Version): boolean {
-  return versions.some((each) => siblings.compareTags(each.tag, version.tag) === 0);
+  return versions.some((candidate) => siblings.compareTags(candidate.tag, version.tag) === 0);
 }
 
 /** Versions that the writer of the others had not seen. */

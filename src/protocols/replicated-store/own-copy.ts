@@ -59,7 +59,7 @@ export function dropHint(context: ReplicaContext, { from, key }: Received<Ack>):
   return {
     hints: {
       ...context.hints,
-      [from]: (context.hints[from] ?? []).filter((each) => each !== key),
+      [from]: (context.hints[from] ?? []).filter((item) => item !== key),
     },
   };
 }

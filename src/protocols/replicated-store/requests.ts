@@ -77,7 +77,7 @@ export function done(context: ReplicaContext, versions: Siblings): Result {
     outcome: "ok",
     value: version?.value ?? null,
     tag: version?.tag ?? null,
-    ...(versions.length > 1 ? { siblings: versions.map((each) => each.value) } : {}),
+    ...(versions.length > 1 ? { siblings: versions.map((other) => other.value) } : {}),
     context: seenBy(versions),
     coordinator: context.id,
     mode: context.mode,

@@ -1,9 +1,9 @@
 /** What the store's chart asks of a replica, by name, and how long it waits. */
 import { ruleOn } from "../../kernel/settings.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { bringsNews, conflictBetween, conflictsBetween } from "./merging.ts";
 import type { StoreMessage, SyncReply } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { givesUp, primaryOf, storedByView, syncSettled, viewAnsweredSync } from "./one-site.ts";
 import { owed, settlesHint } from "./own-copy.ts";
 import { behind, isAboutCurrent, queryAnswered, storedByMajority } from "./register.ts";
@@ -11,7 +11,7 @@ import { isCopy, requestOf, type Asking } from "./requests.ts";
 import { switchesTo, type Changed } from "./settings.ts";
 import type { ReplicaContext } from "./state.ts";
 
-export const store = program<ReplicaContext, typeof notes, StoreMessage>()({
+export const store = listProtocol<ReplicaContext, typeof logEvents, StoreMessage>()({
   guards: {
     "to CP": (replica, event: Changed) => switchesTo(replica, event, "CP"),
     "to AP": (replica, event: Changed) => switchesTo(replica, event, "AP"),
@@ -61,8 +61,8 @@ export const store = program<ReplicaContext, typeof notes, StoreMessage>()({
     "of this round": ({ sync }, { round }: SyncReply) => sync?.round === round,
   },
   delays: {
-    patience: ({ times }) => times.patience,
-    forwardPatience: ({ times }) => times.forwardPatience,
+    patience: ({ times }) => times.timeout,
+    forwardPatience: ({ times }) => times.forwardTimeout,
     resendInterval: ({ times }) => times.resend,
     hintInterval: ({ times }) => times.hint,
     heartbeatInterval: ({ times }) => times.heartbeat,

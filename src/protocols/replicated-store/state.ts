@@ -12,9 +12,9 @@ import type { Copies, Mode, Result } from "./messages.ts";
 /** How long things take, in local µs. */
 export interface StoreTimes {
   /** How long a coordinator waits for enough replicas before it refuses. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** How long a replica waits for the primary to answer what it forwarded: longer than the primary's own patience. */
-  readonly forwardPatience: Micros;
+  readonly forwardTimeout: Micros;
   /** A node that has not answered is asked again after this. */
   readonly resend: Micros;
   /** Hints are tried again after this. */
@@ -100,11 +100,11 @@ export type Change = Partial<ReplicaContext>;
 export function settingsOf(
   settings: Settings,
 ): Pick<ReplicaContext, "mode" | "conflicts" | "silencePolicy" | "rules"> {
-  const { knobs, rules } = settings;
+  const { parameters, rules } = settings;
   return {
-    mode: knobs["mode"] === "AP" || knobs["mode"] === "CA" ? knobs["mode"] : "CP",
-    conflicts: knobs["conflicts"] === "keep-both" ? "keep-both" : "last-write-wins",
-    silencePolicy: knobs["silence"] === "carry-on" ? "carry-on" : "stop",
+    mode: parameters["mode"] === "AP" || parameters["mode"] === "CA" ? parameters["mode"] : "CP",
+    conflicts: parameters["conflicts"] === "keep-both" ? "keep-both" : "last-write-wins",
+    silencePolicy: parameters["silence"] === "carry-on" ? "carry-on" : "stop",
     rules,
   };
 }

@@ -1,16 +1,16 @@
 /** How the store's replicas, clients and messages show. */
 import type { Message } from "../../kernel/behavior.ts";
-import { describeOperation, printValue } from "../../kernel/operation.ts";
+import { describeOperation, formatValue } from "../../kernel/operation.ts";
 import type { Cell, Field, LegendEntry, MessageView, NodeView, Tone } from "../../sdk/view/view.ts";
 import type { Siblings, Tag } from "../../structures/siblings.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
 import { workloadLabel } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLook, MessageLooks, ModeLook, Row } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyle, MessageStyles, StateStyle, Row } from "../look.ts";
 import type { StoreClientContext } from "./client.ts";
 import { help, rowHelp } from "./en/help.ts";
 import type { Copies, ForwardReply, Mode, Reply, StoreMessage } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { owed } from "./own-copy.ts";
 import { primaryOf } from "./one-site.ts";
 import type { Coordination, ReplicaContext, Request } from "./state.ts";
@@ -18,49 +18,49 @@ import type { Coordination, ReplicaContext, Request } from "./state.ts";
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** What an operation came to, on its way back: a circle, or a cross where it was not done. */
-const result = (tone: Tone): MessageLook<Reply | ForwardReply> => ({
+const result = (tone: Tone): MessageStyle<Reply | ForwardReply> => ({
   glyph: "circle",
   tone,
   label: ({ result: { outcome, value, siblings } }) =>
     outcome === "ok"
-      ? (siblings ?? [value]).map(printValue).join("|")
+      ? (siblings ?? [value]).map(formatValue).join("|")
       : outcome === "fail"
         ? "refused"
         : "outcome unknown",
   varies: ({ result: { outcome } }) => (outcome === "ok" ? {} : { glyph: "cross" }),
 });
 
-const looks: MessageLooks<StoreMessage> = {
+const styles: MessageStyles<StoreMessage> = {
   Read: { glyph: "diamond", tone: "client", label: ({ key }) => `Read ${key}` },
   Write: {
     glyph: "diamond",
     tone: "client",
-    label: ({ key, value }) => `Write ${key} ${printValue(value)}`,
+    label: ({ key, value }) => `Write ${key} ${formatValue(value)}`,
   },
   Reply: result("client"),
   Query: { glyph: "ring", tone: "candidate", label: ({ key }) => `Query ${key}` },
   QueryReply: {
     glyph: "circle",
     tone: "follower",
-    label: ({ versions }) => `has ${tellValues(versions)}`,
+    label: ({ versions }) => `has ${formatValues(versions)}`,
   },
   Store: {
     glyph: "square",
     tone: "leader",
-    label: ({ key, versions }) => `Store ${key}=${tellValues(versions)}`,
+    label: ({ key, versions }) => `Store ${key}=${formatValues(versions)}`,
   },
   StoreReply: { glyph: "circle", tone: "follower", label: "stored" },
   Replicate: {
     glyph: "square",
     tone: "leader",
-    label: ({ key, versions }) => `Replicate ${key}=${tellValues(versions)}`,
+    label: ({ key, versions }) => `Replicate ${key}=${formatValues(versions)}`,
   },
   Ack: { glyph: "circle", tone: "follower", label: ({ key }) => `Ack ${key}` },
   Forward: {
     glyph: "triangle",
     tone: "client",
     label: ({ f, key, value }) =>
-      f === "read" ? `Forward read ${key}` : `Forward ${key}=${printValue(value)}`,
+      f === "read" ? `Forward read ${key}` : `Forward ${key}=${formatValue(value)}`,
   },
   ForwardReply: result("follower"),
   Heartbeat: { glyph: "bar", tone: "follower", label: "Heartbeat" },
@@ -68,7 +68,7 @@ const looks: MessageLooks<StoreMessage> = {
   SyncReply: { glyph: "star", tone: "follower", label: "SyncReply" },
 };
 
-const view = messageView(looks);
+const view = messageView(styles);
 
 function message(sent: Message): MessageView {
   const fields = Object.entries(sent)
@@ -77,8 +77,8 @@ function message(sent: Message): MessageView {
   return { ...view(sent), fields };
 }
 
-function tellValues(versions: Siblings): string {
-  return versions.map(({ value }) => printValue(value)).join("|") || "nothing";
+function formatValues(versions: Siblings): string {
+  return versions.map(({ value }) => formatValue(value)).join("|") || "nothing";
 }
 
 function describeField(name: string, value: unknown): string {
@@ -88,7 +88,7 @@ function describeField(name: string, value: unknown): string {
     return Object.entries(value as Copies)
       .map(([key, versions]) => `${key}: ${describeVersions(versions)}`)
       .join("; ");
-  return printValue(value);
+  return formatValue(value);
 }
 
 // ── Replicas ──────────────────────────────────────────────────────────────────────────────────────────────────
@@ -100,28 +100,28 @@ const MEANS: Readonly<Record<Mode, string>> = {
   CA: "CA: consistent and available as long as no link fails; one primary, and everybody has its copy",
 };
 
-const idle: ModeLook = { role: "replica", tone: "follower", shape: "circle", means: "replica" };
-const leading: ModeLook = {
+const idle: StateStyle = { role: "replica", tone: "follower", shape: "circle", legend: "replica" };
+const leading: StateStyle = {
   role: "primary",
   tone: "leader",
   shape: "hexagon",
-  crown: true,
-  means: "primary (CA)",
+  isLeader: true,
+  legend: "primary (CA)",
 };
-const refusing: ModeLook = {
+const refusing: StateStyle = {
   role: "replica",
   tone: "candidate",
   shape: "dashed",
-  means: "refuses",
+  legend: "refuses",
 };
 /** For a client, and for other replicas. */
-const serving: ModeLook = { ...idle, tone: "client" };
-const catchingUp: ModeLook = { ...idle, tone: "plain" };
+const serving: StateStyle = { ...idle, tone: "client" };
+const catchingUp: StateStyle = { ...idle, tone: "plain" };
 
 const phaseOf = (state: string): string => state.slice(state.lastIndexOf(".") + 1);
 
 /** What shows of each phase, under the replica and around it. */
-function phaseLook(
+function phaseStyle(
   phase: string,
   context: ReplicaContext,
 ): Partial<Pick<NodeView, "caption" | "ring">> {
@@ -157,8 +157,8 @@ function phaseLook(
   }
 }
 
-export const replicaPresenter = presenterOf<ReplicaContext, ReplicaContext>({
-  modes: {
+export const replicaRenderer = rendererOf<ReplicaContext, ReplicaContext>({
+  stateStyles: {
     starting: idle,
     CP: idle,
     "CP.refusing": refusing,
@@ -172,18 +172,18 @@ export const replicaPresenter = presenterOf<ReplicaContext, ReplicaContext>({
     "CA.comparing": catchingUp,
     "CA.refusing": refusing,
   },
-  notes,
+  logEvents,
   help,
   message,
   view(context, state) {
     const { mode, copies, hints } = context;
     const phase = phaseOf(state);
     const leads = mode === "CA" && primaryOf(context) === context.id;
-    const { means: _, ...look } = phase === "refusing" ? refusing : leads ? leading : idle;
+    const { legend: _, ...style } = phase === "refusing" ? refusing : leads ? leading : idle;
     return {
-      ...look,
+      ...style,
       badge: { text: mode, title: MEANS[mode] },
-      ...phaseLook(phase, context),
+      ...phaseStyle(phase, context),
       // Only AP acknowledges before others have it; hints of an earlier AP say nothing of what came since.
       cells: cellsOf(copies, mode === "AP" ? hints : {}),
     };
@@ -206,16 +206,16 @@ export const replicaPresenter = presenterOf<ReplicaContext, ReplicaContext>({
   }),
 });
 
-function coordinationRows({ request, versions, copies }: Coordination, mode: Mode): Row[] {
+function coordinationRows({ request, versions, copies }: Coordination, stateName: Mode): Row[] {
   const found = Object.entries(copies).map(([id, held]) => `${id}: ${describeVersions(held)}`);
   return [
     ["coordinates", describeRequest(request)],
-    ...(versions === null && mode === "CP" ? [["found", found.join("; ")] as const] : []),
+    ...(versions === null && stateName === "CP" ? [["found", found.join("; ")] as const] : []),
   ];
 }
 
 function describeRequest({ client, f, key, value }: Request): string {
-  return `${client}: ${f === "write" ? `write ${key} ${printValue(value)}` : `read ${key}`}`;
+  return `${client}: ${f === "write" ? `write ${key} ${formatValue(value)}` : `read ${key}`}`;
 }
 
 function durableFields({ copies = {}, hints = {}, issued = 0 }: Partial<ReplicaContext>): Field[] {
@@ -240,7 +240,7 @@ function describeVersions(versions: Siblings): string {
   return versions
     .map(
       ({ value, tag, vector }) =>
-        `${printValue(value)} (${tag.counter} by ${tag.by}${Object.keys(vector).length === 0 ? "" : `, has seen ${describeVector(vector)}`})`,
+        `${formatValue(value)} (${tag.counter} by ${tag.by}${Object.keys(vector).length === 0 ? "" : `, has seen ${describeVector(vector)}`})`,
     )
     .join("  |  ");
 }
@@ -258,13 +258,13 @@ function cellsOf(copies: Copies, hints: ReplicaContext["hints"]): Cell[] {
     .flatMap(([key, versions]) => {
       const [first] = versions;
       if (first === undefined) return [];
-      const values = versions.map((version) => printValue(version.value)).join("|");
+      const values = versions.map((version) => formatValue(version.value)).join("|");
       const waiting = Object.keys(hints).filter((peer) => hints[peer]!.includes(key));
       return [
         {
           text: `${key}=${values}`,
           column: key,
-          epoch: colourOf(first.tag),
+          epoch: colorOf(first.tag),
           settled: waiting.length === 0,
           title: titleOf(key, describeVersions(versions), waiting),
           ...(versions.length > 1 ? { conflict: true } : {}),
@@ -280,7 +280,7 @@ function titleOf(key: string, versions: string, waiting: readonly string[]): str
 }
 
 /** Tags that are near each other get different colours of the cycle of eight, also when only the writer differs. */
-function colourOf(tag: Tag): number {
+function colorOf(tag: Tag): number {
   return tag.counter + 3 * Number(tag.by.replace(/\D/g, ""));
 }
 
@@ -293,21 +293,23 @@ function lastAnswer({ last }: StoreClientContext): string | undefined {
   if (last.outcome === "fail") return `${what}: refused`;
   if (last.outcome === "unknown") return `${what}: outcome unknown`;
   if (last.operation.f === "write") return `${what}: done`;
-  const value = last.siblings ? last.siblings.map(printValue).join(" | ") : printValue(last.value);
+  const value = last.siblings
+    ? last.siblings.map(formatValue).join(" | ")
+    : formatValue(last.value);
   return `${what} = ${value}`;
 }
 
-const client: ModeLook = { role: "client", tone: "plain", shape: "rounded" };
+const client: StateStyle = { role: "client", tone: "plain", shape: "rounded" };
 
-export const storeClientPresenter = presenterOf<StoreClientContext>({
-  modes: { starting: client, idle: client, asking: { ...client, tone: "client" } },
-  notes,
+export const storeClientRenderer = rendererOf<StoreClientContext>({
+  stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
+  logEvents,
   help,
   message,
-  view(context, mode) {
+  view(context, stateName) {
     const { op, operation, target, last, workload, queue } = context;
     const answer = lastAnswer(context);
-    const caption = mode === "asking" ? `${describeOperation(operation!)} …` : answer;
+    const caption = stateName === "asking" ? `${describeOperation(operation!)} …` : answer;
     return {
       tone: "client",
       ...(caption === undefined ? {} : { caption }),

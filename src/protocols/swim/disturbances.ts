@@ -45,8 +45,8 @@ export function linkOf(a: NodeId, b: NodeId): Where {
 /** After a step. The same one when it changed nothing. */
 export function afterStep(before: Disturbances, { events }: StepView, world: World): Disturbances {
   let next = before;
-  const changes = events.some(({ kind }) =>
-    ["intervention", "crash", "restart", "pause", "resume"].includes(kind),
+  const changes = events.some(({ type }) =>
+    ["intervention", "crash", "restart", "pause", "resume"].includes(type),
   );
   if (changes || world.network !== before.network || world.holdTimers !== before.holdTimers) {
     const now = disturbed(world);
@@ -62,8 +62,8 @@ export function afterStep(before: Disturbances, { events }: StepView, world: Wor
     };
   }
   for (const event of events) {
-    if (event.kind === "intervention") next = afterHand(next, event.data.what, world);
-    else if (event.kind === "drop" && event.data.reason !== "crashed")
+    if (event.type === "intervention") next = afterHand(next, event.data.what, world);
+    else if (event.type === "drop" && event.data.reason !== "crashed")
       next = during(next, linkOf(event.node!, event.peer!), world.time, world.time);
   }
   return next;
@@ -76,37 +76,37 @@ function during(before: Disturbances, where: Where, from: Micros, to: Micros): D
 /** What a hand does at one moment. */
 function afterHand(before: Disturbances, what: Intervention, world: World): Disturbances {
   const { time } = world;
-  switch (what.do) {
+  switch (what.type) {
     case "delay":
     case "move":
     case "deliver": {
-      const flight = world.flights.get(what.message);
-      const ends = flight && [flight.from, flight.to].map((index) => world.nodes[index]!.spec.id);
+      const packet = world.packets.get(what.message);
+      const ends = packet && [packet.from, packet.to].map((index) => world.nodes[index]!.spec.id);
       return during(before, ends ? linkOf(ends[0]!, ends[1]!) : EVERYWHERE, time, time);
     }
     // A timer that has rung too early, a clock that has jumped: suspicions may end before their time.
     case "fire":
     case "clock":
     case "drift":
-      return during(before, what.node, time - LONGEST, time + LONGEST);
+      return during(before, what.node, time - MAX_SUSPICION_TIME, time + MAX_SUSPICION_TIME);
     // It still works off what has come while it was slow.
     case "slow":
       return during(before, what.node, time, world.node(what.node).busyUntil);
     // What was learned without a rule, or under other times, is not held against the rules in force.
     case "set":
-      return during(before, EVERYWHERE, -LONGEST, time + LONGEST_PERIOD);
+      return during(before, EVERYWHERE, -MAX_SUSPICION_TIME, time + MAX_PERIOD);
     case "rule":
-      return what.on ? during(before, EVERYWHERE, -LONGEST, time) : before;
+      return what.on ? during(before, EVERYWHERE, -MAX_SUSPICION_TIME, time) : before;
     default:
       return before;
   }
 }
 
 /** A probe that has begun under another period goes on for so long. */
-const LONGEST_PERIOD: Micros = 2_000_000;
+const MAX_PERIOD: Micros = 2_000_000;
 
 /** Longer than any suspicion lasts. */
-const LONGEST: Micros = 120_000_000;
+const MAX_SUSPICION_TIME: Micros = 120_000_000;
 
 /** Everything that is disturbed at this moment. */
 function disturbed(world: World): Map<Where, Micros> {
@@ -152,8 +152,8 @@ function within(
 ): Disturbance[] {
   const lasting = [...present].map(([where, since]): Disturbance => ({ where, from: since, to }));
   return [...past, ...lasting]
-    .map((each) => ({ ...each, to: each.to + linger }))
-    .filter((each) => each.to >= from && each.from <= to);
+    .map((disturbance) => ({ ...disturbance, to: disturbance.to + linger }))
+    .filter((item) => item.to >= from && item.from <= to);
 }
 
 /** The longest stretch of a span in which none of these places was disturbed. */
@@ -169,9 +169,9 @@ export function longestCalm(
     .toSorted((a, b) => a.from - b.from);
   let longest = 0;
   let calmSince = from;
-  for (const each of bad) {
-    longest = Math.max(longest, each.from - calmSince);
-    calmSince = Math.max(calmSince, each.to);
+  for (const disturbance of bad) {
+    longest = Math.max(longest, disturbance.from - calmSince);
+    calmSince = Math.max(calmSince, disturbance.to);
   }
   return Math.max(longest, to - calmSince);
 }

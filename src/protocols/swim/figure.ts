@@ -1,6 +1,6 @@
 /** What each member thinks of the one that was first suspected, and since when. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { Status } from "./messages.ts";
 import { memoryOf } from "./world.ts";
@@ -27,22 +27,24 @@ const LOOKS = {
   confirm: { text: "✕", tone: "traitor" },
 } as const;
 
-export const opinions: VisualMeter<Opinions> = {
+export const opinions: VisualMetric<Opinions> = {
   id: "opinions",
   start: () => ({ about: null, opinions: [] }),
-  observe(memory, { node }, { time }) {
+  observe(state, { node }, { time }) {
     const members = node ? memoryOf(node)?.members : undefined;
-    if (!node || !members) return memory;
+    if (!node || !members) return state;
     const { id } = node.spec;
     const about =
-      memory.about ??
+      state.about ??
       Object.keys(members).find((member) => members[member]!.status !== "alive") ??
       null;
-    if (about === null || about === id) return memory;
+    if (about === null || about === id) return state;
     const status = members[about]!.status;
-    const last = memory.opinions.find(({ of, to }) => of === id && to === null);
-    if ((last?.status ?? "alive") === status) return memory;
-    const past = memory.opinions.map((each) => (each === last ? { ...each, to: time } : each));
+    const last = state.opinions.find(({ of, to }) => of === id && to === null);
+    if ((last?.status ?? "alive") === status) return state;
+    const past = state.opinions.map((opinion) =>
+      opinion === last ? { ...opinion, to: time } : opinion,
+    );
     const now = status === "alive" ? [] : [{ of: id, status, from: time, to: null }];
     return { about, opinions: [...past, ...now] };
   },
@@ -51,7 +53,7 @@ export const opinions: VisualMeter<Opinions> = {
     const [first] = all;
     if (!first) return null;
     return {
-      is: "times",
+      type: "times",
       title: `What each member thinks of ${about} (✕: failed)`,
       from: first.from,
       to: first.from + STEP * Math.max(1, Math.ceil((time - first.from) / STEP)),

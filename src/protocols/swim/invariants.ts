@@ -4,73 +4,73 @@
  * that the onlooker has seen (`disturbances.ts`) leave the protocol a chance that its rules secure.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type Finding, type Monitor, type StepView } from "../../kernel/monitor.ts";
+import { HOLDS, type CheckResult, type Monitor, type StepView } from "../../kernel/monitor.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { noteIn, type AboutOf } from "../notes.ts";
+import { logEventIn, type LogDataOf } from "../notes.ts";
 import { afterStep, calm, calmSince, linkOf, longestCalm, spoiltWays } from "./disturbances.ts";
 import type { Disturbances } from "./disturbances.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import * as parameters from "./parameters.ts";
 import { standingOf } from "./world.ts";
 
-interface Judged {
+interface Checked {
   readonly disturbances: Disturbances;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 /** A fold that judges each step by all that was disturbed until then. `judge`: what is wrong with it; null when nothing is. */
-function judging(
-  judge: (step: StepView, disturbances: Disturbances, world: World) => Finding | null,
-): Pick<Monitor<Judged>, "start" | "observe" | "judge"> {
+function defineChecks(
+  check: (step: StepView, disturbances: Disturbances, world: World) => CheckResult | null,
+): Pick<Monitor<Checked>, "start" | "observe" | "check"> {
   return {
-    start: (world) => ({ disturbances: calm(world), finding: HOLDS }),
-    observe(memory, step, world) {
-      if (step.events.length === 0) return memory;
-      const disturbances = afterStep(memory.disturbances, step, world);
-      const broken = memory.finding.verdict === "violated";
-      const finding = (broken ? null : judge(step, disturbances, world)) ?? memory.finding;
-      return disturbances === memory.disturbances && finding === memory.finding
-        ? memory
-        : { disturbances, finding };
+    start: (world) => ({ disturbances: calm(world), result: HOLDS }),
+    observe(state, step, world) {
+      if (step.events.length === 0) return state;
+      const disturbances = afterStep(state.disturbances, step, world);
+      const broken = state.result.verdict === "violated";
+      const result = (broken ? null : check(step, disturbances, world)) ?? state.result;
+      return disturbances === state.disturbances && result === state.result
+        ? state
+        : { disturbances, result };
     },
-    judge: ({ finding }) => finding,
+    check: ({ result }) => result,
   };
 }
 
 /** What a member notes when it suspects or confirms another by itself. */
-type Accusations = Pick<typeof notes, "suspects" | "confirms">;
-type Accusation = AboutOf<Accusations[keyof Accusations]>;
+type Accusations = Pick<typeof logEvents, "suspects" | "confirms">;
+type Accusation = LogDataOf<Accusations[keyof Accusations]>;
 
-const accusationIn = noteIn<Accusations>();
+const accusationIn = logEventIn<Accusations>();
 
 /** Judges what members note of others that have not crashed. */
-function judgingAccusations(
+function checkAccusations(
   names: readonly (keyof Accusations)[],
-  judge: (
+  check: (
     accusation: Accusation & { readonly by: NodeId; readonly event: EventId },
     disturbances: Disturbances,
     world: World,
-  ) => Finding | null,
-): ReturnType<typeof judging> {
-  return judging(({ events }, disturbances, world) => {
+  ) => CheckResult | null,
+): ReturnType<typeof defineChecks> {
+  return defineChecks(({ events }, disturbances, world) => {
     for (const event of events)
       for (const name of names) {
         const noted = accusationIn(event, name);
-        if (noted === null || world.node(noted.about.member).status === "crashed") continue;
-        const accusation = { ...noted.about, by: noted.node, event: event.id };
-        const finding = judge(accusation, disturbances, world);
-        if (finding) return finding;
+        if (noted === null || world.node(noted.data.member).status === "crashed") continue;
+        const accusation = { ...noted.data, by: noted.node, event: event.id };
+        const result = check(accusation, disturbances, world);
+        if (result) return result;
       }
     return null;
   });
 }
 
-function membersOf({ knobs }: Settings): number {
-  return Number(knobs["members"]);
+function membersOf({ parameters }: Settings): number {
+  return Number(parameters["members"]);
 }
 
 /** In how many periods everybody has probed everybody, in the order of §4.3. */
@@ -96,10 +96,10 @@ export function isLongEnough(settings: Settings): boolean {
 export const PAUSE_SPARED = 2;
 
 /** Nobody is confirmed as failed who could have refuted it. */
-export const accuracy: Monitor<Judged> = {
-  ...cards.accuracy,
-  promised: isLongEnough,
-  ...judgingAccusations(["confirms"], ({ member: whom, by: node, event }, disturbances, world) => {
+export const accuracy: Monitor<Checked> = {
+  ...invariantInfo.accuracy,
+  guaranteed: isLongEnough,
+  ...checkAccusations(["confirms"], ({ member: whom, by: node, event }, disturbances, world) => {
     const { settings, time } = world;
     const timeout = parameters.suspicionTimeout(settings, membersOf(settings));
     const period = parameters.protocolPeriod(settings);
@@ -131,9 +131,9 @@ export const accuracy: Monitor<Judged> = {
 };
 
 /** With k helpers there are k + 1 ways to a member: it takes more than k disturbances to make a healthy one look silent. */
-export const noFalseSuspicion: Monitor<Judged> = {
-  ...cards.noFalseSuspicion,
-  ...judgingAccusations(["suspects", "confirms"], (accusation, disturbances, world) => {
+export const noFalseSuspicion: Monitor<Checked> = {
+  ...invariantInfo.noFalseSuspicion,
+  ...checkAccusations(["suspects", "confirms"], (accusation, disturbances, world) => {
     const { settings, time } = world;
     const { member: whom, by: node, event, asked = [] } = accusation;
     // A suspicion that has lasted too long is not about a probe.
@@ -163,10 +163,10 @@ export function completenessBound(settings: Settings): Micros {
 }
 
 /** When nothing else happens, everybody has confirmed a crashed member after a bounded time. */
-export const strongCompleteness: Monitor<Judged> = {
-  ...cards.strongCompleteness,
-  promised: (settings) => parameters.probeOrder(settings) === "round-robin",
-  ...judging(({ node }, disturbances, world) => {
+export const strongCompleteness: Monitor<Checked> = {
+  ...invariantInfo.strongCompleteness,
+  guaranteed: (settings) => parameters.probeOrder(settings) === "round-robin",
+  ...defineChecks(({ node }, disturbances, world) => {
     if (node === null || node.status !== "up" || disturbances.present.size === 0) return null;
     const down = world.nodes.filter(({ status }) => status === "crashed");
     if (down.length === 0) return null;

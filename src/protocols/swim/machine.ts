@@ -15,7 +15,7 @@ import { ruleOn } from "../../kernel/settings.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { Received } from "../machine.ts";
 import type { Ack, SwimMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { INCARNATION, INDIRECT_PROBE, protocolPeriod, SUSPICION } from "./parameters.ts";
 import * as state from "./state.ts";
 import { isAwaited, isSilent, type MemberContext } from "./state.ts";
@@ -23,7 +23,7 @@ import { isAwaited, isSilent, type MemberContext } from "./state.ts";
 const mayRefute = (member: MemberContext, { updates }: SwimMessage) =>
   ruleOn(member.settings, INCARNATION) && state.isSuspected(member, updates);
 
-const { machine, action } = protocol<SwimMessage, typeof notes, MemberContext>()({
+const { machine, action } = protocol<SwimMessage, typeof logEvents, MemberContext>()({
   initialContext: state.initialContext,
   durable: ["life"],
   guards: {

@@ -5,7 +5,7 @@ import type { NodeId } from "../../kernel/behavior.ts";
 export type Status = "alive" | "suspect" | "confirm";
 
 /** How a member stands. */
-export interface Standing {
+export interface MemberStatus {
   readonly status: Status;
   /** How often it has joined: the part of its identity that is new whenever it comes back. */
   readonly life: number;
@@ -14,7 +14,7 @@ export interface Standing {
 }
 
 /** A membership update: the rumour that rides on pings and acknowledgements. */
-export interface Update extends Standing {
+export interface Update extends MemberStatus {
   readonly member: NodeId;
 }
 

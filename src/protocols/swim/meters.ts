@@ -3,19 +3,19 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { Plot, Series } from "../../sdk/view/plot.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, type Happened } from "../judging.ts";
-import { axis, measured, mishaps, published, span } from "../readings.ts";
+import { defineChecks, type Happened } from "../judging.ts";
+import { axis, measured, errorCount, published, span } from "../readings.ts";
 import type { SwimMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { probeOrder, protocolPeriod, suspicionPeriods } from "./parameters.ts";
 import * as formulas from "./published.ts";
 
-const { meter } = judging<typeof notes, SwimMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, SwimMessage>();
 
 // ── The first ping ────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The curve's longest wait, in periods. */
-const LONGEST = 8;
+const MAX_PERIODS = 8;
 
 interface FirstPings {
   /** What measurements of before cannot be laid beside. */
@@ -36,33 +36,33 @@ interface FirstPings {
  */
 const ENDED = 10;
 
-function settingOf({ settings: { knobs } }: World): string {
-  return [knobs["period"], knobs["order"]].join(" ");
+function settingOf({ settings: { parameters } }: World): string {
+  return [parameters["period"], parameters["order"]].join(" ");
 }
 
 /**
  * If a member crashed at this moment, when would the next ping come to it? Asked of every member once in a period, at the same moments for
  * all, while everybody is up: a member need not crash for the wait to be known.
  */
-export const firstPings = meter<FirstPings>({
+export const firstPings = defineMetric<FirstPings>({
   id: "first-ping",
   start: measureFromNow,
   on: {
-    intervention: (memory, _, world) =>
-      settingOf(world) === memory.setting ? memory : measureFromNow(world),
+    intervention: (state, _, world) =>
+      settingOf(world) === state.setting ? state : measureFromNow(world),
     crash: measureAnew,
     pause: measureAnew,
     restart: measureAnew,
     resume: measureAnew,
     send: {
-      Ping: (memory, ping, { peer, time }, world) =>
-        ping.for === null ? pingTo(memory, peer, time, world) : memory,
+      Ping: (state, ping, { peer, time }, world) =>
+        ping.for === null ? pingTo(state, peer, time, world) : state,
     },
   },
   read({ waits }, world) {
     const n = world.nodes.length;
     const count = sumOf(waits);
-    const sum = sumOf(waits.map((each, i) => (i + 1) * each));
+    const sum = sumOf(waits.map((other, i) => (i + 1) * other));
     const expected =
       probeOrder(world.settings) === "random"
         ? formulas.expectedFirstDetection(n)
@@ -78,7 +78,7 @@ export const firstPings = meter<FirstPings>({
 });
 
 function sumOf(counts: readonly number[]): number {
-  return counts.reduce((sum, each) => sum + each, 0);
+  return counts.reduce((sum, count) => sum + count, 0);
 }
 
 function measureFromNow(world: World): FirstPings {
@@ -93,23 +93,23 @@ function measureAnew({ waits }: FirstPings, _: unknown, world: World): FirstPing
 }
 
 /** Of each of the moments since the last ping, the wait ends now. */
-function pingTo(memory: FirstPings, to: NodeId, time: Micros, world: World): FirstPings {
+function pingTo(state: FirstPings, to: NodeId, time: Micros, world: World): FirstPings {
   const period = protocolPeriod(world.settings);
-  if (time < memory.since || world.nodes.some(({ status }) => status !== "up")) return memory;
-  const from = Math.max(memory.since - 1, memory.pinged[to] ?? 0);
-  const fresh = [...memory.fresh];
+  if (time < state.since || world.nodes.some(({ status }) => status !== "up")) return state;
+  const from = Math.max(state.since - 1, state.pinged[to] ?? 0);
+  const fresh = [...state.fresh];
   for (let at = Math.floor(from / period) * period + period; at < time; at += period)
     fresh.push([at, Math.ceil((time - at) / period)]);
   const isOver = ([at]: FirstPings["fresh"][number]): boolean => at < time - ENDED * period;
-  const waits = [...memory.waits];
+  const waits = [...state.waits];
   for (const [, periods] of fresh.filter(isOver)) {
     while (waits.length < periods) waits.push(0);
     waits[periods - 1]!++;
   }
   return {
-    ...memory,
-    pinged: { ...memory.pinged, [to]: time },
-    fresh: fresh.filter((each) => !isOver(each)),
+    ...state,
+    pinged: { ...state.pinged, [to]: time },
+    fresh: fresh.filter((item) => !isOver(item)),
     waits,
   };
 }
@@ -118,7 +118,7 @@ function distribution(waits: readonly number[], world: World): Plot {
   const n = world.nodes.length;
   const count = sumOf(waits);
   const shares = (share: (period: number) => number): Series["points"] =>
-    Array.from({ length: LONGEST }, (_, i) => [i + 1, hundredths(100 * share(i + 1))]);
+    Array.from({ length: MAX_PERIODS }, (_, i) => [i + 1, hundredths(100 * share(i + 1))]);
   return {
     id: "first-ping",
     title: "How many periods pass until a member is pinged",
@@ -175,29 +175,29 @@ interface Failures {
 const knows =
   (what: "suspected" | "confirmed", mistakes?: "falseSuspicions" | "falseConfirmations") =>
   (
-    memory: Failures,
+    state: Failures,
     { member }: { readonly member: NodeId },
-    { node, time }: Happened<"note">,
+    { node, time }: Happened<"log">,
     world: World,
   ): Failures => {
-    const { last } = memory;
+    const { last } = state;
     if (world.node(member).status !== "crashed")
-      return mistakes ? { ...memory, [mistakes]: memory[mistakes] + 1 } : memory;
-    if (last?.member !== member || last[what].has(node)) return memory;
+      return mistakes ? { ...state, [mistakes]: state[mistakes] + 1 } : state;
+    if (last?.member !== member || last[what].has(node)) return state;
     const times = new Map(last[what]).set(node, time - last.at);
-    return { ...memory, last: { ...last, [what]: times } };
+    return { ...state, last: { ...last, [what]: times } };
   };
 
 /** When the last crash was suspected and confirmed, by the first and by all; and how often somebody was accused wrongly. */
-export const failures = meter<Failures>({
+export const failures = defineMetric<Failures>({
   id: "failures",
   start: () => ({ last: null, falseSuspicions: 0, falseConfirmations: 0 }),
   on: {
-    crash: (memory, { node, time }) => ({
-      ...memory,
+    crash: (state, { node, time }) => ({
+      ...state,
       last: { member: node, at: time, suspected: new Map(), confirmed: new Map() },
     }),
-    note: {
+    log: {
       suspects: knows("suspected", "falseSuspicions"),
       "hears-suspicion": knows("suspected"),
       confirms: knows("confirmed", "falseConfirmations"),
@@ -209,8 +209,8 @@ export const failures = meter<Failures>({
     return [
       span("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
       span("confirmed", "confirmed by all", timesOf(last?.confirmed)[others - 1] ?? null),
-      mishaps("false-suspicions", "falsely suspected", falseSuspicions),
-      mishaps("false-confirmations", "falsely confirmed", falseConfirmations),
+      errorCount("false-suspicions", "falsely suspected", falseSuspicions),
+      errorCount("false-confirmations", "falsely confirmed", falseConfirmations),
     ];
   },
   plots: ({ last }, world) => [spread(last, world), patience(last, world)],

@@ -9,7 +9,7 @@ import { MEMBER } from "./world.ts";
 const config: MemberConfig = { ackTimeout: 120 * MILLISECOND };
 
 export const swimLatency = {
-  kind: "uniform",
+  type: "uniform",
   low: 40 * MILLISECOND,
   high: 55 * MILLISECOND,
 } as const;

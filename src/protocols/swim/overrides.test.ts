@@ -1,10 +1,10 @@
 /** The table of §4.2, row by row, and what it comes to: however news are ordered on their way, all hold the same of a member in the end. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Standing, Status } from "./messages.ts";
+import type { MemberStatus, Status } from "./messages.ts";
 import { overrides } from "./overrides.ts";
 
-function standing(status: Status, incarnation: number, life = 1): Standing {
+function standing(status: Status, incarnation: number, life = 1): MemberStatus {
   return { status, incarnation, life };
 }
 
@@ -39,10 +39,13 @@ test("the order in which news come does not matter", () => {
     incarnation: fc.nat(3),
     life: fc.integer({ min: 1, max: 2 }),
   });
-  const last = (news: readonly Standing[]): Standing =>
-    news.reduce((known, each) => (overrides(each, known) ? each : known), standing("alive", 0));
+  const last = (news: readonly MemberStatus[]): MemberStatus =>
+    news.reduce(
+      (known, status) => (overrides(status, known) ? status : known),
+      standing("alive", 0),
+    );
   // A confirmation is one whatever incarnation it speaks of.
-  const meaning = ({ status, incarnation, life }: Standing) => ({
+  const meaning = ({ status, incarnation, life }: MemberStatus) => ({
     status,
     life,
     incarnation: status === "confirm" ? null : incarnation,

@@ -1,4 +1,4 @@
-import type { Standing } from "./messages.ts";
+import type { MemberStatus } from "./messages.ts";
 
 /**
  * Whether news of a member takes the place of what is known of it: the table of §4.2. Within one life
@@ -9,7 +9,7 @@ import type { Standing } from "./messages.ts";
  *
  * A member that comes back is a new one: its next life overrides everything of the one before.
  */
-export function overrides(news: Standing, known: Standing): boolean {
+export function overrides(news: MemberStatus, known: MemberStatus): boolean {
   if (news.life !== known.life) return news.life > known.life;
   if (known.status === "confirm") return false;
   switch (news.status) {

@@ -10,17 +10,17 @@ export const INCARNATION = "incarnation";
 export type ProbeOrder = "round-robin" | "random";
 
 /** T′: a member pings another once in so long. */
-export function protocolPeriod({ knobs }: Settings): Micros {
-  return parseDuration(knobs["period"] ?? "")!;
+export function protocolPeriod({ parameters }: Settings): Micros {
+  return parseDuration(parameters["period"] ?? "")!;
 }
 
 /** k: how many members are asked to ping in one's place. */
-export function helpersAsked({ knobs }: Settings): number {
-  return Number(knobs["helpers"]);
+export function helpersAsked({ parameters }: Settings): number {
+  return Number(parameters["helpers"]);
 }
 
-export function probeOrder({ knobs }: Settings): ProbeOrder {
-  return knobs["order"] as ProbeOrder;
+export function probeOrder({ parameters }: Settings): ProbeOrder {
+  return parameters["order"] as ProbeOrder;
 }
 
 /** ⌈log₂(n + 1)⌉, by counting: logarithms may differ in the last digit from engine to engine. */
@@ -32,7 +32,7 @@ export function logOf(members: number): number {
 
 /** In how many protocol periods a suspicion becomes a verdict: λ⌈log₂(n + 1)⌉. */
 export function suspicionPeriods(settings: Settings, members: number): number {
-  return Number(settings.knobs["multiplier"]) * logOf(members);
+  return Number(settings.parameters["multiplier"]) * logOf(members);
 }
 
 export function suspicionTimeout(settings: Settings, members: number): Micros {

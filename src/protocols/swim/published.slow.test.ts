@@ -62,13 +62,13 @@ test("the paper’s model of infection: all but n^−(2λ−2) after λ ln n per
 
 /** Mean periods to the first ping in one run, and the share of waits of one period in per cent. */
 function measure(members: number, order: string, seed: number) {
-  const scenario = group(members, { meters: [firstPings] });
-  const run = new Run(scenario, { ...emptyScript(scenario.id, seed), knobs: { order } });
+  const scenario = group(members, { metrics: [firstPings] });
+  const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters: { order } });
   run.seek(20 * SECOND);
-  const { waits } = run.world.meters[0] as ReturnType<typeof firstPings.start>;
-  const count = waits.reduce((sum, each) => sum + each, 0);
+  const { waits } = run.world.metrics[0] as ReturnType<typeof firstPings.start>;
+  const count = waits.reduce((sum, wait) => sum + wait, 0);
   return {
-    mean: waits.reduce((sum, each, i) => sum + (i + 1) * each, 0) / count,
+    mean: waits.reduce((sum, wait, i) => sum + (i + 1) * wait, 0) / count,
     first: (100 * waits[0]!) / count,
   };
 }
@@ -104,8 +104,8 @@ test("round robin: at most 2n − 1 periods from one ping to the next of the sam
     const run = new Run(scenario, {
       ...emptyScript(scenario.id, seed),
       steps: [
-        { at: 2 * SECOND, what: { do: "pause", node: "n3" } },
-        { at: 4 * SECOND, what: { do: "resume", node: "n3" } },
+        { at: 2 * SECOND, what: { type: "pause", node: "n3" } },
+        { at: 4 * SECOND, what: { type: "resume", node: "n3" } },
       ],
     });
     run.seek(25 * SECOND);
@@ -113,14 +113,14 @@ test("round robin: at most 2n − 1 periods from one ping to the next of the sam
     const told = new Map<string, number>();
     let longest = 0;
     for (const event of run.events(1, run.trace.last)) {
-      if (event.kind !== "send") continue;
+      if (event.type !== "send") continue;
       const { updates } = event.data.message as Ping;
       for (const { member, status, incarnation } of updates) {
         // Beside the rumours there is what concerns sender and receiver.
         if (member === event.node || member === event.peer || status !== "suspect") continue;
-        const rumour = `${event.node} tells ${member} ${incarnation}`;
+        const rumor = `${event.node} tells ${member} ${incarnation}`;
         if ((event.data.message.type as string) !== "PingReq")
-          told.set(rumour, (told.get(rumour) ?? 0) + 1);
+          told.set(rumor, (told.get(rumor) ?? 0) + 1);
       }
       if (event.data.message.type !== "Ping" || (event.data.message as Ping).for !== null) continue;
       const pair = `${event.node}>${event.peer}`;

@@ -1,13 +1,13 @@
 /** A member's context, and its actions. */
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, pick, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, pick, type RandomValue } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import type { Received } from "../machine.ts";
-import type { Noted } from "../notes.ts";
-import type { Ack, Standing, SwimMessage, Update } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { Logged } from "../notes.ts";
+import type { Ack, MemberStatus, SwimMessage, Update } from "./messages.ts";
+import type { logEvents } from "./en/notes.ts";
 import { overrides } from "./overrides.ts";
 import * as parameters from "./parameters.ts";
 
@@ -22,13 +22,13 @@ export interface MemberDisk {
 }
 
 /** What is known of another member. */
-export interface Entry extends Standing {
+export interface Entry extends MemberStatus {
   /** When its suspicion becomes a verdict, by the local clock; null when it is not suspected. */
   readonly until: Micros | null;
 }
 
 /** Something worth telling, and on how many more messages. */
-interface Rumour {
+interface Rumor {
   readonly update: Update;
   readonly left: number;
 }
@@ -58,15 +58,15 @@ export interface MemberContext {
   readonly probe: Probe | null;
   readonly seq: number;
   /** What it tells along, the freshest first. */
-  readonly rumours: readonly Rumour[];
+  readonly rumors: readonly Rumor[];
   /** The suspicion of itself that it has spoken of last, so that it does so once. */
   readonly accused: string;
 }
 
-type MemberNode = ProtocolNode<SwimMessage, typeof notes, MemberContext>;
+type MemberNode = ProtocolNode<SwimMessage, typeof logEvents, MemberContext>;
 
 /** A change of opinion about a member, if there was one. It is logged after the messages that spread it. */
-type News = Noted<typeof notes> | null;
+type News = Logged<typeof logEvents> | null;
 
 /** On one message, beside what concerns sender, receiver and target. */
 const ALONG = 4;
@@ -90,7 +90,7 @@ export function initialContext({ id, peers, settings, config }: Boot): MemberCon
     round: [],
     probe: null,
     seq: 0,
-    rumours: [],
+    rumors: [],
     accused: "",
   };
 }
@@ -131,7 +131,7 @@ function updateSuspicionTimer(node: MemberNode, before: MemberContext): void {
 }
 
 function logNews(node: MemberNode, news: News): void {
-  if (news) node.log(news.note, news.about);
+  if (news) node.log(news.name, news.data);
 }
 
 type Unsent<M = SwimMessage> = M extends SwimMessage ? Omit<M, "updates"> : never;
@@ -142,17 +142,18 @@ type Unsent<M = SwimMessage> = M extends SwimMessage ? Omit<M, "updates"> : neve
  */
 function send(node: MemberNode, to: NodeId, message: Unsent, about: NodeId | null = null): void {
   const member = node.context;
-  const { id, members, rumours } = member;
+  const { id, members, rumors } = member;
   const updates = [ownUpdate(member)];
   if (members[to]!.status !== "alive") updates.push(updateOn(member, to));
   if (about !== null && about !== id && about !== to) updates.push(updateOn(member, about));
-  const isIn = ({ update }: Rumour) => updates.some((each) => each.member === update.member);
-  const least = rumours.filter((rumour) => !isIn(rumour)).toSorted((a, b) => b.left - a.left);
+  const isIn = ({ update }: Rumor) =>
+    updates.some((candidate) => candidate.member === update.member);
+  const least = rumors.filter((rumor) => !isIn(rumor)).toSorted((a, b) => b.left - a.left);
   updates.push(...least.slice(0, ALONG).map(({ update }) => update));
-  const remaining = rumours
-    .map((rumour) => (isIn(rumour) ? { ...rumour, left: rumour.left - 1 } : rumour))
+  const remaining = rumors
+    .map((rumor) => (isIn(rumor) ? { ...rumor, left: rumor.left - 1 } : rumor))
     .filter(({ left }) => left > 0);
-  if (rumours.length > 0) node.assign({ rumours: remaining });
+  if (rumors.length > 0) node.assign({ rumors: remaining });
   node.send(to, { ...message, updates });
 }
 
@@ -160,9 +161,9 @@ function send(node: MemberNode, to: NodeId, message: Unsent, about: NodeId | nul
 
 /** A rumour takes the place of an older one about the same member. */
 function spread(node: MemberNode, update: Update): void {
-  const others = node.context.rumours.filter((rumor) => rumor.update.member !== update.member);
+  const others = node.context.rumors.filter((rumor) => rumor.update.member !== update.member);
   const left = parameters.retransmitLimit(sizeOf(node.context));
-  node.assign({ rumours: [{ update, left }, ...others] });
+  node.assign({ rumors: [{ update, left }, ...others] });
 }
 
 function ownUpdate({ id, life, incarnation }: MemberContext): Update {
@@ -205,7 +206,7 @@ function takeInOwn(node: MemberNode, update: Update, from: NodeId, refutes: bool
   if (life > member.life || (life === member.life && status === "confirm")) {
     node.assign({ life: life + 1, incarnation: 0 });
     spread(node, ownUpdate(node.context));
-    return { note: "joins-again", about: { life: life + 1, from } };
+    return { name: "joins-again", data: { life: life + 1, from } };
   }
   if (status === "alive" && life === member.life && incarnation > member.incarnation)
     node.assign({ incarnation });
@@ -213,12 +214,12 @@ function takeInOwn(node: MemberNode, update: Update, from: NodeId, refutes: bool
   if (refutes) {
     node.assign({ incarnation: incarnation + 1 });
     spread(node, ownUpdate(node.context));
-    return { note: "refutes", about: { from, incarnation: incarnation + 1 } };
+    return { name: "refutes", data: { from, incarnation: incarnation + 1 } };
   }
   const accused = `${life}.${incarnation}`;
   if (member.accused === accused) return null;
   node.assign({ accused });
-  return { note: "cannot-refute", about: { from } };
+  return { name: "cannot-refute", data: { from } };
 }
 
 /** Takes in what is said of another member. */
@@ -228,10 +229,10 @@ function takeIn(node: MemberNode, update: Update, from: NodeId): News {
   if (!overrides(update, known)) return null;
   regard(node, update);
   const about = { member: other, from, incarnation, life };
-  if (status === "suspect") return { note: "hears-suspicion", about };
-  if (status === "confirm") return { note: "hears-failure", about };
-  if (known.status === "suspect") return { note: "hears-refutation", about };
-  return known.status === "confirm" ? { note: "takes-back", about } : null;
+  if (status === "suspect") return { name: "hears-suspicion", data: about };
+  if (status === "confirm") return { name: "hears-failure", data: about };
+  if (known.status === "suspect") return { name: "hears-refutation", data: about };
+  return known.status === "confirm" ? { name: "takes-back", data: about } : null;
 }
 
 /**
@@ -293,7 +294,7 @@ export function isSilent({ probe, members }: MemberContext): boolean {
 }
 
 /** Nobody has heard from this period's member: suspect it, or, without suspicions, declare it failed. */
-function judgeSilence(node: MemberNode): News {
+function checkSilence(node: MemberNode): News {
   const member = node.context;
   const { target, asked } = member.probe!;
   const known = member.members[target]!;
@@ -302,15 +303,17 @@ function judgeSilence(node: MemberNode): News {
   const about = { member: target, life, incarnation, asked };
   const status = hasty ? "confirm" : "suspect";
   const verdict: Update = { member: target, status, life, incarnation };
-  if (!overrides(verdict, known)) return { note: "still-silent", about };
+  if (!overrides(verdict, known)) return { name: "still-silent", data: about };
   regard(node, verdict);
-  return hasty ? { note: "confirms", about: { ...about, hasty } } : { note: "suspects", about };
+  return hasty
+    ? { name: "confirms", data: { ...about, hasty } }
+    : { name: "suspects", data: about };
 }
 
 /** The period is over. The next one begins with a ping. */
 export function nextPeriod(node: MemberNode): void {
   const before = node.context;
-  const news = isSilent(before) ? judgeSilence(node) : null;
+  const news = isSilent(before) ? checkSilence(node) : null;
   const target = nextTarget(node);
   if (target === null) node.assign({ probe: null });
   else startProbe(node, target);
@@ -350,10 +353,10 @@ function nextTarget(node: MemberNode): NodeId | null {
 }
 
 /** Fisher and Yates's shuffle. */
-function shuffled<T>(items: readonly T[], luck: Luck): T[] {
+function shuffled<T>(items: readonly T[], random: RandomValue): T[] {
   const order = [...items];
   for (let i = order.length - 1; i > 0; i--) {
-    const j = between(drawAgain(luck, i), 0, i);
+    const j = between(drawAgain(random, i), 0, i);
     [order[i], order[j]] = [order[j]!, order[i]!];
   }
   return order;
@@ -374,6 +377,6 @@ export function timeOut(node: MemberNode): void {
 }
 
 /** Members do not ping in step. */
-export function untilFirstPeriod({ settings }: MemberContext, luck: Luck): Micros {
-  return between(luck, 1, parameters.protocolPeriod(settings));
+export function untilFirstPeriod({ settings }: MemberContext, random: RandomValue): Micros {
+  return between(random, 1, parameters.protocolPeriod(settings));
 }

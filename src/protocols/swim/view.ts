@@ -1,33 +1,33 @@
 /** How a member and what goes between members show. */
 import type { Message } from "../../kernel/behavior.ts";
 import type { Cell, MessageView, Tone } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLooks, ModeLook } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyles, StateStyle } from "../look.ts";
 import { help } from "./en/help.ts";
 import type { Status, SwimMessage, Update } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { MemberContext, MemberDisk } from "./state.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const messages: MessageLooks<SwimMessage> = {
+const messages: MessageStyles<SwimMessage> = {
   Ping: {
     glyph: "triangle",
     tone: "follower",
     label: (ping) => (ping.for === null ? "Ping" : `Ping for ${ping.for}`),
-    means: "Ping: are you there?",
+    legend: "Ping: are you there?",
   },
   Ack: {
     glyph: "circle",
     tone: "follower",
     label: ({ of }) => `Ack of ${of}`,
-    means: "Ack: here!",
+    legend: "Ack: here!",
   },
   PingReq: {
     glyph: "star",
     tone: "client",
     label: ({ target }) => `PingReq ${target}`,
-    means: "PingReq: ping it for me",
+    legend: "PingReq: ping it for me",
   },
 };
 
@@ -66,42 +66,42 @@ function signOf({ member, status, incarnation }: Update): string {
 
 // ── A member ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const calm: ModeLook = {
+const calm: StateStyle = {
   role: "member",
   tone: "follower",
   shape: "circle",
   ring: "protocolPeriod",
-  means: "member",
+  legend: "member",
 };
-const suspicious: ModeLook = {
+const suspicious: StateStyle = {
   ...calm,
   tone: "candidate",
-  means: "member that suspects somebody",
+  legend: "member that suspects somebody",
 };
 
-const modes = {
+const stateStyles = {
   joining: calm,
   period: calm,
   "period.requesting": suspicious,
   "period.unanswered": suspicious,
 };
 
-export const swimLegend = legendOf([modes], {
+export const swimLegend = legendOf([stateStyles], {
   ...messages,
-  suspicion: { ...messages.Ping, tone: "candidate", means: "carries a suspicion" },
-  failure: { ...messages.Ping, tone: "traitor", means: "carries a confirmed failure" },
+  suspicion: { ...messages.Ping, tone: "candidate", legend: "carries a suspicion" },
+  failure: { ...messages.Ping, tone: "traitor", legend: "carries a confirmed failure" },
 });
 
-export const memberPresenter = presenterOf<MemberContext, MemberDisk>({
-  modes,
-  notes,
+export const memberRenderer = rendererOf<MemberContext, MemberDisk>({
+  stateStyles,
+  logEvents,
   help,
   message: viewMessage,
   view(member) {
-    const { members, incarnation, life, round, rumours } = member;
+    const { members, incarnation, life, round, rumors } = member;
     const listed = (status: Status) =>
       Object.keys(members)
-        .filter((each) => members[each]!.status === status)
+        .filter((key) => members[key]!.status === status)
         .join(", ");
     const suspected = listed("suspect");
     return {
@@ -121,7 +121,7 @@ export const memberPresenter = presenterOf<MemberContext, MemberDisk>({
           confirmed: listed("confirm") || "–",
           "this round": round.join(" ") || "–",
           "tells along":
-            rumours.map(({ update, left }) => `${signOf(update)} ×${left}`).join(", ") || "–",
+            rumors.map(({ update, left }) => `${signOf(update)} ×${left}`).join(", ") || "–",
         }),
       ],
     };

@@ -19,12 +19,12 @@ interface Memory {
 /** A client. `config` of its node is {@link BookingClientConfig}. */
 export const bookingClient = defineClient<BookingClientConfig, Memory>({
   remembers: ({ members }) => ({ participants: members["participant"] ?? [] }),
-  thinks({ config: { days, reads, bookings } }, luck) {
-    const key = pick(drawAgain(luck, 1), days);
-    if (happens(drawAgain(luck, 2), reads)) return { f: "read", key };
-    return { f: happens(drawAgain(luck, 3), bookings) ? "book" : "cancel", key };
+  thinks({ config: { days, reads, bookings } }, random) {
+    const key = pick(drawAgain(random, 1), days);
+    if (happens(drawAgain(random, 2), reads)) return { f: "read", key };
+    return { f: happens(drawAgain(random, 3), bookings) ? "book" : "cancel", key };
   },
-  asks: ({ servers, participants, target }, { f }, luck) =>
-    f === "read" ? pick(drawAgain(luck, 4), participants) : (servers[0] ?? target),
+  asks: ({ servers, participants, target }, { f }, random) =>
+    f === "read" ? pick(drawAgain(random, 4), participants) : (servers[0] ?? target),
   mayAsk: (f, members) => members[f === "read" ? "participant" : "coordinator"] ?? [],
 });

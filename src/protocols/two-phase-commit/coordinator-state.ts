@@ -97,7 +97,7 @@ export function startCoordinator({
 }
 
 export function transactionOf({ transactions }: CoordinatorContext, tx: Tx): Transaction | null {
-  return transactions.find((each) => each.tx === tx) ?? null;
+  return transactions.find((transaction) => transaction.tx === tx) ?? null;
 }
 
 /** The transaction that a client has asked for by this request; null when it is new. */
@@ -106,7 +106,10 @@ export function begunBy(
   client: NodeId,
   op: number,
 ): Transaction | null {
-  return transactions.find((each) => each.client === client && each.op === op) ?? null;
+  return (
+    transactions.find((transaction) => transaction.client === client && transaction.op === op) ??
+    null
+  );
 }
 
 export function isCollecting({ decision }: Transaction): boolean {
@@ -161,9 +164,9 @@ export function begin(
 }
 
 function forgetOldest(transactions: readonly Transaction[]): readonly Transaction[] {
-  const ended = transactions.filter((each) => each.ended);
+  const ended = transactions.filter((transaction) => transaction.ended);
   if (ended.length <= REMEMBERED) return transactions;
-  return transactions.filter((each) => each !== ended[0]);
+  return transactions.filter((transaction) => transaction !== ended[0]);
 }
 
 function changed(
@@ -172,8 +175,8 @@ function changed(
   change: (transaction: Transaction) => Partial<Transaction>,
 ): Change {
   return {
-    transactions: context.transactions.map((each) =>
-      each.tx === tx ? { ...each, ...change(each) } : each,
+    transactions: context.transactions.map((transaction) =>
+      transaction.tx === tx ? { ...transaction, ...change(transaction) } : transaction,
     ),
   };
 }
@@ -250,7 +253,10 @@ export function isLate({ deadline }: Transaction, now: Micros): boolean {
 
 /** The first transaction whose votes are overdue; null when there is none. */
 export function overdue({ transactions }: CoordinatorContext, now: Micros): Transaction | null {
-  return transactions.find((each) => isCollecting(each) && isLate(each, now)) ?? null;
+  return (
+    transactions.find((transaction) => isCollecting(transaction) && isLate(transaction, now)) ??
+    null
+  );
 }
 
 /** How long until the next transaction's votes are overdue. */
@@ -289,8 +295,8 @@ export function isUnanswered(
 
 export function asksAgain(context: CoordinatorContext, now: Micros): Change {
   return {
-    transactions: context.transactions.map((each) =>
-      isUnanswered(context, each, now) ? { ...each, asked: now } : each,
+    transactions: context.transactions.map((transaction) =>
+      isUnanswered(context, transaction, now) ? { ...transaction, asked: now } : transaction,
     ),
   };
 }
@@ -300,7 +306,7 @@ export function untold(
   { participants }: CoordinatorContext,
   { told }: Transaction,
 ): readonly NodeId[] {
-  return participants.filter((each) => !told.includes(each));
+  return participants.filter((participant) => !told.includes(participant));
 }
 
 /** Who has yet to vote. */
@@ -308,7 +314,9 @@ export function silent(
   { participants }: CoordinatorContext,
   { yes, no }: Transaction,
 ): readonly NodeId[] {
-  return participants.filter((each) => !yes.includes(each) && !no.includes(each));
+  return participants.filter(
+    (participant) => !yes.includes(participant) && !no.includes(participant),
+  );
 }
 
 /** What is on disk: each start before the question goes out, each decision before it is told. */

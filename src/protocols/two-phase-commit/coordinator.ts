@@ -12,17 +12,17 @@
  * before that, a node that is silent is asked again. Several transactions may be under way; each is numbered. The work travels
  * with the question, as in Sinfonia's minitransactions (Aguilera et al. 2007).
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
 import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import * as state from "./coordinator-state.ts";
 import { decide, type CoordinatorContext, type Transaction } from "./coordinator-state.ts";
 import { decisionMessage } from "./messages.ts";
 import type { Ack, CommitMessage, Decision, DecisionReq, No, VoteReq, Yes } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
-const define = program<CoordinatorContext, typeof notes, CommitMessage>();
+const define = listProtocol<CoordinatorContext, typeof logEvents, CommitMessage>();
 
 /** Its guards and delays. */
 export const parts = {
@@ -54,7 +54,7 @@ export const parts = {
 } satisfies Parameters<typeof define>[0];
 
 const kit = define(parts);
-const { broadcast, change, note, reply, restart, sendEach } = kit;
+const { broadcast, assign, log, reply, restart, sendEach } = kit;
 
 /** Writes its log to disk. */
 export const persist = kit.persist((coordinator) => ({ ...state.coordinatorDisk(coordinator) }));
@@ -92,7 +92,7 @@ function answer({ op, decision, why, tx }: Transaction): ClientReply {
 }
 
 /** Writes down, notes and announces what has just been decided. */
-function conclude<S extends Stimulus>(
+function conclude<S extends NodeEvent>(
   which: (coordinator: CoordinatorContext, cause: S) => Transaction | null,
 ) {
   const decided = (decision: Decision) => (coordinator: CoordinatorContext, cause: S) => {
@@ -111,8 +111,8 @@ function conclude<S extends Stimulus>(
   };
   return [
     persist,
-    note("decided-commit", decided("commit")),
-    note("decided-abort", decided("abort")),
+    log("decided-commit", decided("commit")),
+    log("decided-abort", decided("abort")),
     sendEach((coordinator, cause: S) => {
       const transaction = which(coordinator, cause);
       return transaction && announced(coordinator, transaction);
@@ -145,7 +145,7 @@ export const begins = [
 
 /** The transaction that has begun is the newest. */
 export const begin = [
-  change((coordinator, request: Received<ClientRequest>) =>
+  assign((coordinator, request: Received<ClientRequest>) =>
     state.begin(coordinator, request.from, request.op, state.workOf(request)!, request.monotonic),
   ),
   persist,
@@ -153,7 +153,7 @@ export const begin = [
     to: participants,
     message: voteReq(transactions.at(-1)!),
   })),
-  note("transaction-begun", ({ transactions }) => {
+  log("transaction-begun", ({ transactions }) => {
     const { tx, client, day, change: by } = transactions.at(-1)!;
     return { tx, client, day, change: by };
   }),
@@ -176,7 +176,7 @@ export const chart = {
     recovering: {
       entry: [
         persist,
-        note("coordinator-recovered", ({ transactions, abortedAtStart: aborted }) => {
+        log("coordinator-recovered", ({ transactions, abortedAtStart: aborted }) => {
           const open = transactions.filter(state.isAnnouncing).map(({ tx }) => tx);
           if (open.length === 0) return null;
           return { aborted, known: open.filter((tx) => !aborted.includes(tx)) };
@@ -185,7 +185,7 @@ export const chart = {
         sendEach((coordinator) =>
           coordinator.transactions
             .filter(state.isAnnouncing)
-            .flatMap((each) => announced(coordinator, each)),
+            .flatMap((transaction) => announced(coordinator, transaction)),
         ),
       ],
       always: [{ guard: "something to announce", target: "busy.announcing" }, { target: "idle" }],
@@ -199,15 +199,15 @@ export const chart = {
           {
             guard: "all have acknowledged",
             actions: [
-              change(state.countTold),
+              assign(state.countTold),
               persist,
-              note("transaction-ended", (coordinator, { tx }: Ack) => ({
+              log("transaction-ended", (coordinator, { tx }: Ack) => ({
                 tx,
                 decision: state.transactionOf(coordinator, tx)?.decision ?? "abort",
               })),
             ],
           },
-          { guard: "acknowledges a decision", actions: change(state.countTold) },
+          { guard: "acknowledges a decision", actions: assign(state.countTold) },
         ],
       },
       after: {
@@ -215,10 +215,10 @@ export const chart = {
           actions: [
             sendEach((coordinator, { monotonic }) =>
               coordinator.transactions
-                .filter((each) => state.isUnanswered(coordinator, each, monotonic))
-                .flatMap((each) => unanswered(coordinator, each)),
+                .filter((transaction) => state.isUnanswered(coordinator, transaction, monotonic))
+                .flatMap((transaction) => unanswered(coordinator, transaction)),
             ),
-            change((coordinator, { monotonic }) => state.asksAgain(coordinator, monotonic)),
+            assign((coordinator, { monotonic }) => state.asksAgain(coordinator, monotonic)),
             restart("resendInterval"),
           ],
         },
@@ -231,7 +231,7 @@ export const chart = {
               {
                 guard: "a vote is overdue",
                 actions: [
-                  change((coordinator, { monotonic }) => {
+                  assign((coordinator, { monotonic }) => {
                     const { tx } = state.overdue(coordinator, monotonic)!;
                     return decide(coordinator, tx, "abort", "no-vote-in-time", null, monotonic);
                   }),
@@ -239,10 +239,10 @@ export const chart = {
                   ...conclude(
                     ({ transactions }, { monotonic }) =>
                       transactions.findLast(
-                        (each) =>
-                          each.why === "no-vote-in-time" &&
-                          !each.ended &&
-                          state.isLate(each, monotonic),
+                        (transaction) =>
+                          transaction.why === "no-vote-in-time" &&
+                          !transaction.ended &&
+                          state.isLate(transaction, monotonic),
                       ) ?? null,
                   ),
                   restart("voteTimeout"),
@@ -256,25 +256,25 @@ export const chart = {
               {
                 guard: "all said yes",
                 actions: [
-                  change((coordinator, { tx, from, monotonic }) =>
+                  assign((coordinator, { tx, from, monotonic }) =>
                     decide(coordinator, tx, "commit", null, from, monotonic),
                   ),
                   ...concludeVote,
                 ],
               },
-              { guard: "still collecting", actions: change(state.countYes) },
+              { guard: "still collecting", actions: assign(state.countYes) },
             ],
             No: [
               {
                 guard: "rules a commit out",
                 actions: [
-                  change((coordinator, { tx, from, reason, monotonic }) =>
+                  assign((coordinator, { tx, from, reason, monotonic }) =>
                     decide(coordinator, tx, "abort", reason, from, monotonic),
                   ),
                   ...concludeVote,
                 ],
               },
-              { guard: "still collecting", actions: change(state.countNo) },
+              { guard: "still collecting", actions: assign(state.countNo) },
             ],
           },
         },

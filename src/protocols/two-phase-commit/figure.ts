@@ -1,7 +1,7 @@
 /** How long a day is locked: what it costs to wait for the coordinator. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { TimeLine } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { Tx } from "./messages.ts";
 import { isPrepared } from "./participant-state.ts";
@@ -22,38 +22,39 @@ const SHOWN = 6;
 const SHORTEST = 1.5 * SECOND;
 
 /** A bar for each lock, from the yes to the decision. A crash does not end it: the yes is in the log. */
-export const locks: VisualMeter<readonly Lock[]> = {
+export const locks: VisualMetric<readonly Lock[]> = {
   id: "locks",
   start: () => [],
-  observe(memory, { node }, { time }) {
+  observe(state, { node }, { time }) {
     const participant = participantIn(node);
-    if (!participant) return memory;
+    if (!participant) return state;
     const { id, entries } = participant;
-    const isHeld = (tx: Tx): boolean => entries.some((each) => each.tx === tx && isPrepared(each));
-    const isKnown = (tx: Tx): boolean => memory.some((lock) => lock.node === id && lock.tx === tx);
-    const ended = memory.some((lock) => lock.node === id && lock.to === null && !isHeld(lock.tx));
-    const begun = entries.filter((each) => isPrepared(each) && !isKnown(each.tx));
-    if (!ended && begun.length === 0) return memory;
+    const isHeld = (tx: Tx): boolean =>
+      entries.some((entry) => entry.tx === tx && isPrepared(entry));
+    const isKnown = (tx: Tx): boolean => state.some((lock) => lock.node === id && lock.tx === tx);
+    const ended = state.some((lock) => lock.node === id && lock.to === null && !isHeld(lock.tx));
+    const begun = entries.filter((entry) => isPrepared(entry) && !isKnown(entry.tx));
+    if (!ended && begun.length === 0) return state;
     return [
-      ...memory.map((lock) =>
+      ...state.map((lock) =>
         lock.node === id && lock.to === null && !isHeld(lock.tx) ? { ...lock, to: time } : lock,
       ),
       ...begun.map(({ tx, day }) => ({ node: id, tx, day, from: time, to: null })),
     ].slice(-SHOWN);
   },
   read: () => [],
-  figure(memory, world) {
-    if (memory.length === 0) return null;
-    const from = Math.min(...memory.map((lock) => lock.from));
-    const longest = Math.max(...memory.map((lock) => (lock.to ?? world.time) - lock.from));
+  figure(state, world) {
+    if (state.length === 0) return null;
+    const from = Math.min(...state.map((lock) => lock.from));
+    const longest = Math.max(...state.map((lock) => (lock.to ?? world.time) - lock.from));
     return {
-      is: "times",
+      type: "times",
       title: "How long the day is locked",
       from,
       to: Math.max(world.time, from + SHORTEST),
       lines: participantsOf(world).map((id): TimeLine => ({
         label: id,
-        spans: memory
+        spans: state
           .filter(({ node }) => node === id)
           .map((lock) => ({
             from: lock.from,

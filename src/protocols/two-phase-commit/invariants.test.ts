@@ -7,15 +7,15 @@ import type { Behavior } from "../../kernel/behavior.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { commitCluster } from "./testing/cluster.ts";
 
 function play(scenario: LessonScenario, lines: readonly string[]): Run {
   return new Run(
     scenario,
-    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), vocabularyOf(scenario)),
+    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), scriptSchemaOf(scenario)),
   );
 }
 
@@ -25,10 +25,10 @@ const BOOK = "at 1s client c1 book mon";
 function deafTo(type: string, from: string, behavior: Behavior): Behavior {
   return {
     ...behavior,
-    react: (state, stimulus) =>
-      stimulus.type === type && stimulus.from === from
+    react: (state, event) =>
+      event.type === type && event.from === from
         ? { state, effects: [] }
-        : behavior.react(state, stimulus),
+        : behavior.react(state, event),
   };
 }
 
@@ -44,18 +44,18 @@ function withDeaf(id: string, type: string, from: string): LessonScenario {
 
 test("AC4: a transaction to which all said yes is aborted, and nothing had failed", () => {
   const deaf = withDeaf("tm", "Yes", "p3");
-  expect(brokenPromise(play(deaf, [BOOK]), 6 * SECOND)).toBe("ac4");
+  expect(brokenInvariant(play(deaf, [BOOK]), 6 * SECOND)).toBe("ac4");
   // With a failure there is no such promise.
   const cut = ["at 0.5s cut tm-c2", BOOK];
-  expect(brokenPromise(play(deaf, cut), 6 * SECOND)).toBe(null);
+  expect(brokenInvariant(play(deaf, cut), 6 * SECOND)).toBe(null);
 });
 
 test("AC5: a participant that hears no decision though nothing is wrong", () => {
-  expect(brokenPromise(play(commitCluster(), [BOOK]), 20 * SECOND)).toBe(null);
-  expect(brokenPromise(play(withDeaf("p3", "Commit", "tm"), [BOOK]), 20 * SECOND)).toBe("ac5");
+  expect(brokenInvariant(play(commitCluster(), [BOOK]), 20 * SECOND)).toBe(null);
+  expect(brokenInvariant(play(withDeaf("p3", "Commit", "tm"), [BOOK]), 20 * SECOND)).toBe("ac5");
 });
 
 test("AC5 asks for repair first: a participant that is blocked while the coordinator is down breaks nothing", () => {
   const run = play(commitCluster(), [BOOK, "at 1.025s crash tm", "at 30s restart tm"]);
-  expect(brokenPromise(run, 40 * SECOND)).toBe(null);
+  expect(brokenInvariant(run, 40 * SECOND)).toBe(null);
 });

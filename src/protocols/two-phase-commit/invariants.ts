@@ -8,9 +8,9 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { Monitor, StepView } from "../../kernel/monitor.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { causeOf, judging, remember, violated } from "../judging.ts";
-import type { Notes } from "../notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { causeOf, defineChecks, remember, violated } from "../judging.ts";
+import type { LogEvents } from "../notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { CommitMessage, Decision, Tx, Yes } from "./messages.ts";
 import {
   coordinatorIn,
@@ -22,7 +22,7 @@ import {
   preparedOf,
 } from "./world.ts";
 
-const { promise } = judging<Notes, CommitMessage>();
+const { defineInvariant } = defineChecks<LogEvents, CommitMessage>();
 
 /** So many transactions are remembered: far more than are ever open at once. */
 const REMEMBERED = 96;
@@ -47,24 +47,24 @@ function tell(decision: Decision): string {
 }
 
 /** All processes that reach a decision reach the same one. It remembers the decisions on each transaction; both of one that reversed its own. */
-export const sameDecision = promise<ReadonlyMap<Tx, readonly Reached[]>>({
-  ...cards.sameDecision,
+export const sameDecision = defineInvariant<ReadonlyMap<Tx, readonly Reached[]>>({
+  ...invariantInfo.sameDecision,
   start: () => new Map(),
   step(decisions, step) {
     let next = decisions;
-    for (const each of reached(step)) {
-      const { tx, process, decision } = each;
+    for (const item of reached(step)) {
+      const { tx, process, decision } = item;
       const before = next.get(tx) ?? [];
       if (before.some((one) => one.process === process && one.decision === decision)) continue;
-      next = remember(next, tx, [...before, each], REMEMBERED);
+      next = remember(next, tx, [...before, item], REMEMBERED);
       // A process that contradicts itself breaks AC2.
       const other = before.find((one) => one.process !== process && one.decision !== decision);
       if (!other) continue;
-      const [did, didNot] = decision === "commit" ? [each, other] : [other, each];
+      const [did, didNot] = decision === "commit" ? [item, other] : [other, item];
       return violated({
         ...verdicts.notAtomic(did.process, tx, didNot.process),
         nodes: [did.process, didNot.process],
-        events: [other.event, each.event],
+        events: [other.event, item.event],
       });
     }
     return next;
@@ -72,20 +72,20 @@ export const sameDecision = promise<ReadonlyMap<Tx, readonly Reached[]>>({
 });
 
 /** A process cannot reverse its decision after it has reached one. It remembers decisions by process and transaction. */
-const decisionStands = promise<ReadonlyMap<string, Reached>>({
-  ...cards.decisionStands,
+const decisionStands = defineInvariant<ReadonlyMap<string, Reached>>({
+  ...invariantInfo.decisionStands,
   start: () => new Map(),
   step(decided, step) {
     let next = decided;
-    for (const each of reached(step)) {
-      const { tx, process, decision } = each;
+    for (const item of reached(step)) {
+      const { tx, process, decision } = item;
       const before = next.get(`${process} ${tx}`);
-      if (!before) next = remember(next, `${process} ${tx}`, each, REMEMBERED);
+      if (!before) next = remember(next, `${process} ${tx}`, item, REMEMBERED);
       else if (before.decision !== decision)
         return violated({
           ...verdicts.reversed(process, tx, tell(before.decision), tell(decision)),
           nodes: [process],
-          events: [before.event, each.event],
+          events: [before.event, item.event],
         });
     }
     return next;
@@ -101,8 +101,8 @@ function withVote(votes: Votes, { tx }: Yes, { node }: { readonly node: NodeId }
 }
 
 /** The Commit decision can only be reached if all processes voted Yes. */
-const commitNeedsAll = promise<Votes>({
-  ...cards.commitNeedsAll,
+const commitNeedsAll = defineInvariant<Votes>({
+  ...invariantInfo.commitNeedsAll,
   start: () => new Map(),
   on: { send: { Yes: withVote } },
   step(votes, step, world) {
@@ -110,7 +110,7 @@ const commitNeedsAll = promise<Votes>({
       const voters = votes.get(tx);
       // What is no longer remembered has been looked at long ago.
       if (decision !== "commit" || (voters === undefined && votes.size >= REMEMBERED)) continue;
-      const missing = participantsOf(world).filter((each) => !voters?.includes(each));
+      const missing = participantsOf(world).filter((participant) => !voters?.includes(participant));
       if (missing.length > 0)
         return violated({
           ...verdicts.vetoIgnored(process, tx, missing.join(", ")),
@@ -129,17 +129,17 @@ interface Reasons {
 }
 
 /** If there are no failures and all processes voted Yes, then the decision will be to Commit. */
-const noNeedlessAbort = promise<Reasons>({
-  ...cards.noNeedlessAbort,
+const noNeedlessAbort = defineInvariant<Reasons>({
+  ...invariantInfo.noNeedlessAbort,
   start: () => ({ votes: new Map(), calm: new Map() }),
   on: {
     send: {
-      Yes: (memory, yes, event) => ({ ...memory, votes: withVote(memory.votes, yes, event) }),
+      Yes: (state, yes, event) => ({ ...state, votes: withVote(state.votes, yes, event) }),
     },
   },
-  step(memory, step, world) {
-    const { votes } = memory;
-    let { calm } = memory;
+  step(state, step, world) {
+    const { votes } = state;
+    let { calm } = state;
     if ([...calm.values()].some(Boolean) && (disturbs(step) || !faultless(world)))
       calm = new Map([...calm.keys()].map((tx) => [tx, false]));
     for (const { tx, decision } of coordinatorIn(step.node) ? positionsOf(step) : []) {
@@ -151,7 +151,9 @@ const noNeedlessAbort = promise<Reasons>({
       }
       if (wasCalm === undefined) continue;
       calm = new Map([...calm].filter(([each]) => each !== tx));
-      const all = participantsOf(world).every((each) => votes.get(tx)?.includes(each));
+      const all = participantsOf(world).every((participant) =>
+        votes.get(tx)?.includes(participant),
+      );
       if (decision === "abort" && wasCalm && all)
         return violated({
           ...verdicts.needlessAbort(tx),
@@ -159,7 +161,7 @@ const noNeedlessAbort = promise<Reasons>({
           events: [causeOf(step)],
         });
     }
-    return calm === memory.calm ? memory : { votes, calm };
+    return calm === state.calm ? state : { votes, calm };
   },
 });
 
@@ -174,12 +176,12 @@ interface Progress {
 }
 
 /** Once failures are repaired and none are new for long enough, all processes eventually reach a decision. */
-const decidesInTheEnd = promise<Progress>({
-  ...cards.decidesInTheEnd,
+const decidesInTheEnd = defineInvariant<Progress>({
+  ...invariantInfo.decidesInTheEnd,
   start: () => ({ since: 0, began: new Map() }),
-  step(memory, step, world) {
+  step(state, step, world) {
     const { time } = world;
-    let { since, began } = memory;
+    let { since, began } = state;
     if (disturbs(step) || !faultless(world)) since = time;
     for (const { tx } of positionsOf(step))
       if (!began.has(tx)) began = remember(began, tx, time, REMEMBERED);
@@ -192,7 +194,7 @@ const decidesInTheEnd = promise<Progress>({
         events: [causeOf(step)],
       });
     }
-    return since === memory.since && began === memory.began ? memory : { since, began };
+    return since === state.since && began === state.began ? state : { since, began };
   },
 });
 

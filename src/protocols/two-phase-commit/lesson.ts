@@ -1,13 +1,13 @@
 /** What lessons on two-phase commit share: their nodes' looks, and what clients may be asked by hand. */
 import type { OperationSpec } from "../../kernel/scenario.ts";
-import type { Presenter } from "../../sdk/view/view.ts";
-import { clientPresenter } from "../client-view.ts";
-import { coordinatorPresenter, message, participantPresenter } from "./view.ts";
+import type { NodeRenderer } from "../../sdk/view/view.ts";
+import { clientRenderer } from "../client-view.ts";
+import { coordinatorRenderer, message, participantRenderer } from "./view.ts";
 
-export const commitPresenters: Readonly<Record<string, Presenter>> = {
-  coordinator: coordinatorPresenter,
-  participant: participantPresenter,
-  client: clientPresenter(message),
+export const commitRenderers: Readonly<Record<string, NodeRenderer>> = {
+  coordinator: coordinatorRenderer,
+  participant: participantRenderer,
+  client: clientRenderer(message),
 };
 
 export const bookingOperations: readonly OperationSpec[] = [

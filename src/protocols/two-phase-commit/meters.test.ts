@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { commitCluster } from "./testing/cluster.ts";
 
 const cluster = commitCluster();
@@ -11,15 +11,15 @@ const cluster = commitCluster();
 function play(...lines: string[]): Run {
   return new Run(
     cluster,
-    parseScript(["scenario cluster", ...lines].join("\n"), vocabularyOf(cluster)),
+    parseScript(["scenario cluster", ...lines].join("\n"), scriptSchemaOf(cluster)),
   );
 }
 
 function reading(run: Run, id: string): number | null | undefined {
-  const readings = run.world.meters.flatMap((memory, i) =>
-    cluster.meters[i]!.read(memory, run.world),
+  const metricValues = run.world.metrics.flatMap((state, i) =>
+    cluster.metrics[i]!.read(state, run.world),
   );
-  return readings.find((each) => each.id === id)?.value;
+  return metricValues.find((candidate) => candidate.id === id)?.value;
 }
 
 test("without failures: three rounds and 3n messages (BHG §7.4), n more with acknowledgements", () => {
@@ -28,14 +28,14 @@ test("without failures: three rounds and 3n messages (BHG §7.4), n more with ac
   const n = 3;
   const sent = run
     .events(1, run.trace.last)
-    .flatMap((event) => (event.kind === "send" ? [event.data.message.type] : []));
+    .flatMap((event) => (event.type === "send" ? [event.data.message.type] : []));
   const count = (...types: readonly string[]) => sent.filter((type) => types.includes(type)).length;
   expect(count("VoteReq", "Yes", "No", "Commit", "Abort")).toBe(3 * n);
   expect(reading(run, "messages-per-commit")).toBe(4 * n);
   // The client's request, three rounds of 10 ms, and nothing else until the last participant has committed.
   const committed = run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === "note" && event.data.note === "committed");
+    .filter((event) => event.type === "log" && event.data.name === "committed");
   expect(committed.map(({ time }) => time)).toEqual([1.04 * SECOND, 1.04 * SECOND, 1.04 * SECOND]);
 });
 

@@ -1,12 +1,12 @@
 /** What blocking costs: how many locks are held and for how long; and what a transaction costs in messages. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { judging } from "../judging.ts";
-import { reading, span } from "../readings.ts";
+import { defineChecks } from "../judging.ts";
+import { metricValue, span } from "../readings.ts";
 import type { Tx } from "./messages.ts";
 import { coordinatorIn, participantIn, preparedOf } from "./world.ts";
 
-const { meter } = judging();
+const { defineMetric } = defineChecks();
 
 // ── Locks ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -21,12 +21,12 @@ interface Locks {
 const LONG: Micros = SECOND;
 
 /** How many locks are held, and how old the oldest is. */
-export const blocking = meter<Locks>({
+export const blocking = defineMetric<Locks>({
   id: "blocking",
   start: () => ({ held: new Map(), now: 0 }),
-  step(memory, step, world) {
+  step(state, step, world) {
     const participant = participantIn(step.node);
-    let { held } = memory;
+    let { held } = state;
     if (participant) {
       const before = held.get(participant.id);
       const prepared = preparedOf(participant);
@@ -37,15 +37,15 @@ export const blocking = meter<Locks>({
         );
     }
     const some = [...held.values()].some(({ size }) => size > 0);
-    return held === memory.held && !some ? memory : { held, now: world.time };
+    return held === state.held && !some ? state : { held, now: world.time };
   },
   read({ held, now }) {
-    const since = [...held.values()].flatMap((each) => [...each.values()]);
+    const since = [...held.values()].flatMap((item) => [...item.values()]);
     const age = since.length === 0 ? null : now - Math.min(...since);
     const holders = [...held].filter(([, each]) => each.size > 0).map(([id]) => id);
     const tone = age !== null && age > LONG ? "bad" : "plain";
     return [
-      reading("locks-held", "locks held", since.length, {
+      metricValue("locks-held", "locks held", since.length, {
         tone,
         ...(holders.length === 0 ? {} : { nodes: holders }),
       }),
@@ -70,7 +70,7 @@ const WINDOW = 32;
  * Messages of the last transaction that was committed: a question, a vote and a decision for each of n participants are
  * 3n, acknowledged 4n, when nothing fails (BHG §7.4; Mohan, Lindsay & Obermarck 1986).
  */
-export const messagesPerCommit = meter<Cost>({
+export const messagesPerCommit = defineMetric<Cost>({
   id: "messages",
   start: () => ({ sent: new Map(), last: null }),
   on: {
@@ -84,12 +84,12 @@ export const messagesPerCommit = meter<Cost>({
   },
   step(cost, { node }) {
     const ended = coordinatorIn(node)?.transactions.findLast(
-      (each) => each.ended && each.decision === "commit",
+      (transaction) => transaction.ended && transaction.decision === "commit",
     );
     if (!ended || ended.tx === cost.last?.tx) return cost;
     return { ...cost, last: { tx: ended.tx, messages: cost.sent.get(ended.tx) ?? 0 } };
   },
   read: ({ last }) => [
-    reading("messages-per-commit", "messages, last commit", last?.messages ?? null),
+    metricValue("messages-per-commit", "messages, last commit", last?.messages ?? null),
   ],
 });

@@ -28,11 +28,11 @@ function started(
     peers: ["p2"],
     members: { coordinator: ["tm"], participant: ["p1", "p2"] },
     disk,
-    settings: { knobs: {}, rules },
+    settings: { parameters: {}, rules },
     config: { good: "rooms", places: PLACES, free: PLACES, decisionTimeout: 1_000, ask: 500 },
     now: 0,
     monotonic: 0,
-    luck: 0,
+    random: 0,
   });
 }
 

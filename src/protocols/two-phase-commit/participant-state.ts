@@ -23,12 +23,12 @@ export interface ParticipantConfig {
  * What the log says of a transaction. `began`: the work is in the log, but no vote; a crash undoes it. `yes`: it has voted
  * Yes and is prepared until it hears the decision.
  */
-export type Standing = "began" | "yes" | Decision;
+export type TransactionStatus = "began" | "yes" | Decision;
 
 /** What a participant's log holds of a transaction. */
 export interface ParticipantRecord extends Work {
   readonly tx: Tx;
-  readonly standing: Standing;
+  readonly standing: TransactionStatus;
   /** It learned afterwards that others had decided otherwise. */
   readonly damaged: boolean;
 }
@@ -79,7 +79,7 @@ export function startParticipant({
     peers,
     config: parameters,
     rules: settings.rules,
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     free: (disk["free"] as ParticipantContext["free"] | undefined) ?? parameters.free,
     entries: records.map((record) => ({
       ...record,
@@ -94,7 +94,7 @@ export function startParticipant({
 }
 
 export function entryOf({ entries }: ParticipantContext, tx: Tx): Entry | null {
-  return entries.find((each) => each.tx === tx) ?? null;
+  return entries.find((entry) => entry.tx === tx) ?? null;
 }
 
 /** It has voted Yes and does not know what was decided. */
@@ -104,12 +104,12 @@ export function isPrepared({ standing }: Pick<Entry, "standing">): boolean {
 
 /** The transaction that holds a day locked; null when it is free. */
 export function holderOf({ entries }: ParticipantContext, day: string): Tx | null {
-  return entries.find((each) => isPrepared(each) && each.day === day)?.tx ?? null;
+  return entries.find((entry) => isPrepared(entry) && entry.day === day)?.tx ?? null;
 }
 
 /** Why it cannot say Yes; null when it can. A locked day is not waited for, so there are no deadlocks. */
 export function refusal(context: ParticipantContext, { day, change }: Work): Refusal | null {
-  if (context.knobs["unwilling"] === context.id) return "unwilling";
+  if (context.parameters["unwilling"] === context.id) return "unwilling";
   if (holderOf(context, day) !== null) return "locked";
   const free = context.free[day] ?? 0;
   if (free + change < 0) return "sold-out";
@@ -150,11 +150,11 @@ function added(context: ParticipantContext, entry: Entry): Change {
 }
 
 function forgetting(context: ParticipantContext, entries: readonly Entry[]): Change {
-  const decided = entries.filter((each) => !isPrepared(each));
+  const decided = entries.filter((entry) => !isPrepared(entry));
   if (decided.length <= REMEMBERED) return { entries };
   const oldest = decided.reduce((a, b) => (b.tx < a.tx ? b : a));
   return {
-    entries: entries.filter((each) => each !== oldest),
+    entries: entries.filter((entry) => entry !== oldest),
     floor: Math.max(context.floor, oldest.tx),
   };
 }
@@ -163,8 +163,8 @@ function forgetting(context: ParticipantContext, entries: readonly Entry[]): Cha
 export function conclude(context: ParticipantContext, tx: Tx, decision: Decision): Change {
   const entry = entryOf(context, tx);
   if (!entry || !isPrepared(entry)) return {};
-  const entries = context.entries.map((each) =>
-    each === entry ? { ...each, standing: decision, logged: true } : each,
+  const entries = context.entries.map((other) =>
+    other === entry ? { ...other, standing: decision, logged: true } : other,
   );
   const { day, change } = entry;
   return {
@@ -178,7 +178,9 @@ export function conclude(context: ParticipantContext, tx: Tx, decision: Decision
 /** It hears a decision that contradicts its own. */
 export function learnDamage(context: ParticipantContext, tx: Tx): Change {
   return {
-    entries: context.entries.map((each) => (each.tx === tx ? { ...each, damaged: true } : each)),
+    entries: context.entries.map((entry) =>
+      entry.tx === tx ? { ...entry, damaged: true } : entry,
+    ),
   };
 }
 
@@ -190,7 +192,7 @@ export function isOverdue({ config }: ParticipantContext, entry: Entry, now: Mic
 /** How long until it has been prepared for something for too long. */
 export function untilOverdue({ entries, config }: ParticipantContext, now: Micros): Micros {
   const { decisionTimeout } = config;
-  const since = entries.filter(isPrepared).map((each) => each.since);
+  const since = entries.filter(isPrepared).map((entry) => entry.since);
   return since.length === 0
     ? decisionTimeout
     : Math.max(1, Math.min(...since) + decisionTimeout - now);
@@ -199,16 +201,16 @@ export function untilOverdue({ entries, config }: ParticipantContext, now: Micro
 /** It aborts by itself what it has been prepared for too long. */
 export function abortOverdue(context: ParticipantContext, now: Micros): Change {
   return {
-    entries: context.entries.map((each) =>
-      isOverdue(context, each, now) ? { ...each, standing: "abort", logged: true } : each,
+    entries: context.entries.map((entry) =>
+      isOverdue(context, entry, now) ? { ...entry, standing: "abort", logged: true } : entry,
     ),
   };
 }
 
 /** Whom it asks for a decision. */
 export function asked(context: ParticipantContext): readonly NodeId[] {
-  const { coordinator, peers, knobs, config } = context;
-  const cooperative = config.cooperative ?? knobs["termination"] === "cooperative";
+  const { coordinator, peers, parameters, config } = context;
+  const cooperative = config.cooperative ?? parameters["termination"] === "cooperative";
   return cooperative ? [coordinator, ...peers] : [coordinator];
 }
 

@@ -10,17 +10,17 @@
 import { ruleOn } from "../../kernel/settings.ts";
 import type { ClientReply, ClientRequest } from "../client.ts";
 import type { StepInput, Received } from "../machine.ts";
-import { program } from "../program.ts";
+import { listProtocol } from "../program.ts";
 import { decisionMessage } from "./messages.ts";
 import type { Abort, Commit, Decision, DecisionReq, VoteReq, CommitMessage } from "./messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as state from "./participant-state.ts";
 import type { ParticipantContext } from "./participant-state.ts";
 
 /** Whatever is said of a transaction. */
 type About = Pick<DecisionReq, "tx">;
 
-const define = program<ParticipantContext, typeof notes, CommitMessage>();
+const define = listProtocol<ParticipantContext, typeof logEvents, CommitMessage>();
 
 /** Its guards and delays. */
 export const parts = {
@@ -35,7 +35,7 @@ export const parts = {
       state.entryOf(participant, tx)?.standing === "commit",
     "cannot do it": (participant, work: VoteReq) => state.refusal(participant, work) !== null,
     "still in time": (participant, { monotonic }: StepInput) =>
-      !participant.entries.some((each) => state.isOverdue(participant, each, monotonic)),
+      !participant.entries.some((entry) => state.isOverdue(participant, entry, monotonic)),
     "may decide alone": (participant) => !ruleOn(participant, "wait-when-prepared"),
   },
   delays: {
@@ -45,7 +45,7 @@ export const parts = {
 } satisfies Parameters<typeof define>[0];
 
 const kit = define(parts);
-const { change, note, reply, restart, sendEach } = kit;
+const { assign, log, reply, restart, sendEach } = kit;
 
 /** Writes its log and its places to disk. */
 export const persist = kit.persist((participant) => ({ ...state.participantDisk(participant) }));
@@ -61,12 +61,12 @@ const sendNo = reply((participant, request: VoteReq) => ({
 }));
 
 const promise = [
-  change((participant, request: Received<VoteReq>) =>
+  assign((participant, request: Received<VoteReq>) =>
     state.prepare(participant, request.tx, request, request.monotonic),
   ),
   persist,
   sendYes,
-  note("voted-yes", (participant, { tx, day }: VoteReq) => ({
+  log("voted-yes", (participant, { tx, day }: VoteReq) => ({
     tx,
     day,
     written: ruleOn(participant, "log-before-vote"),
@@ -82,10 +82,10 @@ const acknowledge = reply(({ coordinator }, { from, tx }: Received<Commit | Abor
 
 /** It obeys the decision that it has been sent. */
 export const conclude = (decision: Decision, noted: "committed" | "aborted") => [
-  change((participant, { tx }: Commit | Abort) => state.conclude(participant, tx, decision)),
+  assign((participant, { tx }: Commit | Abort) => state.conclude(participant, tx, decision)),
   persist,
   acknowledge,
-  note(noted, (participant, { tx, from }: Received<Commit | Abort>) => ({
+  log(noted, (participant, { tx, from }: Received<Commit | Abort>) => ({
     tx,
     from,
     day: state.entryOf(participant, tx)?.day ?? "",
@@ -93,29 +93,29 @@ export const conclude = (decision: Decision, noted: "committed" | "aborted") => 
   })),
 ];
 
-const noteDamage = (heard: Decision) =>
-  note("mixed-outcome", (_, { tx }: Commit | Abort) => ({ tx, heard }));
+const logDamage = (heard: Decision) =>
+  log("mixed-outcome", (_, { tx }: Commit | Abort) => ({ tx, heard }));
 
 /** It hears the contrary of what it has done. */
 const learnDamage = (heard: Decision) => [
-  change((participant, { tx }: Commit | Abort) => state.learnDamage(participant, tx)),
+  assign((participant, { tx }: Commit | Abort) => state.learnDamage(participant, tx)),
   persist,
   acknowledge,
-  noteDamage(heard),
+  logDamage(heard),
 ];
 
-const abortUnheard = change((participant, { tx, monotonic }: Received<About>) =>
+const abortUnheard = assign((participant, { tx, monotonic }: Received<About>) =>
   state.abortAlone(participant, tx, null, monotonic),
 );
 
 /** Noted before the abort, while it still knows what it was prepared for. */
 const decideAlone = [
-  note("heuristic-abort", (participant, { monotonic }: StepInput) => ({
+  log("heuristic-abort", (participant, { monotonic }: StepInput) => ({
     txs: participant.entries
-      .filter((each) => state.isOverdue(participant, each, monotonic))
+      .filter((entry) => state.isOverdue(participant, entry, monotonic))
       .map(({ tx }) => tx),
   })),
-  change((participant, { monotonic }: StepInput) => state.abortOverdue(participant, monotonic)),
+  assign((participant, { monotonic }: StepInput) => state.abortOverdue(participant, monotonic)),
   persist,
 ];
 
@@ -147,7 +147,7 @@ export const whenAsked = [
       abortUnheard,
       persist,
       answerDecisionReq,
-      note("aborted-when-asked", (_, { tx, from }: Received<About>) => ({ tx, from })),
+      log("aborted-when-asked", (_, { tx, from }: Received<About>) => ({ tx, from })),
     ],
   },
 ] as const;
@@ -177,7 +177,7 @@ export const chart = {
     ClientRequest: {
       actions: [
         reply(answerRead),
-        note("read-refused", (participant, { from, operation }) => {
+        log("read-refused", (participant, { from, operation }) => {
           const day = operation.key ?? "";
           const holder = state.holderOf(participant, day);
           if (operation.f !== "read" || holder === null) return null;
@@ -196,13 +196,13 @@ export const chart = {
       {
         guard: "cannot do it",
         actions: [
-          note("voted-no", (participant, request: VoteReq) => ({
+          log("voted-no", (participant, request: VoteReq) => ({
             tx: request.tx,
             day: request.day,
             why: state.refusal(participant, request) ?? "aborted-before",
             holder: state.holderOf(participant, request.day) ?? 0,
           })),
-          change((participant, request) =>
+          assign((participant, request) =>
             state.abortAlone(participant, request.tx, request, request.monotonic),
           ),
           persist,
@@ -220,12 +220,12 @@ export const chart = {
       { guard: "has aborted", actions: learnDamage("commit") },
       {
         actions: [
-          change((participant, { tx, monotonic }) =>
+          assign((participant, { tx, monotonic }) =>
             state.abortAlone(participant, tx, null, monotonic, true),
           ),
           persist,
           acknowledge,
-          noteDamage("commit"),
+          logDamage("commit"),
         ],
       },
     ],
@@ -243,7 +243,7 @@ export const chart = {
     recovering: {
       entry: [
         persist,
-        note("participant-recovered", ({ entries, undone }) => {
+        log("participant-recovered", ({ entries, undone }) => {
           const prepared = entries.filter(state.isPrepared).map(({ tx }) => tx);
           return prepared.length === 0 && undone.length === 0 ? null : { prepared, undone };
         }),
@@ -270,7 +270,7 @@ export const chart = {
         blocked: {
           entry: [
             ask,
-            note("blocked", (participant) => {
+            log("blocked", (participant) => {
               const prepared = participant.entries.filter(state.isPrepared);
               return {
                 txs: prepared.map(({ tx }) => tx),

@@ -6,8 +6,8 @@
  */
 import { expect, test } from "vitest";
 import { seedCount, testSize } from "../../../build/test-tiers.ts";
-import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
-import { brokenPromise, TROUBLE, troubledRun } from "../../kernel/testing/troubled.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
+import { brokenInvariant, FAULT_DURATION, runWithFaults } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { Tx } from "./messages.ts";
 import { commitCluster } from "./testing/cluster.ts";
@@ -40,7 +40,7 @@ const INIT: Abstract = {
 };
 
 function put<T>(list: readonly T[], at: number, value: T): readonly T[] {
-  return list.map((each, i) => (i === at ? value : each));
+  return list.map((item, i) => (i === at ? value : item));
 }
 
 /** The next-state relation of TwoPhase. */
@@ -66,8 +66,8 @@ function twoPhase(s: Abstract): Abstract[] {
 
 /** The next-state relation of TCommit, of which `rm` alone counts. */
 function transactionCommit(s: Abstract): Abstract[] {
-  const mayCommit = s.rm.every((each) => each === "prepared" || each === "committed");
-  const notCommitted = s.rm.every((each) => each !== "committed");
+  const mayCommit = s.rm.every((manager) => manager === "prepared" || manager === "committed");
+  const notCommitted = s.rm.every((manager) => manager !== "committed");
   return s.rm.flatMap((at, i) => {
     const next: Abstract[] = [];
     if (at === "working") next.push({ ...s, rm: put(s.rm, i, "prepared") });
@@ -85,8 +85,8 @@ function within(steps: number, relation: Relation, from: Abstract): ReadonlySet<
   const seen = new Set([JSON.stringify(from)]);
   let frontier = [from];
   for (let i = 0; i < steps && frontier.length > 0; i++) {
-    frontier = frontier.flatMap(relation).filter((each) => {
-      const print = JSON.stringify(each);
+    frontier = frontier.flatMap(relation).filter((item) => {
+      const print = JSON.stringify(item);
       return !seen.has(print) && seen.add(print);
     });
   }
@@ -106,22 +106,22 @@ function remembering(relation: Relation): (from: Abstract) => ReadonlySet<string
 
 interface Shadow {
   readonly states: ReadonlyMap<Tx, Abstract>;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }
 
 /** Whether every step of a run is at most two steps of a relation: one node takes a message in and acts on it. */
 function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): Monitor<Shadow> {
   const reachable = remembering(relation);
-  const judged = (s: Abstract): Abstract => (managersOnly ? { ...INIT, rm: s.rm } : s);
+  const checked = (s: Abstract): Abstract => (managersOnly ? { ...INIT, rm: s.rm } : s);
   return {
     id: "refines",
     title: "A behaviour of the specification",
-    simple: "Each step is one that the specification allows.",
+    eli5: "Each step is one that the specification allows.",
     source: "Gray & Lamport 2006",
-    start: () => ({ states: new Map(), finding: HOLDS }),
-    observe(memory, step) {
+    start: () => ({ states: new Map(), result: HOLDS }),
+    observe(monitorState, step) {
       const changed = new Map<Tx, Abstract>();
-      const of = (tx: Tx): Abstract => changed.get(tx) ?? memory.states.get(tx) ?? INIT;
+      const of = (tx: Tx): Abstract => changed.get(tx) ?? monitorState.states.get(tx) ?? INIT;
       const at = RM.indexOf(step.node?.spec.id ?? "");
       for (const { tx, standing } of participantIn(step.node)?.entries ?? []) {
         const manager =
@@ -138,7 +138,7 @@ function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): 
         changed.set(tx, { ...old, tm, tmPrepared });
       }
       for (const event of step.events) {
-        if (event.kind !== "send") continue;
+        if (event.type !== "send") continue;
         const { type, tx } = event.data.message as unknown as { type: string; tx: Tx };
         const from = RM.indexOf(event.node ?? "");
         if (type === "Yes")
@@ -146,18 +146,18 @@ function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): 
         if (type === "Commit" && from < 0) changed.set(tx, { ...of(tx), sentCommit: true });
         if (type === "Abort" && from < 0) changed.set(tx, { ...of(tx), sentAbort: true });
       }
-      if (changed.size === 0) return memory;
+      if (changed.size === 0) return monitorState;
       for (const [tx, state] of changed) {
-        const before = judged(memory.states.get(tx) ?? INIT);
-        const print = JSON.stringify(judged(state));
+        const before = checked(monitorState.states.get(tx) ?? INIT);
+        const print = JSON.stringify(checked(state));
         seen.add(print);
         if (reachable(before).has(print)) continue;
         const expert = `T${tx}: ${JSON.stringify(before)} → ${print}`;
-        return { ...memory, finding: { verdict: "violated", expert } };
+        return { ...monitorState, result: { verdict: "violated", expert } };
       }
-      return { ...memory, states: new Map([...memory.states, ...changed]) };
+      return { ...monitorState, states: new Map([...monitorState.states, ...changed]) };
     },
-    judge: (memory) => memory.finding,
+    check: (state) => state.result,
   };
 }
 
@@ -173,15 +173,15 @@ test.each([
   const seen = new Set<string>();
   const cluster = {
     ...commitCluster(
-      { kind: "uniform", low: 20_000, high: 200_000 },
+      { type: "uniform", low: 20_000, high: 200_000 },
       { thinkLow: 0.2 * SECOND, thinkHigh: 0.6 * SECOND, bookings: 0.5 },
     ),
     monitors: [refines(relation, seen, name === "TCommit")],
   };
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const run = troubledRun(cluster, seed, { knobs: { termination } });
-    const broken = brokenPromise(run, TROUBLE);
-    expect(broken === null ? null : run.world.findings[0]?.expert, `seed ${seed}`).toBe(null);
+    const run = runWithFaults(cluster, seed, { parameters: { termination } });
+    const broken = brokenInvariant(run, FAULT_DURATION);
+    expect(broken === null ? null : run.world.results[0]?.expert, `seed ${seed}`).toBe(null);
   }
   console.log(`${seen.size} of the ${published} states of ${name} in ${SEEDS} runs`);
   expect(seen.size).toBeGreaterThan(testSize(0, published / 4));
@@ -193,10 +193,13 @@ test("without unanimity a run leaves the specification", () => {
     ...commitCluster(),
     monitors: [refines(twoPhase, new Set(), false)],
   };
-  const run = troubledRun(cluster, 1, { rules: { unanimity: false }, knobs: { unwilling: "p2" } });
-  run.act({
-    at: run.time,
-    what: { do: "client", client: "c1", operation: { f: "book", key: "mon" } },
+  const run = runWithFaults(cluster, 1, {
+    rules: { unanimity: false },
+    parameters: { unwilling: "p2" },
   });
-  expect(brokenPromise(run, TROUBLE)).toBe("refines");
+  run.intervene({
+    at: run.time,
+    what: { type: "client", client: "c1", operation: { f: "book", key: "mon" } },
+  });
+  expect(brokenInvariant(run, FAULT_DURATION)).toBe("refines");
 });

@@ -1,27 +1,27 @@
 /** How the coordinator, the participants and what they send show: their logs as cells, one column for each transaction. */
 import type { Badge, Cell, Field, Glyph, Tone } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../look.ts";
-import type { MessageLook, MessageLooks, ModeLook, NodeLook } from "../look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
+import type { MessageStyle, MessageStyles, StateStyle, NodeStyle } from "../look.ts";
 import type { CoordinatorContext, CoordinatorRecord, Transaction } from "./coordinator-state.ts";
 import { help, participantHelp } from "./en/help.ts";
 import type { CommitMessage, Tx, Work } from "./messages.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { holderOf, isPrepared } from "./participant-state.ts";
 import type { Entry, ParticipantContext, ParticipantRecord } from "./participant-state.ts";
 
-export const messages: MessageLooks<CommitMessage> = {
-  VoteReq: look("square", "leader", "your vote?"),
-  Yes: look("circle", "follower", "yes"),
-  No: look("cross", "follower", "no"),
-  Commit: look("star", "leader", "commit"),
-  Abort: look("cross", "leader", "abort"),
-  DecisionReq: look("ring", "candidate", "what is decided?"),
-  Ack: look("bar", "follower", "noted"),
+export const messages: MessageStyles<CommitMessage> = {
+  VoteReq: style("square", "leader", "your vote?"),
+  Yes: style("circle", "follower", "yes"),
+  No: style("cross", "follower", "no"),
+  Commit: style("star", "leader", "commit"),
+  Abort: style("cross", "leader", "abort"),
+  DecisionReq: style("ring", "candidate", "what is decided?"),
+  Ack: style("bar", "follower", "noted"),
 };
 
 /** A message about a transaction, labelled `T3: commit`. */
-export function look(glyph: Glyph, tone: Tone, means: string): MessageLook<{ readonly tx: Tx }> {
-  return { glyph, tone, label: ({ tx }) => `T${tx}: ${means}`, means };
+export function style(glyph: Glyph, tone: Tone, means: string): MessageStyle<{ readonly tx: Tx }> {
+  return { glyph, tone, label: ({ tx }) => `T${tx}: ${means}`, legend: means };
 }
 
 export const message = messageView(messages);
@@ -48,15 +48,15 @@ const told = (parts: readonly string[], none: string, between = "  "): string =>
 
 // ── The coordinator ───────────────────────────────────────────────────────────────────────────────────────────
 
-const busy: ModeLook = {
+const busy: StateStyle = {
   role: "coordinator",
   tone: "leader",
   shape: "square",
   ring: "voteTimeout",
-  means: "coordinator",
+  legend: "coordinator",
 };
-const { means: _, ...quiet } = { ...busy, tone: "plain" } as const;
-const coordinatorModes = {
+const { legend: _, ...quiet } = { ...busy, tone: "plain" } as const;
+const coordinatorStyles = {
   recovering: quiet,
   idle: quiet,
   "busy.collecting": busy,
@@ -90,7 +90,7 @@ function captionOf({ tx, decision, yes, told }: Transaction, participants: numbe
   return `T${tx} ${decision}, ${told.length} of ${participants} noted`;
 }
 
-function tellRecords(records: readonly Pick<CoordinatorRecord, "tx" | "decision">[]): string {
+function formatRecords(records: readonly Pick<CoordinatorRecord, "tx" | "decision">[]): string {
   return (
     lastOf(records)
       .map(({ tx, decision }) => `T${tx} ${decision ?? "started"}`)
@@ -98,12 +98,12 @@ function tellRecords(records: readonly Pick<CoordinatorRecord, "tx" | "decision"
   );
 }
 
-export const coordinatorLook: NodeLook<
+export const coordinatorStyle: NodeStyle<
   CoordinatorContext,
   { readonly log: readonly CoordinatorRecord[] }
 > = {
-  modes: coordinatorModes,
-  notes,
+  stateStyles: coordinatorStyles,
+  logEvents,
   help,
   message,
   view({ transactions, participants, last }) {
@@ -118,7 +118,7 @@ export const coordinatorLook: NodeLook<
       cells: lastOf(transactions).map(coordinatorCell),
       fields: [
         ...onDisk({
-          log: tellRecords(transactions.filter(({ logged }) => logged)),
+          log: formatRecords(transactions.filter(({ logged }) => logged)),
           "last number": `T${last}`,
         }),
         ...inMemory({
@@ -138,7 +138,7 @@ export const coordinatorLook: NodeLook<
           acknowledged: told(
             open
               .filter(({ decision }) => decision !== null)
-              .map((each) => `T${each.tx}: ${told(each.told, "nobody", " ")}`),
+              .map((transaction) => `T${transaction.tx}: ${told(transaction.told, "nobody", " ")}`),
             "all",
             ", ",
           ),
@@ -148,21 +148,21 @@ export const coordinatorLook: NodeLook<
   },
   down: ({ log = [] }) => ({
     cells: lastOf(log).map(coordinatorCell),
-    fields: onDisk({ log: tellRecords(log) }),
+    fields: onDisk({ log: formatRecords(log) }),
   }),
 };
 
-export const coordinatorPresenter = presenterOf(coordinatorLook);
+export const coordinatorRenderer = rendererOf(coordinatorStyle);
 
 // ── A participant ─────────────────────────────────────────────────────────────────────────────────────────────
 
-const working: ModeLook = {
+const working: StateStyle = {
   role: "participant",
   tone: "follower",
   shape: "circle",
-  means: "participant",
+  legend: "participant",
 };
-const participantModes = {
+const participantStyles = {
   recovering: working,
   working,
   "prepared.waiting": {
@@ -170,16 +170,16 @@ const participantModes = {
     tone: "candidate",
     shape: "dashed",
     ring: "decisionTimeout",
-    means: "prepared",
+    legend: "prepared",
   },
   "prepared.blocked": {
     role: "blocked",
     tone: "candidate",
     shape: "diamond",
     ring: "askInterval",
-    means: "blocked",
+    legend: "blocked",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 /** How each standing is written in a cell, and told. */
 const STANDINGS = {
@@ -202,9 +202,9 @@ function participantCell({ tx, standing, damaged, ...work }: ParticipantRecord):
 }
 
 /** What is left of the day that the latest transaction is about: `mon: 4 rooms, locked`. */
-function tellDay(context: ParticipantContext): string {
+function formatDay(context: ParticipantContext): string {
   const { entries, free, config } = context;
-  const day = entries.findLast((each) => each.day !== "")?.day ?? Object.keys(free)[0]!;
+  const day = entries.findLast((entry) => entry.day !== "")?.day ?? Object.keys(free)[0]!;
   const state = holderOf(context, day) === null ? " free" : ", locked";
   const good = free[day] === 1 ? config.good.replace(/s$/, "") : config.good;
   return `${day}: ${free[day]} ${good}${state}`;
@@ -225,15 +225,15 @@ function durableFields(
   });
 }
 
-export const participantLook: NodeLook<
+export const participantStyle: NodeStyle<
   ParticipantContext,
   {
     readonly log: readonly ParticipantRecord[];
     readonly free: Readonly<Record<string, number>>;
   }
 > = {
-  modes: participantModes,
-  notes,
+  stateStyles: participantStyles,
+  logEvents,
   help: participantHelp,
   message,
   view(participant) {
@@ -242,7 +242,7 @@ export const participantLook: NodeLook<
     const oldest = prepared[0];
     return {
       ...(oldest && { badge: badgeOf(oldest.tx, `holds a lock for T${oldest.tx}`) }),
-      caption: tellDay(participant),
+      caption: formatDay(participant),
       cells: lastOf(entries).map(participantCell),
       fields: [
         ...durableFields(free, entries),
@@ -266,9 +266,9 @@ export const participantLook: NodeLook<
   }),
 };
 
-export const participantPresenter = presenterOf(participantLook);
+export const participantRenderer = rendererOf(participantStyle);
 
-export const commitLegend = legendOf([coordinatorModes, participantModes], {
+export const commitLegend = legendOf([coordinatorStyles, participantStyles], {
   ...messages,
-  ClientRequest: { glyph: "diamond", tone: "client", label: "", means: "client" },
+  ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "client" },
 });

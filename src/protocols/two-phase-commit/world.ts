@@ -61,20 +61,20 @@ export function preparedOf(context: ParticipantContext): readonly Tx[] {
 /** Whether a step is a failure, or a hand's that may be one. */
 export function disturbs(step: StepView): boolean {
   return step.events.some(
-    ({ kind, data }) =>
-      kind === "crash" ||
-      kind === "restart" ||
-      kind === "pause" ||
-      kind === "resume" ||
-      kind === "drop" ||
-      (kind === "intervention" && data.what.do !== "client"),
+    ({ type, data }) =>
+      type === "crash" ||
+      type === "restart" ||
+      type === "pause" ||
+      type === "resume" ||
+      type === "drop" ||
+      (type === "intervention" && data.what.type !== "client"),
   );
 }
 
 /** Nothing is wrong, and a question and its answer take less than the coordinator's patience. */
 export const faultless = faultlessWhen((slowest, { nodes }) => {
-  const patience = nodes
+  const timeout = nodes
     .map((node) => coordinatorIn(node)?.config.voteTimeout ?? Number.POSITIVE_INFINITY)
     .reduce((a, b) => Math.min(a, b));
-  return 3 * slowest <= patience;
+  return 3 * slowest <= timeout;
 });

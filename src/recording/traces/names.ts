@@ -1,4 +1,4 @@
-import { isName, MOST_NODES } from "../header.ts";
+import { isName, MAX_NODES } from "../header.ts";
 import { RecordingError } from "../recording.ts";
 
 /** Names longer than this lose what all of them begin and end with. */
@@ -6,10 +6,10 @@ const SHORT = 16;
 
 /** A name that a recording allows for each host or service, no two alike. @throws RecordingError where there are too many. */
 export function namesFor(originals: readonly string[], what: string): ReadonlyMap<string, string> {
-  if (originals.length > MOST_NODES)
+  if (originals.length > MAX_NODES)
     throw new RecordingError(
       0,
-      `the file has ${originals.length} ${what}; the limit is ${MOST_NODES}`,
+      `the file has ${originals.length} ${what}; the limit is ${MAX_NODES}`,
     );
   const names = new Map<string, string>();
   const words = originals.map((name) =>
@@ -18,7 +18,8 @@ export function namesFor(originals: readonly string[], what: string): ReadonlyMa
       .split(/[^\w.-]+/)
       .filter(Boolean),
   );
-  const isCommon = (word: string) => words.length > 1 && words.every((each) => each.includes(word));
+  const isCommon = (word: string) =>
+    words.length > 1 && words.every((candidate) => candidate.includes(word));
   originals.forEach((original, i) => {
     const own = words[i]!.filter((word) => original.length <= SHORT || !isCommon(word));
     const short = (own.length > 0 ? own : words[i]!).join("_").slice(-36);

@@ -8,13 +8,13 @@ import {
   count,
   INVALID_JSON,
   isObject,
-  LONGEST_TEXT,
-  LONGEST_WORD,
+  MAX_TEXT_LENGTH,
+  MAX_WORD_LENGTH,
   optionalText,
   parseLine,
   requiredText,
 } from "../fields.ts";
-import { MOST_LINES } from "../read.ts";
+import { MAX_LINES } from "../read.ts";
 import { RecordingError } from "../recording.ts";
 import { namesFor } from "./names.ts";
 
@@ -41,8 +41,8 @@ const ERROR = 2;
 export function fromOtlp(text: string): unknown[] {
   const spans = documentsIn(text).flatMap(spansIn);
   if (spans.length === 0) throw new RecordingError(0, "the file has no spans");
-  if (spans.length > MOST_LINES)
-    throw new RecordingError(0, `the file has ${spans.length} spans; the limit is ${MOST_LINES}`);
+  if (spans.length > MAX_LINES)
+    throw new RecordingError(0, `the file has ${spans.length} spans; the limit is ${MAX_LINES}`);
   const names = namesFor(
     [...new Set(spans.toSorted((a, b) => a.start - b.start).map(({ service }) => service))],
     "services",
@@ -63,7 +63,7 @@ export function fromOtlp(text: string): unknown[] {
   const header = {
     netsplit: "recording",
     version: 1,
-    title: (placed.values().next().value?.name ?? "").slice(0, LONGEST_WORD),
+    title: (placed.values().next().value?.name ?? "").slice(0, MAX_WORD_LENGTH),
     product: "OpenTelemetry spans",
     model: "none",
     nodes: [...names.values()],
@@ -187,13 +187,13 @@ const TIMESTAMP = v.pipe(
 const SPANS = lenientList({
   traceId: requiredText(),
   spanId: requiredText(),
-  parentSpanId: optionalText(LONGEST_WORD),
-  name: label(LONGEST_WORD),
+  parentSpanId: optionalText(MAX_WORD_LENGTH),
+  name: label(MAX_WORD_LENGTH),
   kind: v.nullish(count, 0),
   startTimeUnixNano: TIMESTAMP,
   endTimeUnixNano: TIMESTAMP,
-  status: lenientObject({ code: v.nullish(count), message: label(LONGEST_TEXT, "error") }),
-  events: lenientList({ timeUnixNano: TIMESTAMP, name: label(LONGEST_TEXT) }),
+  status: lenientObject({ code: v.nullish(count), message: label(MAX_TEXT_LENGTH, "error") }),
+  events: lenientList({ timeUnixNano: TIMESTAMP, name: label(MAX_TEXT_LENGTH) }),
 });
 
 const DOCUMENT = lenientObject({

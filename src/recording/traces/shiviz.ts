@@ -4,9 +4,9 @@
  * behind the clock, or else on the line before or after.
  */
 import { MILLISECOND } from "../../kernel/time.ts";
-import { LONGEST_TEXT } from "../fields.ts";
-import { MOST_NODES } from "../header.ts";
-import { MOST_LINES } from "../read.ts";
+import { MAX_TEXT_LENGTH } from "../fields.ts";
+import { MAX_NODES } from "../header.ts";
+import { MAX_LINES } from "../read.ts";
 import { RecordingError } from "../recording.ts";
 import { namesFor } from "./names.ts";
 
@@ -21,7 +21,7 @@ interface Event {
 /** The log has no times; each event comes so long after the last one that it knows of. */
 const STEP = 200 * MILLISECOND;
 /** Longer lines are not searched for a clock. */
-const LONGEST_LINE = 10_000;
+const MAX_LINE_LENGTH = 10_000;
 
 /** The lines of a recording; null where the text has no vector clock. @throws RecordingError */
 export function fromShiviz(text: string): unknown[] | null {
@@ -117,8 +117,8 @@ function firstExecution(all: readonly Event[]): { events: readonly Event[]; more
     const same = seen.get(id);
     if (same && own(event) === 1) return { events: [...seen.values()], more: true };
     if (same) throw new RecordingError(event.line, `line ${same.line} has the same host and count`);
-    if (seen.size === MOST_LINES)
-      throw new RecordingError(event.line, `too many events; the limit is ${MOST_LINES}`);
+    if (seen.size === MAX_LINES)
+      throw new RecordingError(event.line, `too many events; the limit is ${MAX_LINES}`);
     seen.set(id, event);
   }
   return { events: all, more: false };
@@ -135,14 +135,14 @@ function eventsIn(text: string): Event[] {
     const beside = i + (isAbove ? -1 : 1);
     const told = stamp.rest || (stamps[beside] ? "" : lines[beside]?.trim()) || "event";
     return [
-      { host: stamp.host, clock: stamp.clock, text: told.slice(0, LONGEST_TEXT), line: i + 1 },
+      { host: stamp.host, clock: stamp.clock, text: told.slice(0, MAX_TEXT_LENGTH), line: i + 1 },
     ];
   });
 }
 
 /** Host and clock of a line, and what stands behind them; null where it has none. */
 function stampOf(line: string): (Pick<Event, "host" | "clock"> & { rest: string }) | null {
-  if (line.length > LONGEST_LINE) return null;
+  if (line.length > MAX_LINE_LENGTH) return null;
   const found = /\{\s*"[^{}]*\}/.exec(line);
   const clock = found && clockOf(found[0]);
   if (!clock) return null;
@@ -161,7 +161,7 @@ function clockOf(json: string): Map<string, number> | null {
   try {
     const counts = Object.entries(JSON.parse(json) as Record<string, unknown>);
     const isClock = counts.every(([, count]) => Number.isSafeInteger(count) && Number(count) >= 0);
-    if (!isClock || counts.length > 4 * MOST_NODES) return null;
+    if (!isClock || counts.length > 4 * MAX_NODES) return null;
     return new Map(
       counts
         .map(([host, count]) => [host, Number(count)] as const)

@@ -11,7 +11,7 @@ import { MILLISECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { isTerminal } from "./messages.ts";
 import type { AgentMessage, Award, Card, OfJob, OfTask, Status, TaskState } from "./messages.ts";
 import { qualityOf, takeStep, workOf, type StepResult, type Work } from "./steps.ts";
@@ -55,7 +55,7 @@ const statusOf = ({ job, taskId, state }: Status) =>
 const replaced = ({ tasks }: Agent, task: Task) =>
   tasks.map((old) => (old.taskId === task.taskId ? task : old));
 
-type AgentNode = ProtocolNode<AgentMessage, typeof notes, Agent>;
+type AgentNode = ProtocolNode<AgentMessage, typeof logEvents, Agent>;
 
 function startTimer(node: AgentNode, name: keyof typeof DELAYS, { taskId }: OfTask): void {
   node.setTimer(name, DELAYS[name], { id: taskId, data: { taskId } });
@@ -81,7 +81,7 @@ const isIn =
     states.some((state) => state === taskOf(agent, event)?.state);
 const isRunning = isIn("submitted", "working", "input-required");
 
-const { machine, action } = protocol<AgentMessage, typeof notes, Agent>()({
+const { machine, action } = protocol<AgentMessage, typeof logEvents, Agent>()({
   initialContext,
   durable: ["serial", "tasks"],
   guards: {
@@ -114,9 +114,9 @@ const bid = action((node, { job }: OfJob) =>
 );
 
 const createTask = action((node, { messageId: job, from: client }: Received<Award>) => {
-  const { knobs, tasks } = node.context;
+  const { parameters, tasks } = node.context;
   const serial = node.context.serial + 1;
-  const work = workOf(knobs);
+  const work = workOf(parameters);
   const task: Task = { taskId: `t${serial}`, job, client, state: "submitted", work, results: [] };
   const kept = tasks.filter((old, i) => isOpen(old) || i >= tasks.length - KEPT);
   node.assign({ serial, tasks: [...kept, task] });
@@ -147,7 +147,10 @@ const runStep = action((node, event: OfTask) => {
     node.log("worked", { job, quality, ...work });
     return;
   }
-  if (node.context.knobs["question"] === "on" && results.length === Math.floor(work.steps / 2)) {
+  if (
+    node.context.parameters["question"] === "on" &&
+    results.length === Math.floor(work.steps / 2)
+  ) {
     setState(node, task, "input-required");
     return;
   }

@@ -1,11 +1,11 @@
 import { expect } from "vitest";
 import { parseActions } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const vocabulary = vocabularyOf(scenario);
+const schema = scriptSchemaOf(scenario);
 
 testLesson(scenario, {
   lasts: 10 * SECOND,
@@ -19,9 +19,10 @@ testLesson(scenario, {
   // Over the seeds, cancellations meet every phase of a job.
   hands: (seed) =>
     [500, 5_000].flatMap((ms) =>
-      parseActions(`at ${ms + 20 * seed}ms client c1 cancel`, vocabulary, 0),
+      parseActions(`at ${ms + 20 * seed}ms client c1 cancel`, schema, 0),
     ),
   recovered({ world }, seed) {
-    for (const { spec, mode } of world.nodes) expect(mode, `seed ${seed}: ${spec.id}`).toBe("idle");
+    for (const { spec, stateName } of world.nodes)
+      expect(stateName, `seed ${seed}: ${spec.id}`).toBe("idle");
   },
 });

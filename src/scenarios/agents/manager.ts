@@ -7,10 +7,10 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { atWorkload } from "../../protocols/client-parts.ts";
 import type { Received } from "../../protocols/machine.ts";
-import type { ByHand } from "../../protocols/program.ts";
+import type { ManualRequest } from "../../protocols/program.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { AGENT } from "./agent.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { isTerminal } from "./messages.ts";
 import type { AgentMessage, Bid, Card, OfJob, OfTask, Status, TaskState } from "./messages.ts";
 
@@ -67,7 +67,7 @@ const unread = ({ agents, skills }: Manager) => agents.filter((id) => !(id in sk
 const isOwn = ({ job, contractor, taskId }: Manager, status: Received<Status>): boolean =>
   status.job === job && status.from === contractor && (taskId ?? status.taskId) === status.taskId;
 
-const { machine, action, restartTimer } = protocol<AgentMessage, typeof notes, Manager>()({
+const { machine, action, restartTimer } = protocol<AgentMessage, typeof logEvents, Manager>()({
   initialContext,
   // The contract is one record on disk, so actions rewrite all of it with `node.persist()`.
   durable: ["job", "open", "contractor", "taskId", "canceling"],
@@ -75,11 +75,11 @@ const { machine, action, restartTimer } = protocol<AgentMessage, typeof notes, M
     "has a contract": ({ open, contractor }) => open && contractor !== null,
     "has a job": ({ open }) => open,
     "has a backlog": ({ backlog }) => backlog > 0,
-    "workload is on": ({ knobs }) => knobs["workload"] !== "off",
+    "workload is on": ({ parameters }) => parameters["workload"] !== "off",
     "has all cards": (manager) => unread(manager).length === 0,
     "is for this job": ({ job }, bid: Bid) => bid.job === job,
     "has a bid": ({ bids }) => Object.keys(bids).length > 0,
-    "is a cancellation": (_, { operation }: ByHand) => operation.f === "cancel",
+    "is a cancellation": (_, { operation }: ManualRequest) => operation.f === "cancel",
     "is canceled": ({ canceling }) => canceling,
     "is of its task": isOwn,
     "ends its task": (manager, status: Received<Status>) =>
@@ -89,7 +89,7 @@ const { machine, action, restartTimer } = protocol<AgentMessage, typeof notes, M
     "awards only once": (manager) => ruleOn(manager, ONE_AWARD),
   },
   delays: {
-    nextJob: ({ knobs }) => atWorkload(500 * MILLISECOND, knobs["workload"]),
+    nextJob: ({ parameters }) => atWorkload(500 * MILLISECOND, parameters["workload"]),
     deadline: () => 500 * MILLISECOND,
     timeout: () => 2 * SECOND,
   },
@@ -159,7 +159,7 @@ const recordTerminalState = action((node, { state, taskId }: Status) =>
 function outcomeOf({ contractor, heard: [state] }: Manager) {
   if (state === "completed") return { outcome: "ok" } as const;
   const reason = contractor ? (state ?? "task not found") : "withdrawn";
-  return { outcome: contractor ? "unknown" : "fail", about: { reason, answered: true } } as const;
+  return { outcome: contractor ? "unknown" : "fail", data: { reason, answered: true } } as const;
 }
 
 const endJob = action((node) => {

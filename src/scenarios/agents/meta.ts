@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "agents",
   title: "Agents",
   chapter: "Emerging topics",
-  promise: "Agents bid for a job. Get it done once, with one final state, and right.",
+  summary: "Agents bid for a job. Get it done once, with one final state, and right.",
   prerequisites: ["client-server", "exactly-once"],
   realWorld: ["Agent2Agent (A2A)"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

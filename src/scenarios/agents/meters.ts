@@ -1,21 +1,21 @@
 /** The lesson's figures, and the share of right jobs beside the formula. */
 import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { plural } from "../../text/plural.ts";
 import { AGENT, type Agent } from "./agent.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { MANAGER, type Manager } from "./manager.ts";
 import { isTerminal, type Card } from "./messages.ts";
 import { oddsOf, type Quality, type StepResult, type Work } from "./steps.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 const agents = nodesOf<Agent>(AGENT);
 const managers = nodesOf<Manager>(MANAGER);
 
 export const organisations = picture("organisations", (world) => ({
-  is: "outlines",
+  type: "outlines",
   outlines: ["company A", "company B"].map((label, i) => ({
     label,
     nodes: agents
@@ -34,7 +34,7 @@ export const bids = picture("bids", (world) => {
     cells: [{ text: skill }, label in manager.bids ? { text: `€${manager.bids[label]}` } : null],
     note: label === manager.contractor ? "wins" : "",
   }));
-  return { is: "table", title: "What c1 knows", columns: ["skill", "bid"], rows };
+  return { type: "table", title: "What c1 knows", columns: ["skill", "bid"], rows };
 });
 
 const MARKS: Record<StepResult, TableCell> = {
@@ -53,17 +53,17 @@ export const steps = picture("steps", (world) => {
     label: `${ROW * i + 1}–${ROW * (i + 1)}`,
     cells: task.results.slice(ROW * i, ROW * (i + 1)).map((result) => MARKS[result]),
   }));
-  return { is: "table", title: `The steps of job ${task.job}`, rows };
+  return { type: "table", title: `The steps of job ${task.job}`, rows };
 });
 
 const SHOWN = 6;
 
 /** The latest changes of state. */
-export const lifeCycle = meter<readonly TableRow[]>({
+export const lifeCycle = defineMetric<readonly TableRow[]>({
   id: "life-cycle",
   start: () => [],
   on: {
-    note: {
+    log: {
       stored(rows, { job, taskId, state }) {
         const cell: TableCell = { text: state, tone: isTerminal(state) ? "follower" : "leader" };
         const note = isTerminal(state) ? "terminal" : "";
@@ -72,7 +72,7 @@ export const lifeCycle = meter<readonly TableRow[]>({
     },
   },
   read: () => [],
-  figure: (rows) => ({ is: "table", title: "The stored states, in order", rows }),
+  figure: (rows) => ({ type: "table", title: "The stored states, in order", rows }),
 });
 
 /** The jobs that were worked to their end since the kind of work last changed. */
@@ -83,11 +83,11 @@ const percent = (share: number): number => Math.round(1_000 * share) / 10;
 const isSame = (a: Work, b: Work): boolean =>
   a.steps === b.steps && a.accuracy === b.accuracy && a.detection === b.detection;
 
-export const tally = meter<Tally | null>({
+export const tally = defineMetric<Tally | null>({
   id: "tally",
   start: () => null,
   on: {
-    note: {
+    log: {
       worked(before, { job: _, quality, ...work }) {
         const count =
           before && isSame(before, work)
@@ -98,9 +98,9 @@ export const tally = meter<Tally | null>({
     },
   },
   read: (count) => [
-    reading("jobs", "jobs", count?.jobs ?? 0),
-    reading("right", "right", count && percent(count.right / count.jobs), { unit: "%" }),
-    reading("formula", "computed", count && percent(oddsOf(count).right), { unit: "%" }),
+    metricValue("jobs", "jobs", count?.jobs ?? 0),
+    metricValue("right", "right", count && percent(count.right / count.jobs), { unit: "%" }),
+    metricValue("formula", "computed", count && percent(oddsOf(count).right), { unit: "%" }),
   ],
   plots(count) {
     if (!count) return [];
@@ -119,12 +119,12 @@ export const tally = meter<Tally | null>({
     if (!count) return null;
     const odds = oddsOf(count);
     const cell = (share: number) => ({ text: `${percent(share)} %` });
-    const counted = QUALITIES.map((each) => cell(count[each] / count.jobs));
+    const counted = QUALITIES.map((quality) => cell(count[quality] / count.jobs));
     const rows: TableRow[] = [
-      { label: "counted", cells: counted.map((each) => ({ ...each, tone: "leader" })) },
-      { label: "computed", cells: QUALITIES.map((each) => cell(odds[each])) },
+      { label: "counted", cells: counted.map((item) => ({ ...item, tone: "leader" })) },
+      { label: "computed", cells: QUALITIES.map((quality) => cell(odds[quality])) },
     ];
     const title = plural(count.jobs, "{n} job", "{n} jobs");
-    return { is: "table", title, columns: QUALITIES, rows };
+    return { type: "table", title, columns: QUALITIES, rows };
   },
 });

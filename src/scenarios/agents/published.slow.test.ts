@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { drawAgain } from "../../kernel/chance.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { play } from "../testing/played.ts";
 import { steps as stepTable, tally, type Tally } from "./meters.ts";
 import { scenario } from "./scenario.ts";
@@ -12,7 +12,7 @@ import { oddsOf, qualityOf, takeStep } from "./steps.ts";
 
 function worldAfter(name: string) {
   const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(run.script.until!);
   return run.world;
 }
@@ -40,7 +40,7 @@ test.each([
   { run: "7-checked", right: 476, failed: 24 },
   { run: "7-half-checked", right: 309, failed: 6 },
 ])("$run agrees with its caption and with the formula", ({ run, right, failed }) => {
-  const count = worldAfter(run).meters[scenario.meters.indexOf(tally)] as Tally;
+  const count = worldAfter(run).metrics[scenario.metrics.indexOf(tally)] as Tally;
   expect(count).toMatchObject({ jobs: 500, right, failed });
   const p = oddsOf(count).right;
   expect(Math.abs(right / 500 - p)).toBeLessThan(3 * Math.sqrt((p * (1 - p)) / 500));
@@ -55,5 +55,5 @@ test.each([
 
 test("each step changes a meter's memory, so that the page draws the steps anew", () => {
   const [before, after] = [2.3, 2.4].map((time) => play(scenario, "6-one-mistake.txt", time));
-  expect(after!.world.meters).not.toEqual(before!.world.meters);
+  expect(after!.world.metrics).not.toEqual(before!.world.metrics);
 });

@@ -2,8 +2,8 @@
 import { SECOND } from "../../kernel/time.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { AGENT, agentNode, DELAYS } from "./agent.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -11,7 +11,7 @@ import { MANAGER, managerNode, SKILL } from "./manager.ts";
 import type { Card } from "./messages.ts";
 import { bids, lifeCycle, organisations, steps, tally } from "./meters.ts";
 import { doneOnce, oneFinalState } from "./promises.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const CARDS: Record<string, Card> = {
   a1: { organisation: "company A", skill: SKILL },
@@ -40,17 +40,17 @@ export const scenario = lesson({
     b1: { x: 0.84, y: 0.3 },
     b2: { x: 0.84, y: 0.74 },
   },
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [doneOnce, oneFinalState],
-  meters: [tally, organisations, bids, lifeCycle, steps],
+  metrics: [tally, organisations, bids, lifeCycle, steps],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,
   presets,
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
-  convictions,
+  counterexamples,
 });

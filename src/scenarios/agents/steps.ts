@@ -1,5 +1,5 @@
 /** An agent's work: a chain of steps that go wrong independently. A check may find a mistake; the step is then tried once more. */
-import { drawAgain, happens, type Luck } from "../../kernel/chance.ts";
+import { drawAgain, happens, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 
 export interface Work {
@@ -16,17 +16,17 @@ export type StepResult = "right" | "corrected" | "wrong" | "failed";
 export type Quality = Exclude<StepResult, "corrected">;
 
 /** The work of a task that is created under these knobs. */
-export const workOf = (knobs: Settings["knobs"]): Work => ({
-  steps: Number(knobs["steps"]),
-  accuracy: Number.parseFloat(knobs["accuracy"]!) / 100,
-  detection: Number.parseFloat(knobs["check"]!) / 100 || 0,
+export const workOf = (parameters: Settings["parameters"]): Work => ({
+  steps: Number(parameters["steps"]),
+  accuracy: Number.parseFloat(parameters["accuracy"]!) / 100,
+  detection: Number.parseFloat(parameters["check"]!) / 100 || 0,
 });
 
 /** One step, with its check and its second try. */
-export function takeStep({ accuracy, detection }: Work, luck: Luck): StepResult {
+export function takeStep({ accuracy, detection }: Work, random: RandomValue): StepResult {
   for (const attempt of [0, 1]) {
-    if (happens(drawAgain(luck, attempt), accuracy)) return attempt === 0 ? "right" : "corrected";
-    if (!happens(drawAgain(luck, 2 + attempt), detection)) return "wrong";
+    if (happens(drawAgain(random, attempt), accuracy)) return attempt === 0 ? "right" : "corrected";
+    if (!happens(drawAgain(random, 2 + attempt), detection)) return "wrong";
   }
   return "failed";
 }

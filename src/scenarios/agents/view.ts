@@ -1,28 +1,33 @@
 /** How the manager, the agents and their messages show. */
 import type { Cell } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { AGENT, isOpen, type Agent, type Task } from "./agent.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { MANAGER, type Manager } from "./manager.ts";
 import type { AgentMessage } from "./messages.ts";
 
-const manager: ModeLook = { role: "manager", tone: "client", shape: "rounded", means: "manager" };
-const managerModes = {
+const manager: StateStyle = {
+  role: "manager",
+  tone: "client",
+  shape: "rounded",
+  legend: "manager",
+};
+const managerStyles = {
   idle: manager,
   discovering: manager,
   announcing: { ...manager, ring: "deadline" },
   waiting: { ...manager, ring: "timeout" },
 };
-const agentModes = {
-  idle: { role: "agent", tone: "follower", shape: "circle", means: "agent" },
-  busy: { role: "contractor", tone: "leader", shape: "hexagon", means: "agent with an open task" },
-} satisfies Record<string, ModeLook>;
+const agentStyles = {
+  idle: { role: "agent", tone: "follower", shape: "circle", legend: "agent" },
+  busy: { role: "contractor", tone: "leader", shape: "hexagon", legend: "agent with an open task" },
+} satisfies Record<string, StateStyle>;
 
-const request = { glyph: "diamond", tone: "client", means: "request" } as const;
-const response = { glyph: "circle", tone: "follower", means: "card, bid or status" } as const;
-const error = { glyph: "cross", tone: "candidate", means: "error" } as const;
-const messages: MessageLooks<AgentMessage> = {
+const request = { glyph: "diamond", tone: "client", legend: "request" } as const;
+const response = { glyph: "circle", tone: "follower", legend: "card, bid or status" } as const;
+const error = { glyph: "cross", tone: "candidate", legend: "error" } as const;
+const messages: MessageStyles<AgentMessage> = {
   GetAgentCard: { ...request, label: "card?" },
   AgentCard: { ...response, label: ({ skill }) => skill },
   TaskAnnouncement: { ...request, label: ({ job }) => `job ${job}?` },
@@ -37,7 +42,7 @@ const messages: MessageLooks<AgentMessage> = {
 };
 const message = messageView(messages);
 
-export const legend = legendOf([managerModes, agentModes], messages);
+export const legend = legendOf([managerStyles, agentStyles], messages);
 
 const cellOf = (task: Task): Cell => ({
   text: task.taskId,
@@ -50,10 +55,10 @@ function captionOf({ state, results: { length }, work }: Task): string {
   return length < work.steps ? `working ${length}/${work.steps}` : "working (saving)";
 }
 
-export const presenters = {
-  [MANAGER]: presenterOf<Manager>({
-    modes: managerModes,
-    notes,
+export const renderers = {
+  [MANAGER]: rendererOf<Manager>({
+    stateStyles: managerStyles,
+    logEvents,
     message,
     view: ({ job, open, contractor, taskId, heard, backlog }) => ({
       ...(open && { caption: contractor ? `job ${job} → ${contractor}` : `job ${job}` }),
@@ -61,9 +66,9 @@ export const presenters = {
       fields: [...onDisk({ job, contractor, task: taskId }), ...inMemory({ backlog })],
     }),
   }),
-  [AGENT]: presenterOf<Agent, Agent>({
-    modes: agentModes,
-    notes,
+  [AGENT]: rendererOf<Agent, Agent>({
+    stateStyles: agentStyles,
+    logEvents,
     message,
     view({ card, tasks }) {
       const task = tasks.at(-1);

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Each replica keeps a copy of one table. To find missed writes, replicas compare [Merkle trees](term:merkle-tree) and send only the rows under the leaves that differ.",
   },
-  mainSetting: { knob: "repair" },
+  mainSetting: { parameter: "repair" },
   traffic: workloadTraffic,
   start: ["client c1 read f"],
   requests: { "*": ["write f {value}", "read f", "delete f"] },

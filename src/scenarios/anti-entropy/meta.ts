@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "anti-entropy",
   title: "Anti-entropy and Merkle trees",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "Find the one row in which two replicas differ. Then see repair bring back deleted rows and spread damaged ones.",
   prerequisites: ["quorum"],
   realWorld: ["Cassandra", "Dynamo", "ScyllaDB"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,15 +1,15 @@
 /** What repairs send, beside the formula; and the trees of n1 and n2 as a figure. */
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import { hashAt } from "./merkle.ts";
 import { rowsAt } from "./promises.ts";
 import type { ReplicaMessage } from "./replica.ts";
 import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
 
-const { meter } = judging<typeof notes, ReplicaMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
 
 export interface Traffic {
   readonly hashes: number;
@@ -26,9 +26,9 @@ function computed(perLeaf: number): number {
 }
 const CURVE = Array.from({ length: 61 }, (_, i) => [50 * i, computed(50 * i)] as const);
 
-const scattered = ({ settings }: World) => settings.knobs["missed"] === "scattered";
+const scattered = ({ settings }: World) => settings.parameters["missed"] === "scattered";
 
-export const traffic = meter<Traffic>({
+export const traffic = defineMetric<Traffic>({
   id: "traffic",
   start: () => ({ hashes: 0, rows: 0, most: 0 }),
   on: {
@@ -42,19 +42,22 @@ export const traffic = meter<Traffic>({
     },
   },
   read: ({ hashes, rows }) => [
-    reading("hashes", "hashes sent", hashes),
-    reading("rows", "rows shipped", rows),
+    metricValue("hashes", "hashes sent", hashes),
+    metricValue("rows", "rows shipped", rows),
   ],
   figure({ hashes, most }, world) {
     const { large, perLeaf } = shapeOf(world.settings);
     if (!large || most === 0) return null;
     const shares = [(100 * most) / LARGE, ...(scattered(world) ? [computed(perLeaf)] : [])];
     return {
-      is: "table",
+      type: "table",
       title: `${perLeaf} rows a leaf`,
       columns: ["measured", "computed"].slice(0, shares.length),
       rows: [
-        { label: "table shipped", cells: shares.map((each) => ({ text: `${each.toFixed(1)} %` })) },
+        {
+          label: "table shipped",
+          cells: shares.map((share) => ({ text: `${share.toFixed(1)} %` })),
+        },
         { label: "hashes sent", cells: [{ text: String(hashes) }] },
       ],
     };
@@ -73,7 +76,7 @@ export const traffic = meter<Traffic>({
 });
 
 const PAIR = ["n1", "n2"] as const;
-const inPair = (id: string) => PAIR.some((each) => each === id);
+const inPair = (id: string) => PAIR.some((item) => item === id);
 
 /** What the pair's last repair has compared, as `level place`. `event` changes with every step, since the trees may. */
 interface Walk {
@@ -83,11 +86,11 @@ interface Walk {
 
 const forget = (walk: Walk): Walk => ({ ...walk, compared: [] });
 
-const tree = meter<Walk>({
+const tree = defineMetric<Walk>({
   id: "tree",
   start: () => ({ compared: [], event: 0 }),
   on: {
-    note: { written: forget, rotted: forget, purged: forget },
+    log: { written: forget, rotted: forget, purged: forget },
     deliver: {
       Hashes(walk, { level, hashes }, { node, peer }, { settings }) {
         if (!inPair(node) || !inPair(peer) || shapeOf(settings).large) return walk;
@@ -112,8 +115,8 @@ const tree = meter<Walk>({
       }),
     );
     const leaves = levels[3]!.map((_, i) => LETTERS.slice(2 * i, 2 * i + 2).join(" "));
-    return { is: "hashes", title: "The Merkle trees of n1 and n2", owners: PAIR, levels, leaves };
+    return { type: "hashes", title: "The Merkle trees of n1 and n2", owners: PAIR, levels, leaves };
   },
 });
 
-export const meters = [traffic, tree];
+export const metrics = [traffic, tree];

@@ -6,7 +6,7 @@ import { rowsAt } from "./promises.ts";
 import { scenario as whole } from "./scenario.ts";
 import { LARGE } from "./table.ts";
 
-const scenario = { ...whole, monitors: [], meters: [traffic] };
+const scenario = { ...whole, monitors: [], metrics: [traffic] };
 
 test.each([
   [3000, 0.950288, 0.016],
@@ -16,7 +16,7 @@ test.each([
 ])("with %i rows a leaf, a repair ships %d of the table", (perLeaf, computed, tolerance) => {
   const script = `seed 1; set workload off; set replicas 2; set repair hourly; set table ${perLeaf}; at 0s fire n1 repair`;
   const { world } = play(scenario, script, 3);
-  const { rows, hashes } = world.meters[0] as Traffic;
+  const { rows, hashes } = world.metrics[0] as Traffic;
   console.log(
     `${perLeaf} a leaf: ${rows / LARGE} measured, ${computed} computed; ${hashes} hashes`,
   );
@@ -26,5 +26,5 @@ test.each([
 
 test("one differing row among 8 leaves takes 7 hashes and 2 rows", () => {
   const { world } = play(scenario, "1-missed.txt", 4);
-  expect(world.meters[0]).toMatchObject({ hashes: 7, rows: 2 });
+  expect(world.metrics[0]).toMatchObject({ hashes: 7, rows: 2 });
 });

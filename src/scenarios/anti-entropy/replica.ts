@@ -5,13 +5,13 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { between, exponential } from "../../kernel/chance.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
 import type { Received, StepInput } from "../../protocols/machine.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { hashAt } from "./merkle.ts";
 import { CHECKSUM, damage, GRACE, GRACE_PERIOD, isIntact, keys, rowOf } from "./rows.ts";
 import { rowsWhere, winners, type Row, type Rows } from "./rows.ts";
@@ -28,8 +28,8 @@ export type ReplicaMessage = Readonly<
   /** `count`: how many rows these leaves hold, stored or only counted. */
   | { type: "Leaves"; leaves: readonly number[]; rows: Rows; count: number }
 >;
-type Got<T> = Received<Extract<ReplicaMessage, { type: T }>>;
-type Request = Got<"ClientRequest">;
+type ReceivedMessage<T> = Received<Extract<ReplicaMessage, { type: T }>>;
+type Request = ReceivedMessage<"ClientRequest">;
 
 /** What a replica has on disk. `done`: each client's last write here, so that a repeated one is applied once. */
 export interface Stored {
@@ -46,7 +46,7 @@ export interface Replica extends Stored, Settings {
 
 const HOUR = 3600 * SECOND;
 
-const differing = (replica: Replica, { level, hashes }: Got<"Hashes">) => {
+const differing = (replica: Replica, { level, hashes }: ReceivedMessage<"Hashes">) => {
   const shape = shapeOf(replica);
   return hashes.flatMap(([at, hash]) =>
     hashAt(replica.rows, shape, level, at) === hash ? [] : at,
@@ -75,7 +75,7 @@ const victim = ({ rows }: Replica) => keys.find((key) => rows[key]?.value && isI
 
 const { machine, action, restartTimer, applySettings } = protocol<
   ReplicaMessage,
-  typeof notes,
+  typeof logEvents,
   Replica
 >()({
   initialContext: ({ id, peers, settings }) => ({
@@ -94,18 +94,21 @@ const { machine, action, restartTimer, applySettings } = protocol<
       const row = replica.rows[key!];
       return f === "read" && ruleOn(replica, CHECKSUM) && row !== undefined && !isIntact(row);
     },
-    "all equal": (replica, got: Got<"Hashes">) => differing(replica, got).length === 0,
-    "at the leaves": (replica, { level }: Got<"Hashes">) => level === shapeOf(replica).depth,
+    "all equal": (replica, got: ReceivedMessage<"Hashes">) => differing(replica, got).length === 0,
+    "at the leaves": (replica, { level }: ReceivedMessage<"Hashes">) =>
+      level === shapeOf(replica).depth,
     "tombstone expired": (replica, step: StepInput) => expired(replica, step).length > 0,
     "has a row": (replica) => victim(replica) !== undefined,
   },
   delays: {
-    repair: ({ knobs }, luck) =>
-      knobs["repair"] === "hourly" ? HOUR : between(luck, 1.5 * SECOND, 2 * SECOND),
+    repair: ({ parameters }, random) =>
+      parameters["repair"] === "hourly" ? HOUR : between(random, 1.5 * SECOND, 2 * SECOND),
     giveUp: () => SECOND,
     compaction: () => SECOND,
-    bitRot: ({ knobs }, luck) =>
-      Math.ceil(exponential(luck) * (knobs["disks"] === "failing" ? 8 * SECOND : 1000 * HOUR)),
+    bitRot: ({ parameters }, random) =>
+      Math.ceil(
+        exponential(random) * (parameters["disks"] === "failing" ? 8 * SECOND : 1000 * HOUR),
+      ),
   },
 });
 
@@ -114,7 +117,7 @@ const write = action((node, { from, op, operation }: Request) => {
   const { rows, done, peers } = node.context;
   const key = operation.key!;
   const at = Math.max(node.now, (rows[key]?.at ?? 0) + 1);
-  const row = rowOf(operation.f === "delete" ? null : printValue(operation.value), at);
+  const row = rowOf(operation.f === "delete" ? null : formatValue(operation.value), at);
   node.assign({ rows: { ...rows, [key]: row }, done: { ...done, [from]: op } });
   node.log("written", { key, ...row });
   node.send(peers, { type: "Write", rows: { [key]: row } });
@@ -137,7 +140,7 @@ const refuse = action((node, { op, operation }: Request) => {
   node.reply(clientReply(op, { ok: false, leader: peers.find((peer) => peer > id) ?? peers[0]! }));
 });
 
-const merge = action((node, { rows, from }: Got<"Write" | "Leaves">) => {
+const merge = action((node, { rows, from }: ReceivedMessage<"Write" | "Leaves">) => {
   const own = node.context.rows;
   const newer = Object.entries<Row>(winners(node.context, rows, own));
   if (newer.length === 0) return;
@@ -152,12 +155,12 @@ const startRepair = action((node) => {
   node.restartTimer("repair");
 });
 
-const descend = action((node, message: Got<"Hashes">) => {
+const descend = action((node, message: ReceivedMessage<"Hashes">) => {
   const children = differing(node.context, message).flatMap((index) => [2 * index, 2 * index + 1]);
   node.reply(hashesAt(node.context, message.level + 1, children));
 });
 
-const sendLeaves = action((node, message: Got<"Hashes">) => {
+const sendLeaves = action((node, message: ReceivedMessage<"Hashes">) => {
   const { large, perLeaf } = shapeOf(node.context);
   const leaves = differing(node.context, message);
   const rows = rowsIn(node.context, leaves);
@@ -167,12 +170,12 @@ const sendLeaves = action((node, message: Got<"Hashes">) => {
 });
 
 /** The replica now has both versions of these leaves, so it sends back only the rows that the peer is missing. */
-const sendBack = action((node, { leaves, rows: theirs }: Got<"Leaves">) => {
+const sendBack = action((node, { leaves, rows: theirs }: ReceivedMessage<"Leaves">) => {
   const rows = winners(node.context, rowsIn(node.context, leaves), theirs);
   if (Object.keys(rows).length > 0) node.reply({ type: "Write", rows });
 });
 
-const agree = action((node, { from }: Got<"Hashes">) => {
+const agree = action((node, { from }: ReceivedMessage<"Hashes">) => {
   node.log("equal", { peer: from });
   node.reply({ type: "Equal" });
 });

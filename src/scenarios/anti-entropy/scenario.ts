@@ -7,33 +7,33 @@ import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, presetsOf } from "../../protocols/presets.ts";
 import { dataOperations, nextDataOperation } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
-import { meters } from "./meters.ts";
+import { metrics } from "./meters.ts";
 import { monitors } from "./promises.ts";
 import { REPLICA, replicaNode } from "./replica.ts";
 import { keys } from "./rows.ts";
 import { missedRows, SMALL } from "./table.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const config: ClientConfig = {
   servers: REPLICA,
   thinkLow: SECOND,
   thinkHigh: 3 * SECOND,
   attempt: SECOND,
-  patience: 3 * SECOND,
+  timeout: 3 * SECOND,
   retry: SECOND / 10,
 };
 
 /** c1 asks n1 first, and c2 asks n2. */
 const client = defineClient<ClientConfig, object>({
   remembers: () => ({}),
-  thinks({ op, id }, luck) {
-    const next = nextDataOperation({ is: "data", keys, reads: 0.4 }, luck, op + 1, id);
-    const deletes = next.f === "write" && happens(drawAgain(luck, 3), 0.3);
+  thinks({ op, id }, random) {
+    const next = nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id);
+    const deletes = next.f === "write" && happens(drawAgain(random, 3), 0.3);
     return deletes ? { f: "delete", key: next.key! } : next;
   },
   asks: ({ id }) => id.replace("c", "n"),
@@ -67,20 +67,20 @@ export const scenario = lesson({
     from.kind === REPLICA || to.kind === REPLICA ? { latency: uniformMs(80, 120) } : null,
   // Timestamps order the writes and age the tombstones.
   faults: { ...USUAL_FAULTS, stall: true, drift: 0 },
-  knobs,
+  parameters,
   rules,
   monitors,
-  meters,
+  metrics,
   dashboard: ["tree", "traffic"],
   operations: [...dataOperations, { f: "delete", label: "delete", arguments: ["key"] }],
   object: {
     initially: Object.entries(SMALL).map(([key, { value }]) => ({
       operation: { f: "write", key, value },
     })),
-    asModelled: (asked) => (asked.f === "delete" ? { ...asked, f: "write", value: null } : asked),
+    asModeled: (asked) => (asked.f === "delete" ? { ...asked, f: "write", value: null } : asked),
   },
   keys: [...keys, "e", "n"],
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", after(world, 600, "heal")],
@@ -93,6 +93,6 @@ export const scenario = lesson({
     ],
     "large-table": ["set table 3000", "set replicas 2", "set workload off"],
   }),
-  convictions,
+  counterexamples,
   lab,
 });

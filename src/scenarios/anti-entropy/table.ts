@@ -17,9 +17,9 @@ export interface Shape {
   readonly depth: number;
 }
 
-export function shapeOf({ knobs }: Pick<Settings, "knobs">): Shape {
-  if (knobs["table"] === "small") return { large: false, perLeaf: 2, depth: 3 };
-  const perLeaf = Number(knobs["table"]);
+export function shapeOf({ parameters }: Pick<Settings, "parameters">): Shape {
+  if (parameters["table"] === "small") return { large: false, perLeaf: 2, depth: 3 };
+  const perLeaf = Number(parameters["table"]);
   return { large: true, perLeaf, depth: 32 - Math.clz32(LARGE / perLeaf - 1) };
 }
 
@@ -39,8 +39,8 @@ export const SMALL: Rows = Object.fromEntries(
 
 /** The missed rows: each row by its own chance, drawn as the gaps between them, or as many in one range. */
 export function missedRows(together: boolean, seed: Seed): Rows {
-  const luck = streamOf(seed, "missed rows");
-  const gap = (n: number) => (together ? 1 : exponential(drawAgain(luck, n)) / MISSED);
+  const random = streamOf(seed, "missed rows");
+  const gap = (n: number) => (together ? 1 : exponential(drawAgain(random, n)) / MISSED);
   const [rows, changed] = [{} as Record<string, Rows[string]>, rowOf("new", 0)];
   const end = together ? LARGE * MISSED : LARGE;
   for (let n = 1, at = gap(0) - Number(together); at < end; at += gap(n++))

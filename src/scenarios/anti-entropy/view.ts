@@ -1,37 +1,39 @@
 /** How replicas and their messages show. Under a replica stand f, m and the rows that have changed. */
 import type { Cell } from "../../sdk/view/view.ts";
-import { tellTime } from "../../kernel/time.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
-import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { formatSeconds } from "../../kernel/time.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { plural } from "../../text/plural.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./replica.ts";
 import { isIntact, keys, type Row, type Rows } from "./rows.ts";
 import { isNumbered } from "./table.ts";
 
-const printRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
+const formatRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
 const rowCount = (n: number) => plural(n, "{n} row", "{n} rows");
 
 function brief(rows: Rows, count = Object.keys(rows).length): string {
-  return count === 0 || count > 2 ? rowCount(count) : Object.entries(rows).map(printRow).join(", ");
+  return count === 0 || count > 2
+    ? rowCount(count)
+    : Object.entries(rows).map(formatRow).join(", ");
 }
 /** In place of fields that may list thousands of rows. */
 const only = (name: string, value: string) => ({ fields: [{ name, value }] });
 
-const messages: MessageLooks<ReplicaMessage> = {
+const messages: MessageStyles<ReplicaMessage> = {
   Write: {
     glyph: "triangle",
     tone: "follower",
-    means: "newer rows",
+    legend: "newer rows",
     label: ({ rows }) => brief(rows),
     varies: ({ rows }) => only("rows", brief(rows)),
   },
   Hashes: {
     glyph: "ring",
     tone: "leader",
-    means: "hashes",
+    legend: "hashes",
     label: ({ level, hashes }) => (level === 0 ? "root hash" : `${hashes.length} hashes`),
     varies: ({ level }) => only("level", String(level)),
   },
@@ -39,26 +41,26 @@ const messages: MessageLooks<ReplicaMessage> = {
   Leaves: {
     glyph: "square",
     tone: "candidate",
-    means: "all rows of differing leaves",
+    legend: "all rows of differing leaves",
     label: ({ rows, count }) => brief(rows, count),
     varies: ({ leaves }) => only("leaves", String(leaves.length)),
   },
 };
 const message = messageView(messages);
 
-const modes = {
-  idle: { role: "replica", tone: "follower", shape: "circle", means: "replica" },
-  comparing: { role: "repair", tone: "leader", shape: "circle", means: "compares trees" },
-} satisfies Record<string, ModeLook>;
+const stateStyles = {
+  idle: { role: "replica", tone: "follower", shape: "circle", legend: "replica" },
+  comparing: { role: "repair", tone: "leader", shape: "circle", legend: "compares trees" },
+} satisfies Record<string, StateStyle>;
 
 function cellOf([key, row]: readonly [string, Row]): Cell {
   return {
-    text: printRow([key, row]),
+    text: formatRow([key, row]),
     column: key,
     epoch: row.at > 0 ? 2 : 1,
     settled: row.value !== null,
     conflict: !isIntact(row),
-    title: `${row.value === null ? "tombstone" : "value"} of ${tellTime(row.at)}`,
+    title: `${row.value === null ? "tombstone" : "value"} of ${formatSeconds(row.at)}`,
   };
 }
 
@@ -70,16 +72,23 @@ function shown({ rows = {} }: Partial<Stored>) {
   const tombstones = named.filter(([, { value }]) => value === null).length;
   return {
     cells: named.filter(([key, { at }]) => keys.includes(key) || at > 0).map(cellOf),
-    fields: onDisk({ rows: named.map(printRow).join(", ") || "none", tombstones }),
+    fields: onDisk({ rows: named.map(formatRow).join(", ") || "none", tombstones }),
   };
 }
 
-export const presenters = {
-  client: clientPresenter(message),
+export const renderers = {
+  client: clientRenderer(message),
   [REPLICA]: {
-    ...presenterOf<Replica, Stored>({ modes, notes, help, message, view: shown, down: shown }),
+    ...rendererOf<Replica, Stored>({
+      stateStyles,
+      logEvents,
+      help,
+      message,
+      view: shown,
+      down: shown,
+    }),
     chance: { bitRot: "flip a bit on its disk" },
   },
 };
 
-export const legend = legendOf([modes, { clientLook }], messages);
+export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);

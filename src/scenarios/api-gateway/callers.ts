@@ -4,7 +4,7 @@ import { pick } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { API_KEYS, ROUTES, type ApiRequest } from "./api.ts";
 
 type AppConfig = ClientConfig & Pick<ApiRequest, "apiKey">;
@@ -15,25 +15,28 @@ export const appConfig = (apiKey: string): AppConfig => ({
   thinkLow: 3 * SECOND,
   thinkHigh: 5 * SECOND,
   attempt: 2 * SECOND,
-  patience: 3.5 * SECOND,
+  timeout: 3.5 * SECOND,
   retry: SECOND,
 });
 
 export const appNode = defineClient<AppConfig, object>({
   remembers: () => ({}),
-  thinks: (_, luck) => ({ f: "request", key: pick(luck, Object.keys(ROUTES)) }),
+  thinks: (_, random) => ({ f: "request", key: pick(random, Object.keys(ROUTES)) }),
   adds: ({ config: { apiKey } }) => ({ apiKey }),
 });
 
-export interface Bot extends Pick<Settings, "knobs"> {
+export interface Bot extends Pick<Settings, "parameters"> {
   /** It uses them in turn. */
   readonly gateways: readonly NodeId[];
   readonly sent: number;
 }
 
-const kit = program<Bot, Record<never, never>, ApiRequest>()({
-  guards: { on: ({ knobs }) => knobs["bot"] !== "0", off: ({ knobs }) => knobs["bot"] === "0" },
-  delays: { nextRequest: ({ knobs }) => SECOND / Math.max(1, Number(knobs["bot"])) },
+const kit = listProtocol<Bot, Record<never, never>, ApiRequest>()({
+  guards: {
+    on: ({ parameters }) => parameters["bot"] !== "0",
+    off: ({ parameters }) => parameters["bot"] === "0",
+  },
+  delays: { nextRequest: ({ parameters }) => SECOND / Math.max(1, Number(parameters["bot"])) },
 });
 
 const send = [
@@ -46,13 +49,13 @@ const send = [
       apiKey: API_KEYS.bot,
     },
   })),
-  kit.change(({ sent }) => ({ sent: sent + 1 })),
+  kit.assign(({ sent }) => ({ sent: sent + 1 })),
 ];
 
 export const botNode = kit.machine({
   id: "bot",
   context: ({ input }) => ({
-    knobs: input.settings.knobs,
+    parameters: input.settings.parameters,
     gateways: input.members["gateway"]!,
     sent: 0,
   }),

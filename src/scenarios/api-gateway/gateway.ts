@@ -9,7 +9,7 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { ClientReply } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import type { Request, Response } from "../../protocols/request-queue.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import {
@@ -21,7 +21,7 @@ import {
   type ApiRequest,
   type Status,
 } from "./api.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { limiterOf, type Counter } from "./limiters.ts";
 
 /** Off: any API key is accepted. */
@@ -66,20 +66,22 @@ type Incoming = Received<ApiRequest>;
 type Ending = Pick<Response, "id">;
 type Changed = Readonly<Record<"settings", Settings>>;
 
-const pendingOf = ({ pending }: Gateway, { id }: Ending) => pending.find((each) => each.id === id);
-const without = ({ pending }: Gateway, { id }: Ending) => pending.filter((each) => each.id !== id);
-const newRelease = ({ knobs }: Settings) => ({
+const pendingOf = ({ pending }: Gateway, { id }: Ending) =>
+  pending.find((forwarded) => forwarded.id === id);
+const without = ({ pending }: Gateway, { id }: Ending) =>
+  pending.filter((forwarded) => forwarded.id !== id);
+const newRelease = ({ parameters }: Settings) => ({
   results: {},
-  weight: Number.parseFloat(knobs["canary"]!),
+  weight: Number.parseFloat(parameters["canary"]!),
 });
 const changed =
   (...ids: readonly string[]) =>
-  ({ knobs }: Gateway, { settings }: Changed) =>
-    ids.some((id) => knobs[id] !== settings.knobs[id]);
+  ({ parameters }: Gateway, { settings }: Changed) =>
+    ids.some((id) => parameters[id] !== settings.parameters[id]);
 const limitChanged = changed("limit", "limiter");
 const releaseChanged = changed("canary", "release");
 
-const kit = program<Gateway, typeof notes, Request | ClientReply>()({
+const kit = listProtocol<Gateway, typeof logEvents, Request | ClientReply>()({
   guards: {
     "unknown API key": (gateway, { apiKey }: Incoming) =>
       ruleOn(gateway, AUTHENTICATE) && !isIssued(apiKey),
@@ -96,18 +98,18 @@ const kit = program<Gateway, typeof notes, Request | ClientReply>()({
   },
   delays: { analysis: () => 30 * SECOND },
 });
-const { change, note } = kit;
+const { assign, log } = kit;
 
 const refuse = (status: Status, reason: "unauthorized" | "not-found" | "throttled") => [
-  note(reason, (_, { from }: Incoming) => ({ client: from })),
+  log(reason, (_, { from }: Incoming) => ({ client: from })),
   kit.reply((_, { op }: Incoming) => replyWith(op, status)),
 ];
 
 const forward = [
-  change((gateway, request: Incoming) => {
-    const { from: client, op, operation, apiKey, luck } = request;
+  assign((gateway, request: Incoming) => {
+    const { from: client, op, operation, apiKey, random } = request;
     const route = ROUTES[operation.key!]!;
-    const service = route === STABLE && happens(luck, gateway.weight / 100) ? CANARY : route;
+    const service = route === STABLE && happens(random, gateway.weight / 100) ? CANARY : route;
     const id = `${service}.${client}.${op}`;
     const counter = limiterOf(gateway).take(gateway.counters[apiKey] ?? [], request);
     return {
@@ -116,7 +118,7 @@ const forward = [
       forwarded: gateway.forwarded + 1,
     };
   }),
-  note("forwarded", ({ pending }) => pending.at(-1)!),
+  log("forwarded", ({ pending }) => pending.at(-1)!),
   kit.send(({ pending }) => {
     const { id, service } = pending.at(-1)!;
     return { to: service, message: { type: "Request", id, attempt: 1 } };
@@ -133,7 +135,7 @@ const answer = (status: Status, result: "ok" | "failed") => [
     const { client, op } = pendingOf(gateway, ending)!;
     return { to: client, message: replyWith(op, status) };
   }),
-  change((gateway, ending: Ending) => {
+  assign((gateway, ending: Ending) => {
     const { service } = pendingOf(gateway, ending)!;
     const before = resultsOf(gateway, service);
     return {
@@ -152,7 +154,7 @@ export const gatewayNode = kit.machine({
     pending: [],
     forwarded: 0,
   }),
-  entry: note("counters-reset", () => ({})),
+  entry: log("counters-reset", () => ({})),
   on: {
     ClientRequest: [
       { guard: "unknown API key", actions: refuse(401, "unauthorized") },
@@ -164,16 +166,16 @@ export const gatewayNode = kit.machine({
     timeout: {
       guard: "is pending",
       actions: [
-        note("timed-out", (gateway, ending: Ending) => pendingOf(gateway, ending)!),
+        log("timed-out", (gateway, ending: Ending) => pendingOf(gateway, ending)!),
         ...answer(504, "failed"),
       ],
     },
     settings: {
       actions: [
-        note("counters-reset", (gateway, event: Changed) =>
+        log("counters-reset", (gateway, event: Changed) =>
           limitChanged(gateway, event) ? {} : null,
         ),
-        change((gateway, event: Changed) => ({
+        assign((gateway, event: Changed) => ({
           ...(limitChanged(gateway, event) && { counters: {} }),
           ...(releaseChanged(gateway, event) && newRelease(event.settings)),
         })),
@@ -190,7 +192,7 @@ export const gatewayNode = kit.machine({
         analysis: [
           {
             guard: "canary is worse",
-            actions: [note("rolled-back", () => ({})), change(() => ({ weight: 0 }))],
+            actions: [log("rolled-back", () => ({})), assign(() => ({ weight: 0 }))],
           },
           { target: "canary", reenter: true },
         ],

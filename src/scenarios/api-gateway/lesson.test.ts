@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { gateways } from "./gateway.ts";
@@ -20,15 +20,15 @@ testLesson(scenario, {
   }),
   // One second of a flood uses up any limit.
   hands: (seed) =>
-    seed <= 9 ? [{ at: SECOND, what: { do: "set", knob: "bot", value: "2" } }] : [],
+    seed <= 9 ? [{ at: SECOND, what: { type: "set", parameter: "bot", value: "2" } }] : [],
 });
 
 test("after random faults, a buggy canary is rolled back", () => {
-  const knobs = { canary: "50%", limit: "100" };
+  const parameters = { canary: "50%", limit: "100" };
   for (let seed = 1; seed <= 10; seed++) {
     const steps = randomFaults(scenario, seed, 35 * SECOND);
-    const run = new Run(scenario, { ...emptyScript(scenario.id, seed), knobs, steps });
-    expect(brokenPromise(run, 100 * SECOND), `seed ${seed}`).toBe(null);
+    const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, steps });
+    expect(brokenInvariant(run, 100 * SECOND), `seed ${seed}`).toBe(null);
     expect(gateways.memoryOf(gateways.one(run.world))!.weight, `seed ${seed}`).toBe(0);
   }
 });

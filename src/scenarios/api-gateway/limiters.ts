@@ -1,9 +1,9 @@
 /** Three ways to enforce “so many requests a minute”, as pure functions of one API key’s counter. */
-import type { Stimulus } from "../../kernel/behavior.ts";
+import type { NodeEvent } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { MINUTE, type Micros } from "../../kernel/time.ts";
 
-export type Clocks = Pick<Stimulus, "now" | "monotonic">;
+export type Clocks = Pick<NodeEvent, "now" | "monotonic">;
 
 /** What a limiter stores for a key; empty before the first request. */
 export type Counter = readonly number[];
@@ -54,5 +54,5 @@ function slidingLog(limit: number): Limiter {
 const LIMITERS = { bucket: tokenBucket, window: fixedWindow, log: slidingLog };
 
 /** The limiter that the knobs `limiter` and `limit` choose. */
-export const limiterOf = ({ knobs }: Pick<Settings, "knobs">): Limiter =>
-  LIMITERS[knobs["limiter"] as keyof typeof LIMITERS](Number(knobs["limit"]));
+export const limiterOf = ({ parameters }: Pick<Settings, "parameters">): Limiter =>
+  LIMITERS[parameters["limiter"] as keyof typeof LIMITERS](Number(parameters["limit"]));

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "api-gateway",
   title: "API gateway",
   chapter: "Resilience, operations, security",
-  promise: "One entrance for all services: who gets in, and what “100 a minute” really allows.",
+  summary: "One entrance for all services: who gets in, and what “100 a minute” really allows.",
   prerequisites: ["microservices"],
   realWorld: ["Amazon API Gateway", "Envoy", "Kong", "nginx"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -2,15 +2,15 @@
 import type { Table, TableRow } from "../../sdk/view/figure.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
 import { API_KEYS, CANARY, ROUTES, STABLE } from "./api.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { gateways, resultsOf, type Gateway } from "./gateway.ts";
 import { limiterOf } from "./limiters.ts";
 import { clocksOf } from "./promise.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 const row = (label: string, ...values: readonly (number | string)[]): TableRow => ({
   label,
@@ -27,7 +27,7 @@ interface Passed {
   readonly curve: readonly (readonly [seconds: number, inLastMinute: number])[];
 }
 
-const MOST_POINTS = 500;
+const MAX_POINTS = 500;
 /** Refused requests extend the curve at most this often, in seconds, which keeps a flood cheap. */
 const RESOLUTION = 0.03;
 
@@ -42,7 +42,7 @@ function count(before: Passed, now: Micros, added: readonly Micros[]): Passed {
     second: Math.max(before.second, times.filter((time) => now - time <= SECOND).length),
     minute: Math.max(before.minute, times.length),
     curve: [
-      ...before.curve.slice(-MOST_POINTS, flat ? -1 : undefined),
+      ...before.curve.slice(-MAX_POINTS, flat ? -1 : undefined),
       [now / SECOND, times.length],
     ],
   };
@@ -51,18 +51,18 @@ function count(before: Passed, now: Micros, added: readonly Micros[]): Passed {
 const boundOf = (span: Micros, world: World): number =>
   gateways.all(world).length * limiterOf(world.settings).bound(span);
 
-export const worst = meter<Passed>({
+export const worst = defineMetric<Passed>({
   id: "worst",
   start: () => ({ times: [], second: 0, minute: 0, curve: [] }),
   on: {
-    note: {
+    log: {
       forwarded: (all, { client }, { time }) => (client === "bot" ? count(all, time, [time]) : all),
       throttled: (all, { client }, { time }) => (client === "bot" ? count(all, time, []) : all),
     },
   },
-  read: ({ minute }) => [reading("minute", "bot’s peak in 60 s", minute)],
+  read: ({ minute }) => [metricValue("minute", "bot’s peak in 60 s", minute)],
   figure: ({ second, minute }, world) => ({
-    is: "table",
+    type: "table",
     title: "The most that the bot got through",
     columns: ["measured", "computed"],
     rows: [
@@ -71,7 +71,7 @@ export const worst = meter<Passed>({
     ],
   }),
   plots({ curve, minute }, { settings }) {
-    const limit = curve.map(([x]) => [x, Number(settings.knobs["limit"])] as const);
+    const limit = curve.map(([x]) => [x, Number(settings.parameters["limit"])] as const);
     return [
       {
         id: "passed",
@@ -79,7 +79,7 @@ export const worst = meter<Passed>({
         x: axis("time", { unit: "s" }),
         y: axis("requests", {
           from: 0,
-          to: 1.2 * Math.max(minute, Number(settings.knobs["limit"])),
+          to: 1.2 * Math.max(minute, Number(settings.parameters["limit"])),
         }),
         series: [
           measured("bot", "bot", "steps", curve),
@@ -90,10 +90,10 @@ export const worst = meter<Passed>({
   },
 });
 
-const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table, "is">) =>
+const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table, "type">) =>
   picture(id, (world) => {
     const gateway = gateways.memoryOf(gateways.one(world));
-    return gateway && { is: "table", ...draw(gateway, world) };
+    return gateway && { type: "table", ...draw(gateway, world) };
   });
 
 export const routes = table("routes", () => ({
@@ -110,11 +110,11 @@ export const issued = table("issued", () => ({
 const DRAWN = 3;
 
 export const allowance = table("allowance", (gateway, world) => ({
-  title: gateway.knobs["limiter"] === "bucket" ? "Tokens at g1" : "Requests left at g1",
+  title: gateway.parameters["limiter"] === "bucket" ? "Tokens at g1" : "Requests left at g1",
   rows: Object.entries(API_KEYS).map(([owner, apiKey]) => {
     const clocks = clocksOf(gateways.one(world), world);
     const left = Math.floor(limiterOf(gateway).left(gateway.counters[apiKey] ?? [], clocks));
-    const length = Number(gateway.knobs["limit"]);
+    const length = Number(gateway.parameters["limit"]);
     if (length > DRAWN) return row(owner, left);
     const cells: TableRow["cells"] = Array.from({ length }, (_, i) =>
       i < left ? { text: "●", tone: "leader" } : { text: "○", state: "open" },

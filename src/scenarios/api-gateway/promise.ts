@@ -4,26 +4,26 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { readClock, readMonotonic } from "../../kernel/clock.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
-import { judging, violated } from "../../protocols/judging.ts";
+import { defineChecks, violated } from "../../protocols/judging.ts";
 import { API_KEYS } from "./api.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { gateways } from "./gateway.ts";
 import { limiterOf, minuteOf, type Clocks } from "./limiters.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
-export const onlyKnownClients = promise<null>({
+export const onlyKnownClients = defineInvariant<null>({
   id: "only-known-clients",
   title: "Only clients with a valid API key are let through",
-  simple: "Nobody gets in without a club card.",
+  eli5: "Nobody gets in without a club card.",
   source: "RFC 9110, §15.5.2",
   start: () => null,
   on: {
-    note: {
+    log: {
       forwarded(_, { client, service }, { node, id }) {
         if (client in API_KEYS) return null;
         return violated({
-          simple: `${client} has no real club card, but ${node} has opened the door.`,
+          eli5: `${client} has no real club card, but ${node} has opened the door.`,
           expert: `${node} has forwarded a request to ${service}, although ${client} has no valid API key.`,
           nodes: [client, node],
           events: [id],
@@ -43,24 +43,28 @@ export const clocksOf = ({ clock }: NodeState, { time }: World): Clocks => ({
 const REMEMBERED = 300;
 
 /** Whether the newest of these requests, which comes first, is one too many. */
-function exceeds(passed: readonly Clocks[], { knobs }: Settings): boolean {
+function exceeds(passed: readonly Clocks[], { parameters }: Settings): boolean {
   const newest = passed[0]!;
-  if (knobs["limiter"] === "window")
-    return passed.filter((at) => minuteOf(at) === minuteOf(newest)).length > Number(knobs["limit"]);
-  const limiter = limiterOf({ knobs });
+  if (parameters["limiter"] === "window")
+    return (
+      passed.filter((at) => minuteOf(at) === minuteOf(newest)).length > Number(parameters["limit"])
+    );
+  const limiter = limiterOf({ parameters });
   return passed.some((at, i) => i + 1 > limiter.bound(newest.monotonic - at.monotonic));
 }
 
 /** Remembers when requests were forwarded, by gateway and client. */
-export const withinLimit = promise<Readonly<Record<NodeId, Record<NodeId, readonly Clocks[]>>>>({
+export const withinLimit = defineInvariant<
+  Readonly<Record<NodeId, Record<NodeId, readonly Clocks[]>>>
+>({
   id: "within-limit",
   title: "Between restarts, each gateway keeps its limiter’s bound",
-  simple: "Each doorkeeper stops a guest who comes too often.",
+  eli5: "Each doorkeeper stops a guest who comes too often.",
   source: "RFC 6585, §4",
   assumes: [clocksAgree],
   start: () => ({}),
   on: {
-    note: {
+    log: {
       "counters-reset": (all, _, { node }) => ({ ...all, [node]: {} }),
       forwarded(all, { client }, { node, id }, world) {
         const gateway = world.node(node);
@@ -68,7 +72,7 @@ export const withinLimit = promise<Readonly<Record<NodeId, Record<NodeId, readon
         if (!exceeds(passed, gateways.memoryOf(gateway)!))
           return { ...all, [node]: { ...all[node], [client]: passed.slice(0, REMEMBERED) } };
         return violated({
-          simple: `${client} has come too often, but ${node} has opened the door again.`,
+          eli5: `${client} has come too often, but ${node} has opened the door again.`,
           expert: `${node} has forwarded more requests of ${client} than the rate limit allows.`,
           nodes: [client, node],
           events: [id],

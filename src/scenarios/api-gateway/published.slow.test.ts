@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: string, seconds: number) {
   const text = `scenario api-gateway\nset workload off\nlatency all 100ms\n${lines}`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
-  return { worst: run.world.meters[0], verdict: run.world.findings[1]!.verdict };
+  return { worst: run.world.metrics[0], verdict: run.world.results[1]!.verdict };
 }
 
 test.each([

@@ -6,20 +6,20 @@ import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { queueNode, type QueueConfig } from "../../protocols/request-queue.ts";
 import { API_KEYS, CANARY, ROUTES, STABLE } from "./api.ts";
 import { appConfig, appNode, botNode } from "./callers.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { gatewayNode } from "./gateway.ts";
 import { lab } from "./lab.ts";
 import { allowance, issued, routes, versions, worst } from "./meters.ts";
 import { onlyKnownClients, withinLimit } from "./promise.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const service = {
   kind: "service",
   behavior: queueNode((node) =>
-    node.id === CANARY && node.knobs["release"] === "buggy" ? 0.001 : 1,
+    node.id === CANARY && node.parameters["release"] === "buggy" ? 0.001 : 1,
   ),
   config: { workers: 1, service: 10 * MILLISECOND } satisfies QueueConfig,
 };
@@ -50,20 +50,20 @@ export const scenario = lesson({
   links: (from, to) =>
     (from.kind === "gateway") === (to.kind === "gateway")
       ? null
-      : { latency: { kind: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
-  knobs,
+      : { latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
+  parameters,
   lab,
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit],
-  meters: [worst, routes, issued, allowance, versions],
+  metrics: [worst, routes, issued, allowance, versions],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],
   timers: [...clientTimers, "nextRequest", "timeout", "analysis", "serviceTime"],
   recovery: 5 * SECOND,
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
-  convictions,
+  counterexamples,
 });

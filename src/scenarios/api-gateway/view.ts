@@ -1,68 +1,73 @@
 /** How callers, gateways, services and their messages show. */
-import { clientLook } from "../../protocols/client-view.ts";
+import { clientStyle } from "../../protocols/client-view.ts";
 import type { ClientContext, ClientReply } from "../../protocols/client.ts";
-import { inMemory, legendOf, messageView, presenterOf } from "../../protocols/look.ts";
-import { queueDress, requestLooks } from "../../protocols/request-queue-view.ts";
+import { inMemory, legendOf, messageView, rendererOf } from "../../protocols/look.ts";
+import { queueDress, requestStyles } from "../../protocols/request-queue-view.ts";
 import type { QueueContext, Request, Response } from "../../protocols/request-queue.ts";
 import { isIssued, type ApiRequest } from "./api.ts";
 import type { Bot } from "./callers.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { Gateway } from "./gateway.ts";
 
-const error = { glyph: "cross", tone: "traitor", label: "error", means: "Error status" } as const;
-const looks = {
-  Request: { ...requestLooks.Request, label: "request" },
-  Response: { ...requestLooks.Response, label: "200" },
+const error = { glyph: "cross", tone: "traitor", label: "error", legend: "Error status" } as const;
+const styles = {
+  Request: { ...requestStyles.Request, label: "request" },
+  Response: { ...requestStyles.Response, label: "200" },
   ClientRequest: {
-    ...requestLooks.Request,
+    ...requestStyles.Request,
     label: ({ operation, apiKey }: ApiRequest) =>
       isIssued(apiKey) ? `/${operation.key}` : `key ${apiKey}`,
   },
   ClientReply: {
-    ...requestLooks.Response,
+    ...requestStyles.Response,
     label: ({ value }: ClientReply) => String(value).slice(0, 3),
     varies: ({ ok }: ClientReply) => (ok ? {} : { glyph: error.glyph, tone: error.tone }),
   },
 };
-const message = messageView<Request | Response>(looks);
+const message = messageView<Request | Response>(styles);
 
-const bot = { role: "client", tone: "candidate", shape: "rounded", means: "bot" } as const;
-const gateway = { role: "gateway", tone: "leader", shape: "hexagon", means: "gateway" } as const;
-const service = { role: "service", tone: "follower", shape: "square", means: "service" } as const;
+const bot = { role: "client", tone: "candidate", shape: "rounded", legend: "bot" } as const;
+const gateway = { role: "gateway", tone: "leader", shape: "hexagon", legend: "gateway" } as const;
+const service = { role: "service", tone: "follower", shape: "square", legend: "service" } as const;
 
-export const presenters = {
-  client: presenterOf<ClientContext>({
-    modes: { idle: clientLook, busy: clientLook },
-    notes,
+export const renderers = {
+  client: rendererOf<ClientContext>({
+    stateStyles: { idle: clientStyle, busy: clientStyle },
+    logEvents,
     message,
-    view: ({ last, target }, mode) => ({
+    view: ({ last, target }, stateName) => ({
       ...(last && { caption: typeof last.value === "string" ? last.value : "no answer" }),
-      ...(mode !== "idle" && { caption: "waits" }),
+      ...(stateName !== "idle" && { caption: "waits" }),
       fields: inMemory(["gateway", target, "Where it sends its requests."]),
     }),
   }),
-  bot: presenterOf<Bot>({
-    modes: { idle: bot, sending: bot },
-    notes,
+  bot: rendererOf<Bot>({
+    stateStyles: { idle: bot, sending: bot },
+    logEvents,
     message,
     view: ({ sent }) => ({ caption: `${sent} sent`, fields: inMemory({ sent }) }),
   }),
-  gateway: presenterOf<Gateway>({
-    modes: { stable: gateway, canary: { ...gateway, ring: "analysis" } },
-    notes,
+  gateway: rendererOf<Gateway>({
+    stateStyles: { stable: gateway, canary: { ...gateway, ring: "analysis" } },
+    logEvents,
     message,
-    view: ({ weight, knobs, pending, forwarded }) => ({
+    view: ({ weight, parameters, pending, forwarded }) => ({
       caption: `${forwarded} passed`,
-      ...(knobs["canary"] !== "0%" && { caption: weight ? `canary ${weight} %` : "rolled back" }),
+      ...(parameters["canary"] !== "0%" && {
+        caption: weight ? `canary ${weight} %` : "rolled back",
+      }),
       fields: inMemory(["pending", pending.length, "Forwarded requests without an answer."]),
     }),
   }),
-  service: presenterOf<QueueContext>({
-    modes: { idle: service, busy: service },
-    notes,
+  service: rendererOf<QueueContext>({
+    stateStyles: { idle: service, busy: service },
+    logEvents,
     message,
     view: (node) => ({ ...queueDress(node, 1), fields: inMemory({ waiting: node.queue.length }) }),
   }),
 };
 
-export const legend = legendOf([{ clientLook, bot, gateway, service }], { ...looks, error });
+export const legend = legendOf([{ clientLook: clientStyle, bot, gateway, service }], {
+  ...styles,
+  error,
+});

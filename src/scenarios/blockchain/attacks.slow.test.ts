@@ -3,30 +3,31 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { heightOf } from "../../protocols/nakamoto/chain.ts";
 import { COUNTED } from "../../protocols/nakamoto/counted.ts";
-import { attackMeter } from "../../protocols/nakamoto/meters.ts";
+import { attackMetric } from "../../protocols/nakamoto/meters.ts";
 import { chainIn } from "../../protocols/nakamoto/world.ts";
 import { scenario } from "./scenario.ts";
 
 function played(text: string, seconds: number): Run {
   const script = `scenario blockchain\n${text}`;
-  const run = new Run(scenario, parseScript(script, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
 
 function reading({ world }: Run, id: string): number {
-  const i = scenario.meters.findIndex((meter) => meter.id === attackMeter.id);
-  return scenario.meters[i]!.read(world.meters[i], world).find((each) => each.id === id)!.value!;
+  const i = scenario.metrics.findIndex((metric) => metric.id === attackMetric.id);
+  return scenario.metrics[i]!.read(world.metrics[i], world).find((value) => value.id === id)!
+    .value!;
 }
 
 /** The coins in the notes of this name. */
 function coins(run: Run, note: string): Set<unknown> {
   const found = new Set<unknown>();
   for (const event of run.events(1, run.trace.last))
-    if (event.kind === "note" && event.data.note === note) found.add(event.data.about!["coin"]);
+    if (event.type === "log" && event.data.name === note) found.add(event.data.data!["coin"]);
   return found;
 }
 
@@ -45,7 +46,7 @@ test("the attacker publishes only a branch that is longer than the shop’s, als
   for (const seed of [1, 2, 3]) {
     const run = played(`seed ${seed}\n${settings}`, 60);
     const notes = [...run.events(1, run.trace.last)].filter(
-      (event) => event.kind === "note" && event.data.note === "published",
+      (event) => event.type === "log" && event.data.name === "published",
     );
     for (const { time } of notes) {
       run.seek(time);
@@ -94,7 +95,7 @@ test("nothing is promised to a shop that hears only some of the miners", () => {
   const run = played(SHOP_CUT_OFF, 149);
   expect(coins(run, "reversed").size).toBeGreaterThan(0);
   const i = scenario.monitors.findIndex(({ id }) => id === "no-reversal");
-  const { verdict, simple } = run.world.findings[i]!;
+  const { verdict, eli5 } = run.world.results[i]!;
   expect(verdict).toBe("unknown");
-  expect(simple).toContain("Nothing was promised");
+  expect(eli5).toContain("Nothing was promised");
 });

@@ -11,7 +11,7 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["found"], label: "blocks mined" },
-    { type: "gauge", reading: "apart", label: "nodes on other tips" },
+    { type: "gauge", metric: "apart", label: "nodes on other tips" },
   ],
   explanations: [
     {

@@ -7,18 +7,18 @@ import { honestChains } from "../../protocols/nakamoto/world.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const TROUBLE = 9 * SECOND;
+const FAULT_DURATION = 9 * SECOND;
 
 const lowest = (world: World) =>
   Math.min(...honestChains(world).map(({ chain }) => heightOf(chain)));
 
 testLesson(scenario, {
-  lasts: TROUBLE,
+  lasts: FAULT_DURATION,
   recovered(run, seed) {
     expect(honestChains(run.world), `seed ${seed}: all up`).toHaveLength(6);
     expect(deepestFork(run.world), `seed ${seed}: one chain`).toBeLessThanOrEqual(4);
     const height = lowest(run.world);
-    run.seek(TROUBLE);
+    run.seek(FAULT_DURATION);
     expect(height, `seed ${seed}: the chain grows`).toBeGreaterThan(lowest(run.world));
   },
 });

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "blockchain",
   title: "Blockchain: the longest chain",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "Strangers agree on one chain by luck and work alone; you take back a payment that was made.",
   prerequisites: [],
   realWorld: ["Bitcoin", "Litecoin", "Ethereum Classic", "Monero"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -4,7 +4,7 @@ import { emptyScript, type TimedIntervention } from "../../kernel/intervention.t
 import { Run } from "../../kernel/run.ts";
 import { startingSettings, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { ONCE_IN, riskIn } from "../../protocols/nakamoto/lesson.ts";
 import { deepestFork } from "../../protocols/nakamoto/testing/forks.ts";
 import { scenario } from "./scenario.ts";
@@ -20,17 +20,17 @@ function partitionOf(seed: number): TimedIntervention[] {
   const ids = scenario.nodes.map(({ id }) => id);
   const groups = [0, 1].map((side) => ids.filter((_, i) => ((seed >> (i % 7)) & 1) === side));
   return [
-    { at: 2 * SECOND, what: { do: "partition", groups } },
-    { at: 7 * SECOND, what: { do: "heal", link: null } },
+    { at: 2 * SECOND, what: { type: "partition", groups } },
+    { at: 7 * SECOND, what: { type: "heal", link: null } },
   ];
 }
 
 /** Without an attacker. */
 function partitioned(seed: number, rules: Settings["rules"] = {}): Run {
-  const knobs = { share: "0%" };
+  const parameters = { share: "0%" };
   return new Run(scenario, {
     ...emptyScript(scenario.id, seed),
-    knobs,
+    parameters,
     rules,
     steps: partitionOf(seed),
   });
@@ -39,7 +39,7 @@ function partitioned(seed: number, rules: Settings["rules"] = {}): Run {
 test("after every partition in two there is one chain again", () => {
   for (let seed = 1; seed < 127; seed += 3) {
     const run = partitioned(seed);
-    expect(brokenPromise(run, 17 * SECOND), `seed ${seed}`).toBe(null);
+    expect(brokenInvariant(run, 17 * SECOND), `seed ${seed}`).toBe(null);
     expect(deepestFork(run.world), `seed ${seed}`).toBeLessThanOrEqual(4);
   }
 });

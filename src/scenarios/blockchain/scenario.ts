@@ -1,7 +1,7 @@
 /** Blockchain: five miners of unequal power, a shop that waits for confirmations, and a miner who wants its money back. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, parseDuration, SECOND } from "../../kernel/time.ts";
 import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/attacker.ts";
@@ -9,25 +9,25 @@ import { blockTree } from "../../protocols/nakamoto/figure.ts";
 import { commonPrefix, paymentsStay } from "../../protocols/nakamoto/invariants.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { validateTimes } from "../../protocols/nakamoto/lesson.ts";
-import { attackMeter, chainMeter } from "../../protocols/nakamoto/meters.ts";
+import { attackMetric, chainMetric } from "../../protocols/nakamoto/meters.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
 import { shopNode, type ShopConfig } from "../../protocols/nakamoto/shop.ts";
-import { nakamotoLegend, nakamotoPresenters } from "../../protocols/nakamoto/view.ts";
+import { nakamotoLegend, nakamotoRenderers } from "../../protocols/nakamoto/view.ts";
 import { ATTACKER, MINER, SHOP } from "../../protocols/nakamoto/world.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { ECLIPSE, forAWhile, isCut, SPLIT, twins } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 /** How many blocks behind the attacker gives up. */
-const PATIENCE = 6;
+const MAX_DEFICIT = 6;
 
 /** Who tells whom: a ring of miners, with the attacker and the shop at two of them each. */
-const NEIGHBOURS: Readonly<Record<NodeId, readonly NodeId[]>> = {
+const NEIGHBORS: Readonly<Record<NodeId, readonly NodeId[]>> = {
   m1: ["m2", "m5"],
   m2: ["m1", "m3"],
   m3: ["m2", "m4", "shop"],
@@ -41,10 +41,10 @@ const NEIGHBOURS: Readonly<Record<NodeId, readonly NodeId[]>> = {
 const POWER: Readonly<Record<NodeId, number>> = { m1: 0.3, m2: 0.25, m3: 0.2, m4: 0.15, m5: 0.1 };
 
 function peer(id: NodeId): PeerConfig {
-  return { neighbours: NEIGHBOURS[id]!, joining: 250 * MILLISECOND };
+  return { neighbors: NEIGHBORS[id]!, joining: 250 * MILLISECOND };
 }
 
-const attacker: AttackerConfig = { ...peer("mallory"), shop: "shop", patience: PATIENCE };
+const attacker: AttackerConfig = { ...peer("mallory"), shop: "shop", maxDeficit: MAX_DEFICIT };
 const shop: ShopConfig = { ...peer("shop"), customer: "mallory" };
 
 const nodes: NodeSpec[] = [
@@ -59,12 +59,12 @@ const nodes: NodeSpec[] = [
 function linksWith(delay: string): LessonScenario["links"] {
   const mean = parseDuration(delay)!;
   return (from, to) =>
-    NEIGHBOURS[from.id]!.includes(to.id) || [from, to].every(({ kind }) => kind !== MINER)
-      ? { latency: { kind: "uniform", low: Math.round(0.8 * mean), high: Math.round(1.2 * mean) } }
+    NEIGHBORS[from.id]!.includes(to.id) || [from, to].every(({ kind }) => kind !== MINER)
+      ? { latency: { type: "uniform", low: Math.round(0.8 * mean), high: Math.round(1.2 * mean) } }
       : null;
 }
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   m1: { x: 0.3, y: 0.12 },
   m2: { x: 0.7, y: 0.12 },
   m5: { x: 0.13, y: 0.43 },
@@ -87,19 +87,19 @@ export const scenario = lesson({
   links: linksWith("50ms"),
   variant: ({ delay }) => ({ links: linksWith(delay!) }),
   validateSettings: validateTimes,
-  knobs,
+  parameters,
   rules,
   monitors: [commonPrefix, paymentsStay],
-  meters: [chainMeter, attackMeter, blockTree],
+  metrics: [chainMetric, attackMetric, blockTree],
   // What the theorems take for granted: messages arrive in time, and a majority of the hash power works. Partitions are for hands.
   faults: { ...USUAL_FAULTS, cut: false, partition: false, loss: 0.1 },
   timers: ["mining", "joining"],
-  presenters: nakamotoPresenters,
+  renderers: nakamotoRenderers,
   layout,
   legend: nakamotoLegend,
   presets,
   pace: 0.3,
   recovery: 6 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

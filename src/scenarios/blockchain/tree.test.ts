@@ -5,20 +5,20 @@ import type { Tree } from "../../sdk/view/figure.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { blockTree } from "../../protocols/nakamoto/figure.ts";
 import { scenario } from "./scenario.ts";
 
-const drawn = scenario.meters.findIndex(({ id }) => id === blockTree.id);
+const drawn = scenario.metrics.findIndex(({ id }) => id === blockTree.id);
 
 /** Each block in a line: `2¢ m4 on 1 m5, gone ← m1 m2`. */
 function treeOf(name: string): (seconds: number) => readonly string[] {
   const script = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
-  const run = new Run(scenario, parseScript(script, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
   return (seconds) => {
     run.seek(seconds * SECOND);
-    const { meters } = run.world;
-    const { blocks } = scenario.meters[drawn]!.figure!(meters[drawn], run.world) as Tree;
+    const { metrics } = run.world;
+    const { blocks } = scenario.metrics[drawn]!.figure!(metrics[drawn], run.world) as Tree;
     const nameOf = (id: string | null): string => {
       const { height, mark = "", by } = blocks.find((block) => block.id === id)!;
       return `${height}${mark} ${by}`.trim();

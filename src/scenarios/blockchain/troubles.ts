@@ -7,7 +7,9 @@ const TWINS = ["m1", "m3"] as const;
 
 /** Two miners find a block in the same instant. */
 export function twins(world: World): readonly string[] {
-  return TWINS.every((id) => world.node(id).mode === "mining" && world.node(id).status === "up")
+  return TWINS.every(
+    (id) => world.node(id).stateName === "mining" && world.node(id).status === "up",
+  )
     ? TWINS.map((id) => `fire ${id} mining`)
     : [];
 }

@@ -1,6 +1,6 @@
 /** The army of a lesson: how many generals there are, and where they stand. */
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
@@ -27,7 +27,7 @@ function nodesOf(generals: number): readonly NodeSpec[] {
 }
 
 /** Seven stand so that nobody’s letters hide a neighbour. */
-const SEVEN: Readonly<Record<string, Place>> = {
+const SEVEN: Readonly<Record<string, Position>> = {
   g0: { x: 0.5, y: 0.14 },
   g1: { x: 0.8, y: 0.2 },
   g2: { x: 0.84, y: 0.56 },

@@ -7,11 +7,11 @@ export const lab: LabGuide = {
     student:
       "The commander, g0, orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
   },
-  mainSetting: { knob: "m" },
+  mainSetting: { parameter: "m" },
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["absent"], label: "missed deadlines" },
-    { type: "gauge", reading: "messages-per-order", label: "messages, last order" },
+    { type: "gauge", metric: "messages-per-order", label: "messages, last order" },
   ],
   explanations: [
     {

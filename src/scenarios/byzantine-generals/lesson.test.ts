@@ -15,7 +15,7 @@ testLesson(scenario, {
   settings: (seed) => ({ generals: generalsFor(seed), m: seed % 20 === 0 ? "2" : "1" }),
   recovered({ world }, seed) {
     if (world.nodes.length > 3)
-      for (const { verdict } of world.findings) expect(verdict, `seed ${seed}`).toBe("holds");
+      for (const { verdict } of world.results) expect(verdict, `seed ${seed}`).toBe("holds");
     const obeyed = world.nodes.flatMap((node) => lieutenants.memoryOf(node)?.obeys ?? []);
     expect(new Set(obeyed).size, `seed ${seed}: all do the same`).toBe(1);
   },

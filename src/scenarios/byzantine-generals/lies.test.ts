@@ -1,22 +1,22 @@
 /** Lies given by hand: what is sent, what is refused, and that no lie of one general splits four. */
 import { expect, test } from "vitest";
 import { rejectionReason } from "../../kernel/rejection.ts";
-import { printEvent } from "../../sdk/view/run-text.ts";
+import { formatEvent } from "../../sdk/view/run-text.ts";
 import type { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { printStep } from "../../kernel/script-text.ts";
+import { formatStep } from "../../kernel/script-text.ts";
 import { parseActions } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
 
-const read = (line: string) => parseActions(line, vocabularyOf(scenario), 0)[0]!;
+const read = (line: string) => parseActions(line, scriptSchemaOf(scenario), 0)[0]!;
 
 const sentBy = (run: Run<LessonScenario>, node: string) =>
   run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === "send" && event.node === node)
-    .map((event) => printEvent(event, run.scenario).replace(/ \(m.*/, ""));
+    .filter((event) => event.type === "send" && event.node === node)
+    .map((event) => formatEvent(event, run.scenario).replace(/ \(m.*/, ""));
 
 test("each receiver is told its own lie, and the others the truth", () => {
   const lies = "lie g0>g1 order retreat; lie g0>g2 order nothing";
@@ -49,7 +49,7 @@ test.each(["lie g0>g1 order truth", "traitor g0 honest"])(
 
 test("a lie is printed as it was read", () => {
   const line = "at 2s lie g3>g1 report nothing";
-  expect(printStep(read(line))).toBe(line);
+  expect(formatStep(read(line))).toBe(line);
 });
 
 test.each([
@@ -75,7 +75,7 @@ test("four generals bear every lie of one", () => {
     ...all(["g3>g1 report", "g3>g2 report"]),
   ])
     expect(
-      play(scenario, lines, 4).world.findings.map(({ verdict }) => verdict),
+      play(scenario, lines, 4).world.results.map(({ verdict }) => verdict),
       lines,
     ).toEqual(["holds", "holds"]);
 });

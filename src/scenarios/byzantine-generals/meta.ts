@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "byzantine-generals",
   title: "Byzantine generals",
   chapter: "Consensus and commit",
-  promise: "You make traitors of generals, and see how many of them an army bears.",
+  summary: "You make traitors of generals, and see how many of them an army bears.",
   prerequisites: [],
   realWorld: ["Boeing 777 (AIMS)", "SIFT (NASA)", "PBFT", "Tendermint"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

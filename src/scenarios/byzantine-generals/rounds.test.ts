@@ -2,16 +2,16 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function rounds(...settings: readonly string[]) {
   const text = ["scenario byzantine-generals", "seed 1", ...settings].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
-  const readings = scenario.meters.flatMap((meter, i) =>
-    meter.read(run.world.meters[i], run.world),
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  const metricValues = scenario.metrics.flatMap((metric, i) =>
+    metric.read(run.world.metrics[i], run.world),
   );
-  const { label, value } = readings.find(({ id }) => id === "bears")!;
+  const { label, value } = metricValues.find(({ id }) => id === "bears")!;
   return `${label}: ${value}`;
 }
 

@@ -5,13 +5,13 @@ import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { scenarioAt } from "../../kernel/variant.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { bearable } from "../../protocols/byzantine-generals/counts.ts";
 import { scenario } from "./scenario.ts";
 
 const played = (lines: readonly string[], seconds: number): Run => {
   const text = [`scenario ${scenario.id}`, ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 };
@@ -20,16 +20,16 @@ test("random trouble is traitors", () => {
   const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
   const betrayals = seeds.flatMap((seed) =>
     randomFaults(scenarioAt(scenario, {}), seed, 12.5 * SECOND).filter(
-      ({ what }) => what.do === "traitor" && what.as,
+      ({ what }) => what.type === "traitor" && what.as,
     ),
   );
   expect(betrayals.length).toBeGreaterThan(seeds.length / 2);
 });
 
-const TREACHERIES = scenario.treacheries!.map(({ id }) => id);
-const verdicts = (run: Run) => run.world.findings.map(({ verdict }) => verdict);
+const BYZANTINE_BEHAVIORS = scenario.byzantineBehaviors!.map(({ id }) => id);
+const verdicts = (run: Run) => run.world.results.map(({ verdict }) => verdict);
 
-test.each(TREACHERIES)(
+test.each(BYZANTINE_BEHAVIORS)(
   "four generals bear one who %s, whichever it is and whatever is ordered",
   (as) => {
     for (const order of ["attack", "retreat"])
@@ -41,8 +41,8 @@ test.each(TREACHERIES)(
 );
 
 test("seven generals bear two", () => {
-  for (const [i, as] of TREACHERIES.entries()) {
-    const other = TREACHERIES[(i + 1) % TREACHERIES.length]!;
+  for (const [i, as] of BYZANTINE_BEHAVIORS.entries()) {
+    const other = BYZANTINE_BEHAVIORS[(i + 1) % BYZANTINE_BEHAVIORS.length]!;
     const lines = ["set generals 7", "set m 2", `at 0s traitor g${i} ${as}`];
     expect(verdicts(played([...lines, `at 0s traitor g6 ${other}`], 4))).toEqual([
       "holds",
@@ -53,8 +53,8 @@ test("seven generals bear two", () => {
 
 test("more traitors than are borne may split the loyal, and nothing was promised", () => {
   const run = played(["at 0s traitor g0 splits", "at 0s traitor g3 splits"], 4);
-  expect(run.world.findings[0]).toMatchObject({ verdict: "unknown" });
-  expect(run.world.findings[0]!.expert).toContain("Nothing was promised.");
+  expect(run.world.results[0]).toMatchObject({ verdict: "unknown" });
+  expect(run.world.results[0]!.expert).toContain("Nothing was promised.");
 });
 
 test("three generals with the rule on reckon with no traitor: OM(0), and one more is too many", () => {

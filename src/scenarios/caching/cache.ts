@@ -9,8 +9,8 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { StepInput, Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import { LEASE, SINGLE_FLIGHT } from "./messages.ts";
 import type { Copy, Delete, FromCache, Get, Lease, Put, Set, Updated } from "./messages.ts";
 
@@ -32,12 +32,16 @@ export interface Cache extends Settings {
 /** How long the others wait for a web server that loads the value. */
 export const LOADING = SECOND;
 
-export const ttlIn = ({ knobs }: Settings): Micros => Number(knobs["ttl"]) * SECOND;
+export const ttlIn = ({ parameters }: Settings): Micros => Number(parameters["ttl"]) * SECOND;
 
 const isAlive = (cache: Cache, { lease, monotonic }: Received<Set | Updated>): boolean =>
   lease + ttlIn(cache) > monotonic;
 
-const { machine, change, reply, note, send, restart } = program<Cache, typeof notes, FromCache>()({
+const { machine, assign, reply, log, send, restart } = listProtocol<
+  Cache,
+  typeof logEvents,
+  FromCache
+>()({
   guards: {
     "somebody loads it": ({ loader, voided, ...cache }, { monotonic }: StepInput) =>
       ruleOn(cache, SINGLE_FLIGHT) &&
@@ -45,7 +49,7 @@ const { machine, change, reply, note, send, restart } = program<Cache, typeof no
       loader.lease > Math.max(voided, monotonic - LOADING),
     "lease is void": (cache, { lease }: Set) => ruleOn(cache, LEASE) && lease <= cache.voided,
     "is within the TTL": isAlive,
-    "writes back": ({ knobs }) => knobs["policy"] === "write-back",
+    "writes back": ({ parameters }) => parameters["policy"] === "write-back",
     "is overtaken": ({ newest }, { version }: Updated) => version < newest,
     // After a crash the cache cannot know whether an earlier write has been overtaken.
     "is recent": (cache, it: Received<Updated>) => it.lease > cache.started && isAlive(cache, it),
@@ -57,9 +61,9 @@ const { machine, change, reply, note, send, restart } = program<Cache, typeof no
   },
 });
 
-const nextLease = change(({ last }, at: StepInput) => ({ last: Math.max(last + 1, at.monotonic) }));
-const voidLeases = change(({ last }) => ({ voided: last }));
-const keep = change((_, { value, version, lease }: Set | Updated) => ({
+const nextLease = assign(({ last }, at: StepInput) => ({ last: Math.max(last + 1, at.monotonic) }));
+const voidLeases = assign(({ last }) => ({ voided: last }));
+const keep = assign((_, { value, version, lease }: Set | Updated) => ({
   copy: { value, version },
   since: lease,
   loader: null,
@@ -68,12 +72,12 @@ const keep = change((_, { value, version, lease }: Set | Updated) => ({
 const hit = { actions: reply(({ copy }, { op }: Get) => ({ type: "Hit", op, ...copy! })) };
 const miss = [
   nextLease,
-  change(({ last }, { from }: Received<Get>) => ({ loader: { id: from, lease: last } })),
-  note("missed", ({ loader }) => ({ by: loader!.id })),
+  assign(({ last }, { from }: Received<Get>) => ({ loader: { id: from, lease: last } })),
+  log("missed", ({ loader }) => ({ by: loader!.id })),
   reply(({ last }, { op }: Get) => ({ type: "Miss", op, lease: last })),
 ];
-const refuse = note("refused", (_, { value, from }: Received<Set>) => ({ value, by: from }));
-const noteDeleted = note("deleted", ({ copy }) => copy);
+const refuse = log("refused", (_, { value, from }: Received<Set>) => ({ value, by: from }));
+const logDeleted = log("deleted", ({ copy }) => copy);
 const deleted = reply((_, { op }: Delete) => ({ type: "Deleted", op }));
 
 /** Write-through: the write is confirmed when the database has it. */
@@ -83,7 +87,7 @@ const passOn = send(({ last }, { op, value, from }: Received<Put>) => ({
 }));
 const confirm = [
   voidLeases,
-  change(({ newest }, { version }: Updated) => ({ newest: Math.max(newest, version) })),
+  assign(({ newest }, { version }: Updated) => ({ newest: Math.max(newest, version) })),
   send((_, { by, op, version }: Updated) => ({ to: by, message: { type: "Stored", op, version } })),
 ];
 
@@ -91,8 +95,8 @@ const confirm = [
 const keepDirty = [
   nextLease,
   voidLeases,
-  change(({ last }, { value }: Put) => ({ copy: { value, version: null }, since: last })),
-  note("kept-back", ({ copy }) => copy),
+  assign(({ last }, { value }: Put) => ({ copy: { value, version: null }, since: last })),
+  log("kept-back", ({ copy }) => copy),
   reply((_, { op }: Put) => ({ type: "Stored", op, version: null })),
 ];
 const flush = send(({ copy, since }) => ({
@@ -113,7 +117,7 @@ export const cache = machine({
       { guard: "lease is void", actions: refuse },
       { guard: "is within the TTL", target: ".clean", actions: keep },
     ],
-    Delete: { target: ".empty", actions: [noteDeleted, voidLeases, deleted] },
+    Delete: { target: ".empty", actions: [logDeleted, voidLeases, deleted] },
     Put: [
       { guard: "writes back", target: ".dirty", actions: keepDirty },
       { actions: [nextLease, passOn] },
@@ -127,7 +131,7 @@ export const cache = machine({
   },
   states: {
     empty: {
-      entry: change(() => ({ copy: null })),
+      entry: assign(() => ({ copy: null })),
       on: {
         Get: [
           {
@@ -140,7 +144,7 @@ export const cache = machine({
     },
     clean: {
       on: { Get: hit },
-      after: { ttl: { target: "empty", actions: note("expired", ({ copy }) => copy) } },
+      after: { ttl: { target: "empty", actions: log("expired", ({ copy }) => copy) } },
     },
     dirty: {
       on: {

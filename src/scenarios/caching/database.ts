@@ -2,8 +2,8 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Query, Row, Update, Updated } from "./messages.ts";
 
 export interface Database {
@@ -21,7 +21,7 @@ export const QUERY = 60 * MILLISECOND;
 
 type Answer = { readonly type: "answer"; readonly to: NodeId; readonly message: Row };
 
-const kit = program<Database, typeof notes, Row | Updated>()({
+const kit = listProtocol<Database, typeof logEvents, Row | Updated>()({
   guards: {
     "none runs": ({ running }) => running === 0,
     "is new": ({ applied }, { by, op }: Update) => op > (applied[by] ?? 0),
@@ -30,7 +30,7 @@ const kit = program<Database, typeof notes, Row | Updated>()({
 });
 
 const start = [
-  kit.change(({ begun, running }) => ({ begun: begun + 1, running: running + 1 })),
+  kit.assign(({ begun, running }) => ({ begun: begun + 1, running: running + 1 })),
   kit.setTimer(({ row, begun }, { op, from }: Received<Query>) => {
     const event: Answer = { type: "answer", to: from, message: { type: "Row", op, ...row } };
     return { id: `query ${begun}`, label: "query", delay: QUERY, event };
@@ -38,15 +38,15 @@ const start = [
 ];
 const answer = [
   kit.send((_, { to, message }: Answer) => ({ to, message })),
-  kit.change(({ running }) => ({ running: running - 1 })),
+  kit.assign(({ running }) => ({ running: running - 1 })),
 ];
 const commit = [
-  kit.change(({ row, applied }, { value, by, op }: Update) => ({
+  kit.assign(({ row, applied }, { value, by, op }: Update) => ({
     row: { value, version: row.version + 1 },
     applied: { ...applied, [by]: op },
   })),
   kit.persist(({ row, applied }) => ({ row, applied })),
-  kit.note("committed", ({ row }) => row),
+  kit.log("committed", ({ row }) => row),
 ];
 const confirm = kit.reply(({ row }, { op, by, lease }: Update) => ({
   type: "Updated",

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Web servers show a lunch menu that’s stored in a slow database. A cache keeps a copy in memory until its [time to live](term:time-to-live) runs out, so most reads skip the database.",
   },
-  mainSetting: { knob: "policy" },
+  mainSetting: { parameter: "policy" },
   traffic: workloadTraffic,
   requests: { "*": ["write menu {value}", "read menu"] },
   window: 3 * SECOND,

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "caching",
   title: "Caching",
   chapter: "Scaling out",
-  promise: "A fast copy in front of a slow database: when is it old, and what if it is gone?",
+  summary: "A fast copy in front of a slow database: when is it old, and what if it is gone?",
   prerequisites: [],
   realWorld: ["memcached", "Redis", "nginx", "Varnish", "Caffeine"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -3,16 +3,16 @@ import type { TableRow } from "../../sdk/view/figure.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { atWorkload, type ThinkTime } from "../../protocols/client-parts.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, reading } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, metricValue } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { numeral } from "../../text/plural.ts";
 import { ttlIn } from "./cache.ts";
 import { QUERY } from "./database.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { SINGLE_FLIGHT, type CachingMessage } from "./messages.ts";
 
-const { meter } = judging<typeof notes, CachingMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, CachingMessage>();
 
 /** One message's time on average. */
 const HOP = 10 * MILLISECOND;
@@ -29,7 +29,7 @@ export const hitShare = (readsInOneLife: number): number => readsInOneLife / (1 
 export function readsPerSecond(world: World): number {
   const servers = nodesOf("client").all(world);
   const { thinkLow, thinkHigh } = servers[0]!.spec.config as ThinkTime;
-  const pause = atWorkload((thinkLow + thinkHigh) / 2, world.settings.knobs["workload"]);
+  const pause = atWorkload((thinkLow + thinkHigh) / 2, world.settings.parameters["workload"]);
   return (servers.length * SECOND) / (pause + 2 * HOP);
 }
 
@@ -51,20 +51,20 @@ const run = (herd: Herd, running: number, time: number): Herd => ({
 });
 const anew = (herd: Herd): Herd => ({ ...herd, queries: 0 });
 
-export const herd = meter<Herd>({
+export const herd = defineMetric<Herd>({
   id: "herd",
   start: () => ({ queries: 0, running: 0, past: [[0, 0]] }),
   on: {
-    note: { expired: anew, deleted: anew },
-    crash: (memory, { node, time }) =>
-      node === "db" ? run(memory, 0, time) : node === "cache" ? anew(memory) : memory,
+    log: { expired: anew, deleted: anew },
+    crash: (state, { node, time }) =>
+      node === "db" ? run(state, 0, time) : node === "cache" ? anew(state) : state,
     deliver: {
-      Query: (memory, _, { time }) =>
-        run({ ...memory, queries: memory.queries + 1 }, memory.running + 1, time),
+      Query: (state, _, { time }) =>
+        run({ ...state, queries: state.queries + 1 }, state.running + 1, time),
     },
-    send: { Row: (memory, _, { time }) => run(memory, memory.running - 1, time) },
+    send: { Row: (state, _, { time }) => run(state, state.running - 1, time) },
   },
-  read: ({ queries }) => [reading("queries", "queries since the copy expired", queries)],
+  read: ({ queries }) => [metricValue("queries", "queries since the copy expired", queries)],
   plots: ({ past, running }, { time, nodes }) => [
     {
       id: "queries",
@@ -82,7 +82,7 @@ export const herd = meter<Herd>({
       { label: "this run", cells: [{ text: numeral(queries), tone: "candidate" }] },
       { label: "computed", cells: [{ text: numeral(computed) }] },
     ];
-    return { is: "table", title: "Queries since the copy expired", rows };
+    return { type: "table", title: "Queries since the copy expired", rows };
   },
 });
 
@@ -93,7 +93,7 @@ interface Reads {
   readonly misses: number;
 }
 
-export const hits = meter<Reads>({
+export const hits = defineMetric<Reads>({
   id: "hits",
   start: () => ({ hits: 0, misses: 0 }),
   on: {
@@ -105,7 +105,7 @@ export const hits = meter<Reads>({
   read: (reads) => {
     const all = reads.hits + reads.misses;
     const share = all === 0 ? null : Math.round((1_000 * reads.hits) / all) / 10;
-    return [reading("hits", "hits", share, { unit: "%" })];
+    return [metricValue("hits", "hits", share, { unit: "%" })];
   },
   figure(reads, world) {
     const all = reads.hits + reads.misses;
@@ -119,8 +119,8 @@ export const hits = meter<Reads>({
       ],
     });
     return {
-      is: "table",
-      title: `TTL ${world.settings.knobs["ttl"]} s, ${numeral(all)} reads`,
+      type: "table",
+      title: `TTL ${world.settings.parameters["ttl"]} s, ${numeral(all)} reads`,
       columns: ["hits", "queries per 1,000 reads"],
       rows: [row("this run", reads.hits / all, "candidate"), row("computed", computed)],
     };

@@ -3,13 +3,13 @@ import { clocksAgree, disksSurvive, timersRing } from "../../kernel/assumptions.
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { judging, violated, type Card } from "../../protocols/judging.ts";
+import { defineChecks, violated, type InvariantInfo } from "../../protocols/judging.ts";
 import { LOADING, ttlIn } from "./cache.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, onlyCached, secondLoad, staleRead } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, onlyCached, secondLoad, staleRead } from "./en/promises.ts";
 import type { CachingMessage } from "./messages.ts";
 
-const { promise } = judging<typeof notes, CachingMessage>();
+const { defineInvariant } = defineChecks<typeof logEvents, CachingMessage>();
 
 // ── How old a read may be ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -24,21 +24,21 @@ interface Write {
 const REMEMBERED = 300;
 
 /** Write-back answers before the database knows, and may lose what it has answered. */
-const notWriteBack = ({ knobs }: Settings): boolean => knobs["policy"] !== "write-back";
+const notWriteBack = ({ parameters }: Settings): boolean => parameters["policy"] !== "write-back";
 
 /** No read may miss a write if it begins later than `due` says for that write. */
-const readsFind = (card: Card, due: (write: Write, settings: Settings) => Micros) =>
-  promise<readonly Write[]>({
+const readsFind = (card: InvariantInfo, due: (write: Write, settings: Settings) => Micros) =>
+  defineInvariant<readonly Write[]>({
     ...card,
-    promised: notWriteBack,
+    guaranteed: notWriteBack,
     start: () => [],
     on: {
-      note: {
+      log: {
         committed: (writes, { version }, { time }) =>
           [...writes, { version, committed: time }].slice(-REMEMBERED),
       },
-      return(writes, { node, id, time, data: { operation, about, began } }, { settings }) {
-        const version = about?.["version"];
+      return(writes, { node, id, time, data: { operation, data, began } }, { settings }) {
+        const version = data?.["version"];
         if (typeof version !== "number") return writes;
         if (operation.f === "write")
           return writes.map((it) => (it.version === version ? { returned: time, ...it } : it));
@@ -51,7 +51,7 @@ const readsFind = (card: Card, due: (write: Write, settings: Settings) => Micros
   });
 
 export const noStaleReads = readsFind(
-  { ...cards.noStaleReads, assumes: [disksSurvive] },
+  { ...invariantInfo.noStaleReads, assumes: [disksSurvive] },
   ({ returned }) => returned ?? Infinity,
 );
 
@@ -59,7 +59,7 @@ export const noStaleReads = readsFind(
 const SLACK = 1.1;
 
 export const boundedStaleness = readsFind(
-  { ...cards.boundedStaleness, assumes: [disksSurvive, clocksAgree, timersRing(SECOND)] },
+  { ...invariantInfo.boundedStaleness, assumes: [disksSurvive, clocksAgree, timersRing(SECOND)] },
   ({ committed }, settings) => committed + SLACK * ttlIn(settings),
 );
 
@@ -68,8 +68,8 @@ export const boundedStaleness = readsFind(
 const over = () => null;
 
 /** Remembers which web server was sent to the database, and when. */
-export const oneLoad = promise<{ readonly by: NodeId; readonly at: Micros } | null>({
-  ...cards.oneLoad,
+export const oneLoad = defineInvariant<{ readonly by: NodeId; readonly at: Micros } | null>({
+  ...invariantInfo.oneLoad,
   assumes: [clocksAgree],
   start: () => null,
   on: {
@@ -89,13 +89,13 @@ export const oneLoad = promise<{ readonly by: NodeId; readonly at: Micros } | nu
 
 // ── What a crash may take ─────────────────────────────────────────────────────────────────────────────────────
 
-export const durable = promise<null>({
-  ...cards.durable,
-  promised: notWriteBack,
+export const durable = defineInvariant<null>({
+  ...invariantInfo.durable,
+  guaranteed: notWriteBack,
   start: () => null,
   on: {
-    return(_, { node, id, data: { operation, about } }) {
-      if (operation.f !== "write" || about?.["version"] !== null) return null;
+    return(_, { node, id, data: { operation, data } }) {
+      if (operation.f !== "write" || data?.["version"] !== null) return null;
       return violated({ ...onlyCached(node), nodes: [node, "cache"], events: [id] });
     },
   },

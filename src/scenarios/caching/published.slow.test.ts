@@ -4,7 +4,7 @@ import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { hitShare, readsPerSecond, REFILL, stampede } from "./meters.ts";
 import { scenario } from "./scenario.ts";
 
@@ -13,15 +13,15 @@ function counted(lines: readonly string[], until: Micros) {
   const text = [`scenario ${scenario.id}`, "set writes 0", ...lines].join("\n");
   const run = new Run(scenario, {
     ...emptyScript(scenario.id, 1),
-    ...parseScript(text, vocabularyOf(scenario)),
+    ...parseScript(text, scriptSchemaOf(scenario)),
   });
   let [queries, runOuts, hits, misses] = [0, 0, 0, 0];
   let seen = 0;
   while (run.time < until) {
     run.advance(Math.min(until, run.time + SECOND));
     for (const event of run.events(seen + 1, run.trace.last)) {
-      if (event.kind === "note" && event.data.note === "expired") runOuts++;
-      if (event.kind !== "send") continue;
+      if (event.type === "log" && event.data.name === "expired") runOuts++;
+      if (event.type !== "send") continue;
       const { type } = event.data.message;
       if (type === "Query" && runOuts > 0) queries++;
       if (type === "Hit") hits++;

@@ -1,31 +1,31 @@
 /** Web servers of a school that show what there is for lunch: a database knows it, and a cache answers in its place. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
 import { dataOperations } from "../../protocols/workload.ts";
 import { cache } from "./cache.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { database } from "./database.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 import { KEY } from "./messages.ts";
 import { herd, hits } from "./meters.ts";
 import { boundedStaleness, durable, noStaleReads, oneLoad } from "./promise.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 import { webServer } from "./web-server.ts";
 
 const FIRST = { value: "soup", version: 1 };
 
 /** Web servers under each other, ten at most, and then in further columns. */
-function inRows(web: readonly NodeId[]): Record<NodeId, Place> {
+function inRows(web: readonly NodeId[]): Record<NodeId, Position> {
   const rows = Math.min(10, web.length);
-  const place = (i: number): Place => ({
+  const place = (i: number): Position => ({
     x: web.length > rows ? 0.05 + 0.06 * Math.floor(i / rows) : 0.15,
     y: 0.08 + (0.8 * ((i % rows) + 0.5)) / rows,
   });
@@ -63,19 +63,19 @@ export const scenario = lesson({
   id: "caching",
   ...variantOf({ servers: "3", policy: "cache-aside" }),
   variant: variantOf,
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable],
-  meters: [herd, hits],
+  metrics: [herd, hits],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },
   timers: [...WEB_TIMERS, "ttl", "flush", "query"],
   presets: presetsOf(presetTexts, { stampede: STAMPEDE, race: ["set workload off", ...RACE] }),
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
   pace: 0.1,
-  convictions,
+  counterexamples,
 });

@@ -8,9 +8,9 @@ import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import * as client from "../../protocols/client-parts.ts";
 import type { StepInput } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { nextDataOperation } from "../../protocols/workload.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { INVALIDATE, KEY } from "./messages.ts";
 import type { Copy, FromWeb, Lease, Miss, Row, Updated } from "./messages.ts";
 
@@ -23,67 +23,67 @@ export interface WebServer extends Settings, client.ClosedLoop {
   readonly version: number | null;
 }
 
-const kit = program<WebServer, typeof notes, FromWeb>()({
+const kit = listProtocol<WebServer, typeof logEvents, FromWeb>()({
   guards: {
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "has something to ask": ({ queue }) => queue.length > 0,
     reads: ({ operation }) => operation?.f === "read",
-    "writes to the cache": ({ knobs }) => knobs["policy"] !== "cache-aside",
+    "writes to the cache": ({ parameters }) => parameters["policy"] !== "cache-aside",
     "answers this": ({ op }, answer: { readonly op: number }) => answer.op === op,
     "invalidates after write": ({ op, rules }, answer: Updated) =>
       answer.op === op && rules[INVALIDATE] !== false,
   },
   delays: {
     // The first pause may be short, so that they do not all ask in step.
-    thinkTime: ({ config, operation, knobs }, luck) =>
+    thinkTime: ({ config, operation, parameters }, random) =>
       client.atWorkload(
-        between(luck, operation ? config.thinkLow : 0, config.thinkHigh),
-        knobs["workload"],
+        between(random, operation ? config.thinkLow : 0, config.thinkHigh),
+        parameters["workload"],
       ),
     cacheTimeout: () => 100 * MILLISECOND,
     databaseTimeout: () => 300 * MILLISECOND,
-    shortWait: (_, luck) => between(luck, 15 * MILLISECOND, 25 * MILLISECOND),
+    shortWait: (_, random) => between(random, 15 * MILLISECOND, 25 * MILLISECOND),
     patience: () => 3 * SECOND,
   },
 });
-const { change, send, note } = kit;
+const { assign, send, log } = kit;
 
-function think({ id, op, knobs }: WebServer, { luck }: StepInput) {
-  const reads = 1 - Number(knobs["writes"]) / 100;
-  return nextDataOperation({ is: "data", keys: [KEY], reads }, luck, op + 1, id);
+function think({ id, op, parameters }: WebServer, { random }: StepInput) {
+  const reads = 1 - Number(parameters["writes"]) / 100;
+  return nextDataOperation({ type: "data", keys: [KEY], reads }, random, op + 1, id);
 }
 
 const begin = <E>(next: client.NextOperation<WebServer, E>) => [
-  change((web, event: E) => ({ op: web.op + 1, operation: next(web, event), lease: null })),
+  assign((web, event: E) => ({ op: web.op + 1, operation: next(web, event), lease: null })),
   kit.persist(({ op }) => ({ op })),
   kit.call(({ op, operation }) => ({ op, operation: operation! })),
 ];
 
 const finish = [
-  change(({ operation }, { value = null }: Partial<Copy>) => ({
+  assign(({ operation }, { value = null }: Partial<Copy>) => ({
     last: { operation: operation!, outcome: "ok", value },
   })),
   kit.return(({ op, last, version: written }, { version = written }: Partial<Copy>) => ({
     op,
     outcome: "ok",
     value: last!.value,
-    about: { version },
+    data: { version },
   })),
 ];
 const done = { guard: "answers this", target: "#web.idle", actions: finish } as const;
 
 const about = { reason: "nobody answered in time", answered: false };
 const giveUp = [
-  change((web) => ({
+  assign((web) => ({
     last: { operation: web.operation!, outcome: client.timeoutOutcome(web), value: null },
   })),
-  kit.return(({ op, last }) => ({ op, outcome: last!.outcome, about })),
+  kit.return(({ op, last }) => ({ op, outcome: last!.outcome, data: about })),
 ];
 
 const ask = (type: "Get" | "Query" | "Delete", to: NodeId) =>
   send(({ op }) => ({ to, message: { type, op } }));
-const keepLease = change((_, { lease }: Miss) => ({ lease }));
-const keepVersion = change((_, { version }: Updated) => ({ version }));
+const keepLease = assign((_, { lease }: Miss) => ({ lease }));
+const keepVersion = assign((_, { version }: Updated) => ({ version }));
 const set = send(({ lease }, { op, value, version }: Row) =>
   lease === null ? null : { to: "cache", message: { type: "Set", op, value, version, lease } },
 );
@@ -101,7 +101,7 @@ export const webServer = kit.machine({
     idle: client.idleState(kit, "busy", begin, think),
     busy: {
       initial: "choosing",
-      on: { command: { actions: change(client.enqueue) } },
+      on: { command: { actions: assign(client.enqueue) } },
       after: { patience: { target: "idle", actions: giveUp } },
       states: {
         choosing: {
@@ -118,7 +118,7 @@ export const webServer = kit.machine({
             Miss: { guard: "answers this", target: "loading", actions: keepLease },
             Wait: { guard: "answers this", target: "waiting" },
           },
-          after: { cacheTimeout: { target: "loading", actions: note("bypassed", () => ({})) } },
+          after: { cacheTimeout: { target: "loading", actions: log("bypassed", () => ({})) } },
         },
         waiting: { after: { shortWait: "looking" } },
         loading: {

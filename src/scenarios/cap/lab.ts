@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Five [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. When the network splits, the store can stay consistent or stay available, but not both.",
   },
-  mainSetting: { knob: "mode", captions: { CP: "consistent", AP: "available" } },
+  mainSetting: { parameter: "mode", captions: { CP: "consistent", AP: "available" } },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 4 * SECOND,

@@ -6,10 +6,10 @@ testLesson(scenario, {
   settings: (seed) => ({ mode: seed % 3 === 0 ? "CA" : "CP" }),
   recovered(run, seed) {
     const late = run.events(run.trace.last - 400, run.trace.last);
-    for (const client of run.script.knobs["mode"] === "CP" ? ["c1", "c2"] : [])
+    for (const client of run.script.parameters["mode"] === "CP" ? ["c1", "c2"] : [])
       expect(
         late.some(
-          ({ kind, node, data }) => kind === "return" && node === client && data.outcome === "ok",
+          ({ type, node, data }) => type === "return" && node === client && data.outcome === "ok",
         ),
         `seed ${seed}: ${client} is served after recovery`,
       ).toBe(true);
@@ -17,7 +17,7 @@ testLesson(scenario, {
 });
 
 test("the AP and CA modes each have a counterexample", () => {
-  expect(scenario.convictions?.map(({ off }) => off)).toEqual(
+  expect(scenario.counterexamples?.map(({ off }) => off)).toEqual(
     expect.arrayContaining(["mode AP", "mode CA"]),
   );
 });

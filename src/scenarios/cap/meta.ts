@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "cap",
   title: "The CAP theorem",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "Shut the door between five copies, and choose what to give up: an answer, or the right answer.",
   prerequisites: [],
   realWorld: ["etcd", "Cassandra", "DynamoDB", "Riak", "PostgreSQL with synchronous replicas"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

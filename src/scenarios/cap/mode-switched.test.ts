@@ -1,13 +1,13 @@
 /** The mode is switched in the middle of a run: what clients were told is judged from the start all the same. */
 import { expect, test } from "vitest";
-import { judge } from "../../judge/check.ts";
+import { check } from "../../judge/check.ts";
 import { historyOf } from "../../judge/formats/client-operations.ts";
 import { operationsIn } from "../../judge/run-operations.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { TraceEventOf } from "../../kernel/trace.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 const SCRIPT = `scenario cap
@@ -25,23 +25,23 @@ const SCRIPT = `scenario cap
   at 19s client c2 read x`;
 
 test("a stale read after the switch ends linearizability for good, with the true reason", () => {
-  const run = new Run(scenario, parseScript(SCRIPT, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(SCRIPT, scriptSchemaOf(scenario)));
   run.seek(22 * SECOND);
   const events = run.events(1, run.trace.last);
   const verdicts = events.filter(
     (event): event is TraceEventOf<"verdict"> =>
-      event.kind === "verdict" && event.data.monitor === "linearizable",
+      event.type === "verdict" && event.data.monitor === "linearizable",
   );
   expect(verdicts).toHaveLength(1);
   const [{ time, data }] = verdicts as [TraceEventOf<"verdict">];
   expect(Math.floor(time / SECOND)).toBe(14);
-  expect(data.promised).toBe(false);
-  expect(data.finding.simple).toMatch(
+  expect(data.guaranteed).toBe(false);
+  expect(data.result.eli5).toMatch(
     /^c2 read x = 7 at .* c1 had been told at .* that 5 is written\.$/,
   );
-  const verdict = judge(historyOf(operationsIn(events)));
+  const verdict = check(historyOf(operationsIn(events)));
   expect(verdict.answer).toBe("no");
-  expect(verdict.simple).toMatch(
+  expect(verdict.eli5).toMatch(
     /^c2 read 7 \(x\) at .* c1 had been told at .* its write of 5 was done\.$/,
   );
 });
@@ -54,8 +54,8 @@ test("what CP has stored at a majority alone is not held against AP", () => {
     at 1s partition n4 | n1 n3
     at 2s set mode AP
     at 2s heal`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(20 * SECOND);
   const place = scenario.monitors.findIndex(({ id }) => id === "eventual");
-  expect(run.world.findings[place]).toMatchObject({ verdict: "unknown", promised: false });
+  expect(run.world.results[place]).toMatchObject({ verdict: "unknown", guaranteed: false });
 });

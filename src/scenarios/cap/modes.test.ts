@@ -1,7 +1,7 @@
 /** What AP keeps under random trouble, and what no setting promises that does not keep it. */
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../kernel/run.ts";
-import { TROUBLE, troubledRun } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION, runWithFaults } from "../../kernel/testing/troubled.ts";
 import { testSeeds } from "../testing/seeds.ts";
 import { scenario } from "./scenario.ts";
 
@@ -9,11 +9,11 @@ const place = (monitor: string) => scenario.monitors.findIndex(({ id }) => id ==
 
 /** Every node that was asked has answered (Gilbert & Lynch’s availability: only silence is no answer), and the copies are the same. */
 function expectConverged(run: Run, seed: number): void {
-  const { inner } = run.world.memories[place("eventual")] as { inner: { judged: boolean } };
-  expect(inner.judged, `seed ${seed}: convergence was judged`).toBe(true);
-  expect(run.world.findings[place("eventual")], `seed ${seed}`).toEqual({ verdict: "holds" });
+  const { inner } = run.world.memories[place("eventual")] as { inner: { checked: boolean } };
+  expect(inner.checked, `seed ${seed}: convergence was judged`).toBe(true);
+  expect(run.world.results[place("eventual")], `seed ${seed}`).toEqual({ verdict: "holds" });
   for (const event of run.events(1, run.trace.last))
-    if (event.kind === "return" && event.data.about?.["mode"] === "AP")
+    if (event.type === "return" && event.data.data?.["mode"] === "AP")
       expect(event.data.outcome, `seed ${seed}`).toBe("ok");
 }
 
@@ -23,7 +23,7 @@ describe("AP answers whatever happens, and converges", () => {
       mode: "AP",
       conflicts: seed % 2 === 0 ? "last-write-wins" : "keep-both",
     }),
-    quietFrom: TROUBLE,
+    quietFrom: FAULT_DURATION,
     recovered: expectConverged,
   });
 });
@@ -33,11 +33,11 @@ describe("what is not promised is broken in some seed", () => {
     { mode: "AP", conflicts: "last-write-wins" },
     { mode: "AP", conflicts: "keep-both" },
     { mode: "CA", silence: "carry-on" },
-  ])("$mode, $conflicts$silence: not linearizable", (knobs) => {
+  ])("$mode, $conflicts$silence: not linearizable", (parameters) => {
     const isBroken = (seed: number): boolean => {
-      const run = troubledRun(scenario, seed, { knobs });
-      run.seek(TROUBLE);
-      return run.world.findings[place("linearizable")]!.verdict === "violated";
+      const run = runWithFaults(scenario, seed, { parameters });
+      run.seek(FAULT_DURATION);
+      return run.world.results[place("linearizable")]!.verdict === "violated";
     };
     expect(Array.from({ length: 100 }, (_, i) => i + 1).some(isBroken)).toBe(true);
   });

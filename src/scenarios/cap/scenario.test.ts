@@ -1,28 +1,28 @@
 /** What a learner does with the switch and the door, step by step, and what the store answers. */
 import { describe, expect, test } from "vitest";
 import { historyIn } from "../../judge/run-operations.ts";
-import type { Reading } from "../../kernel/monitor.ts";
+import type { MetricValue } from "../../kernel/monitor.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Trouble } from "../../sdk/teaching/preset.ts";
+import type { FaultPreset } from "../../sdk/teaching/preset.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { TraceEventOf } from "../../kernel/trace.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 /** Plays a script whose first lines are the lesson's name and a seed; alarms are passed by. */
 function play(seconds: number, ...lines: readonly string[]): Run {
   const text = ["scenario cap", "seed 1", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   while (run.time < seconds * SECOND) {
     const alarm = run.advance(seconds * SECOND);
-    expect(alarm?.kind, "a machine threw").not.toBe("fault");
+    expect(alarm?.type, "a machine threw").not.toBe("error");
   }
   return run;
 }
 
-const BY_HAND = "set workload off";
+const MANUAL = "set workload off";
 const SPLIT = "partition n1 n2 c1 | n3 n4 n5 c2";
 
 type Return = TraceEventOf<"return">;
@@ -30,7 +30,7 @@ type Return = TraceEventOf<"return">;
 function returns(run: Run, client?: string): Return[] {
   return run
     .events(1, run.trace.last)
-    .filter((event): event is Return => event.kind === "return")
+    .filter((event): event is Return => event.type === "return")
     .filter((event) => client === undefined || event.node === client);
 }
 
@@ -51,8 +51,8 @@ function notes(run: Run): { node: string; note: string; about: Record<string, un
   return run
     .events(1, run.trace.last)
     .flatMap((event) =>
-      event.kind === "note"
-        ? [{ node: event.node!, note: event.data.note, about: { ...event.data.about } }]
+      event.type === "log"
+        ? [{ node: event.node!, note: event.data.name, about: { ...event.data.data } }]
         : [],
     );
 }
@@ -63,11 +63,11 @@ function boards(run: Run): Record<string, string> {
     run.world.nodes
       .filter((node) => node.spec.kind === "replica")
       .map((node) => {
-        const presenter = scenario.presenters[node.spec.kind]!;
+        const renderer = scenario.renderers[node.spec.kind]!;
         const cells =
           node.status === "crashed"
-            ? presenter.down(node.disk).cells
-            : presenter.view(node.state, node.spec).cells;
+            ? renderer.down(node.disk).cells
+            : renderer.view(node.state, node.spec).cells;
         return [node.spec.id, cells.map((cell) => cell.text).join(" ")];
       }),
   );
@@ -78,14 +78,14 @@ function everywhere(text: string): Record<string, string> {
 }
 
 function verdict(run: Run, monitor: string) {
-  return run.world.findings[scenario.monitors.findIndex((each) => each.id === monitor)]!;
+  return run.world.results[scenario.monitors.findIndex((candidate) => candidate.id === monitor)]!;
 }
 
-function readings(run: Run): Record<string, Reading> {
+function metricValues(run: Run): Record<string, MetricValue> {
   return Object.fromEntries(
-    scenario.meters
-      .flatMap((meter, i) => meter.read(run.world.meters[i], run.world))
-      .map((reading) => [reading.id, reading]),
+    scenario.metrics
+      .flatMap((metric, i) => metric.read(run.world.metrics[i], run.world))
+      .map((metricValue) => [metricValue.id, metricValue]),
   );
 }
 
@@ -98,7 +98,7 @@ describe("CP", () => {
   test("the side without a majority refuses, certainly without effect; the other one answers", () => {
     const run = play(
       8,
-      BY_HAND,
+      MANUAL,
       "at 100ms client c1 write x a",
       `at 2s ${SPLIT}`,
       "at 2.5s client c1 write x b",
@@ -109,7 +109,7 @@ describe("CP", () => {
     expect(answers(run, "c1")).toEqual(["write x a → ok a", "write x b → fail", "read x → fail"]);
     expect(answers(run, "c2")).toEqual(["read x → ok a", "write x c → ok c"]);
     expect(boards(run)).toEqual({ n1: "x=a", n2: "x=a", n3: "x=c", n4: "x=c", n5: "x=c" });
-    expect(returns(run, "c1")[1]!.data.about).toMatchObject({ reason: "no majority answered" });
+    expect(returns(run, "c1")[1]!.data.data).toMatchObject({ reason: "no majority answered" });
     expect(notes(run).filter(({ note }) => note === "refused")).toHaveLength(2);
     expect(verdict(run, "linearizable").verdict).toBe("holds");
   });
@@ -117,7 +117,7 @@ describe("CP", () => {
   test("a write that was cut off while it was being stored has an unknown outcome, and may come true", () => {
     // The query is answered at about 0.25 s; then everybody who was told to store it is cut off.
     const script = [
-      BY_HAND,
+      MANUAL,
       "at 100ms client c1 write x a",
       "at 400ms cut n1-n2",
       "at 400ms cut n1-n3",
@@ -132,7 +132,7 @@ describe("CP", () => {
   test("a read repairs what it finds behind", () => {
     const run = play(
       8,
-      BY_HAND,
+      MANUAL,
       "at 0s partition n1 n2 n3 c1 | n4 n5",
       "at 100ms client c1 write x a",
       "at 2s heal",
@@ -145,7 +145,7 @@ describe("CP", () => {
 
   test("without write-back a read may go back behind another", () => {
     const script = [
-      BY_HAND,
+      MANUAL,
       "at 100ms client c1 write x a",
       // The new value reaches n2 alone; only those who ask n2 see it.
       "at 2s client c1 write x b",
@@ -168,13 +168,13 @@ describe("CP", () => {
       verdict: "violated",
       expert: expect.stringContaining("new–old inversion"),
     });
-    expect(readings(broken)["stale"]!.value).toBe(1);
+    expect(metricValues(broken)["stale"]!.value).toBe(1);
   });
 
   test("a coordinator that crashes forgets nothing it has acknowledged", () => {
     const run = play(
       8,
-      BY_HAND,
+      MANUAL,
       "at 100ms client c1 write x a",
       "at 2s crash n1",
       "at 2s crash n2",
@@ -188,12 +188,12 @@ describe("CP", () => {
   test("no answer is shown as no answer, and a refusal as a refusal", () => {
     const caption = (run: Run) => {
       const { state, spec } = run.world.node("c1");
-      return scenario.presenters["client"]!.view(state, spec).caption;
+      return scenario.renderers["client"]!.view(state, spec).caption;
     };
-    expect(caption(play(4, BY_HAND, "at 0s crash n1", "at 1s client c1 read x"))).toBe(
+    expect(caption(play(4, MANUAL, "at 0s crash n1", "at 1s client c1 read x"))).toBe(
       "read x: no answer",
     );
-    expect(caption(play(4, BY_HAND, `at 0s ${SPLIT}`, "at 1s client c1 read x"))).toBe(
+    expect(caption(play(4, MANUAL, `at 0s ${SPLIT}`, "at 1s client c1 read x"))).toBe(
       "read x: refused",
     );
   });
@@ -201,7 +201,7 @@ describe("CP", () => {
   test("a client falls over to another replica when its own is silent, and comes back", () => {
     const run = play(
       16,
-      BY_HAND,
+      MANUAL,
       "at 0s crash n1",
       "at 100ms client c1 write x a",
       "at 4s client c1 write x b",
@@ -209,13 +209,13 @@ describe("CP", () => {
       "at 12s client c1 read x",
     );
     expect(answers(run)).toEqual(["write x a → unknown", "write x b → ok b", "read x → ok b"]);
-    expect(returns(run).map(({ data }) => data.about?.["coordinator"])).toEqual(["n1", "n2", "n1"]);
+    expect(returns(run).map(({ data }) => data.data?.["coordinator"])).toEqual(["n1", "n2", "n1"]);
   });
 });
 
 describe("AP", () => {
   const script = [
-    BY_HAND,
+    MANUAL,
     "set mode AP",
     "at 100ms client c1 write x a",
     `at 2s ${SPLIT}`,
@@ -242,7 +242,7 @@ describe("AP", () => {
       expert: expect.stringContaining("c1 read x = left"),
     });
     const caption = (id: string) =>
-      scenario.presenters["replica"]!.view(run.world.node(id).state, { id }).caption;
+      scenario.renderers["replica"]!.view(run.world.node(id).state, { id }).caption;
     expect(caption("n1")).toBe("unconfirmed: n3 n4 n5");
     expect(caption("n5")).toBe("unconfirmed: n1 n2");
   });
@@ -250,20 +250,20 @@ describe("AP", () => {
   test("a read of what the other side has overwritten is stale, and not linearizable", () => {
     const run = play(
       5,
-      BY_HAND,
+      MANUAL,
       "set mode AP",
       "at 100ms client c1 write x old",
       `at 2s ${SPLIT}`,
       "at 2.5s client c1 write x new",
       "at 3s client c2 read x",
     );
-    expect(readings(run)["stale"]).toMatchObject({ value: 1, tone: "bad", nodes: ["c2"] });
+    expect(metricValues(run)["stale"]).toMatchObject({ value: 1, tone: "bad", nodes: ["c2"] });
     expect(verdict(run, "linearizable")).toMatchObject({
       verdict: "violated",
       expert: expect.stringContaining("c2 read x = old"),
-      simple: expect.stringContaining("c1 had been told"),
+      eli5: expect.stringContaining("c1 had been told"),
     });
-    const proof = verdict(run, "linearizable").events!.map((id) => run.event(id)!.kind);
+    const proof = verdict(run, "linearizable").events!.map((id) => run.event(id)!.type);
     expect(proof).toEqual(["call", "return", "call", "return", "call", "return"]);
   });
 
@@ -273,7 +273,7 @@ describe("AP", () => {
     expect(answers(run).at(-1)).toBe("read x → ok right");
     const lost = notes(run).filter(({ note }) => note === "write-lost");
     expect(lost.map(({ node }) => node)).toContain("n1");
-    const told = scenario.presenters["replica"]!.narrate("write-lost", lost[0]!.about, "n1")!;
+    const told = scenario.renderers["replica"]!.narrate("write-lost", lost[0]!.about, "n1")!;
     expect(told.expert).toContain("left is dropped");
     expect(verdict(run, "eventual").verdict).toBe("holds");
   });
@@ -282,8 +282,8 @@ describe("AP", () => {
     const split = ["set conflicts keep-both", ...script, "at 5s heal"];
     const healed = play(7, ...split, "at 6.5s client c2 read x");
     expect(boards(healed)).toEqual(everywhere("x=right|left"));
-    expect(returns(healed).at(-1)!.data.about).toMatchObject({ siblings: ["right", "left"] });
-    const cell = scenario.presenters["replica"]!.view(healed.world.node("n3").state, { id: "n3" });
+    expect(returns(healed).at(-1)!.data.data).toMatchObject({ siblings: ["right", "left"] });
+    const cell = scenario.renderers["replica"]!.view(healed.world.node("n3").state, { id: "n3" });
     expect(cell.cells).toMatchObject([{ conflict: true }]);
     expect(notes(healed).filter(({ note }) => note === "write-lost")).toEqual([]);
 
@@ -296,7 +296,7 @@ describe("AP", () => {
   test("keep both: a read of two values is called that, and not stale", () => {
     const run = play(
       8,
-      BY_HAND,
+      MANUAL,
       "set mode AP",
       "set conflicts keep-both",
       `at 1s ${SPLIT}`,
@@ -305,15 +305,15 @@ describe("AP", () => {
       "at 3s heal",
       "at 7s client c1 read x",
     );
-    const { simple, expert } = verdict(run, "linearizable");
-    expect(simple).toMatch(/^c1 read x = right \| left at .*: several answers at once/);
+    const { eli5, expert } = verdict(run, "linearizable");
+    expect(eli5).toMatch(/^c1 read x = right \| left at .*: several answers at once/);
     expect(expert).toMatch(/^c1 read x = right \| left at .*: siblings\./);
   });
 
   test("keep both: a read of two values is none of a single copy, also when its first is the newest", () => {
     const run = play(
       8,
-      BY_HAND,
+      MANUAL,
       "set mode AP",
       "set conflicts keep-both",
       `at 1s ${SPLIT}`,
@@ -322,7 +322,7 @@ describe("AP", () => {
       "at 3s heal",
       "at 7s client c1 read x",
     );
-    expect(verdict(run, "linearizable").simple).toContain("several answers at once");
+    expect(verdict(run, "linearizable").eli5).toContain("several answers at once");
     expect(historyIn(run).at(-1)!.value).toEqual(expect.arrayContaining(["left", "right"]));
   });
 
@@ -331,7 +331,7 @@ describe("AP", () => {
       11,
       "set mode AP",
       "set conflicts keep-both",
-      BY_HAND,
+      MANUAL,
       `at 1s ${SPLIT}`,
       "at 2s client c1 write x milk",
       "at 2s client c2 write x eggs",
@@ -340,7 +340,7 @@ describe("AP", () => {
       "at 9s client c2 read x",
     );
     expect(boards(run)).toEqual(everywhere("x=bread|eggs"));
-    expect(returns(run).at(-1)!.data.about).toMatchObject({ siblings: ["bread", "eggs"] });
+    expect(returns(run).at(-1)!.data.data).toMatchObject({ siblings: ["bread", "eggs"] });
     expect(notes(run)).toContainEqual(
       expect.objectContaining({
         node: "n1",
@@ -356,7 +356,7 @@ describe("AP", () => {
         12,
         "set mode AP",
         `set conflicts ${conflicts}`,
-        BY_HAND,
+        MANUAL,
         "at 1s partition n1 c1 | n2 n3 n4 n5 c2",
         "at 2s client c1 write x a",
         "at 2.1s client c1 write x b",
@@ -390,7 +390,7 @@ describe("AP", () => {
 
 describe("CA", () => {
   const script = [
-    BY_HAND,
+    MANUAL,
     "set mode CA",
     "at 1s client c1 write x a",
     `at 2s ${SPLIT}`,
@@ -412,7 +412,7 @@ describe("CA", () => {
   });
 
   test("setting wall clocks makes nobody silent", () => {
-    const script = [BY_HAND, "set mode CA", "at 1s client c1 write x a"];
+    const script = [MANUAL, "set mode CA", "at 1s client c1 write x a"];
     const [ahead, back] = ["at 2s clock n1 +60s", "at 5s clock n1 -60s"];
     const asks = (at: number) => `at ${at}s client c2 read x`;
     const run = play(8, ...script, ahead!, asks(4), back!, asks(7));
@@ -426,7 +426,7 @@ describe("CA", () => {
     expect(answers(split, "c2").at(-1)).toBe("read x → ok right");
     const roles = split.world.nodes
       .filter((node) => node.spec.kind === "replica")
-      .map((node) => scenario.presenters["replica"]!.view(node.state, node.spec).role);
+      .map((node) => scenario.renderers["replica"]!.view(node.state, node.spec).role);
     expect(roles).toEqual(["primary", "replica", "primary", "replica", "replica"]);
 
     const healed = play(12, "set silence carry-on", ...script, "at 8s heal");
@@ -445,7 +445,7 @@ describe("CA", () => {
 
   test("a crash of the primary stops the store, or hands over", () => {
     const crash = [
-      BY_HAND,
+      MANUAL,
       "set mode CA",
       "at 1s client c2 write x a",
       "at 3s crash n1",
@@ -465,7 +465,7 @@ describe("switching", () => {
     (from, to) => {
       const run = play(
         10,
-        BY_HAND,
+        MANUAL,
         `set mode ${from}`,
         "at 1s client c1 write x a",
         "at 1s client c2 write x b",
@@ -487,16 +487,16 @@ describe("switching", () => {
   );
 
   test("a write that is being stored when the store is switched over has an unknown outcome", () => {
-    const script = [BY_HAND, "at 100ms client c1 write x a", "at 450ms set mode AP"];
+    const script = [MANUAL, "at 100ms client c1 write x a", "at 450ms set mode AP"];
     expect(answers(play(4, ...script))).toEqual(["write x a → unknown"]);
-    const early = [BY_HAND, "at 100ms client c1 write x a", "at 200ms set mode AP"];
+    const early = [MANUAL, "at 100ms client c1 write x a", "at 200ms set mode AP"];
     expect(answers(play(4, ...early))).toEqual(["write x a → fail"]);
   });
 
   test("CA compares all copies before it serves: what only one replica had is not overlooked", () => {
     const run = play(
       8,
-      BY_HAND,
+      MANUAL,
       "set mode AP",
       "at 1s partition n5 c2 | n1 n2 n3 n4 c1",
       "at 1.5s client c2 write x far",
@@ -511,7 +511,7 @@ describe("switching", () => {
   test("what AP left apart becomes one again by CP's reads and writes", () => {
     const run = play(
       12,
-      BY_HAND,
+      MANUAL,
       "set mode AP",
       "set conflicts keep-both",
       `at 1s ${SPLIT}`,
@@ -530,14 +530,14 @@ describe("switching", () => {
 describe("meters", () => {
   test("with nothing broken consistency costs latency: CP and CA answer later than AP", () => {
     const run = play(30, "at 10s set mode AP", "at 20s set mode CA");
-    const { "price-CP": cp, "price-AP": ap, "price-CA": ca } = readings(run);
+    const { "price-CP": cp, "price-AP": ap, "price-CA": ca } = metricValues(run);
     expect(cp!.value).toBeGreaterThan(10 * ap!.value!);
     expect(ca!.value).toBeGreaterThan(5 * ap!.value!);
     expect(ap!.value).toBeLessThan(35);
   });
 
   test("availability is told for each side of a partition", () => {
-    const cp = readings(play(12, `at 2s ${SPLIT}`));
+    const cp = metricValues(play(12, `at 2s ${SPLIT}`));
     expect(cp["available-1"]).toMatchObject({
       value: 0,
       tone: "bad",
@@ -545,20 +545,20 @@ describe("meters", () => {
     });
     expect(cp["available-2"]).toMatchObject({ value: 100, tone: "good" });
     expect(cp["available-2"]!.nodes).toEqual(["n3", "n4", "n5", "c2"]);
-    const ap = readings(play(12, "set mode AP", `at 2s ${SPLIT}`));
+    const ap = metricValues(play(12, "set mode AP", `at 2s ${SPLIT}`));
     expect([ap["available-1"]!.value, ap["available-2"]!.value]).toEqual([100, 100]);
-    expect(readings(play(4))["available"]).toMatchObject({ value: 100 });
+    expect(metricValues(play(4))["available"]).toMatchObject({ value: 100 });
   });
 
   test("a meter’s memory shows when sides part and meet", () => {
     const run = play(1.9, `at 2s ${SPLIT}`, "at 3s heal");
-    const before = run.world.meters[0];
+    const before = run.world.metrics[0];
     run.seek(2 * SECOND);
-    const parted = run.world.meters[0];
+    const parted = run.world.metrics[0];
     expect(parted).not.toBe(before);
     run.seek(3 * SECOND);
-    expect(run.world.meters[0]).not.toBe(parted);
-    expect(Object.keys(readings(run))).toContain("available");
+    expect(run.world.metrics[0]).not.toBe(parted);
+    expect(Object.keys(metricValues(run))).toContain("available");
   });
 });
 
@@ -581,9 +581,9 @@ test("every note has its sentences", () => {
     for (const { node, note, about } of notes(run)) {
       seen.add(note);
       const { kind } = run.world.node(node).spec;
-      const told = scenario.presenters[kind]!.narrate(note, about, node);
+      const told = scenario.renderers[kind]!.narrate(note, about, node);
       expect(told, note).not.toBeNull();
-      expect(`${told!.simple} ${told!.expert}`).not.toMatch(/undefined|\[object|nobody is/);
+      expect(`${told!.eli5} ${told!.expert}`).not.toMatch(/undefined|\[object|nobody is/);
       expect(told!.source, note).toBeTruthy();
     }
   }
@@ -591,13 +591,14 @@ test("every note has its sentences", () => {
 });
 
 test("half a write: without write-back the second read goes back, with it never", () => {
-  const preset = scenario.presets.find(({ id }) => id === "half-a-write") as Trouble;
+  const preset = scenario.presets.find(({ id }) => id === "half-a-write") as FaultPreset;
   for (const rule of [true, false]) {
     for (let seed = 1; seed <= 40; seed++) {
       const run = new Run(scenario, { ...emptyScript("cap", seed), rules: { "write-back": rule } });
       run.seek(3 * SECOND);
       const lines = preset.script(run.world).join("\n");
-      for (const action of parseActions(lines, vocabularyOf(scenario), run.time)) run.act(action);
+      for (const action of parseActions(lines, scriptSchemaOf(scenario), run.time))
+        run.intervene(action);
       run.seek(13 * SECOND);
       expect(verdict(run, "linearizable").verdict, `seed ${seed}`).toBe(
         rule ? "holds" : "violated",
@@ -609,13 +610,13 @@ test("half a write: without write-back the second read goes back, with it never"
 test("CA: whichever node is asked, the one primary coordinates", () => {
   const run = play(
     4,
-    BY_HAND,
+    MANUAL,
     "set mode CA",
     "at 1s client c2 write x a",
     "at 2.5s client c2 read x",
   );
   expect(answers(run, "c2")).toEqual(["write x a → ok a", "read x → ok a"]);
-  const coordinators = returns(run, "c2").map(({ data }) => data.about?.["coordinator"]);
+  const coordinators = returns(run, "c2").map(({ data }) => data.data?.["coordinator"]);
   expect(coordinators).toEqual(["n1", "n1"]);
 });
 
@@ -631,7 +632,7 @@ test("another way with conflicts, chosen while copies still differ, is carried t
       "at 16.3s heal",
       "at 17s set conflicts keep-both",
     ].join("\n");
-    const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+    const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
     run.seek(40 * SECOND);
     expect(verdict(run, "eventual").verdict, `seed ${seed}`).toBe("holds");
   }

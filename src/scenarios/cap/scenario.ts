@@ -5,9 +5,9 @@
 import { assuming, disksSurvive, timersRing, type Assumption } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { MILLISECOND, SECOND, tellTime } from "../../kernel/time.ts";
+import { MILLISECOND, SECOND, formatSeconds } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { availability, latencies } from "../../judge/service.ts";
@@ -20,15 +20,15 @@ import { replica } from "../../protocols/replicated-store/machine.ts";
 import type { StoreTimes } from "../../protocols/replicated-store/state.ts";
 import * as view from "../../protocols/replicated-store/view.ts";
 import { dataOperations, readsAndWrites, serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const times: StoreTimes = {
-  patience: 1_500 * MILLISECOND,
-  forwardPatience: 2_000 * MILLISECOND,
+  timeout: 1_500 * MILLISECOND,
+  forwardTimeout: 2_000 * MILLISECOND,
   resend: 450 * MILLISECOND,
   hint: 1_000 * MILLISECOND,
   heartbeat: 500 * MILLISECOND,
@@ -45,7 +45,7 @@ const client: Omit<StoreClientConfig, "near" | "first" | "firstThought"> = {
   thinkLow: 500 * MILLISECOND,
   thinkHigh: 1_000 * MILLISECOND,
   reads: 0.5,
-  patience: 2_600 * MILLISECOND,
+  timeout: 2_600 * MILLISECOND,
   resend: 1_200 * MILLISECOND,
   avoid: 6 * SECOND,
 };
@@ -72,7 +72,7 @@ const nodes: NodeSpec[] = [
 ];
 
 /** Two stand left of x = 0.46, three right of it: one vertical stroke parts them. */
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.28, y: 0.24 },
   n2: { x: 0.36, y: 0.72 },
   n3: { x: 0.56, y: 0.14 },
@@ -84,22 +84,24 @@ const layout: Readonly<Record<NodeId, Place>> = {
 
 /** CP stores a write at a majority and leaves it there. AP spreads only what is written under AP. */
 const modeStays: Assumption = (breaches, event) =>
-  event.kind === "intervention" && event.data.what.do === "set" && event.data.what.knob === "mode"
+  event.type === "intervention" &&
+  event.data.what.type === "set" &&
+  event.data.what.parameter === "mode"
     ? [
         ...breaches,
         {
-          what: `the mode was changed at ${tellTime(event.time)}`,
+          what: `the mode was changed at ${formatSeconds(event.time)}`,
           needs: "this holds only for what is written afterwards",
           until: Infinity,
-          amend: (what) => (what.do === "set" && what.knob === "mode" ? null : what),
+          amend: (what) => (what.type === "set" && what.parameter === "mode" ? null : what),
         },
       ]
     : breaches;
 
 /** Which mode promises linearizability; null for one that does not. */
-function promise({ knobs }: Settings): string | null {
-  if (knobs["mode"] === "CA") return knobs["silence"] === "stop" ? "CA" : null;
-  return knobs["mode"] === "CP" ? "CP" : null;
+function invariant({ parameters }: Settings): string | null {
+  if (parameters["mode"] === "CA") return parameters["silence"] === "stop" ? "CA" : null;
+  return parameters["mode"] === "CP" ? "CP" : null;
 }
 
 const presets = presetsOf(presetTexts, {
@@ -134,12 +136,12 @@ export const scenario = lesson({
   id: "cap",
   nodes,
   links: serviceLinks([80 * MILLISECOND, 160 * MILLISECOND], [5 * MILLISECOND, 15 * MILLISECOND]),
-  knobs,
+  parameters,
   rules,
   monitors: [
     assuming(
       linearizable({
-        promise,
+        invariant,
         present: valuesPresent,
       }),
       disksSurvive,
@@ -147,7 +149,7 @@ export const scenario = lesson({
     assuming(
       convergence({
         kind: "replica",
-        promised: ({ knobs }) => knobs["mode"] === "AP",
+        guaranteed: ({ parameters }) => parameters["mode"] === "AP",
         within: CONVERGED_WITHIN,
         copies: versionsHeld,
       }),
@@ -156,7 +158,7 @@ export const scenario = lesson({
       modeStays,
     ),
   ],
-  meters: [
+  metrics: [
     availability("client", layout),
     latencies("latency", readsAndWrites),
     latencies(
@@ -172,11 +174,11 @@ export const scenario = lesson({
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],
-  presenters: { replica: view.replicaPresenter, client: view.storeClientPresenter },
+  renderers: { replica: view.replicaRenderer, client: view.storeClientRenderer },
   layout,
   legend: view.storeLegend,
   presets,
   lab,
   recovery: 12 * SECOND,
-  convictions,
+  counterexamples,
 });

@@ -9,18 +9,18 @@ import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = seedCount(200);
-const TROUBLE = 30 * SECOND;
+const FAULT_DURATION = 30 * SECOND;
 
 /** Settings that change at any moment, now and then two at once. */
 function switches(seed: number): TimedIntervention[] {
   let draws = 0;
-  const luck = () => drawAgain(mix(seed), draws++);
-  const knobs = scenario.knobs.filter((knob) => knob.id !== "workload");
+  const random = () => drawAgain(mix(seed), draws++);
+  const parameters = scenario.parameters.filter((parameter) => parameter.id !== "workload");
   const steps: TimedIntervention[] = [];
-  for (let at = 0; at < TROUBLE; at += between(luck(), 0, 5 * SECOND) + 1 * MILLISECOND) {
-    const knob = pick(luck(), [knobs[0]!, ...knobs]);
-    const { value } = pick(luck(), knob.values);
-    steps.push({ at, what: { do: "set", knob: knob.id, value } });
+  for (let at = 0; at < FAULT_DURATION; at += between(random(), 0, 5 * SECOND) + 1 * MILLISECOND) {
+    const parameter = pick(random(), [parameters[0]!, ...parameters]);
+    const { value } = pick(random(), parameter.values);
+    steps.push({ at, what: { type: "set", parameter: parameter.id, value } });
   }
   return steps;
 }
@@ -34,7 +34,7 @@ function expectFailedToBeGone(run: Run): void {
       .map((version) => version.value),
   );
   for (const event of run.events(1, run.trace.last)) {
-    if (event.kind !== "return") continue;
+    if (event.type !== "return") continue;
     const { operation, outcome, value } = event.data;
     if (operation.f === "read") seen.push(value);
     else if (outcome === "fail") failed.add(operation.value);
@@ -51,18 +51,19 @@ test(
   () => {
     let modes = 0;
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const steps = [...randomFaults(scenario, seed, TROUBLE), ...switches(seed)].sort(
+      const steps = [...randomFaults(scenario, seed, FAULT_DURATION), ...switches(seed)].sort(
         (a, b) => a.at - b.at,
       );
       const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
-      const alarm = run.advance(TROUBLE + scenario.recovery);
+      const alarm = run.advance(FAULT_DURATION + scenario.recovery);
       const event = alarm === null ? null : run.event(alarm.event);
       expect(event?.data ?? null, `seed ${seed}`).toBe(null);
       expectFailedToBeGone(run);
-      modes += run.script.steps.filter((step) => step.what.do === "set").length;
+      modes += run.script.steps.filter((step) => step.what.type === "set").length;
       // Nobody is left waiting: whatever was asked before the end of trouble has been answered.
       for (const node of run.world.nodes)
-        for (const call of node.calls) expect(call.began, `seed ${seed}`).toBeGreaterThan(TROUBLE);
+        for (const call of node.calls)
+          expect(call.began, `seed ${seed}`).toBeGreaterThan(FAULT_DURATION);
     }
     expect(modes).toBeGreaterThan(SEEDS);
   },

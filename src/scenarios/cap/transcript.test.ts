@@ -6,20 +6,20 @@ import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { scenario } from "./scenario.ts";
 
-const BY_HAND = "set workload off";
+const MANUAL = "set workload off";
 const SPLIT = "partition n1 n2 c1 | n3 n4 n5 c2";
 
 test.each<[string, readonly string[], number]>([
-  ["CP, a write and a read", [BY_HAND, "at 1s client c1 write x a", "at 2s client c2 read x"], 3],
+  ["CP, a write and a read", [MANUAL, "at 1s client c1 write x a", "at 2s client c2 read x"], 3],
   [
     "CP, a minority refuses",
-    [BY_HAND, `at 0.5s ${SPLIT}`, "at 1s client c1 write x a", "at 1s client c2 write x b"],
+    [MANUAL, `at 0.5s ${SPLIT}`, "at 1s client c1 write x a", "at 1s client c2 write x b"],
     5,
   ],
   [
     "AP, two sides diverge and converge",
     [
-      BY_HAND,
+      MANUAL,
       "set mode AP",
       "set conflicts keep-both",
       `at 0.5s ${SPLIT}`,
@@ -33,7 +33,7 @@ test.each<[string, readonly string[], number]>([
   [
     "CA, stop",
     [
-      BY_HAND,
+      MANUAL,
       "set mode CA",
       "at 1s client c2 write x a",
       `at 2s ${SPLIT}`,

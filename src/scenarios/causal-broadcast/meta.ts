@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "causal-broadcast",
   title: "Causal broadcast",
   chapter: "Time and order",
-  promise: "In a group chat the answer arrives before the question. How often, and what stops it?",
+  summary: "In a group chat the answer arrives before the question. How often, and what stops it?",
   prerequisites: ["vector-clocks"],
   realWorld: ["Isis", "Automerge", "Loro"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -3,27 +3,27 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { TableCell } from "../../sdk/view/figure.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { reading, share } from "../../protocols/readings.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { metricValue, share } from "../../protocols/readings.ts";
 import { commonLatency, nodesOf } from "../../protocols/world.ts";
 import { plural } from "../../text/plural.ts";
-import type { notes } from "./en/notes.ts";
-import { idOf, isSame, printStamp, type PostId } from "./post.ts";
+import type { logEvents } from "./en/notes.ts";
+import { idOf, isSame, formatStamp, type PostId } from "./post.ts";
 import { HOLD_BACK_QUEUE, MEMBER, thinkingOf, type ChatMessage, type Member } from "./protocol.ts";
-import { colourOf } from "./view.ts";
+import { colorOf } from "./view.ts";
 
 const members = nodesOf<Member>(MEMBER);
 
 export const chats = picture("chats", (world) => ({
-  is: "table",
+  type: "table",
   title: "Each one’s chat, in the order shown",
   rows: members.all(world).map((node) => {
     const { chat = [], queue = [], vector } = members.knownTo(node);
     const cells: TableCell[] = [
-      ...chat.map((post) => ({ text: post.text, epoch: colourOf(post) })),
+      ...chat.map((post) => ({ text: post.text, epoch: colorOf(post) })),
       ...queue.slice(0, 2).map(({ text }) => ({ text, state: "open" as const })),
     ];
-    return { label: node.spec.id, cells, note: vector ? printStamp(vector) : "down" };
+    return { label: node.spec.id, cells, note: vector ? formatStamp(vector) : "down" };
   }),
 }));
 
@@ -54,19 +54,21 @@ const NO_RACES: Score = { races: 0, overtaken: 0 };
 const NOTHING: Overtaking = { open: [], questions: 0, received: NO_RACES, delivered: NO_RACES };
 
 const amend = ({ open }: Overtaking, race: Race, change: Partial<Race>) =>
-  open.map((each) => (each === race ? { ...race, ...change } : each));
+  open.map((other) => (other === race ? { ...race, ...change } : other));
 
 /** A member has got a message. A race counts when the answer is there: so its author, who never gets it, is left out. */
-function reach(memory: Overtaking, goal: Goal, post: PostId, node: NodeId): Overtaking {
-  const race = memory.open.find((each) => isSame(post, each.question) || isSame(post, each.answer));
-  if (!race || node === race.question.sender || race[goal][node] === "decided") return memory;
+function reach(state: Overtaking, goal: Goal, post: PostId, node: NodeId): Overtaking {
+  const race = state.open.find(
+    (candidate) => isSame(post, candidate.question) || isSame(post, candidate.answer),
+  );
+  if (!race || node === race.question.sender || race[goal][node] === "decided") return state;
   const isQuestion = isSame(post, race.question);
   const stands = { ...race[goal], [node]: isQuestion ? "question" : "decided" };
-  const open = amend(memory, race, { [goal]: stands });
-  if (isQuestion) return { ...memory, open };
-  const { races, overtaken } = memory[goal];
+  const open = amend(state, race, { [goal]: stands });
+  if (isQuestion) return { ...state, open };
+  const { races, overtaken } = state[goal];
   const won = race[goal][node] === undefined;
-  return { ...memory, open, [goal]: { races: races + 1, overtaken: overtaken + Number(won) } };
+  return { ...state, open, [goal]: { races: races + 1, overtaken: overtaken + Number(won) } };
 }
 
 /**
@@ -76,32 +78,32 @@ function reach(memory: Overtaking, goal: Goal, post: PostId, node: NodeId): Over
  */
 function chanceOf({ network, settings }: World): number | null {
   const delay = commonLatency(network);
-  if (delay?.kind !== "exponential") return null;
-  const atOnce = settings.knobs["answers"] === "friend" ? 1 / 4 : 1 / 2;
+  if (delay?.type !== "exponential") return null;
+  const atOnce = settings.parameters["answers"] === "friend" ? 1 / 4 : 1 / 2;
   return atOnce * Math.exp(-(thinkingOf(settings) + delay.floor) / delay.mean);
 }
 
 const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 
-export const overtaking = judging<typeof notes, ChatMessage>().meter<Overtaking>({
+export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMetric<Overtaking>({
   id: "overtaking",
   start: () => NOTHING,
   on: {
     // What was counted under other settings says nothing about these.
-    intervention: (memory, { data: { what } }) =>
-      ["set", "rule", "latency"].includes(what.do) ? NOTHING : memory,
-    deliver: { Post: (memory, post, { node }) => reach(memory, "received", post, node) },
-    note: {
-      delivered: (memory, post, { node }) => reach(memory, "delivered", post, node),
-      posted(memory, post) {
+    intervention: (state, { data: { what } }) =>
+      ["set", "rule", "latency"].includes(what.type) ? NOTHING : state,
+    deliver: { Post: (state, post, { node }) => reach(state, "received", post, node) },
+    log: {
+      delivered: (state, post, { node }) => reach(state, "delivered", post, node),
+      posted(state, post) {
         if (!post.answers) {
           const race = { question: idOf(post), received: {}, delivered: {} };
-          return { ...memory, open: [...memory.open, race].slice(-WATCHED) };
+          return { ...state, open: [...state.open, race].slice(-WATCHED) };
         }
-        const race = memory.open.find(({ question }) => isSame(question, post.answers));
-        if (!race || race.answer) return memory;
-        const open = amend(memory, race, { answer: idOf(post) });
-        return { ...memory, open, questions: memory.questions + 1 };
+        const race = state.open.find(({ question }) => isSame(question, post.answers));
+        if (!race || race.answer) return state;
+        const open = amend(state, race, { answer: idOf(post) });
+        return { ...state, open, questions: state.questions + 1 };
       },
     },
   },
@@ -109,30 +111,30 @@ export const overtaking = judging<typeof notes, ChatMessage>().meter<Overtaking>
     const chance = chanceOf(world);
     return [
       share("received", "answer received first", received.overtaken, received.races),
-      reading("computed", "computed", chance && Math.round(100 * chance), { unit: "%" }),
+      metricValue("computed", "computed", chance && Math.round(100 * chance), { unit: "%" }),
       share("delivered", "answer delivered first", delivered.overtaken, delivered.races),
     ];
   },
-  figure(memory, world) {
-    if (memory.delivered.races === 0) return null;
+  figure(state, world) {
+    if (state.delivered.races === 0) return null;
     const goals = ["received", "delivered"] as const;
     const chance = chanceOf(world);
     const computed = [chance, ruleOn(world.settings, HOLD_BACK_QUEUE) ? 0 : chance];
     return {
-      is: "table",
-      title: `${plural(memory.questions, "{n} question", "{n} questions")}: the answer was first`,
+      type: "table",
+      title: `${plural(state.questions, "{n} question", "{n} questions")}: the answer was first`,
       columns: goals,
       rows: [
         {
           label: "counted",
           cells: goals.map((goal) => ({
-            text: percent(memory[goal].overtaken / Math.max(1, memory[goal].races)),
+            text: percent(state[goal].overtaken / Math.max(1, state[goal].races)),
             tone: "leader",
           })),
         },
         {
           label: "computed",
-          cells: computed.map((each) => (each === null ? null : { text: percent(each) })),
+          cells: computed.map((value) => (value === null ? null : { text: percent(value) })),
         },
       ],
     };

@@ -41,4 +41,5 @@ export function missingFor(own: VersionVector, { sender, number, vector }: Post)
 }
 
 /** `(1,1,0)`: the entries in the order of the members. */
-export const printStamp = (vector: VersionVector): string => `(${Object.values(vector).join(",")})`;
+export const formatStamp = (vector: VersionVector): string =>
+  `(${Object.values(vector).join(",")})`;

@@ -2,9 +2,9 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, violated, type Happened } from "../../protocols/judging.ts";
+import { defineChecks, violated, type Happened } from "../../protocols/judging.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
-import type { notes, Told } from "./en/notes.ts";
+import type { logEvents, Told } from "./en/notes.ts";
 import { card, verdicts } from "./en/promises.ts";
 import { counts, isSame } from "./post.ts";
 
@@ -21,14 +21,16 @@ interface Deliveries {
   readonly open: readonly Sent[];
 }
 
-function delivered({ has: before, open }: Deliveries, post: Told, { node, id }: Happened<"note">) {
+function delivered({ has: before, open }: Deliveries, post: Told, { node, id }: Happened<"log">) {
   const own = before[node]!;
   if (counts(own, post))
     return violated({ ...verdicts.twice(node, post), nodes: [node], events: [id] });
-  const sent = open.find((each) => isSame(each, post));
+  const sent = open.find((candidate) => isSame(candidate, post));
   // After an excused violation the judge begins anew, and does not know the older messages.
   if (!sent) return { has: before, open };
-  const missing = open.find((each) => counts(sent.causes, each) && !counts(own, each));
+  const missing = open.find(
+    (candidate) => counts(sent.causes, candidate) && !counts(own, candidate),
+  );
   if (missing)
     return violated({
       ...verdicts.tooEarly(node, post, missing),
@@ -37,10 +39,10 @@ function delivered({ has: before, open }: Deliveries, post: Told, { node, id }: 
     });
   const has = { ...before, [node]: { ...own, [post.sender]: post.number } };
   const everywhere = Object.values(has).every((vector) => counts(vector, post));
-  return { has, open: everywhere ? open.filter((each) => each !== sent) : open };
+  return { has, open: everywhere ? open.filter((candidate) => candidate !== sent) : open };
 }
 
-export const causalDelivery = judging<typeof notes>().promise<Deliveries>({
+export const causalDelivery = defineChecks<typeof logEvents>().defineInvariant<Deliveries>({
   ...card,
   assumes: [disksSurvive],
   start: ({ nodes }) => ({
@@ -48,7 +50,7 @@ export const causalDelivery = judging<typeof notes>().promise<Deliveries>({
     open: [],
   }),
   on: {
-    note: {
+    log: {
       posted({ has, open }, post, event) {
         const sent = { ...post, causes: has[event.node]!, event: event.id };
         return delivered({ has, open: [...open, sent] }, post, event);

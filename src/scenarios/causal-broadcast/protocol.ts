@@ -15,7 +15,7 @@ import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { answerTo, QUESTIONS } from "./en/talk.ts";
 import { counts, idOf, isDeliverable, isSame, missingFor, type Post } from "./post.ts";
 
@@ -57,12 +57,13 @@ export const HOLD_BACK_QUEUE = "hold-back-queue";
 /** So many messages are on a member's screen. */
 const SCREEN = 4;
 /** So many wait in the queue, or are sent again at a time. The rest comes after a later `Status`. */
-const MOST = 64;
+const MAX_QUEUED = 64;
 /** A message that is younger may still be on its way, and is not sent again. */
 const ON_ITS_WAY = SECOND;
 
 /** The time to think before an answer, in local µs. */
-export const thinkingOf = ({ knobs }: Settings): Micros => Number(knobs["thinking"]) * MILLISECOND;
+export const thinkingOf = ({ parameters }: Settings): Micros =>
+  Number(parameters["thinking"]) * MILLISECOND;
 
 function initialContext({ id, members, settings }: Boot): Member {
   const group = members[MEMBER]!;
@@ -93,13 +94,13 @@ const nextToDeliver = (member: Member): Post | undefined =>
   );
 
 /** What a `Post` says, without what the kernel adds when it arrives. */
-const postIn = ({ from: _, now: __, monotonic: ___, luck: ____, ...post }: Received<Post>) =>
+const postIn = ({ from: _, now: __, monotonic: ___, random: ____, ...post }: Received<Post>) =>
   post as Post;
 
 /** The event of the `thinking` timer. */
 type Thought = { readonly question: Post };
 
-type MemberNode = ProtocolNode<ChatMessage, typeof notes, Member>;
+type MemberNode = ProtocolNode<ChatMessage, typeof logEvents, Member>;
 
 function show(node: MemberNode, post: Post): void {
   node.assign({ chat: [...node.context.chat, post].slice(-SCREEN) });
@@ -138,40 +139,43 @@ function broadcast(node: MemberNode, content: Pick<Post, "text" | "asks" | "answ
 
 /** Starts thinking about an answer if the post is a question that this member should answer. */
 function read(node: MemberNode, post: Post): void {
-  const { id, knobs } = node.context;
-  if (post.answers || knobs["answers"] === "nobody" || (post.asks ?? id) !== id) return;
+  const { id, parameters } = node.context;
+  if (post.answers || parameters["answers"] === "nobody" || (post.asks ?? id) !== id) return;
   node.setTimer("thinking", thinkingOf(node.context), {
     id: post.sender + post.number,
     data: { question: post },
   });
 }
 
-const { machine, action, applySettings } = protocol<ChatMessage, typeof notes, Member>()({
+const { machine, action, applySettings } = protocol<ChatMessage, typeof logEvents, Member>()({
   initialContext,
   durable: ["vector", "chat", "unstable"],
   guards: {
     "has it already": ({ vector, queue, early }, post: Post) =>
-      counts(vector, post) || [...queue, ...early].some((each) => isSame(each, post)),
+      counts(vector, post) || [...queue, ...early].some((candidate) => isSame(candidate, post)),
     "may be delivered": (member, post: Post) =>
       !ruleOn(member, HOLD_BACK_QUEUE) || isDeliverable(member.vector, post),
-    "queue has room": ({ queue }) => queue.length < MOST,
+    "queue has room": ({ queue }) => queue.length < MAX_QUEUED,
     "queue is not empty": ({ queue }) => queue.length > 0,
     "one may be delivered": (member) => nextToDeliver(member) !== undefined,
     "nobody has answered": (member, { question }: Thought) => !isAnswered(member, question),
   },
   delays: {
-    nextQuestion: ({ knobs, peers }, luck) =>
-      knobs["workload"] === "off"
+    nextQuestion: ({ parameters, peers }, random) =>
+      parameters["workload"] === "off"
         ? 60 * MINUTE
-        : atWorkload(between(luck, 0.5 * SECOND, 2 * peers.length * SECOND), knobs["workload"]),
+        : atWorkload(
+            between(random, 0.5 * SECOND, 2 * peers.length * SECOND),
+            parameters["workload"],
+          ),
     nextStatus: () => 2 * SECOND,
   },
 });
 
 const ask = action((node) => {
-  const { id, vector, peers, knobs } = node.context;
+  const { id, vector, peers, parameters } = node.context;
   const turn = Object.keys(vector).indexOf(id) + 3 * vector[id]!;
-  const asks = knobs["answers"] === "friend" && { asks: peers[0]! };
+  const asks = parameters["answers"] === "friend" && { asks: peers[0]! };
   broadcast(node, { text: QUESTIONS[turn % QUESTIONS.length]!, ...asks });
   node.restartTimer("nextQuestion");
 });
@@ -218,7 +222,7 @@ const repair = action((node, { from, vector }: Received<Status>) => {
   node.assign({ known, unstable }, { persist: false });
   const missing = unstable
     .filter(({ post, since }) => !counts(vector, post) && node.monotonic - since >= ON_ITS_WAY)
-    .slice(0, MOST);
+    .slice(0, MAX_QUEUED);
   for (const { post } of missing) node.reply(post);
   if (missing.length > 0) node.log("repaired", { to: from, count: missing.length });
 });

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import type { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
-import { noteIn } from "../../protocols/notes.ts";
+import { logEventIn } from "../../protocols/notes.ts";
 import { figureOf, play } from "../testing/played.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { isSame } from "./post.ts";
 import { scenario } from "./scenario.ts";
 
@@ -15,7 +15,7 @@ const OFF = "rule hold-back-queue off";
 /** The lesson's table: counted, then computed; in each row received, then delivered. */
 function sharesIn(run: Run<LessonScenario>): number[][] {
   const figure = figureOf(run, "overtaking");
-  if (figure?.is !== "table") throw new Error("nothing was counted");
+  if (figure?.type !== "table") throw new Error("nothing was counted");
   return figure.rows.map(({ cells }) => cells.map((cell) => Number.parseFloat(cell!.text) / 100));
 }
 
@@ -33,16 +33,16 @@ test.each([
 
 test("among ten, nearly every first answer is first for somebody", () => {
   const run = play(scenario, `set members 10; set thinking 0; ${OFF}; ${RACE}`, 200);
-  const noted = noteIn<typeof notes>();
+  const noted = logEventIn<typeof logEvents>();
   const events = run.events(1, run.world.lastEvent);
   const all = (note: "posted" | "delivered") =>
     events.flatMap((event: TraceEvent) => noted(event, note) ?? []);
-  const [posted, delivered] = [all("posted").map(({ about }) => about), all("delivered")];
+  const [posted, delivered] = [all("posted").map(({ data }) => data), all("delivered")];
   const questions = posted.filter(({ answers }) => !answers).slice(0, -2);
   const confusing = questions.filter((question) => {
     const answer = posted.find(({ answers }) => isSame(question, answers))!;
-    const both = delivered.filter(({ about }) => isSame(about, question) || isSame(about, answer));
-    const firsts = new Map(both.toReversed().map(({ node, about }) => [node, about]));
+    const both = delivered.filter(({ data }) => isSame(data, question) || isSame(data, answer));
+    const firsts = new Map(both.toReversed().map(({ node, data }) => [node, data]));
     firsts.delete(question.sender);
     return [...firsts.values()].some((post) => isSame(post, answer));
   });

@@ -2,8 +2,8 @@
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { group, inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { NAMES } from "./en/talk.ts";
@@ -11,25 +11,25 @@ import { lab } from "./lab.ts";
 import { chats, overtaking } from "./meters.ts";
 import { causalDelivery } from "./promise.ts";
 import { MEMBER, memberNode } from "./protocol.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 
 function groupOf(size: number) {
   const names = NAMES.slice(0, size);
   return { nodes: group(names, { kind: MEMBER, behavior: memberNode }), layout: inCircle(names) };
 }
 
-const latency = { kind: "exponential", floor: 100 * MILLISECOND, mean: 200 * MILLISECOND } as const;
+const latency = { type: "exponential", floor: 100 * MILLISECOND, mean: 200 * MILLISECOND } as const;
 
 export const scenario = lesson({
   id: "causal-broadcast",
   ...groupOf(3),
   variant: ({ members }) => groupOf(Number(members)),
   links: () => ({ latency }),
-  knobs,
+  parameters,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors: [causalDelivery],
-  meters: [chats, overtaking],
+  metrics: [chats, overtaking],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: presetsOf(presetTexts, {
@@ -37,10 +37,10 @@ export const scenario = lesson({
     lost: (world) => ["cut ann>cat", "fire ann nextQuestion", after(world, 1_000, "heal ann>cat")],
     race: ["set members 5", "set thinking 0", "latency all 0ms+100ms"],
   }),
-  presenters: { [MEMBER]: presenter },
+  renderers: { [MEMBER]: renderer },
   legend,
   pace: 0.4,
   recovery: 25 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

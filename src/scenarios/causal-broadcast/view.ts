@@ -4,56 +4,56 @@ import {
   legendOf,
   messageView,
   onDisk,
-  presenterOf,
-  type MessageLooks,
+  rendererOf,
+  type MessageStyles,
 } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
-import { printStamp, type Post } from "./post.ts";
+import { logEvents } from "./en/notes.ts";
+import { formatStamp, type Post } from "./post.ts";
 import type { ChatMessage, Member, MemberDisk } from "./protocol.ts";
 
-const modes = {
-  ready: { role: "member", tone: "follower", shape: "circle", means: "holds nothing back" },
+const stateStyles = {
+  ready: { role: "member", tone: "follower", shape: "circle", legend: "holds nothing back" },
   holding: {
     role: "holds back",
     tone: "candidate",
     shape: "dashed",
-    means: "holds a message back",
+    legend: "holds a message back",
   },
 } as const;
 
-const stamped = ({ text, vector }: Post): string => `${text} ${printStamp(vector)}`;
+const stamped = ({ text, vector }: Post): string => `${text} ${formatStamp(vector)}`;
 
-const messages: MessageLooks<ChatMessage> = {
+const messages: MessageStyles<ChatMessage> = {
   Post: {
     glyph: "square",
     tone: "leader",
     label: stamped,
-    means: "message, with its stamp",
+    legend: "message, with its stamp",
     varies: (post) => ({ mark: stamped(post) }),
   },
   Status: {
     glyph: "ring",
     tone: "plain",
-    label: ({ vector }) => `I have ${printStamp(vector)}`,
-    means: "status: what a member has delivered",
+    label: ({ vector }) => `I have ${formatStamp(vector)}`,
+    legend: "status: what a member has delivered",
   },
 };
 
 /** Each sender's messages have a colour. */
-export const colourOf = ({ sender, vector }: Post): number =>
+export const colorOf = ({ sender, vector }: Post): number =>
   Object.keys(vector).indexOf(sender) + 1;
 
 const cellOf = (post: Post, settled: boolean) => ({
   text: post.text,
-  epoch: colourOf(post),
+  epoch: colorOf(post),
   settled,
   title: `${stamped(post)} from ${post.sender}: ${settled ? "delivered" : "held back"}`,
 });
 
 /** What its disk tells, whether it is up or down. */
 function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
-  const stamp = vector ? printStamp(vector) : null;
+  const stamp = vector ? formatStamp(vector) : null;
   return {
     ...(stamp && { badge: { text: stamp.slice(1, -1), title: `delivered: ${stamp}` } }),
     cells: chat.map((post) => cellOf(post, true)),
@@ -65,9 +65,9 @@ function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
   };
 }
 
-export const presenter = presenterOf<Member, MemberDisk>({
-  modes,
-  notes,
+export const renderer = rendererOf<Member, MemberDisk>({
+  stateStyles,
+  logEvents,
   help,
   message: messageView(messages),
   view(member) {
@@ -82,4 +82,4 @@ export const presenter = presenterOf<Member, MemberDisk>({
   down: stored,
 });
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);

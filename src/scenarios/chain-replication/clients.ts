@@ -3,10 +3,10 @@ import { drawAgain, pick } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { nextDataOperation } from "../../protocols/workload.ts";
-import type { notes } from "./en/notes.ts";
-import { MASTER, SERVER, type Chain, type ChainMessage, type Got } from "./messages.ts";
+import type { logEvents } from "./en/notes.ts";
+import { MASTER, SERVER, type Chain, type ChainMessage, type ReceivedMessage } from "./messages.ts";
 import { readsAnywhere } from "./server.ts";
 
 export const keys = ["x", "y"];
@@ -16,7 +16,7 @@ export const clientConfig: ClientConfig = {
   thinkLow: SECOND / 10,
   thinkHigh: SECOND / 2,
   attempt: 2 * SECOND,
-  patience: 8 * SECOND,
+  timeout: 8 * SECOND,
   retry: SECOND / 4,
 };
 
@@ -26,13 +26,13 @@ export const clientNode = defineClient<
   Pick<Chain, "chain"> & Pick<Settings, "rules">
 >({
   remembers: ({ settings }, _, chain) => ({ chain, rules: settings.rules }),
-  thinks: ({ op, id }, luck) =>
-    nextDataOperation({ is: "data", keys, reads: id === "c1" ? 0.2 : 0.95 }, luck, op + 1, id),
-  asks(client, { f }, luck) {
+  thinks: ({ op, id }, random) =>
+    nextDataOperation({ type: "data", keys, reads: id === "c1" ? 0.2 : 0.95 }, random, op + 1, id),
+  asks(client, { f }, random) {
     if (f === "write") return client.chain[0]!;
-    return readsAnywhere(client) ? pick(drawAgain(luck, 3), client.chain) : client.chain.at(-1)!;
+    return readsAnywhere(client) ? pick(drawAgain(random, 3), client.chain) : client.chain.at(-1)!;
   },
-  learns: (_, __, { chain }: Got<"ClientReply">) => ({ chain }),
+  learns: (_, __, { chain }: ReceivedMessage<"ClientReply">) => ({ chain }),
 });
 
 /** Reads a second. They are for a key that nobody writes. */
@@ -40,8 +40,12 @@ const OFFERED = 12_000;
 
 export type Web = Chain & Settings;
 
-const { machine, change, send, broadcast, restart } = program<Web, typeof notes, ChainMessage>()({
-  guards: { "not older": (web, { epoch }: Got<"Chain">) => epoch >= web.epoch },
+const { machine, assign, send, broadcast, restart } = listProtocol<
+  Web,
+  typeof logEvents,
+  ChainMessage
+>()({
+  guards: { "not older": (web, { epoch }: ReceivedMessage<"Chain">) => epoch >= web.epoch },
   delays: { nextBatch: () => SECOND / 2 },
 });
 
@@ -60,7 +64,7 @@ export const webNode = machine({
     Chain: {
       guard: "not older",
       target: ".reading",
-      actions: change((_, { epoch, chain }: Got<"Chain">) => ({ epoch, chain })),
+      actions: assign((_, { epoch, chain }: ReceivedMessage<"Chain">) => ({ epoch, chain })),
     },
   },
   initial: "starting",

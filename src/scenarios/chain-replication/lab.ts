@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding.",
   },
-  mainSetting: { knob: "reads" },
+  mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 4 * SECOND,

@@ -5,9 +5,15 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { StepInput } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
-import { SERVER, SILENCE, type Chain, type ChainMessage, type Got } from "./messages.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
+import {
+  SERVER,
+  SILENCE,
+  type Chain,
+  type ChainMessage,
+  type ReceivedMessage,
+} from "./messages.ts";
 
 /** What the master has on disk. `joining`: a new tail that has not reported its copy yet. */
 export interface Decided extends Chain {
@@ -19,16 +25,16 @@ export interface Master extends Decided {
   readonly heard: Readonly<Record<NodeId, Micros>>;
 }
 
-type Heartbeat = Got<"Heartbeat">;
+type Heartbeat = ReceivedMessage<"Heartbeat">;
 
 const silent = ({ chain, heard }: Master, { monotonic }: StepInput) =>
   chain.filter((id) => monotonic - heard[id]! > SILENCE);
 const told = ({ epoch, chain }: Master, at: number | null = null) =>
   ({ type: "Chain", epoch, chain, at }) as const;
 
-const { machine, change, persist, reply, broadcast, note, restart } = program<
+const { machine, assign, persist, reply, broadcast, log, restart } = listProtocol<
   Master,
-  typeof notes,
+  typeof logEvents,
   ChainMessage
 >()({
   guards: {
@@ -54,18 +60,18 @@ const { machine, change, persist, reply, broadcast, note, restart } = program<
 
 const decide = <E>(next: (master: Master, event: E) => Partial<Decided>) => [
   persist(next),
-  change(next),
+  assign(next),
 ];
 const announce = broadcast((master) => ({ to: Object.keys(master.heard), message: told(master) }));
 
 const hear = [
-  change(({ heard }, { from, monotonic }: Heartbeat) => ({
+  assign(({ heard }, { from, monotonic }: Heartbeat) => ({
     heard: { ...heard, [from]: monotonic },
   })),
   reply((master, { at }: Heartbeat) => told(master, at)),
 ];
 const remove = [
-  note("removed", (master, step: StepInput) => ({ servers: silent(master, step) })),
+  log("removed", (master, step: StepInput) => ({ servers: silent(master, step) })),
   ...decide((master, step: StepInput) => {
     const chain = master.chain.filter((id) => !silent(master, step).includes(id));
     const joining = chain.find((id) => id === master.joining) ?? null;
@@ -74,7 +80,7 @@ const remove = [
   announce,
 ];
 const extend = [
-  note("added", (_, { from }: Heartbeat) => ({ server: from })),
+  log("added", (_, { from }: Heartbeat) => ({ server: from })),
   ...decide(({ epoch, chain }, { from }: Heartbeat) => ({
     epoch: epoch + 1,
     chain: [...chain, from],
@@ -98,7 +104,7 @@ export const masterNode = machine({
   },
   on: {
     Heartbeat: [{ guard: "head without a copy" }, { actions: hear }],
-    GetChain: { actions: reply((master, _: Got<"GetChain">) => told(master)) },
+    GetChain: { actions: reply((master, _: ReceivedMessage<"GetChain">) => told(master)) },
   },
   initial: "watching",
   states: {

@@ -46,4 +46,4 @@ export interface Read {
 }
 
 /** A message of this type, as its receiver sees it. */
-export type Got<T> = Received<Extract<ChainMessage, { type: T }>>;
+export type ReceivedMessage<T> = Received<Extract<ChainMessage, { type: T }>>;

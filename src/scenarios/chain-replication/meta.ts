@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "chain-replication",
   title: "Chain replication",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "Writes go in at the head, and answers come from the tail. Break the chain anywhere and watch it mend.",
   prerequisites: ["primary-backup"],
   realWorld: ["Hibari", "CRAQ", "DeepSeek 3FS"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

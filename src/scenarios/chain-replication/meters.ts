@@ -1,14 +1,14 @@
 /** What a longer chain costs, how many reads it serves, and the chain as a figure. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, reading, span } from "../../protocols/readings.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, metricValue, span } from "../../protocols/readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { ChainMessage } from "./messages.ts";
 import { chainIn, servers } from "./promises.ts";
 import { READ_TIME, readsAnywhere } from "./server.ts";
 
-const { meter } = judging<typeof notes, ChainMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, ChainMessage>();
 
 interface Waits {
   readonly called: Readonly<Record<NodeId, Micros>>;
@@ -16,7 +16,7 @@ interface Waits {
   readonly took: Readonly<Record<string, Micros>>;
 }
 
-const latency = meter<Waits>({
+const latency = defineMetric<Waits>({
   id: "latency",
   start: () => ({ called: {}, took: {} }),
   on: {
@@ -37,7 +37,7 @@ const latency = meter<Waits>({
       ],
     }));
     if (rows.length === 0) return null;
-    return { is: "table", title: `A chain of ${n}`, columns: ["measured", "computed"], rows };
+    return { type: "table", title: `A chain of ${n}`, columns: ["measured", "computed"], rows };
   },
 });
 
@@ -47,7 +47,7 @@ type Rates = Readonly<Record<NodeId, { readonly at: Micros; readonly rate: numbe
 const total = (rates: Rates) =>
   Math.round(Object.values(rates).reduce((sum, { rate }) => sum + rate, 0));
 
-export const throughput = meter<Rates>({
+export const throughput = defineMetric<Rates>({
   id: "throughput",
   start: () => ({}),
   on: {
@@ -65,7 +65,9 @@ export const throughput = meter<Rates>({
     },
   },
   read: (rates, { settings }) =>
-    settings.knobs["load"] === "on" ? [reading("reads", "reads a second", total(rates))] : [],
+    settings.parameters["load"] === "on"
+      ? [metricValue("reads", "reads a second", total(rates))]
+      : [],
   figure(rates, world) {
     if (total(rates) === 0) return null;
     const readers = readsAnywhere(world.settings) ? chainIn(world).length : 1;
@@ -73,10 +75,10 @@ export const throughput = meter<Rates>({
       text: String(count),
     }));
     const rows = [{ label: "whole chain", cells }];
-    return { is: "table", title: "Reads a second", columns: ["measured", "computed"], rows };
+    return { type: "table", title: "Reads a second", columns: ["measured", "computed"], rows };
   },
   plots(rates, world) {
-    if (world.settings.knobs["load"] !== "on") return [];
+    if (world.settings.parameters["load"] !== "on") return [];
     const names = servers.names(world);
     const bars = names.map((id, i) => [i, Math.round(rates[id]?.rate ?? 0)] as const);
     const [x, y] = [axis("server", { names }), axis("reads a second", { from: 0, to: 1200 })];
@@ -86,10 +88,10 @@ export const throughput = meter<Rates>({
 });
 
 const chain = picture("chain", (world) => ({
-  is: "arrows",
+  type: "arrows",
   arrows: chainIn(world)
     .slice(1)
     .map((to, i) => ({ from: chainIn(world)[i]!, to, tone: "plain" })),
 }));
 
-export const meters = [latency, throughput, chain];
+export const metrics = [latency, throughput, chain];

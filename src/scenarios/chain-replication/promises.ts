@@ -3,10 +3,10 @@ import { linearizable } from "../../judge/linearizability.ts";
 import { assuming, disksSurvive, driftWithin } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, violated } from "../../protocols/judging.ts";
+import { defineChecks, violated } from "../../protocols/judging.ts";
 import { USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { nodesOf } from "../../protocols/world.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { card, diverged } from "./en/promises.ts";
 import type { Master } from "./master.ts";
 import { MASTER, SERVER } from "./messages.ts";
@@ -26,12 +26,12 @@ function replicaOf(world: World, id: NodeId | undefined) {
 }
 
 /** Histories are not kept, so values are compared: a server's must be what its predecessor's were after the same update. */
-const updatePropagation = judging<typeof notes>().promise<null>({
+const updatePropagation = defineChecks<typeof logEvents>().defineInvariant<null>({
   ...card,
   assumes: [disksSurvive],
   start: () => null,
   on: {
-    note: {
+    log: {
       stored(_, __, { id, node }, world) {
         const chain = chainIn(world);
         const before = chain[chain.indexOf(node) - 1];
@@ -39,7 +39,9 @@ const updatePropagation = judging<typeof notes>().promise<null>({
         if (!own || !theirs) return null;
         const seq = lastSeq(own);
         const [has, due] = [commit(own).values, commit(theirs, seq).values];
-        const key = Object.keys({ ...has, ...due }).find((each) => has[each] !== due[each]);
+        const key = Object.keys({ ...has, ...due }).find(
+          (candidate) => has[candidate] !== due[candidate],
+        );
         if (key === undefined) return null;
         const sentences = diverged(node, before!, seq, key, has[key], due[key]);
         return violated({ ...sentences, nodes: [before!, node], events: [id] });
@@ -51,7 +53,7 @@ const updatePropagation = judging<typeof notes>().promise<null>({
 export const monitors = [
   assuming(
     // Promised from the start, so it never has to ask what is present.
-    linearizable({ promise: () => "chain", present: () => new Map() }),
+    linearizable({ invariant: () => "chain", present: () => new Map() }),
     disksSurvive,
     driftWithin(USUAL_FAULTS.drift),
   ),

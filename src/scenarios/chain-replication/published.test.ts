@@ -21,7 +21,7 @@ test.each([
 ])("ten servers that answer 1,000 reads a second each, %s: %i", (reads, computed) => {
   const script = `set workload off; set replicas 10; set load on; set reads ${reads}`;
   const { world } = play(scenario, script, 5);
-  const rates = world.meters[scenario.meters.indexOf(throughput)] as never;
+  const rates = world.metrics[scenario.metrics.indexOf(throughput)] as never;
   const { value } = throughput.read(rates, world)[0]!;
   expect(Math.abs(value! / computed - 1)).toBeLessThan(0.01);
 });
@@ -30,5 +30,5 @@ test("a head that has lost its disk is removed, and joins again with every write
   const script = `set workload off; at 1s client c1 write x A; at 2s crash n1; at 2.1s restart n1 wiped; at 9s client c2 read x`;
   const run = play(scenario, script, 14);
   expect(run.history().at(-1)!.data).toMatchObject({ outcome: "ok", value: "A" });
-  expect(run.world.node("n1").mode).toBe("member.tail");
+  expect(run.world.node("n1").stateName).toBe("member.tail");
 });

@@ -24,7 +24,8 @@ export const EMPTY: Replica = { committed: 0, values: {}, done: {}, sent: [] };
 
 export const lastSeq = ({ sent, committed }: Replica) => sent.at(-1)?.seq ?? committed;
 
-export const isDirty = ({ sent }: Replica, key: string) => sent.some((each) => each.key === key);
+export const isDirty = ({ sent }: Replica, key: string) =>
+  sent.some((update) => update.key === key);
 
 /** The replica once the tail has everything up to `seq`. */
 export function commit(replica: Replica, seq = lastSeq(replica)): Replica {

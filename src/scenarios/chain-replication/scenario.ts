@@ -6,17 +6,17 @@ import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.t
 import { after, isolate, presetsOf } from "../../protocols/presets.ts";
 import { clientTimers, dataOperations } from "../../protocols/workload.ts";
 import { clientConfig, clientNode, keys, webNode } from "./clients.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 import { masterNode } from "./master.ts";
 import { MASTER, SERVER } from "./messages.ts";
-import { meters } from "./meters.ts";
+import { metrics } from "./meters.ts";
 import { chainIn, monitors } from "./promises.ts";
 import { serverNode } from "./server.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 /** Servers stand on an arc from left to right, the master above them and the clients below. */
 function cluster({ replicas = "3", load }: Choices) {
@@ -57,15 +57,15 @@ export const scenario = lesson({
   ...cluster({}),
   variant: (choices) => cluster(choices),
   links: (from, to) => (linked(from, to) ? { latency: uniformMs(80, 120), order: "fifo" } : null),
-  knobs,
+  parameters,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors,
-  meters,
+  metrics,
   dashboard: ["latency", "throughput"],
   operations: dataOperations,
   keys,
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     "crash-the-head": (world) => {
@@ -79,6 +79,6 @@ export const scenario = lesson({
     "many-reads": ["set replicas 10", "set load on", "set workload off"],
   }),
   recovery: 15 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

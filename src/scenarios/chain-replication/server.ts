@@ -8,10 +8,10 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { ClientReply } from "../../protocols/client.ts";
 import type { StepInput } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import { LEASE, LEASED, MASTER, READ_AT_TAIL, RESEND, SERVER } from "./messages.ts";
-import type { Chain, ChainMessage, Got, Read } from "./messages.ts";
+import type { Chain, ChainMessage, ReceivedMessage, Read } from "./messages.ts";
 import { commit, EMPTY, isDirty, lastSeq, type Replica, type Update } from "./replica.ts";
 
 /** What a server has on disk. */
@@ -36,7 +36,7 @@ export const READ_TIME = MILLISECOND;
 
 /** Whether reads go to any server, and not only to the tail. */
 export const readsAnywhere = (settings: Settings) =>
-  settings.knobs["reads"] === "apportioned" || !ruleOn(settings, READ_AT_TAIL);
+  settings.parameters["reads"] === "apportioned" || !ruleOn(settings, READ_AT_TAIL);
 
 const successor = ({ chain, id }: Server) => chain[chain.indexOf(id) + 1];
 const predecessor = ({ chain, id }: Server) => chain[chain.indexOf(id) - 1];
@@ -46,19 +46,19 @@ const hasLease = (server: Server, { monotonic }: StepInput) =>
 const mayRead = (server: Server, step: StepInput) =>
   hasLease(server, step) && (isTail(server) || readsAnywhere(server));
 
-type Request = Got<"ClientRequest">;
+type Request = ReceivedMessage<"ClientRequest">;
 type OfEpoch = { readonly epoch: number };
 const sameEpoch = (server: Server, { epoch }: OfEpoch) => epoch === server.epoch;
 const readOf = ({ from, op, operation }: Request) => ({ client: from, op, key: operation.key! });
 
 /** Those that it lacks. After a gap it takes none: the missing ones will be sent again. */
-function lacking(server: Server, { updates }: Got<"Updates">): readonly Update[] {
+function lacking(server: Server, { updates }: ReceivedMessage<"Updates">): readonly Update[] {
   const last = lastSeq(server.replica);
   const later = updates.filter(({ seq }) => seq > last);
   return later[0]?.seq === last + 1 || !ruleOn(server, RESEND) ? later : [];
 }
 
-const kit = program<Server, typeof notes, ChainMessage>()({
+const kit = listProtocol<Server, typeof logEvents, ChainMessage>()({
   guards: {
     "not in the chain": ({ chain, id }) => !chain.includes(id),
     "has no copy": ({ complete }) => !complete,
@@ -67,11 +67,11 @@ const kit = program<Server, typeof notes, ChainMessage>()({
     "is first": ({ chain, id }) => chain[0] === id,
     "newer chain": (server, { epoch }: OfEpoch) => epoch > server.epoch,
     "same epoch": sameEpoch,
-    "same epoch, has a lease": (server, query: Got<"VersionQuery">) =>
+    "same epoch, has a lease": (server, query: ReceivedMessage<"VersionQuery">) =>
       sameEpoch(server, query) && hasLease(server, query),
-    "next updates": (server, got: Got<"Updates">) =>
+    "next updates": (server, got: ReceivedMessage<"Updates">) =>
       sameEpoch(server, got) && lacking(server, got).length > 0,
-    "new ack": (server, ack: Got<"Ack">) =>
+    "new ack": (server, ack: ReceivedMessage<"Ack">) =>
       sameEpoch(server, ack) && ack.seq > server.replica.committed,
     "write, not the head": ({ chain, id }, { operation }: Request) =>
       operation.f === "write" && chain[0] !== id,
@@ -86,12 +86,12 @@ const kit = program<Server, typeof notes, ChainMessage>()({
   },
   delays: { heartbeat: () => SECOND },
 });
-const { change, persist, send, sendEach, reply, note, setTimer, restart } = kit;
+const { assign, persist, send, sendEach, reply, log, setTimer, restart } = kit;
 
 /** Changes disk and memory alike. */
 const store = <E>(next: (server: Server, event: E) => Partial<Stored>) => [
   persist(next),
-  change(next),
+  assign(next),
 ];
 const sendTo = (to: NodeId | undefined, message: ChainMessage) => (to ? { to, message } : null);
 
@@ -117,7 +117,7 @@ const ack = send((server) =>
 
 /** Adds updates to Sent and passes them on. */
 const take = <E>(updatesOf: (server: Server, event: E) => readonly Update[]) => [
-  note("stored", (server, event: E) => updatesOf(server, event).at(-1)!),
+  log("stored", (server, event: E) => updatesOf(server, event).at(-1)!),
   send((server, event: E) => pass(server, updatesOf(server, event))),
   ...store((server, event: E) => {
     const sent = [...server.replica.sent, ...updatesOf(server, event)];
@@ -130,11 +130,11 @@ const order = take(({ replica }, { from, op, operation: { key, value } }: Reques
 
 const commitUpTo = [
   ...store(({ replica }, { seq }: { readonly seq: number }) => ({ replica: commit(replica, seq) })),
-  change(() => ({ waited: 0 })),
+  assign(() => ({ waited: 0 })),
 ];
 /** What the tail has is committed. */
 const commitAll = [
-  note("committed", ({ replica }) => replica.sent.at(-1)!),
+  log("committed", ({ replica }) => replica.sent.at(-1)!),
   sendEach((server) =>
     server.replica.sent.map(({ client, op }) => ({ to: client, message: answer(server, op) })),
   ),
@@ -146,7 +146,7 @@ const resend = (due: (server: Server) => boolean) => {
   const again = (server: Server) =>
     server.complete && ruleOn(server, RESEND) && due(server) ? server.replica.sent : [];
   return [
-    note("resent", (server) =>
+    log("resent", (server) =>
       again(server).length > 0 ? { to: successor(server)!, count: again(server).length } : null,
     ),
     send((server) => pass(server, again(server))),
@@ -162,15 +162,15 @@ const fetchCopy = send((server) =>
 const tick = [
   heartbeat,
   fetchCopy,
-  change(({ waited, replica }) => ({ waited: replica.sent.length > 0 ? waited + 1 : 0 })),
+  assign(({ waited, replica }) => ({ waited: replica.sent.length > 0 ? waited + 1 : 0 })),
   ...resend(({ waited }) => waited > 2),
   restart("heartbeat"),
 ];
 
-const leaseEnd = ({ lease }: Server, { at }: Got<"Chain">) =>
+const leaseEnd = ({ lease }: Server, { at }: ReceivedMessage<"Chain">) =>
   at === null ? lease : Math.max(lease, at + LEASE);
 const renew = [
-  change((server, got: Got<"Chain">) => ({ lease: leaseEnd(server, got) })),
+  assign((server, got: ReceivedMessage<"Chain">) => ({ lease: leaseEnd(server, got) })),
   setTimer(({ lease }, { monotonic }: StepInput) =>
     lease > monotonic
       ? { id: "lease", label: "lease", delay: lease - monotonic, event: { type: "lease" } }
@@ -178,23 +178,26 @@ const renew = [
   ),
 ];
 const adopt = [
-  ...store(({ id, complete }, { epoch, chain }: Got<"Chain">) => ({
+  ...store(({ id, complete }, { epoch, chain }: ReceivedMessage<"Chain">) => ({
     epoch,
     chain,
     complete: complete && chain.includes(id),
   })),
-  change(() => ({ waited: 0 })),
+  assign(() => ({ waited: 0 })),
 ];
 
 /** As many reads as it has had time for since the last batch, within the last second. */
-function affordable({ busy }: Server, { count, monotonic }: Got<"Reads">) {
+function affordable({ busy }: Server, { count, monotonic }: ReceivedMessage<"Reads">) {
   const from = Math.max(busy, monotonic - SECOND);
   const served = Math.min(count, Math.floor((monotonic - from) / READ_TIME));
   return { served, busy: from + served * READ_TIME };
 }
 const serveBatch = [
-  reply((server, got: Got<"Reads">) => ({ type: "Values", count: affordable(server, got).served })),
-  change((server, got: Got<"Reads">) => ({ busy: affordable(server, got).busy })),
+  reply((server, got: ReceivedMessage<"Reads">) => ({
+    type: "Values",
+    count: affordable(server, got).served,
+  })),
+  assign((server, got: ReceivedMessage<"Reads">) => ({ busy: affordable(server, got).busy })),
 ];
 
 /** What every server with a copy does, wherever it stands. */
@@ -229,13 +232,17 @@ const serving = {
   Ack: { guard: "new ack", actions: [...commitUpTo, ack] },
   Version: {
     guard: "same epoch",
-    actions: send((server, { read, seq }: Got<"Version">) =>
+    actions: send((server, { read, seq }: ReceivedMessage<"Version">) =>
       answerRead(server, read, commit(server.replica, seq)),
     ),
   },
   Fetch: {
     guard: "same epoch",
-    actions: reply(({ epoch, replica }, _: Got<"Fetch">) => ({ type: "Copy", epoch, replica })),
+    actions: reply(({ epoch, replica }, _: ReceivedMessage<"Fetch">) => ({
+      type: "Copy",
+      epoch,
+      replica,
+    })),
   },
 } as const;
 
@@ -260,7 +267,7 @@ export const serverNode = kit.machine({
       { guard: "newer chain", target: ".placing", actions: [...adopt, ...renew] },
       { guard: "same epoch", actions: renew },
     ],
-    lease: { actions: [change(() => ({ lease: 0 })), note("lease-over", () => ({}))] },
+    lease: { actions: [assign(() => ({ lease: 0 })), log("lease-over", () => ({}))] },
     ClientRequest: { actions: refuse },
   },
   initial: "placing",
@@ -285,7 +292,7 @@ export const serverNode = kit.machine({
           on: {
             VersionQuery: {
               guard: "same epoch, has a lease",
-              actions: reply(({ epoch, replica }, { read }: Got<"VersionQuery">) => ({
+              actions: reply(({ epoch, replica }, { read }: ReceivedMessage<"VersionQuery">) => ({
                 type: "Version",
                 epoch,
                 seq: replica.committed,
@@ -303,8 +310,8 @@ export const serverNode = kit.machine({
           guard: "same epoch",
           target: "placing",
           actions: [
-            ...store((_, { replica }: Got<"Copy">) => ({ replica, complete: true })),
-            note("joined", (_, { from }: Got<"Copy">) => ({ from })),
+            ...store((_, { replica }: ReceivedMessage<"Copy">) => ({ replica, complete: true })),
+            log("joined", (_, { from }: ReceivedMessage<"Copy">) => ({ from })),
             heartbeat,
           ],
         },

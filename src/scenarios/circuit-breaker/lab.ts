@@ -9,7 +9,7 @@ export const lab: LabGuide = {
   },
   mainSetting: { rule: "breaker" },
   traffic: {
-    knob: "load",
+    parameter: "load",
     unit: "load",
     values: ["30%", "50%", "60%", "70%", "150%"],
     gate: "workload",
@@ -18,7 +18,7 @@ export const lab: LabGuide = {
   window: 3 * SECOND,
   stuckAfter: 3 * SECOND,
   metrics: [
-    { type: "gauge", reading: "queue", label: "requests at server" },
+    { type: "gauge", metric: "queue", label: "requests at server" },
     { type: "count", events: ["opened", "still-failing"], label: "breaker trips" },
   ],
   explanations: [

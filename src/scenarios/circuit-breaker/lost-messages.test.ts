@@ -3,25 +3,25 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { scenario } from "./scenario.ts";
 
 function play(...lines: readonly string[]): Run {
   const text = ["scenario circuit-breaker", ...lines].join("\n");
-  return new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  return new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
 }
 
 test("a link that stalls is a trigger, and no overload that sustains itself", () => {
   const run = play("seed 2", "at 12s delay m300 5s");
-  expect(brokenPromise(run, 40 * SECOND)).toBe(null);
+  expect(brokenInvariant(run, 40 * SECOND)).toBe(null);
 });
 
 test.each([{ lines: [] }, { lines: ["at 20s duplication all 0%"] }])(
   "doubled messages are a trigger for as long as they last $lines",
   ({ lines }) => {
     const run = play("set load 70%", "at 1s duplication all 100%", ...lines);
-    expect(brokenPromise(run, 40 * SECOND)).toBe(null);
+    expect(brokenInvariant(run, 40 * SECOND)).toBe(null);
   },
 );
 
@@ -35,7 +35,7 @@ test("with a nearly idle server and 20 % loss, breaker and budget cost four answ
       run.seek(20 * SECOND);
       ok += run.world.counters.ok;
       failed += run.world.counters.failed;
-      needless += scenario.meters[0]!.read(run.world.meters[0], run.world).find(
+      needless += scenario.metrics[0]!.read(run.world.metrics[0], run.world).find(
         ({ id }) => id === "needless",
       )!.value!;
     }

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "circuit-breaker",
   title: "Circuit breaker",
   chapter: "Resilience, operations, security",
-  promise:
+  summary:
     "A server stumbles for five seconds and never gets up again: why retries do that, and what prevents it.",
   prerequisites: ["load-balancing"],
   realWorld: ["Netflix Hystrix", "Resilience4j", "Envoy", "gRPC", "AWS SDKs"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -3,20 +3,20 @@
  * cause is long gone; breakers, a retry budget and jitter are what callers can do about it.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { SECOND } from "../../kernel/time.ts";
-import * as promises from "../../protocols/circuit-breaker/invariants.ts";
+import * as invariants from "../../protocols/circuit-breaker/invariants.ts";
 import { loadAndGoodput } from "../../protocols/circuit-breaker/meters.ts";
 import { callingNodes, callingTimers } from "../../protocols/circuit-breaker/nodes.ts";
-import { callingLegend, callingPresenters } from "../../protocols/circuit-breaker/view.ts";
+import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { troubles } from "./troubles.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { faultPresets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   c1: { x: 0.14, y: 0.18 },
   c2: { x: 0.5, y: 0.14 },
   c3: { x: 0.86, y: 0.18 },
@@ -30,17 +30,17 @@ export const scenario = lesson({
   // In order, as TCP has it.
   links: (from, to) =>
     from.kind === to.kind ? null : { latency: uniformMs(80, 120), order: "fifo" },
-  knobs,
+  parameters,
   lab,
   rules,
-  monitors: [promises.goodputReturns, promises.retriesBounded, promises.retriesSpread],
-  meters: [loadAndGoodput],
+  monitors: [invariants.goodputReturns, invariants.retriesBounded, invariants.retriesSpread],
+  metrics: [loadAndGoodput],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],
-  presenters: callingPresenters,
+  renderers: callingRenderers,
   legend: callingLegend,
-  presets: troubles,
+  presets: faultPresets,
   recovery: 40 * SECOND,
-  convictions,
+  counterexamples,
 });

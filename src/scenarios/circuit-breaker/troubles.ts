@@ -31,13 +31,13 @@ export function defences(on: boolean): readonly string[] {
   return DEFENCES.map((rule) => `rule ${rule} ${on ? "on" : "off"}`);
 }
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   slow: (world) => slowFor(world, 5),
   nap: (world) =>
     world.node("s1").status === "up" ? ["pause s1", `at ${later(world, 6)} resume s1`] : [],
   reboot: (world) => rebootIn(world, 1.5),
   rush: (world) => {
-    const { load = "60%" } = world.settings.knobs;
+    const { load = "60%" } = world.settings.parameters;
     const before = load === "150%" ? "60%" : load;
     return ["set load 150%", `at ${later(world, 5)} set load ${before}`];
   },

@@ -5,11 +5,11 @@
  * Callers come as a Poisson stream, whether earlier calls have been answered or not, as in a program that serves many people at once. The
  * server (`request-queue.ts`) serves requests one by one. It knows neither which two belong together nor who has given up.
  */
-import type { NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import { MILLISECOND, MINUTE, parseDuration, type Micros } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { exponentialTime, type Request, type Response } from "../../protocols/request-queue.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** Off: a client waits for as long as it takes. */
 export const TIMEOUT = "timeout";
@@ -39,7 +39,7 @@ export interface Call {
 export interface Client {
   readonly id: NodeId;
   readonly config: ClientConfig;
-  readonly knobs: Readonly<Record<string, string>>;
+  readonly parameters: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, boolean>>;
   /** The last call; on disk, so that no id is used twice. */
   readonly op: number;
@@ -52,11 +52,11 @@ export interface Client {
 export const idOf = (client: NodeId, op: number): string => `${client}.${op}`;
 
 /** The share of its time that the server needs for first attempts; 0 when nobody calls. */
-export const loadIn = (knobs: Client["knobs"]): number =>
-  Number.parseFloat(knobs["load"] ?? "") / 100 || 0;
+export const loadIn = (parameters: Client["parameters"]): number =>
+  Number.parseFloat(parameters["load"] ?? "") / 100 || 0;
 
 /** No response has come in time. */
-interface Rung extends Stimulus {
+interface TimeoutEvent extends NodeEvent {
   readonly op: number;
 }
 
@@ -66,22 +66,22 @@ const attemptOf = ({ calls }: Client, op: number): number =>
   calls.find((call) => call.op === op)!.attempt;
 const without = (calls: Client["calls"], ended: number) => calls.filter(({ op }) => op !== ended);
 
-const kit = program<Client, typeof notes, Request>()({
+const kit = listProtocol<Client, typeof logEvents, Request>()({
   guards: {
     "waits for an answer": ({ calls }) => calls.length > 0,
     "waits for nothing": ({ calls }) => calls.length === 0,
     "answers an open call": (client, response: Response) => callOf(client, response) !== undefined,
-    "may ask once more": (client, { op }: Rung) =>
+    "may ask once more": (client, { op }: TimeoutEvent) =>
       client.rules[RETRY] !== false && attemptOf(client, op) === 1,
   },
   delays: {
-    nextCall({ knobs, config: { clients } }, luck) {
-      const load = loadIn(knobs);
-      return load === 0 ? 60 * MINUTE : exponentialTime(luck, (SERVICE * clients) / load);
+    nextCall({ parameters, config: { clients } }, random) {
+      const load = loadIn(parameters);
+      return load === 0 ? 60 * MINUTE : exponentialTime(random, (SERVICE * clients) / load);
     },
   },
 });
-const { change, note } = kit;
+const { assign, log } = kit;
 
 /** The id of a call’s timeout. */
 export const timerOf = (op: number): string => `timeout.${op}`;
@@ -92,23 +92,23 @@ const request = [
     const { op, attempt } = calls.at(-1)!;
     return { to: config.server, message: { type: "Request", id: idOf(id, op), attempt } };
   }),
-  kit.setTimer(({ knobs, calls }) => {
+  kit.setTimer(({ parameters, calls }) => {
     const { op, timed } = calls.at(-1)!;
-    const delay = parseDuration(knobs["timeout"]!)!;
-    const event: Pick<Rung, "type" | "op"> = { type: "timeout", op };
+    const delay = parseDuration(parameters["timeout"]!)!;
+    const event: Pick<TimeoutEvent, "type" | "op"> = { type: "timeout", op };
     return timed ? { id: timerOf(op), label: "timeout", delay, event } : null;
   }),
 ];
 
 const begin = [
-  change(({ op, calls, rules }) => ({
+  assign(({ op, calls, rules }) => ({
     op: op + 1,
     calls: [...calls, { op: op + 1, attempt: 1, timed: rules[TIMEOUT] !== false }],
   })),
   kit.persist(({ op }) => ({ op })),
   kit.call(({ op }) => ({ op, operation: { f: "request" } })),
   ...request,
-  note("asked", ({ op }) => ({ op })),
+  log("asked", ({ op }) => ({ op })),
 ];
 
 /** `config` of its node is {@link ClientConfig}. */
@@ -117,7 +117,7 @@ export const client = kit.machine({
   context: ({ input }) => ({
     id: input.id,
     config: input.config as ClientConfig,
-    knobs: input.settings.knobs,
+    parameters: input.settings.parameters,
     rules: input.settings.rules,
     // Without its disk it must not use an id again either: the clock has gone on.
     op: Number(input.disk["op"] ?? input.monotonic),
@@ -138,34 +138,37 @@ export const client = kit.machine({
           kit.cancelTimer((waiting, response: Response) => ({
             id: timerOf(callOf(waiting, response)!.op),
           })),
-          change((waiting, response: Response) => ({
+          assign((waiting, response: Response) => ({
             calls: without(waiting.calls, callOf(waiting, response)!.op),
             last: "answered",
           })),
         ],
       },
-      { actions: note("came-too-late", (_, { id }: Response) => ({ id })) },
+      { actions: log("came-too-late", (_, { id }: Response) => ({ id })) },
     ],
     timeout: [
       {
         guard: "may ask once more",
         actions: [
-          change(({ calls }, { op }: Rung) => ({
+          assign(({ calls }, { op }: TimeoutEvent) => ({
             calls: [...without(calls, op), { op, attempt: 2, timed: true }],
           })),
           ...request,
-          note("asked-again", (_, { op }: Rung) => ({ op })),
+          log("asked-again", (_, { op }: TimeoutEvent) => ({ op })),
         ],
       },
       {
         actions: [
-          kit.return((_, { op }: Rung) => ({
+          kit.return((_, { op }: TimeoutEvent) => ({
             op,
             outcome: "unknown",
-            about: { reason: "nobody answered in time", answered: false },
+            data: { reason: "nobody answered in time", answered: false },
           })),
-          change(({ calls }, { op }: Rung) => ({ calls: without(calls, op), last: "gave up" })),
-          note("gave-up", (_, { op }: Rung) => ({ op })),
+          assign(({ calls }, { op }: TimeoutEvent) => ({
+            calls: without(calls, op),
+            last: "gave up",
+          })),
+          log("gave-up", (_, { op }: TimeoutEvent) => ({ op })),
         ],
       },
     ],

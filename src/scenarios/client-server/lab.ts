@@ -8,7 +8,7 @@ export const lab: LabGuide = {
       "Three clients call a server that handles one request at a time. When no response arrives, a client can use a [timeout](term:timeout) to stop waiting and a [retry](term:retry) to ask again.",
   },
   mainSetting: { rule: "retry" },
-  traffic: { knob: "load", unit: "load", values: ["none", "30%", "50%", "60%", "90%"] },
+  traffic: { parameter: "load", unit: "load", values: ["none", "30%", "50%", "60%", "90%"] },
   start: ["client c1 request"],
   requests: { "*": ["request"] },
   window: 8 * SECOND,

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "client-server",
   title: "RPC, timeouts, and retries",
   chapter: "Communication",
-  promise:
+  summary:
     "Ask, wait, ask again: how programs talk to each other, and how asking twice can bring everything to a halt.",
   prerequisites: [],
   realWorld: ["HTTP", "gRPC", "database drivers", "DNS", "NFS"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

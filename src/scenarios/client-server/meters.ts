@@ -1,13 +1,13 @@
 /** How calls end for the clients, and what the server makes of them. */
 import type { Figure } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, MINUTE, parseDuration } from "../../kernel/time.ts";
-import { forget, judging } from "../../protocols/judging.ts";
-import { axis, measured, reading, share } from "../../protocols/readings.ts";
+import { forget, defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, metricValue, share } from "../../protocols/readings.ts";
 import type { Request, Response } from "../../protocols/request-queue.ts";
 import { idOf, loadIn, RETRY, SERVICE } from "./client.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 /** A call that its client waits for. */
 interface Open {
@@ -58,13 +58,13 @@ function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
     : { ...ended, givenUp, orphans: new Set(calls.orphans).add(id) };
 }
 
-const { meter } = judging<typeof notes, Request | Response>();
+const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
 
 /** What clients and server have counted, as a meter that draws this of it. */
 const counting = (
-  own: Pick<VisualMeter<Calls>, "id" | "read" | "plots" | "figure">,
-): VisualMeter<Calls> =>
-  meter<Calls>({
+  own: Pick<VisualMetric<Calls>, "id" | "read" | "plots" | "figure">,
+): VisualMetric<Calls> =>
+  defineMetric<Calls>({
     ...own,
     start: () => ({
       open: new Map(),
@@ -95,7 +95,7 @@ const counting = (
       },
       return: (calls, { node, time, data: { op, outcome } }) =>
         outcome === "ok" ? end(calls, idOf(node, op), true, time) : calls,
-      note: {
+      log: {
         "gave-up": (calls, { op }, { node, time }) => end(calls, idOf(node, op), false, time),
       },
       crash: (calls, { node }) => ({
@@ -106,7 +106,7 @@ const counting = (
   });
 
 const table = (title: string, rows: Readonly<Record<string, number | string>>): Figure => ({
-  is: "table",
+  type: "table",
   title,
   rows: Object.entries(rows).map(([label, value]) => ({ label, cells: [{ text: String(value) }] })),
 });
@@ -119,8 +119,10 @@ const requestsEach = ({ last }: Calls): number | null =>
 const ROUND_TRIP = 200 * MILLISECOND;
 
 /** The share of calls that time out at an M/M/1 queue, without retries or faults. */
-const lateShare = ({ knobs }: Settings): number =>
-  Math.exp(((loadIn(knobs) - 1) * (parseDuration(knobs["timeout"]!)! - ROUND_TRIP)) / SERVICE);
+const lateShare = ({ parameters }: Settings): number =>
+  Math.exp(
+    ((loadIn(parameters) - 1) * (parseDuration(parameters["timeout"]!)! - ROUND_TRIP)) / SERVICE,
+  );
 const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 
 export const clients = counting({
@@ -133,7 +135,7 @@ export const clients = counting({
       calls.last.length,
       { tone: (value) => (value < 50 ? "bad" : "plain") },
     ),
-    reading("requests", "requests for each call", requestsEach(calls)),
+    metricValue("requests", "requests for each call", requestsEach(calls)),
   ],
   figure: ({ answered, givenUp }, { settings }) =>
     table("What the clients see", {

@@ -2,13 +2,13 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { forget, judging, violated, type Violation } from "../../protocols/judging.ts";
+import { forget, defineChecks, violated, type Violation } from "../../protocols/judging.ts";
 import type { QueueContext, Request, Response } from "../../protocols/request-queue.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { CLIENT, idOf, SERVER, timerOf, type Client } from "./client.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
-const { promise } = judging<typeof notes, Request | Response>();
+const { defineInvariant } = defineChecks<typeof logEvents, Request | Response>();
 const clients = nodesOf<Client>(CLIENT);
 const servers = nodesOf<QueueContext>(SERVER);
 
@@ -18,7 +18,7 @@ const servers = nodesOf<QueueContext>(SERVER);
 function alive(world: World): ReadonlySet<string> {
   const { queue = [], served = [] } = servers.memoryOf(servers.one(world)) ?? {};
   const ids = [...(world.arriving() as readonly (Request | Response)[]), ...queue, ...served];
-  return new Set(ids.flatMap((each) => each?.id ?? []));
+  return new Set(ids.flatMap((id) => id?.id ?? []));
 }
 
 /** A call whose client would wait for ever, now that something is lost. */
@@ -30,7 +30,7 @@ function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: Worl
     const hanging = calls.find(({ op }) => !timers.has(timerOf(op)) && !living.has(idOf(id, op)));
     if (hanging)
       return violated({
-        simple: `${id} waits for a pancake that nobody makes, and will never stop waiting.`,
+        eli5: `${id} waits for a pancake that nobody makes, and will never stop waiting.`,
         expert: `Nothing of call ${idOf(id, hanging.op)} is on its way or at the server, and ${id} has no timeout: it waits for ever.`,
         nodes: [id],
         events: [event],
@@ -39,10 +39,10 @@ function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: Worl
   return null;
 }
 
-export const everyCallEnds = promise<null>({
+export const everyCallEnds = defineInvariant<null>({
   id: "every-call-ends",
   title: "Every call ends",
-  simple: "Nobody stands at the hatch for ever.",
+  eli5: "Nobody stands at the hatch for ever.",
   source: "gRPC documentation, Deadlines",
   start: () => null,
   on: { drop: noneHangs, crash: noneHangs },
@@ -68,17 +68,17 @@ function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId):
   if (lost > 1) return forget(calls, id);
   if (!givenUp || lost < sent) return new Map(calls).set(id, call);
   return violated({
-    simple: `One slip was lost, and ${client} never wrote a second one. The cook knows nothing of it.`,
+    eli5: `One slip was lost, and ${client} never wrote a second one. The cook knows nothing of it.`,
     expert: `Call ${id} lost a single request, and ${client} has given up. The server was running but never received the call.`,
     nodes: [client],
     events: [event],
   });
 }
 
-export const oneLossIsNoHarm = promise<Calls>({
+export const oneLossIsNoHarm = defineInvariant<Calls>({
   id: "one-loss-is-no-harm",
   title: "A running server gets each call, even if one message is lost",
-  simple: "If one slip is lost, the cook still hears of your pancake.",
+  eli5: "If one slip is lost, the cook still hears of your pancake.",
   source: "Birrell & Nelson 1984, §3.2",
   start: () => new Map(),
   on: {
@@ -104,7 +104,7 @@ export const oneLossIsNoHarm = promise<Calls>({
       },
     },
     crash: (calls, { node }) => new Map([...calls].filter(([, { client }]) => client !== node)),
-    note: {
+    log: {
       "gave-up": (calls, { op }, { node, id }) =>
         after(calls, idOf(node, op), { givenUp: true }, id),
     },

@@ -3,24 +3,24 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { clients } from "./meters.ts";
 import { scenario as whole } from "./scenario.ts";
 
 /** Counted, not judged: that is quicker. */
-const scenario = { ...whole, monitors: [], meters: [clients] };
+const scenario = { ...whole, monitors: [], metrics: [clients] };
 
 type Counts = ReturnType<typeof clients.start>;
-const countsOf = ({ world }: Run) => world.meters[0] as Counts;
+const countsOf = ({ world }: Run) => world.metrics[0] as Counts;
 
 /** Plays so many seconds, then lets the server work off its queue. @param timeout in mean times of service, without the way. */
 function played(seed: number, seconds: number, load: string, timeout: number, lines = ""): Run {
   const text = `scenario client-server\nseed ${seed}\nlatency all 100ms\n${lines}
 at ${seconds}s set load none`;
-  const knobs = { load, timeout: `${Math.round(200 + 500 * timeout)}ms` };
-  const run = new Run(scenario, { ...parseScript(text, vocabularyOf(scenario)), knobs });
+  const parameters = { load, timeout: `${Math.round(200 + 500 * timeout)}ms` };
+  const run = new Run(scenario, { ...parseScript(text, scriptSchemaOf(scenario)), parameters });
   run.seek((seconds + 60) * SECOND);
-  while (run.world.nodes.at(-1)!.mode === "busy") run.seek(run.time + 60 * SECOND);
+  while (run.world.nodes.at(-1)!.stateName === "busy") run.seek(run.time + 60 * SECOND);
   return run;
 }
 
@@ -52,7 +52,7 @@ test("at a load of 30 %, one retry costs 7 % more work", () => {
 test("at a load of 60 %, the server ends with two requests for each call, and answers none in time", () => {
   for (const seed of seeds(3)) {
     const text = `scenario client-server\nseed ${seed}\nset load 60%`;
-    const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+    const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
     while (run.time < 4 * 3_600 * SECOND && isAnswering(run)) run.seek(run.time + 300 * SECOND);
     expect(countsOf(run).last.every(({ requests }) => requests === 2)).toBe(true);
     // For ever: nothing has changed a quarter of an hour later.

@@ -4,14 +4,14 @@ import { MILLISECOND } from "../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { queueNode, type QueueConfig } from "../../protocols/request-queue.ts";
 import { client, CLIENT, SERVER, SERVICE, type ClientConfig } from "./client.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 import { clients, server } from "./meters.ts";
 import { everyCallEnds, oneLossIsNoHarm } from "./promise.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const NAMES = ["c1", "c2", "c3"];
 
@@ -27,23 +27,23 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === to.kind
       ? null
-      : { latency: { kind: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
+      : { latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
   layout: {
     c1: { x: 0.15, y: 0.16 },
     c2: { x: 0.15, y: 0.46 },
     c3: { x: 0.15, y: 0.76 },
     s1: { x: 0.75, y: 0.46 },
   },
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [everyCallEnds, oneLossIsNoHarm],
-  meters: [clients, server],
+  metrics: [clients, server],
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],
   presets,
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
-  convictions,
+  counterexamples,
 });

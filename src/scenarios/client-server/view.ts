@@ -5,47 +5,50 @@ import {
   inMemory,
   legendOf,
   messageView,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
 import type { Job, QueueContext, Request, Response } from "../../protocols/request-queue.ts";
 import {
   furtherAttempt,
   queueDress,
   queueFields,
-  requestLooks,
+  requestStyles,
   requestsField,
   startsField,
 } from "../../protocols/request-queue-view.ts";
 import { CLIENT, SERVER, type Client } from "./client.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 
-const messages: MessageLooks<Request | Response> = {
-  Request: { ...requestLooks.Request, label: ({ attempt }) => (attempt > 1 ? "again" : "request") },
-  Response: { ...requestLooks.Response, label: "response" },
+const messages: MessageStyles<Request | Response> = {
+  Request: {
+    ...requestStyles.Request,
+    label: ({ attempt }) => (attempt > 1 ? "again" : "request"),
+  },
+  Response: { ...requestStyles.Response, label: "response" },
 };
 const message = messageView(messages);
 
-const clientModes = {
-  idle: { role: "client", tone: "client", shape: "rounded", means: "client" },
+const clientStyles = {
+  idle: { role: "client", tone: "client", shape: "rounded", legend: "client" },
   waiting: { role: "client", tone: "client", shape: "rounded", ring: "timeout" },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const serverModes = {
-  idle: { role: "server", tone: "plain", shape: "square", means: "server, idle" },
+const serverStyles = {
+  idle: { role: "server", tone: "plain", shape: "square", legend: "server, idle" },
   busy: {
     role: "server",
     tone: "follower",
     shape: "square",
     ring: "serviceTime",
-    means: "server at work",
+    legend: "server at work",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const clientPresenter = presenterOf<Client, Pick<Client, "op">>({
-  modes: clientModes,
-  notes,
+const clientRenderer = rendererOf<Client, Pick<Client, "op">>({
+  stateStyles: clientStyles,
+  logEvents,
   help: { waiting: "Calls that have not ended.", "last call": "How it ended." },
   message,
   view: ({ op, calls, last }) => ({
@@ -65,9 +68,9 @@ const clientPresenter = presenterOf<Client, Pick<Client, "op">>({
 /** So many requests are shown at the server; the others are counted. */
 const SHOWN = 5;
 
-const serverPresenter = presenterOf<QueueContext, Pick<QueueContext, "start">>({
-  modes: serverModes,
-  notes,
+const serverRenderer = rendererOf<QueueContext, Pick<QueueContext, "start">>({
+  stateStyles: serverStyles,
+  logEvents,
   message,
   view: (server) => ({
     ...queueDress(server, 1),
@@ -94,9 +97,9 @@ function cellOf({ from, attempt }: Job, inService: boolean): Cell {
   };
 }
 
-export const presenters = { [CLIENT]: clientPresenter, [SERVER]: serverPresenter };
+export const renderers = { [CLIENT]: clientRenderer, [SERVER]: serverRenderer };
 
-export const legend = legendOf([clientModes, serverModes], {
+export const legend = legendOf([clientStyles, serverStyles], {
   Request: messages.Request,
   again: furtherAttempt("request, sent again"),
   Response: messages.Response,

@@ -8,18 +8,18 @@ import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 import { HOMES } from "./troubles.ts";
 
-const TROUBLE = 8 * SECOND;
+const FAULT_DURATION = 8 * SECOND;
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => ({ clients: seed % 2 === 0 ? "roam" : "home" }),
   // Each replica’s clock is set wrong by up to three seconds, and once more on the way.
   hands: (seed) =>
     Object.values(HOMES).flatMap((node) =>
       [0, 4 * SECOND].map((at): TimedIntervention => {
-        const luck = streamOf(seed, `clock of ${node} at ${at}`) >>> 0;
-        return { at, what: { do: "clock", node, offset: (luck % (6 * SECOND)) - 3 * SECOND } };
+        const random = streamOf(seed, `clock of ${node} at ${at}`) >>> 0;
+        return { at, what: { type: "clock", node, offset: (random % (6 * SECOND)) - 3 * SECOND } };
       }),
     ),
   recovered(run, seed) {

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "clock-skew",
   title: "Clock skew and hybrid logical clocks",
   chapter: "Time and order",
-  promise: "The later write wins, says the rule. But later by whose clock?",
+  summary: "The later write wins, says the rule. But later by whose clock?",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Cassandra", "ScyllaDB", "CockroachDB", "MongoDB", "Apache Kudu"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -10,7 +10,7 @@ import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import type { HLC } from "../../protocols/hybrid-logical-clocks/clock.ts";
 import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/world.ts";
 import { scenario } from "./scenario.ts";
@@ -18,38 +18,40 @@ import { CATCHING } from "./troubles.ts";
 
 function played(of: LessonScenario, lines: readonly string[], seconds: number): Run {
   const text = [`scenario ${of.id}`, ...lines].join("\n");
-  const run = new Run(of, parseScript(text, vocabularyOf(of)));
+  const run = new Run(of, parseScript(text, scriptSchemaOf(of)));
   run.seek(seconds * SECOND);
   return run;
 }
 
 function broken(run: Run): readonly string[] {
-  return run.world.findings.flatMap(({ verdict }, i) =>
+  return run.world.results.flatMap(({ verdict }, i) =>
     verdict === "violated" ? [run.scenario.monitors[i]!.id] : [],
   );
 }
 
 function reading(run: Run, id: string): number | null {
-  const all = run.scenario.meters.flatMap((meter, i) => meter.read(run.world.meters[i], run.world));
-  return all.find((each) => each.id === id)!.value;
+  const all = run.scenario.metrics.flatMap((metric, i) =>
+    metric.read(run.world.metrics[i], run.world),
+  );
+  return all.find((value) => value.id === id)!.value;
 }
 
 /** The replicas’ program, with every timestamp that it says changed. */
 function mistaken(change: (clock: HLC) => HLC): LessonScenario {
   const said = (effect: Effect): Effect =>
-    effect.type === "note" && effect.params.note === "received"
+    effect.type === "log" && effect.params.name === "received"
       ? {
           ...effect,
           params: {
             ...effect.params,
-            about: { ...effect.params.about, ...change(effect.params.about as unknown as HLC) },
+            data: { ...effect.params.data, ...change(effect.params.data as unknown as HLC) },
           },
         }
       : effect;
   const wrong = (behavior: Behavior): Behavior => ({
     ...behavior,
-    react: (state, stimulus) => {
-      const { state: next, effects } = behavior.react(state, stimulus);
+    react: (state, event) => {
+      const { state: next, effects } = behavior.react(state, event);
       return { state: next, effects: effects.map(said) };
     },
   });
@@ -137,8 +139,8 @@ test("a wrong clock is catching: its time beats a newer write when all clocks ar
   expect(broken(run)).toEqual([]);
   expect([reading(run, "lost"), reading(run, "dropped")]).toEqual([0, 1]);
   const events = run.events(1, run.trace.last);
-  expect(events.findLast(({ kind }) => kind === "return")?.data).toMatchObject({ value: "one" });
-  const remark = events.find((event) => event.kind === "remark");
+  expect(events.findLast(({ type }) => type === "return")?.data).toMatchObject({ value: "one" });
+  const remark = events.find((event) => event.type === "remark");
   expect(remark).toMatchObject({ node: "c2", data: { word: "dropped" } });
   expect(remark?.data).toHaveProperty(
     "expert",
@@ -155,8 +157,8 @@ test("the answer to a write that was dropped says “done”, not what it wrote"
   const replies = run
     .events(1, run.trace.last)
     .flatMap((event) =>
-      event.kind === "send" && event.peer === "c2"
-        ? [scenario.presenters[REPLICA]!.message(event.data.message).label]
+      event.type === "send" && event.peer === "c2"
+        ? [scenario.renderers[REPLICA]!.message(event.data.message).label]
         : [],
     );
   expect(replies).toEqual([expect.stringContaining(": done")]);
@@ -171,7 +173,7 @@ test("what was stamped by clocks alone does not trouble hybrid time when it begi
         at 0s clock n1 +3s
         at 0s clock n2 -1s
         at 3s rule hybrid-clock on`,
-      vocabularyOf(scenario),
+      scriptSchemaOf(scenario),
     );
     const steps = [...script.steps, ...randomFaults(scenario, seed, 8 * SECOND)].toSorted(
       (a, b) => a.at - b.at,

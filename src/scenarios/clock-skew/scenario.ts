@@ -2,25 +2,25 @@
 import { assuming, disksSurvive, timersRing } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { clientNode, type ClientConfig } from "../../protocols/hybrid-logical-clocks/client.ts";
 import { timestamps } from "../../protocols/hybrid-logical-clocks/figure.ts";
-import * as promises from "../../protocols/hybrid-logical-clocks/invariants.ts";
+import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts";
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
 import { writeOf } from "../../protocols/hybrid-logical-clocks/messages.ts";
-import * as meters from "../../protocols/hybrid-logical-clocks/meters.ts";
+import * as metrics from "../../protocols/hybrid-logical-clocks/meters.ts";
 import { type ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
 import * as view from "../../protocols/hybrid-logical-clocks/view.ts";
 import { knownTo, REPLICA } from "../../protocols/hybrid-logical-clocks/world.ts";
 import { group, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { dataOperations, serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { lab } from "./lab.ts";
-import { HOMES, troubles } from "./troubles.ts";
+import { HOMES, faultPresets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 
 /** So long after the last fault and the last write copies are the same. */
 const CONVERGED_WITHIN = 8 * SECOND;
@@ -39,7 +39,7 @@ function clientAt(home: NodeId): ClientConfig {
     thinkLow: 500 * MILLISECOND,
     thinkHigh: 1_500 * MILLISECOND,
     resend: 700 * MILLISECOND,
-    patience: 2 * SECOND,
+    timeout: 2 * SECOND,
   };
 }
 
@@ -50,7 +50,7 @@ const nodes: readonly NodeSpec[] = [
   })),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.3, y: 0.36 },
   n2: { x: 0.7, y: 0.36 },
   n3: { x: 0.5, y: 0.74 },
@@ -66,17 +66,17 @@ export const scenario = lesson({
     [300 * MILLISECOND, 450 * MILLISECOND],
     [80 * MILLISECOND, 140 * MILLISECOND],
   ),
-  knobs,
+  parameters,
   rules,
   monitors: [
-    assuming(promises.noLostUpdate, disksSurvive),
-    promises.clockCondition,
-    promises.boundedL,
-    promises.boundedC,
+    assuming(invariants.noLostUpdate, disksSurvive),
+    invariants.clockCondition,
+    invariants.boundedL,
+    invariants.boundedC,
     assuming(
       convergence({
         kind: REPLICA,
-        promised: () => true,
+        guaranteed: () => true,
         within: CONVERGED_WITHIN,
         copies: (node) =>
           Object.fromEntries(
@@ -90,16 +90,16 @@ export const scenario = lesson({
       timersRing(CONVERGED_WITHIN),
     ),
   ],
-  meters: [meters.clocksOff, meters.clockSpread, meters.lostWrites, timestamps],
+  metrics: [metrics.clocksOff, metrics.clockSpread, metrics.lostWrites, timestamps],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,
   keys: KEYS,
-  presenters: { [REPLICA]: view.replicaPresenter, client: view.clientPresenter },
+  renderers: { [REPLICA]: view.replicaRenderer, client: view.clientRenderer },
   layout,
   legend: view.storeLegend,
-  presets: troubles,
+  presets: faultPresets,
   pace: 0.4,
   recovery: 10 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

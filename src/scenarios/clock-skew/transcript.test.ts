@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { scenario } from "./scenario.ts";
 
-const BY_HAND = "set workload off";
+const MANUAL = "set workload off";
 const OLD_THEN_NEW = [
   "at 0s clock n1 +3s",
   "at 1s client c1 write x old",
@@ -15,13 +15,13 @@ const OLD_THEN_NEW = [
 ];
 
 test.each<[string, readonly string[], number]>([
-  ["one write", [BY_HAND, "at 1s client c1 write x red"], 3],
-  ["clocks alone lose an update", [BY_HAND, "rule hybrid-clock off", ...OLD_THEN_NEW], 4],
-  ["hybrid time keeps it", [BY_HAND, ...OLD_THEN_NEW], 4],
+  ["one write", [MANUAL, "at 1s client c1 write x red"], 3],
+  ["clocks alone lose an update", [MANUAL, "rule hybrid-clock off", ...OLD_THEN_NEW], 4],
+  ["hybrid time keeps it", [MANUAL, ...OLD_THEN_NEW], 4],
   [
     "a crash and a lost message",
     [
-      BY_HAND,
+      MANUAL,
       "at 0.9s cut n1-n3",
       "at 1s client c1 write x red",
       "at 2s crash n1",
@@ -33,7 +33,7 @@ test.each<[string, readonly string[], number]>([
   [
     "past the clocks",
     [
-      BY_HAND,
+      MANUAL,
       "set clients roam",
       "rule client-stamp off",
       "at 0s clock n2 +2s",

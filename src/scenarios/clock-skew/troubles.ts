@@ -1,7 +1,7 @@
 /** The lesson's troubles, as lines of script that fit the present moment. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { offsetOf } from "../../kernel/clock.ts";
-import { printDuration, SECOND, type Micros } from "../../kernel/time.ts";
+import { formatDuration, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { nextOnItsRound, replicasOf } from "../../protocols/hybrid-logical-clocks/world.ts";
 import { after, ifFound, presetsOf } from "../../protocols/presets.ts";
@@ -12,7 +12,7 @@ export const HOMES: Readonly<Record<NodeId, NodeId>> = { c1: "n1", c2: "n2", c3:
 
 /** Sets a replica’s clock so far from true time. */
 function setClock(node: NodeId, offset: Micros): string {
-  return `clock ${node} ${offset < 0 ? "-" : "+"}${printDuration(Math.abs(offset))}`;
+  return `clock ${node} ${offset < 0 ? "-" : "+"}${formatDuration(Math.abs(offset))}`;
 }
 
 /** All clocks show the true time and run with it. */
@@ -69,7 +69,7 @@ export const CATCHING = [
   "at 8s client c1 read x",
 ];
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   ahead: () => [setClock("n1", 2 * SECOND)],
   answer: answerFromBehind,
   "runs-fast": () => ["drift n2 1.1"],

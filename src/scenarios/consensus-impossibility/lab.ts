@@ -7,7 +7,7 @@ export const lab: LabGuide = {
     student:
       "The nodes vote in rounds to reach [consensus](term:consensus) on 0 or 1. A scheduler decides how long each message is delayed, and the nodes can’t tell a slow peer from a crashed one.",
   },
-  mainSetting: { knob: "scheduler" },
+  mainSetting: { parameter: "scheduler" },
   window: 4 * SECOND,
   metrics: [
     { type: "count", events: ["decided", "learned"], label: "node decisions" },

@@ -25,6 +25,6 @@ testLesson(scenario, {
 
 test("a node that is 24 instances behind is not accused of deciding a value from nowhere", () => {
   const lines = "set scheduler prompt; latency n1>n3 30s; latency n2>n3 30s";
-  const { findings } = play(scenario, lines, 40).world;
-  expect(findings.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);
+  const { results } = play(scenario, lines, 40).world;
+  expect(results.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);
 });

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "consensus-impossibility",
   title: "The FLP impossibility result",
   chapter: "Consensus and commit",
-  promise: "Nothing fails and nothing is lost, and three nodes never agree. A coin gets them out.",
+  summary: "Nothing fails and nothing is lost, and three nodes never agree. A coin gets them out.",
   prerequisites: ["two-generals", "paxos"],
   realWorld: ["Raft", "Paxos", "HoneyBadgerBFT"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -2,16 +2,16 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { TableCell } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, type Happened } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
+import { defineChecks, type Happened } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
 import { plural } from "../../text/plural.ts";
-import type { notes, Stated } from "./en/notes.ts";
+import type { logEvents, Stated } from "./en/notes.ts";
 import type { Place } from "./protocol.ts";
 import type { Bit, Group } from "./round.ts";
 import { chanceOfEscape, peers } from "./scheduler.ts";
-import { colourOf } from "./view.ts";
+import { colorOf } from "./view.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 interface Round extends Place {
   readonly votes: Readonly<Record<NodeId, Bit>>;
@@ -33,31 +33,31 @@ function amend(
     round > (kept.at(-1)?.round ?? 0)
       ? [...kept.slice(1 - SHOWN), { instance, round, votes: {}, decided: null }]
       : kept;
-  return all.map((each) => (each.round === round ? { ...each, ...change(each) } : each));
+  return all.map((other) => (other.round === round ? { ...other, ...change(other) } : other));
 }
 
-export const votes = meter<readonly Round[]>({
+export const votes = defineMetric<readonly Round[]>({
   id: "votes",
   start: () => [],
   on: {
-    note: {
+    log: {
       voted: (rounds, said, { node }) =>
         amend(rounds, said, (round) => ({ votes: { ...round.votes, [node]: said.value } })),
       decided: (rounds, said) => amend(rounds, said, () => ({ decided: said.value })),
     },
   },
-  read: (rounds) => [reading("round", "round", rounds.at(-1)?.round ?? null)],
+  read: (rounds) => [metricValue("round", "round", rounds.at(-1)?.round ?? null)],
   figure(rounds, world) {
     const names = peers.names(world);
     const cell = (vote: Bit | undefined): TableCell | null =>
-      vote === undefined ? null : { text: String(vote), epoch: colourOf(vote) };
+      vote === undefined ? null : { text: String(vote), epoch: colorOf(vote) };
     const rows = rounds.map((round) => ({
       label: `round ${round.round}`,
       cells: names.map((id) => cell(round.votes[id])),
       ...(round.decided !== null && { note: `decides ${round.decided}` }),
     }));
     const none = [{ label: "round 1", cells: names.map(() => null) }];
-    return { is: "table", title: "Votes", columns: names, rows: rows.length > 0 ? rows : none };
+    return { type: "table", title: "Votes", columns: names, rows: rows.length > 0 ? rows : none };
   },
 });
 
@@ -79,51 +79,51 @@ export function summaryOf({ byRound }: Lengths): { readonly count: number; reado
 }
 
 /** The chance of each round after the first to decide; null where the formula does not apply. */
-function chanceIn({ settings: { knobs }, nodes }: World): number | null {
+function chanceIn({ settings: { parameters }, nodes }: World): number | null {
   const applies =
     nodes.every(({ status }) => status === "up") &&
-    knobs["fallback"] === "coin" &&
-    knobs["scheduler"] === "hostile" &&
-    knobs["limit"] === "none" &&
-    knobs["inputs"]!.startsWith("most");
+    parameters["fallback"] === "coin" &&
+    parameters["scheduler"] === "hostile" &&
+    parameters["limit"] === "none" &&
+    parameters["inputs"]!.startsWith("most");
   return applies ? chanceOfEscape(nodes[0]!.spec.config as Group) : null;
 }
 
 const tenths = (value: number): number => Math.round(10 * value) / 10;
 const PLOTTED = Array.from({ length: 15 }, (_, i) => i + 1);
 
-export const lengths = meter<Lengths>({
+export const lengths = defineMetric<Lengths>({
   id: "average",
   start: () => ({ counted: 0, begun: 0, byRound: {} }),
   on: {
-    intervention: (memory, { data }: Happened<"intervention">) =>
-      data.what.do === "set" ? { ...memory, counted: memory.begun, byRound: {} } : memory,
-    note: {
-      voted: (memory, { instance }) =>
-        instance > memory.begun ? { ...memory, begun: instance } : memory,
-      decided: (memory, { instance, round }: Stated) =>
-        instance <= memory.counted
-          ? memory
+    intervention: (state, { data }: Happened<"intervention">) =>
+      data.what.type === "set" ? { ...state, counted: state.begun, byRound: {} } : state,
+    log: {
+      voted: (state, { instance }) =>
+        instance > state.begun ? { ...state, begun: instance } : state,
+      decided: (state, { instance, round }: Stated) =>
+        instance <= state.counted
+          ? state
           : {
-              ...memory,
+              ...state,
               counted: instance,
-              byRound: { ...memory.byRound, [round]: (memory.byRound[round] ?? 0) + 1 },
+              byRound: { ...state.byRound, [round]: (state.byRound[round] ?? 0) + 1 },
             },
     },
   },
-  read(memory, world) {
-    const [{ count, mean }, chance] = [summaryOf(memory), chanceIn(world)];
+  read(state, world) {
+    const [{ count, mean }, chance] = [summaryOf(state), chanceIn(world)];
     if (count < 2) return [];
     const computed =
-      chance === null ? [] : [reading("computed", "computed", tenths(1 + 1 / chance))];
-    return [reading("mean", "rounds on average", tenths(mean)), ...computed];
+      chance === null ? [] : [metricValue("computed", "computed", tenths(1 + 1 / chance))];
+    return [metricValue("mean", "rounds on average", tenths(mean)), ...computed];
   },
-  figure(memory, world) {
-    const [{ count, mean }, chance] = [summaryOf(memory), chanceIn(world)];
+  figure(state, world) {
+    const [{ count, mean }, chance] = [summaryOf(state), chanceIn(world)];
     if (count === 0) return null;
-    const longest = Math.max(...Object.keys(memory.byRound).map(Number));
+    const longest = Math.max(...Object.keys(state.byRound).map(Number));
     return {
-      is: "table",
+      type: "table",
       title: plural(count, "Rounds, in {n} decision", "Rounds, in {n} decisions"),
       columns: ["average", "longest"],
       rows: [
@@ -145,12 +145,12 @@ export const lengths = meter<Lengths>({
       ],
     };
   },
-  plots(memory, world) {
-    const [{ count }, chance] = [summaryOf(memory), chanceIn(world)];
+  plots(state, world) {
+    const [{ count }, chance] = [summaryOf(state), chanceIn(world)];
     if (count === 0) return [];
     const percent = (share: (round: number) => number) =>
       PLOTTED.map((round) => [round, tenths(100 * share(round))] as const);
-    const counted = percent((round) => (memory.byRound[round] ?? 0) / count);
+    const counted = percent((round) => (state.byRound[round] ?? 0) / count);
     const formula = (p: number) =>
       percent((round) => (round === 1 ? 0 : p * (1 - p) ** (round - 2)));
     return [

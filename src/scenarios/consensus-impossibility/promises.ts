@@ -2,12 +2,12 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, remember, violated, type Happened } from "../../protocols/judging.ts";
-import type { notes, Stated } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { defineChecks, remember, violated, type Happened } from "../../protocols/judging.ts";
+import type { logEvents, Stated } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Bit } from "./round.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** So many instances are remembered. */
 const KEPT = 16;
@@ -17,7 +17,7 @@ type Decisions = ReadonlyMap<
   { readonly node: NodeId; readonly value: Bit; readonly id: EventId }
 >;
 
-function agrees(first: Decisions, { instance, value }: Stated, { node, id }: Happened<"note">) {
+function agrees(first: Decisions, { instance, value }: Stated, { node, id }: Happened<"log">) {
   const other = first.get(instance);
   if (!other) return remember(first, instance, { node, value, id }, KEPT);
   if (other.value === value) return first;
@@ -28,19 +28,19 @@ function agrees(first: Decisions, { instance, value }: Stated, { node, id }: Hap
   });
 }
 
-export const agreement = promise<Decisions>({
-  ...cards.agreement,
+export const agreement = defineInvariant<Decisions>({
+  ...invariantInfo.agreement,
   assumes: [disksSurvive],
   start: () => new Map(),
-  on: { note: { decided: agrees, learned: agrees } },
+  on: { log: { decided: agrees, learned: agrees } },
 });
 
-export const validity = promise<ReadonlyMap<number, readonly Bit[]>>({
-  ...cards.validity,
+export const validity = defineInvariant<ReadonlyMap<number, readonly Bit[]>>({
+  ...invariantInfo.validity,
   assumes: [disksSurvive],
   start: () => new Map(),
   on: {
-    note: {
+    log: {
       voted(inputs, { instance, round, value }) {
         // A node that lags far behind votes in an instance whose other inputs are forgotten.
         if (instance <= Math.max(...inputs.keys()) - KEPT) return inputs;

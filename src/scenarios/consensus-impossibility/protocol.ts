@@ -5,13 +5,13 @@
  * Beside the paper: a node that decides tells the others, so that all can stop. And because hands can lose messages, a node that is
  * stuck repeats its own; one that is behind joins the round of such a vote.
  */
-import type { Boot, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import { happens } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import {
   conclusionOf,
   MAJORITY,
@@ -66,14 +66,15 @@ function start({ id, peers, members, settings, config, disk }: Boot): Peer {
 }
 
 /** The first nodes start with 1, the others with 0. */
-function inputOf({ knobs, index, n }: Peer): Bit {
-  const ones = { "most-1": (n + 1) / 2, "most-0": (n - 1) / 2, "all-1": n }[knobs["inputs"]!] ?? 0;
+function inputOf({ parameters, index, n }: Peer): Bit {
+  const ones =
+    { "most-1": (n + 1) / 2, "most-0": (n - 1) / 2, "all-1": n }[parameters["inputs"]!] ?? 0;
   return index < ones ? 1 : 0;
 }
 
 /** How long a node that has heard n − f waits for the rest, in local µs. */
-export const waitOf = ({ knobs }: Pick<Settings, "knobs">): Micros =>
-  Number(knobs["wait"]) * MILLISECOND;
+export const waitOf = ({ parameters }: Pick<Settings, "parameters">): Micros =>
+  Number(parameters["wait"]) * MILLISECOND;
 
 const compare = (a: Place, b: Place): number => a.instance - b.instance || a.round - b.round;
 const placeOf = ({ instance, round }: Place): Place => ({ instance, round });
@@ -90,9 +91,9 @@ export function heard(peer: Peer): Readonly<Record<NodeId, Proposed>> {
 const conclusion = (peer: Peer) => conclusionOf(Object.values(heard(peer)), peer, peer);
 const concluded = (peer: Peer): Bit => (conclusion(peer) as { readonly value: Bit }).value;
 
-const { machine, change, persist, broadcast, reply, note, restart } = program<
+const { machine, assign, persist, broadcast, reply, log, restart } = listProtocol<
   Peer,
-  typeof notes,
+  typeof logEvents,
   BenOrMessage
 >()({
   guards: {
@@ -102,8 +103,8 @@ const { machine, change, persist, broadcast, reply, note, restart } = program<
     "has heard n − f": (peer) => Object.keys(heard(peer)).length >= peer.n - peer.f,
     "f + 1 propose a value": (peer) => conclusion(peer).is === "decides",
     "somebody proposes a value": (peer) => conclusion(peer).is === "adopts",
-    "has a coin": ({ knobs }) => knobs["fallback"] === "coin",
-    repeats: ({ knobs }) => knobs["repeat"] === "on",
+    "has a coin": ({ parameters }) => parameters["fallback"] === "coin",
+    repeats: ({ parameters }) => parameters["repeat"] === "on",
     "sender lacks the decision": ({ step, instance }, said: Said) =>
       said.again === true && step === "decided" && said.instance === instance,
     "comes late": (peer, said: Said) =>
@@ -148,13 +149,13 @@ const about = (peer: Peer) => ({ ...placeOf(peer), value: peer.value });
 
 /** Begins a round, and forgets the earlier ones. */
 const beginRound = <E>(next: (peer: Peer, event: E) => Place & { readonly value: Bit }) =>
-  change((peer, event: E) => {
+  assign((peer, event: E) => {
     const begun = next(peer, event);
     const inbox = peer.inbox.filter((said) => compare(said, begun) >= 0);
     return { ...begun, step: "voting", proposal: null, inbox };
   });
 
-const vote = [write, note("voted", about), toAll(voteOf)];
+const vote = [write, log("voted", about), toAll(voteOf)];
 
 const nextInstance = {
   target: "#voting",
@@ -166,41 +167,41 @@ const nextInstance = {
 
 const nextRound = (
   why: "adopted" | "tossed" | "fellBack",
-  value: (peer: Peer, step: Stimulus) => Bit,
+  value: (peer: Peer, step: NodeEvent) => Bit,
 ) => ({
   target: "#voting",
   actions: [
-    beginRound((peer, step: Stimulus) => ({
+    beginRound((peer, step: NodeEvent) => ({
       instance: peer.instance,
       round: peer.round + 1,
       value: value(peer, step),
     })),
-    note(why, about),
+    log(why, about),
     ...vote,
   ],
 });
 
 const propose = [
-  change((peer) => ({
+  assign((peer) => ({
     step: "proposing",
     proposal: ruleOn(peer, MAJORITY) ? proposalOf(Object.values(heard(peer)), peer) : peer.value,
   })),
   write,
-  note("proposed", (peer) => ({ ...placeOf(peer), value: peer.proposal })),
+  log("proposed", (peer) => ({ ...placeOf(peer), value: peer.proposal })),
   toAll(proposed),
 ];
 
 const decide = [
-  change((peer) => ({ step: "decided", value: concluded(peer) })),
+  assign((peer) => ({ step: "decided", value: concluded(peer) })),
   write,
-  note("decided", about),
+  log("decided", about),
   toAll(decision),
 ];
 
-const keep = change(({ inbox }, { type, instance, round, value, from }: Received<Said>) => {
+const keep = assign(({ inbox }, { type, instance, round, value, from }: Received<Said>) => {
   const said = { type, instance, round, value, sender: from };
   const others = inbox.filter(
-    (each) => each.sender !== from || each.type !== type || compare(each, said) !== 0,
+    (item) => item.sender !== from || item.type !== type || compare(item, said) !== 0,
   );
   return { inbox: [...others, said] };
 });
@@ -209,7 +210,7 @@ const sortOut = [
   { guard: "sender lacks the decision", actions: reply(decision) },
   {
     guard: "comes late",
-    actions: note("late", (_, { from, type, round }: Received<Said>) => ({ from, type, round })),
+    actions: log("late", (_, { from, type, round }: Received<Said>) => ({ from, type, round })),
   },
 ] as const;
 
@@ -240,9 +241,9 @@ export const peer = machine({
       guard: "is news",
       target: ".decided",
       actions: [
-        change((_, { instance, round, value }) => ({ instance, round, value, step: "decided" })),
+        assign((_, { instance, round, value }) => ({ instance, round, value, step: "decided" })),
         write,
-        note("learned", about),
+        log("learned", about),
       ],
     },
   },
@@ -277,9 +278,9 @@ export const peer = machine({
               { guard: "somebody proposes a value", ...nextRound("adopted", concluded) },
               {
                 guard: "has a coin",
-                ...nextRound("tossed", (_, { luck }) => (happens(luck, 0.5) ? 1 : 0)),
+                ...nextRound("tossed", (_, { random }) => (happens(random, 0.5) ? 1 : 0)),
               },
-              nextRound("fellBack", ({ knobs }) => (knobs["fallback"] === "1" ? 1 : 0)),
+              nextRound("fellBack", ({ parameters }) => (parameters["fallback"] === "1" ? 1 : 0)),
             ],
           },
         },

@@ -9,7 +9,7 @@ import { scenario } from "./scenario.ts";
 import { chanceOfEscape, peers } from "./scheduler.ts";
 
 const summaryIn = ({ world }: Run) =>
-  summaryOf(world.meters[scenario.meters.indexOf(lengths as never)] as Lengths);
+  summaryOf(world.metrics[scenario.metrics.indexOf(lengths as never)] as Lengths);
 
 // The tolerance is about three standard errors of so many runs.
 test.each([
@@ -33,7 +33,7 @@ test("without a coin nobody decides, and three messages a round are late, all fr
   const late = short
     .events(1, short.trace.last)
     .flatMap((event) =>
-      event.kind === "note" && event.data.note === "late" ? [event.data.about!["from"]] : [],
+      event.type === "log" && event.data.name === "late" ? [event.data.data!["from"]] : [],
     );
   expect(late).toEqual(Array.from({ length: 30 }, () => "n1"));
 });

@@ -34,9 +34,9 @@ export function conclusionOf(
   { f }: Group,
   settings: Pick<Settings, "rules">,
 ): Conclusion {
-  const value = proposals.find((each) => each !== null);
+  const value = proposals.find((proposal) => proposal !== null);
   if (value === undefined) return { is: "free" };
-  const count = proposals.filter((each) => each === value).length;
+  const count = proposals.filter((proposal) => proposal === value).length;
   if (count > f || !ruleOn(settings, ENOUGH_PROPOSALS)) return { is: "decides", value };
   return ruleOn(settings, ADOPT) ? { is: "adopts", value } : { is: "free" };
 }

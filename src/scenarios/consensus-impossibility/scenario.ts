@@ -4,15 +4,15 @@ import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { group, inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lengths, votes } from "./meters.ts";
 import { agreement, validity } from "./promises.ts";
 import { peer, PEER } from "./protocol.ts";
 import { scheduler } from "./scheduler.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 import { lab } from "./lab.ts";
 
 function variant(choices: Choices) {
@@ -30,14 +30,14 @@ export const scenario = lesson({
   ...variant({ nodes: "3-1" }),
   variant,
   // All differences between delays are the scheduler’s.
-  links: () => ({ latency: { kind: "fixed", value: 100 * MILLISECOND } }),
+  links: () => ({ latency: { type: "fixed", value: 100 * MILLISECOND } }),
   scheduler,
-  knobs,
+  parameters,
   rules,
   monitors: [agreement, validity],
-  meters: [votes, lengths],
+  metrics: [votes, lengths],
   dashboard: ["votes", "average"],
-  presenters: { [PEER]: presenter },
+  renderers: { [PEER]: renderer },
   legend,
   presets: presetsOf(presetTexts, {
     never: ["set scheduler hostile"],
@@ -46,5 +46,5 @@ export const scenario = lesson({
   }),
   pace: 0.25,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -1,7 +1,7 @@
 /** The network as an adversary. It sees every node’s memory, but no coin before it is tossed. It only makes messages late. */
 import { between, drawAt } from "../../kernel/chance.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
-import type { Flight, World } from "../../kernel/world.ts";
+import type { InFlightMessage, World } from "../../kernel/world.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { PEER, waitOf, type BenOrMessage, type Peer, type Said } from "./protocol.ts";
 
@@ -9,7 +9,7 @@ export const peers = nodesOf<Peer>(PEER);
 
 /** So long after its receiver has gone on, a message that was held back arrives. */
 const LATE = 40 * MILLISECOND;
-const MOST_AT_RANDOM = 100 * MILLISECOND;
+const MAX_RANDOM_DELAY = 100 * MILLISECOND;
 
 /**
  * Whether the receiver must not hear this in time, so that the votes stay split.
@@ -18,45 +18,45 @@ const MOST_AT_RANDOM = 100 * MILLISECOND;
  * it. So one node sees the majority and proposes it, and the minority does not hear that proposal.
  */
 function hides(said: Said, sender: Peer, receiver: Peer, all: readonly Peer[]): boolean {
-  const { n, f, knobs } = receiver;
+  const { n, f, parameters } = receiver;
   const inRound = all.filter(
     ({ instance, round }) => instance === said.instance && round === said.round,
   );
   const majority = ([0, 1] as const)
     .map((bit) => inRound.filter(({ value }) => value === bit))
     .find((voters) => 2 * voters.length > n);
-  if (!majority || knobs["fallback"] === String(majority[0]!.value)) return false;
+  if (!majority || parameters["fallback"] === String(majority[0]!.value)) return false;
   const tooMany = majority.length - Math.floor(n / 2);
   // The receiver would simply wait for more than f missing votes.
   if (tooMany > f) return false;
-  const proposer = knobs["fallback"] === "coin" ? null : majority[0];
+  const proposer = parameters["fallback"] === "coin" ? null : majority[0];
   if (said.type === "Proposal") return sender === proposer && !majority.includes(receiver);
   const hidden = majority.filter((voter) => voter !== receiver).slice(0, tooMany);
   return receiver !== proposer && hidden.includes(sender);
 }
 
-function wanted(flight: Flight, world: World): Micros {
+function wanted(packet: InFlightMessage, world: World): Micros {
   const { nodes, settings } = world;
-  const { scheduler } = settings.knobs;
+  const { scheduler } = settings.parameters;
   if (scheduler === "random")
     return between(
-      drawAt(nodes[flight.to]!.stream, world.time, -1 - flight.from),
+      drawAt(nodes[packet.to]!.stream, world.time, -1 - packet.from),
       0,
-      MOST_AT_RANDOM,
+      MAX_RANDOM_DELAY,
     );
-  const message = flight.message as BenOrMessage;
+  const message = packet.message as BenOrMessage;
   if (scheduler !== "hostile" || message.type === "Decided") return 0;
   const [sender, receiver] = [
-    peers.memoryOf(nodes[flight.from]!),
-    peers.memoryOf(nodes[flight.to]!),
+    peers.memoryOf(nodes[packet.from]!),
+    peers.memoryOf(nodes[packet.to]!),
   ];
   const all = nodes.flatMap((node) => peers.memoryOf(node) ?? []);
   return sender && receiver && hides(message, sender, receiver, all) ? waitOf(settings) + LATE : 0;
 }
 
-export function scheduler(flight: Flight, world: World): Micros {
-  const { limit } = world.settings.knobs;
-  return Math.min(wanted(flight, world), limit === "none" ? Infinity : Number(limit) * MILLISECOND);
+export function scheduler(packet: InFlightMessage, world: World): Micros {
+  const { limit } = world.settings.parameters;
+  return Math.min(wanted(packet, world), limit === "none" ? Infinity : Number(limit) * MILLISECOND);
 }
 
 /**

@@ -1,39 +1,44 @@
 /** How nodes and their messages show. */
 import type { Cell, NodeView } from "../../sdk/view/view.ts";
-import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes, shown } from "./en/notes.ts";
+import { logEvents, shown } from "./en/notes.ts";
 import { heard, type BenOrMessage, type Durable, type Peer } from "./protocol.ts";
 import type { Bit } from "./round.ts";
 
 /** Each value has one colour of the cycle, in figures and on the stage. */
-export const colourOf = (bit: Bit): number => bit + 1;
+export const colorOf = (bit: Bit): number => bit + 1;
 
-const modes = {
+const stateStyles = {
   idle: { role: "idle", tone: "plain", shape: "circle" },
-  voting: { role: "votes", tone: "follower", shape: "circle", means: "collects votes" },
-  proposing: { role: "proposes", tone: "candidate", shape: "dashed", means: "collects proposals" },
-  decided: { role: "decided", tone: "leader", shape: "hexagon", means: "has decided" },
-} satisfies Record<string, ModeLook>;
+  voting: { role: "votes", tone: "follower", shape: "circle", legend: "collects votes" },
+  proposing: { role: "proposes", tone: "candidate", shape: "dashed", legend: "collects proposals" },
+  decided: { role: "decided", tone: "leader", shape: "hexagon", legend: "has decided" },
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<BenOrMessage> = {
-  Vote: { glyph: "circle", tone: "follower", label: ({ value }) => `vote ${value}`, means: "vote" },
+const messages: MessageStyles<BenOrMessage> = {
+  Vote: {
+    glyph: "circle",
+    tone: "follower",
+    label: ({ value }) => `vote ${value}`,
+    legend: "vote",
+  },
   Proposal: {
     glyph: "triangle",
     tone: "candidate",
     label: ({ value }) => `proposal ${shown(value)}`,
-    means: "proposal",
+    legend: "proposal",
   },
   Decided: {
     glyph: "star",
     tone: "leader",
     label: ({ value }) => `decided ${value}`,
-    means: "decision",
+    legend: "decision",
   },
 };
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);
 
 /** A cell for each node: what has been heard of it in this step. */
 function cellsOf(peer: Peer): Cell[] {
@@ -48,7 +53,7 @@ function cellsOf(peer: Peer): Cell[] {
       column: id,
       settled: true,
       title,
-      ...(value !== null && { epoch: colourOf(value) }),
+      ...(value !== null && { epoch: colorOf(value) }),
     };
   });
 }
@@ -72,9 +77,9 @@ function viewOf(peer: Peer): Partial<NodeView> {
   };
 }
 
-export const presenter = presenterOf<Peer, Durable>({
-  modes,
-  notes,
+export const renderer = rendererOf<Peer, Durable>({
+  stateStyles,
+  logEvents,
   help,
   message: messageView(messages),
   view: (peer) => ({

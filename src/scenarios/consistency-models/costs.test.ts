@@ -12,12 +12,13 @@ const DELAYS = { d: 240 * MILLISECOND, u: 160 * MILLISECOND };
 
 /** The slowest read and write of half a minute, in µs. */
 function slowest(store: Store): { read: number; write: number } {
-  const run = new Run(scenario, { ...emptyScript(scenario.id, 1), knobs: { store } });
+  const run = new Run(scenario, { ...emptyScript(scenario.id, 1), parameters: { store } });
   run.seek(30 * SECOND);
-  const { meters } = run.scenario;
-  const place = meters.findIndex(({ id }) => id === "cost");
-  const readings = meters[place]!.read(run.world.meters[place], run.world);
-  const value = (id: string) => readings.find((each) => each.id === id)!.value! * MILLISECOND;
+  const { metrics } = run.scenario;
+  const place = metrics.findIndex(({ id }) => id === "cost");
+  const metricValues = metrics[place]!.read(run.world.metrics[place], run.world);
+  const value = (id: string) =>
+    metricValues.find((reading) => reading.id === id)!.value! * MILLISECOND;
   return { read: value("slowest-read"), write: value("slowest-write") };
 }
 
@@ -40,13 +41,13 @@ test.each(STORES)(
 
 test("the same seed asks the same of every store", () => {
   const wishes = (store: Store) => {
-    const run = new Run(scenario, { ...emptyScript(scenario.id, 3), knobs: { store } });
+    const run = new Run(scenario, { ...emptyScript(scenario.id, 3), parameters: { store } });
     run.seek(12 * SECOND);
     return run
       .events(1, run.trace.last)
-      .filter((event) => event.kind === "call" && event.node === "c2")
+      .filter((event) => event.type === "call" && event.node === "c2")
       .slice(0, 10)
-      .map((event) => (event.kind === "call" ? event.data.operation : null));
+      .map((event) => (event.type === "call" ? event.data.operation : null));
   };
   const [strong, ...others] = STORES.map(wishes);
   expect(strong).toHaveLength(10);

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Three replicas each serve one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
   },
-  mainSetting: { knob: "store" },
+  mainSetting: { parameter: "store" },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 3 * SECOND,

@@ -12,7 +12,7 @@ testLesson(scenario, {
     const asking = world.nodes.filter(({ calls }) => calls.length > 0);
     expect(
       asking.map(({ spec }) => spec.id),
-      `seed ${seed}, ${script.knobs["store"]}: still asking`,
+      `seed ${seed}, ${script.parameters["store"]}: still asking`,
     ).toEqual([]);
   },
 });

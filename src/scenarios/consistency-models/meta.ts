@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "consistency-models",
   title: "Consistency models",
   chapter: "Replication and consistency",
-  promise: "The same questions to five stores: which answers may each of them give?",
+  summary: "The same questions to five stores: which answers may each of them give?",
   prerequisites: ["cap"],
   realWorld: ["etcd", "ZooKeeper", "COPS", "MongoDB", "Cassandra"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,8 +1,8 @@
 /** The live judges of sequential and causal consistency against the judge of whole histories, which tries every order. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { judge } from "../../judge/check.ts";
-import type { History, Operation } from "../../judge/operation.ts";
+import { check } from "../../judge/check.ts";
+import type { History, HistoryOperation } from "../../judge/operation.ts";
 import { registerHistories } from "../../judge/testing/register-histories.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
@@ -16,7 +16,7 @@ import {
 import { STORES } from "../../protocols/consistency-models/store.ts";
 import { scenario } from "./scenario.ts";
 
-function accessOf({ id, process, f, key, input, output, outcome }: Operation): Access {
+function accessOf({ id, process, f, key, input, output, outcome }: HistoryOperation): Access {
   return {
     client: process,
     writes: f === "write",
@@ -31,7 +31,7 @@ function accessOf({ id, process, f, key, input, output, outcome }: Operation): A
 /** The other way round. */
 function historyOf(accesses: readonly Access[]): History {
   return {
-    operations: accesses.map(({ client, writes, key, value, outcome }, id): Operation => ({
+    operations: accesses.map(({ client, writes, key, value, outcome }, id): HistoryOperation => ({
       id,
       process: client,
       f: writes ? "write" : "read",
@@ -71,7 +71,7 @@ describe("on random histories", () => {
   test("causal consistency is decided exactly", () => {
     fc.assert(
       fc.property(histories(false), (history) => {
-        const { answer } = judge(history, { consistency: "causal" });
+        const { answer } = check(history, { consistency: "causal" });
         expect(contradicts("causal", history.operations.map(accessOf))).toBe(answer === "no");
       }),
       { numRuns: 1_500 },
@@ -83,7 +83,7 @@ describe("on random histories", () => {
     let accused = 0;
     fc.assert(
       fc.property(histories(false), (history) => {
-        const { answer } = judge(history, { consistency: "sequential" });
+        const { answer } = check(history, { consistency: "sequential" });
         const contradicted = contradicts("sequential", history.operations.map(accessOf));
         if (contradicted) expect(answer).toBe("no");
         if (answer === "no") guilty++;
@@ -100,7 +100,7 @@ describe("on random histories", () => {
       fc.property(histories(true), (history) => {
         for (const consistency of ["causal", "sequential"] as const)
           if (contradicts(consistency, history.operations.map(accessOf)))
-            expect(judge(history, { consistency }).answer).toBe("no");
+            expect(check(history, { consistency }).answer).toBe("no");
       }),
       { numRuns: 500 },
     );
@@ -114,7 +114,7 @@ describe("on random histories", () => {
           if (!contradicts(consistency, accesses)) continue;
           const proof = proofOf(consistency, accesses);
           expect(proof.length).toBeLessThanOrEqual(accesses.length);
-          expect(judge(historyOf(proof), { consistency }).answer).toBe("no");
+          expect(check(historyOf(proof), { consistency }).answer).toBe("no");
         }
       }),
       { numRuns: 300 },
@@ -125,14 +125,14 @@ describe("on random histories", () => {
 test("what clients of the five stores were told is judged as the judge of whole histories does", () => {
   for (let seed = 1; seed <= 4; seed++)
     for (const store of STORES) {
-      const run = new Run(scenario, { ...emptyScript(scenario.id, seed), knobs: { store } });
+      const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters: { store } });
       run.seek(7 * SECOND);
       const accesses = run
         .events(1, run.trace.last)
         .reduce<readonly Access[]>((all, event) => observed(all, event), []);
       for (const consistency of ["causal", "sequential"] as const)
         expect(contradicts(consistency, accesses), `seed ${seed}, ${store}, ${consistency}`).toBe(
-          judge(historyOf(accesses), { consistency }).answer === "no",
+          check(historyOf(accesses), { consistency }).answer === "no",
         );
     }
 });

@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { explainingOrder } from "./order.ts";
 import { scenario } from "./scenario.ts";
 
 /** The picture at so many simulated s of a scene's run, its rows without holes. */
 function pictureOf(name: string, seconds: number) {
   const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
-  const at = run.scenario.meters.findIndex(({ id }) => id === explainingOrder.id);
-  const figure = explainingOrder.figure!(run.world.meters[at] as never, run.world);
-  if (figure?.is !== "table") return null;
+  const at = run.scenario.metrics.findIndex(({ id }) => id === explainingOrder.id);
+  const figure = explainingOrder.figure!(run.world.metrics[at] as never, run.world);
+  if (figure?.type !== "table") return null;
   const rows = figure.rows.map(({ cells }) => cells.flatMap((cell) => cell?.text ?? []));
   return { rows, below: figure.below };
 }

@@ -3,47 +3,47 @@
  * none, the operations that contradict each other.
  */
 import type { Table, TableCell } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
-import { printValue } from "../../kernel/operation.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
 import { historyOf } from "../../judge/formats/client-operations.ts";
 import { register } from "../../judge/models/register.ts";
-import type { Operation } from "../../judge/operation.ts";
+import type { HistoryOperation } from "../../judge/operation.ts";
 import { operationsIn } from "../../judge/run-operations.ts";
 import { checkSequential } from "../../judge/sequential/check.ts";
 
 /** Calls and returns of so many operations fit into the picture. */
-const MOST = 2 * 9;
+const MAX_OPERATIONS = 2 * 9;
 /** More than so few operations can need. */
 const BUDGET = { states: 20_000 };
 
 /** The clients' calls and returns, up to one more than fit. */
-export const explainingOrder: VisualMeter<readonly TraceEvent[]> = {
+export const explainingOrder: VisualMetric<readonly TraceEvent[]> = {
   id: "order",
   start: () => [],
-  observe(memory, { events }) {
-    if (memory.length > MOST) return memory;
-    const asked = events.filter(({ kind }) => kind === "call" || kind === "return");
-    return asked.length === 0 ? memory : [...memory, ...asked];
+  observe(state, { events }) {
+    if (state.length > MAX_OPERATIONS) return state;
+    const asked = events.filter(({ type }) => type === "call" || type === "return");
+    return asked.length === 0 ? state : [...state, ...asked];
   },
   read: () => [],
-  figure(memory) {
-    if (memory.length === 0 || memory.length > MOST) return null;
-    const history = historyOf(operationsIn(memory));
-    const { answer, witness, culprits } = checkSequential(history, register, BUDGET);
+  figure(state) {
+    if (state.length === 0 || state.length > MAX_OPERATIONS) return null;
+    const history = historyOf(operationsIn(state));
+    const { answer, witness, evidence } = checkSequential(history, register, BUDGET);
     const told = (ids: readonly number[] = []) => ids.map((id) => history.operations[id]!);
     if (answer === "yes") return ordered(told(witness));
-    return answer === "no" ? contradiction(told(culprits)) : null;
+    return answer === "no" ? contradiction(told(evidence)) : null;
   },
 };
 
-function ordered(operations: readonly Operation[]): Table {
+function ordered(operations: readonly HistoryOperation[]): Table {
   const late = operations.some((op, i) =>
     operations.slice(i + 1).some(({ returned }) => returned !== null && returned < op.called),
   );
   const clients = clientsOf(operations);
   return {
-    is: "table",
+    type: "table",
     title: "In this order, every answer is right",
     columns: clients,
     rows: operations.map((op, i) => ({
@@ -55,11 +55,11 @@ function ordered(operations: readonly Operation[]): Table {
 }
 
 /** What each client did, one after the other. */
-function contradiction(operations: readonly Operation[]): Table {
+function contradiction(operations: readonly HistoryOperation[]): Table {
   const clients = clientsOf(operations);
   const own = clients.map((client) => operations.filter(({ process }) => process === client));
   return {
-    is: "table",
+    type: "table",
     title: "What each client did, in its own order",
     columns: clients,
     rows: Array.from({ length: Math.max(...own.map(({ length }) => length)) }, (_, i) => ({
@@ -70,16 +70,16 @@ function contradiction(operations: readonly Operation[]): Table {
   };
 }
 
-function clientsOf(operations: readonly Operation[]): readonly string[] {
+function clientsOf(operations: readonly HistoryOperation[]): readonly string[] {
   return [...new Set(operations.map(({ process }) => process))].toSorted();
 }
 
-function cellOf({ f, key, input, output, returned }: Operation): TableCell {
+function cellOf({ f, key, input, output, returned }: HistoryOperation): TableCell {
   return {
     text:
       f === "write"
-        ? `write ${key} ${printValue(input)}`
-        : `read ${key} = ${printValue(output ?? null)}`,
+        ? `write ${key} ${formatValue(input)}`
+        : `read ${key} = ${formatValue(output ?? null)}`,
     ...(f === "write" ? { tone: "client" } : {}),
     ...(returned === null ? { state: "open" } : {}),
   };

@@ -6,7 +6,7 @@ import { assuming, disksSurvive, timersRing } from "../../kernel/assumptions.ts"
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
@@ -15,15 +15,15 @@ import { staleReads } from "../../judge/staleness.ts";
 import { storeClient, type StoreClientConfig } from "../../protocols/consistency-models/client.ts";
 import { consistency } from "../../protocols/consistency-models/invariants.ts";
 import { rules } from "../../protocols/consistency-models/en/rules.ts";
-import { storeKnob } from "../../protocols/consistency-models/en/knobs.ts";
+import { storeParameter } from "../../protocols/consistency-models/en/knobs.ts";
 import { stores } from "../../protocols/consistency-models/lesson.ts";
 import { costOf } from "../../protocols/consistency-models/meters.ts";
 import type { ReplicaConfig, Store } from "../../protocols/consistency-models/store.ts";
 import { REPLICA, valuesPresent, writesHeld } from "../../protocols/consistency-models/world.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import { dataOperations, workloadKnob } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import { dataOperations, workloadParameter } from "../../protocols/workload.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { lab } from "./lab.ts";
 import { explainingOrder } from "./order.ts";
@@ -42,7 +42,7 @@ function nodesOf(store: Store): NodeSpec[] {
     store,
     sequencer: SEQUENCER,
     resend: 500 * MILLISECOND,
-    patience: 1_500 * MILLISECOND,
+    timeout: 1_500 * MILLISECOND,
     roundLow: 600 * MILLISECOND,
     roundHigh: 1_000 * MILLISECOND,
   };
@@ -57,7 +57,7 @@ function nodesOf(store: Store): NodeSpec[] {
         thinkLow: 100 * MILLISECOND,
         thinkHigh: 600 * MILLISECOND,
         attempt: 900 * MILLISECOND,
-        patience: 2_500 * MILLISECOND,
+        timeout: 2_500 * MILLISECOND,
         retry: 300 * MILLISECOND,
       };
       return { id, kind: "client", behavior: storeClient, config: client };
@@ -65,7 +65,7 @@ function nodesOf(store: Store): NodeSpec[] {
   ];
 }
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.17 },
   n2: { x: 0.28, y: 0.66 },
   n3: { x: 0.72, y: 0.66 },
@@ -75,7 +75,7 @@ const layout: Readonly<Record<NodeId, Place>> = {
 };
 
 /** What each store promises, of what is judged. */
-const PROMISES: Readonly<Record<Store, readonly string[]>> = {
+const INVARIANTS: Readonly<Record<Store, readonly string[]>> = {
   strong: ["linearizable", "sequential", "causal", "eventual"],
   sequential: ["sequential", "causal", "eventual"],
   causal: ["causal"],
@@ -85,11 +85,11 @@ const PROMISES: Readonly<Record<Store, readonly string[]>> = {
 
 /** The same judges over every store; what it does not promise is told all the same. */
 function monitorsOf(store: Store): Monitor[] {
-  const promised = (id: string) => () => PROMISES[store].includes(id);
+  const promised = (id: string) => () => INVARIANTS[store].includes(id);
   return [
     assuming(
       linearizable({
-        promise: () => (PROMISES[store].includes("linearizable") ? store : null),
+        invariant: () => (INVARIANTS[store].includes("linearizable") ? store : null),
         present: valuesPresent,
       }),
       disksSurvive,
@@ -99,7 +99,7 @@ function monitorsOf(store: Store): Monitor[] {
     assuming(
       convergence({
         kind: REPLICA,
-        promised: promised("eventual"),
+        guaranteed: promised("eventual"),
         within: CONVERGED_WITHIN,
         copies: writesHeld,
       }),
@@ -111,13 +111,13 @@ function monitorsOf(store: Store): Monitor[] {
 
 /** The lesson with this store. */
 function variantOf(store: Store) {
-  const { timers, presenters, legend } = stores[store];
+  const { timers, renderers, legend } = stores[store];
   return {
     nodes: nodesOf(store),
     monitors: monitorsOf(store),
-    meters: [costOf(store), staleReads, explainingOrder],
+    metrics: [costOf(store), staleReads, explainingOrder],
     timers,
-    presenters,
+    renderers,
     legend,
   } satisfies LessonVariant;
 }
@@ -140,7 +140,7 @@ export const scenario = lesson({
       ? { latency: uniformMs(10, 20) }
       : null;
   },
-  knobs: [storeKnob, workloadKnob],
+  parameters: [storeParameter, workloadParameter],
   rules,
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
@@ -149,6 +149,6 @@ export const scenario = lesson({
   presets,
   pace: 0.35,
   recovery: 8 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

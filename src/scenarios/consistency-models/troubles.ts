@@ -1,5 +1,5 @@
 /** What tells the five stores apart, as lines of script that begin now. */
-import { MILLISECOND, printDuration } from "../../kernel/time.ts";
+import { MILLISECOND, formatDuration } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 
 /** What is offered while time passes stands still for so long. */
@@ -7,7 +7,7 @@ const GRID = 10 * MILLISECOND;
 
 /** A line so many ms from now, or a little later. */
 function after({ time }: World, wait: number, line: string): string {
-  return `at ${printDuration(Math.ceil((time + wait * MILLISECOND) / GRID) * GRID)} ${line}`;
+  return `at ${formatDuration(Math.ceil((time + wait * MILLISECOND) / GRID) * GRID)} ${line}`;
 }
 
 /** A value that nobody has written yet. */

@@ -3,21 +3,21 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { changeIn, unsettledIn } from "../../protocols/consistent-hashing/world.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: readonly string[], seconds: number): Run {
   const quiet = ["scenario consistent-hashing", "seed 1", "set workload off", "set churn off"];
   const text = [...quiet, ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
 
 function returns(run: Run, client: string) {
   return [...run.events(1, run.trace.last)].flatMap((event) =>
-    event.kind === "return" && event.node === client ? [event.data] : [],
+    event.type === "return" && event.node === client ? [event.data] : [],
   );
 }
 
@@ -27,7 +27,7 @@ test("a dead node cannot leave, for only it has its keys; when it is back the ri
     20,
   );
   expect(returns(run, "c1")).toMatchObject([
-    { outcome: "fail", about: { reason: "s2 does not answer, and only it has its keys" } },
+    { outcome: "fail", data: { reason: "s2 does not answer, and only it has its keys" } },
   ]);
   expect(returns(run, "c2")).toMatchObject([{ outcome: "ok" }]);
   expect(changeIn(run.world).now.members).toEqual(["s1", "s2", "s3", "s4", "s5"]);
@@ -47,8 +47,8 @@ test("while a node is dead a join is not done; it is when the node is back", () 
 test("a join is done when all have settled, and not before", () => {
   const run = played(["at 1s client c1 join s5"], 8);
   const events = [...run.events(1, run.trace.last)];
-  const settled = events.find(({ kind, data }) => kind === "note" && data.note === "all-settled")!;
-  const done = events.find(({ kind }) => kind === "return")!;
+  const settled = events.find(({ type, data }) => type === "log" && data.name === "all-settled")!;
+  const done = events.find(({ type }) => type === "return")!;
   expect(done.time).toBeGreaterThan(settled.time);
 });
 
@@ -84,17 +84,17 @@ test("“refused” with the reason is what it says that was told to wait at eve
   );
   expect(returns(run, "c2")).toMatchObject([
     // A copy of its request may still be on its way.
-    { outcome: "unknown", about: { reason: "the change before is not over", answered: true } },
-    { outcome: "fail", about: { reason: "the key is still on its way to its node" } },
+    { outcome: "unknown", data: { reason: "the change before is not over", answered: true } },
+    { outcome: "fail", data: { reason: "the key is still on its way to its node" } },
   ]);
 });
 
 test.each([
   ["mod", "monotone"],
   ["ring", "load-bound"],
-])("%s breaks no promise that it does not make: %s", (placement, promise) => {
+])("%s breaks no promise that it does not make: %s", (placement, invariant) => {
   const run = played([`set placement ${placement}`, "set virtual 1", "at 1s client c1 join s5"], 8);
-  const finding = run.world.findings[scenario.monitors.findIndex(({ id }) => id === promise)]!;
-  expect(finding.verdict).toBe("unknown");
-  expect(finding.simple).toContain("Nothing was promised");
+  const result = run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
+  expect(result.verdict).toBe("unknown");
+  expect(result.eli5).toContain("Nothing was promised");
 });

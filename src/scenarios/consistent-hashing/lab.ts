@@ -8,14 +8,14 @@ export const lab: LabGuide = {
     student:
       "Each key lives on one node, and clients hash the key to find it. [Consistent hashing](term:consistent-hashing) moves only a few keys when a node joins or leaves.",
   },
-  mainSetting: { knob: "placement" },
+  mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
   requests: writeThenRead("k1"),
   window: 4 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [
-    { type: "gauge", reading: "moved", label: "keys last moved" },
-    { type: "gauge", reading: "fullest", label: "max load ÷ mean" },
+    { type: "gauge", metric: "moved", label: "keys last moved" },
+    { type: "gauge", metric: "fullest", label: "max load ÷ mean" },
   ],
   explanations: [
     {

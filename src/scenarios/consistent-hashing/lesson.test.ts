@@ -13,24 +13,24 @@ import {
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const TROUBLE = 6 * SECOND;
+const FAULT_DURATION = 6 * SECOND;
 const IDS = scenario.nodes.filter(({ kind }) => kind === "node").map(({ id }) => id);
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => ({ placement: PLACEMENTS[seed % PLACEMENTS.length]! }),
   // Hands ask for nodes to come and go, and now and then for another placement.
   hands(seed) {
-    const luck = streamOf(seed, "comings") >>> 0;
+    const random = streamOf(seed, "comings") >>> 0;
     return Array.from({ length: 5 }, (_, i): TimedIntervention => {
-      const at = between(drawAgain(luck, 4 * i), 0, TROUBLE - SECOND);
-      const value = pick(drawAgain(luck, 4 * i + 1), IDS);
-      const f = pick(drawAgain(luck, 4 * i + 2), ["join", "leave"]);
-      const placement = pick(drawAgain(luck, 4 * i + 3), PLACEMENTS);
+      const at = between(drawAgain(random, 4 * i), 0, FAULT_DURATION - SECOND);
+      const value = pick(drawAgain(random, 4 * i + 1), IDS);
+      const f = pick(drawAgain(random, 4 * i + 2), ["join", "leave"]);
+      const placement = pick(drawAgain(random, 4 * i + 3), PLACEMENTS);
       return i === 4
-        ? { at, what: { do: "set", knob: "placement", value: placement } }
-        : { at, what: { do: "client", client: "c1", operation: { f, value } } };
+        ? { at, what: { type: "set", parameter: "placement", value: placement } }
+        : { at, what: { type: "client", client: "c1", operation: { f, value } } };
     });
   },
   recovered({ world }, seed) {
@@ -42,6 +42,6 @@ testLesson(scenario, {
       expect(Object.keys(storeOf(node)).toSorted(), `seed ${seed}: ${id}`).toEqual(own.toSorted());
     }
     for (const client of ["c1", "c2"])
-      expect(world.node(client).mode, `seed ${seed}: ${client}`).toBe("idle");
+      expect(world.node(client).stateName, `seed ${seed}: ${client}`).toBe("idle");
   },
 });

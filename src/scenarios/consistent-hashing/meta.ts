@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "consistent-hashing",
   title: "Consistent hashing",
   chapter: "Scaling out",
-  promise:
+  summary:
     "Everybody computes where a key is kept. One node more, and how many keys have to move, and what if somebody asks meanwhile?",
   prerequisites: [],
   realWorld: [
@@ -14,4 +14,4 @@ export default {
     "HAProxy",
     "Redis Cluster",
   ],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -4,44 +4,44 @@
  */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import { SECOND } from "../../kernel/time.ts";
-import * as promises from "../../protocols/consistent-hashing/invariants.ts";
+import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
 import { copies, ring, shelves } from "../../protocols/consistent-hashing/figure.ts";
 import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/meters.ts";
 import { hashingOperations } from "../../protocols/consistent-hashing/nodes.ts";
-import { hashingLegend, hashingPresenters } from "../../protocols/consistent-hashing/view.ts";
+import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { lab } from "./lab.ts";
-import { troubles } from "./troubles.ts";
+import { faultPresets } from "./troubles.ts";
 import { KEYS, links, MEMBERS, villageOf } from "./village.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 
 export const scenario = lesson({
   id: "consistent-hashing",
   ...villageOf(Number(MEMBERS[0]), Number(KEYS[0])),
   variant: ({ nodes, keys }) => villageOf(Number(nodes), Number(keys)),
   links,
-  knobs,
-  validateSettings: ({ knobs }) =>
-    knobs["nodes"] === "0"
+  parameters,
+  validateSettings: ({ parameters }) =>
+    parameters["nodes"] === "0"
       ? "without nodes there is no place for a key; choose at least one node"
       : null,
   rules,
   monitors: [
-    assuming(promises.noKeyLost, disksSurvive),
-    assuming(promises.lookupsFind, disksSurvive),
-    promises.monotone,
-    promises.loadBound,
+    assuming(invariants.noKeyLost, disksSurvive),
+    assuming(invariants.lookupsFind, disksSurvive),
+    invariants.monotone,
+    invariants.loadBound,
   ],
-  meters: [keysMoved, loadSpread, ring, copies, shelves],
+  metrics: [keysMoved, loadSpread, ring, copies, shelves],
   faults: { ...USUAL_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,
-  presenters: hashingPresenters,
+  renderers: hashingRenderers,
   legend: hashingLegend,
-  presets: troubles,
+  presets: faultPresets,
   pace: 0.4,
   recovery: 12 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

@@ -59,7 +59,7 @@ function leaving(world: World): Turn | null {
 /** Somebody joins, or else leaves, so that at least a key moves; null when nothing does. */
 function turn(world: World): Turn | null {
   const possible = [joining(world), leaving(world)];
-  return possible.find((each) => each !== null && each.moves.length > 0) ?? null;
+  return possible.find((candidate) => candidate !== null && candidate.moves.length > 0) ?? null;
 }
 
 /** c2 looks a key up while it is carried: after everybody has the new view, before the key is there. */
@@ -88,7 +88,7 @@ const receiverCrashes = ifFound(turn, ({ line, moves, lead }, world) => {
   return [line, soon(world, lead + 450, `crash ${to}`), soon(world, lead + 2_500, `restart ${to}`)];
 });
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   join: ifFound(joining, (change) => [change.line]),
   leave: ifFound(leaving, (change) => [change.line]),
   early: asksEarly,

@@ -1,7 +1,7 @@
 /** The service of the lesson: how many nodes there are, how long messages take, and where everybody stands. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import { fingerprint } from "../../kernel/chance.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonScenario, LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { hashingNodes, MEMBERSHIP_ID } from "../../protocols/consistent-hashing/nodes.ts";
@@ -38,7 +38,7 @@ function nodesFor(members: number, keys: number) {
       thinkHigh: 1_000 * MILLISECOND,
       attempt: 800 * MILLISECOND,
       retry: 250 * MILLISECOND,
-      patience: 6_000 * MILLISECOND,
+      timeout: 6_000 * MILLISECOND,
     },
   });
 }
@@ -47,7 +47,7 @@ function nodesFor(members: number, keys: number) {
  * The nodes clockwise in the order of their first points on the ring, as it is with one virtual node each; the membership service in their
  * midst.
  */
-function layoutFor(members: number): Readonly<Record<NodeId, Place>> {
+function layoutFor(members: number): Readonly<Record<NodeId, Position>> {
   const ids = Array.from({ length: members + SPARES }, (_, i) => `s${i + 1}`);
   const around = ids.toSorted((a, b) => pointOf(a) - pointOf(b));
   return {

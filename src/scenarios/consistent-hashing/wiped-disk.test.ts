@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 test("once a disk has been wiped nothing is promised, and the verdict says so", () => {
@@ -10,14 +10,14 @@ test("once a disk has been wiped nothing is promised, and the verdict says so", 
     at 0s crash s2
     at 1s restart s2 wiped
     until 5s`;
-  const script = parseScript(text, vocabularyOf(scenario));
+  const script = parseScript(text, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
   run.seek(script.until!);
-  const { findings } = run.world;
-  expect(findings.map(({ verdict }) => verdict)).not.toContain("violated");
+  const { results } = run.world;
+  expect(results.map(({ verdict }) => verdict)).not.toContain("violated");
   const place = run.scenario.monitors.findIndex(({ id }) => id === "no-key-lost");
-  expect(findings[place]).toMatchObject({ verdict: "unknown" });
-  expect(findings[place]!.expert).toContain("disk was wiped");
+  expect(results[place]).toMatchObject({ verdict: "unknown" });
+  expect(results[place]!.expert).toContain("disk was wiped");
 });
 
 test("of a key that is on no disk nobody says that it is stored", () => {
@@ -27,11 +27,11 @@ test("of a key that is on no disk nobody says that it is stored", () => {
     at 2s restart s1 wiped
     at 3s client c1 read k10
     until 5s`;
-  const script = parseScript(text, vocabularyOf(scenario));
+  const script = parseScript(text, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
   run.seek(script.until!);
   const place = scenario.monitors.findIndex(({ id }) => id === "lookup-finds");
-  const { expert } = run.world.findings[place]!;
+  const { expert } = run.world.results[place]!;
   expect(expert).toContain("version 1 was stored once, and is on no disk now");
   expect(expert).not.toContain("is stored");
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 const N = scenario.nodes.filter(({ kind }) => kind === "replica").length;
@@ -11,11 +11,11 @@ const N = scenario.nodes.filter(({ kind }) => kind === "replica").length;
 /** Messages by their names, after these lines. */
 function messages(seed: number, ...lines: readonly string[]): Map<string, number> {
   const text = ["scenario crdt", `seed ${seed}`, "set workload off", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(12 * SECOND);
   const counts = new Map<string, number>();
   for (const event of run.events(1, run.trace.last)) {
-    if (event.kind !== "send" || event.data.message.type.startsWith("Client")) continue;
+    if (event.type !== "send" || event.data.message.type.startsWith("Client")) continue;
     const { type } = event.data.message;
     counts.set(type, (counts.get(type) ?? 0) + 1);
   }

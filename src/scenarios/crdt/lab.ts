@@ -8,14 +8,14 @@ export const lab: LabGuide = {
     student:
       "Three replicas accept updates without coordinating. The data is a [CRDT](term:crdt), so replicas that have applied the same updates have the same value, whatever the order.",
   },
-  mainSetting: { knob: "spread" },
+  mainSetting: { parameter: "spread" },
   traffic: workloadTraffic,
   requests: { "*": ["add cart jam", "read cart", "remove cart jam"] },
   validRefusals: ["there is nothing to take away"],
   window: 3 * SECOND,
   stuckAfter: 500 * MILLISECOND,
   metrics: [
-    { type: "gauge", reading: "alike", label: "replicas that agree" },
+    { type: "gauge", metric: "alike", label: "replicas that agree" },
     { type: "count", events: ["sent-again"], label: "retransmissions" },
   ],
   explanations: [

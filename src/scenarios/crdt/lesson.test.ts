@@ -7,16 +7,16 @@ import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
 /** How long trouble lasts. */
-const TROUBLE = 12 * SECOND;
+const FAULT_DURATION = 12 * SECOND;
 
 const valuesOf = (id: string) =>
-  scenario.knobs.find((knob) => knob.id === id)!.values.map(({ value }) => value);
+  scenario.parameters.find((parameter) => parameter.id === id)!.values.map(({ value }) => value);
 const OBJECTS = valuesOf("object");
 const WAYS = valuesOf(SPREAD);
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => ({
     object: OBJECTS[seed % OBJECTS.length]!,
     [SPREAD]: WAYS[(seed >> 3) % WAYS.length]!,
@@ -24,8 +24,8 @@ testLesson(scenario, {
   // Sometimes updates spread in one way and then in the other.
   hands: (seed) =>
     [1, 2, 3].slice(seed % 4).map((i): TimedIntervention => ({
-      at: (i * TROUBLE) / 4,
-      what: { do: "set", knob: SPREAD, value: WAYS[i % WAYS.length]! },
+      at: (i * FAULT_DURATION) / 4,
+      what: { type: "set", parameter: SPREAD, value: WAYS[i % WAYS.length]! },
     })),
   recovered({ world }, seed) {
     const [first, ...rest] = replicasOf(world);
@@ -33,6 +33,7 @@ testLesson(scenario, {
       expect(knownTo(other).seen, `seed ${seed}`).toEqual(knownTo(first!).seen);
       expect(valuesHeld(other), `seed ${seed}`).toEqual(valuesHeld(first!));
     }
-    for (const { mode } of replicasOf(world)) expect(mode, `seed ${seed}`).toMatch("settled");
+    for (const { stateName } of replicasOf(world))
+      expect(stateName, `seed ${seed}`).toMatch("settled");
   },
 });

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "crdt",
   title: "CRDTs",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "Three people change one list, one text, one count, and nobody asks: how does it all come to one?",
   prerequisites: ["cap", "vector-clocks"],
   realWorld: ["Riak", "Redis Active-Active", "Automerge", "Yjs", "Akka Distributed Data"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { valuesHeld } from "../../protocols/crdt/world.ts";
 import { scenario } from "./scenario.ts";
 import { APART } from "./troubles.ts";
 
 function played(lines: readonly string[], seconds: number): Run {
   const text = ["scenario crdt", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
@@ -54,15 +54,15 @@ test("one cake is sold twice: the stock falls below zero, and nobody had promise
     10,
   );
   const i = scenario.monitors.findIndex(({ id }) => id === "never-below-zero");
-  expect(run.world.findings[i]).toMatchObject({ verdict: "violated" });
-  expect(scenario.monitors[i]!.promised!(run.world.settings)).toBe(false);
+  expect(run.world.results[i]).toMatchObject({ verdict: "violated" });
+  expect(scenario.monitors[i]!.guaranteed!(run.world.settings)).toBe(false);
 });
 
 test("of two titles that were both “done” one is lost, and a reading says so", () => {
   const titles = ["at 2s client c1 assign title red", "at 2s client c2 assign title blue"];
   const lost = (run: Run) =>
-    scenario.meters
-      .flatMap((meter, i) => [...meter.read(run.world.meters[i], run.world)])
+    scenario.metrics
+      .flatMap((metric, i) => [...metric.read(run.world.metrics[i], run.world)])
       .find(({ id }) => id === "lost-writes")!.value;
   expect(lost(played([...QUIET, ...titles, "at 3s heal"], 10))).toBe(1);
   const inTurn = ["seed 1", "set workload off", titles[0]!, "at 5s client c2 assign title blue"];

@@ -2,26 +2,26 @@
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { clientConfig, crdtClient, type CrdtClientConfig } from "../../protocols/crdt/client.ts";
 import { copies } from "../../protocols/crdt/figure.ts";
-import * as promises from "../../protocols/crdt/invariants.ts";
+import * as invariants from "../../protocols/crdt/invariants.ts";
 import { rules } from "../../protocols/crdt/en/rules.ts";
-import { objectKnob, spreadKnob } from "../../protocols/crdt/en/knobs.ts";
+import { objectParameter, spreadParameter } from "../../protocols/crdt/en/knobs.ts";
 import { crdtOperations } from "../../protocols/crdt/operations.ts";
 import { replicaNode } from "../../protocols/crdt/machine.ts";
 import { agreement, load, lostWrites } from "../../protocols/crdt/meters.ts";
 import type { Schema } from "../../protocols/crdt/objects.ts";
 import type { ReplicaConfig } from "../../protocols/crdt/state.ts";
-import { crdtLegend, crdtPresenters } from "../../protocols/crdt/view.ts";
+import { crdtLegend, crdtRenderers } from "../../protocols/crdt/view.ts";
 import { REPLICA, valuesHeld } from "../../protocols/crdt/world.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import { workloadKnob } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import { workloadParameter } from "../../protocols/workload.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
 import { lab } from "./lab.ts";
-import { troubles } from "./troubles.ts";
+import { faultPresets } from "./troubles.ts";
 
 const schema: Schema = {
   cart: "or-set",
@@ -53,7 +53,7 @@ const nodes: NodeSpec[] = [
       reads: 0.1,
       thinkLow: 800 * MILLISECOND,
       thinkHigh: 1_800 * MILLISECOND,
-      patience: SECOND,
+      timeout: SECOND,
     }),
   })),
 ];
@@ -65,7 +65,7 @@ function isHome(client: NodeSpec, replica: NodeSpec): boolean {
   return (client.config as Partial<CrdtClientConfig>).home === replica.id;
 }
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.27, y: 0.24 },
   n2: { x: 0.73, y: 0.24 },
   n3: { x: 0.5, y: 0.72 },
@@ -76,7 +76,7 @@ const layout: Readonly<Record<NodeId, Place>> = {
 
 const eventualConvergence = convergence({
   kind: REPLICA,
-  promised: () => true,
+  guaranteed: () => true,
   within: 8 * SECOND,
   copies: valuesHeld,
 });
@@ -89,32 +89,32 @@ export const scenario = lesson({
     return isHome(from, to) || isHome(to, from) ? { latency: athome } : null;
   },
   // Operations first: each message is one that can be followed, and both rules matter.
-  knobs: [
-    objectKnob(schema),
-    { ...spreadKnob, values: spreadKnob.values.toReversed() },
-    workloadKnob,
+  parameters: [
+    objectParameter(schema),
+    { ...spreadParameter, values: spreadParameter.values.toReversed() },
+    workloadParameter,
   ],
   rules,
   // A replica that has lost its disk numbers its updates from 1 again, as others that are known.
   monitors: [
     ...[
-      promises.strongConvergence,
-      promises.addWins,
-      promises.countedOnce,
-      promises.causalDelivery,
+      invariants.strongConvergence,
+      invariants.addWins,
+      invariants.countedOnce,
+      invariants.causalDelivery,
       eventualConvergence,
-    ].map((each) => assuming(each, disksSurvive)),
-    promises.neverBelowZero,
+    ].map((monitor) => assuming(monitor, disksSurvive)),
+    invariants.neverBelowZero,
   ],
-  meters: [agreement, lostWrites, load, copies],
+  metrics: [agreement, lostWrites, load, copies],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),
-  presenters: crdtPresenters({ schema, replicas: REPLICAS }),
+  renderers: crdtRenderers({ schema, replicas: REPLICAS }),
   layout,
   legend: crdtLegend,
-  presets: troubles,
+  presets: faultPresets,
   recovery: 10 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

@@ -73,7 +73,7 @@ function effectBeforeCause(world: World): readonly string[] {
   ];
 }
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   apart: () => [APART],
   "add-against-remove": addAgainstRemove,
   "two-adds-one-remove": twoAddsOneRemove,

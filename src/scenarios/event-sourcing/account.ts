@@ -36,9 +36,10 @@ export function amountOf({ f, key = "" }: Operation): number | null {
 }
 
 /** `−40`. */
-export const printMoney = (amount: number): string => String(amount).replace("-", "−");
+export const formatMoney = (amount: number): string => String(amount).replace("-", "−");
 /** `+20`, `−60`. */
-export const printAmount = (amount: number): string => (amount > 0 ? "+" : "") + printMoney(amount);
+export const formatAmount = (amount: number): string =>
+  (amount > 0 ? "+" : "") + formatMoney(amount);
 
 export const isSameCommand = (a: Omit<AccountEvent, "version" | "amount">, b: typeof a): boolean =>
   a.client === b.client && a.op === b.op;

@@ -10,9 +10,9 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { amountOf, apply, NEW_ACCOUNT, type Account, type AccountEvent } from "./account.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { QUEUE, STORE } from "./messages.ts";
 import type { Appended, Conflict, Message, Stream } from "./messages.ts";
 
@@ -30,7 +30,7 @@ export interface Handler extends Settings {
 }
 
 /** How long it waits for the store, in local µs. */
-const PATIENCE = 600 * MILLISECOND;
+const TIMEOUT = 600 * MILLISECOND;
 
 function start({ settings, disk, monotonic }: Boot): Handler {
   const refused = (disk["refused"] as Handler["refused"] | undefined) ?? {};
@@ -49,7 +49,7 @@ const eventOf = ({ command, account }: Handler): AccountEvent => ({
   version: account.version + 1,
 });
 
-const kit = program<Handler, typeof notes, Message>()({
+const kit = listProtocol<Handler, typeof logEvents, Message>()({
   guards: {
     "names no amount": (_, { operation }: ClientRequest) => amountOf(operation) === null,
     "refused before": ({ refused }, { from, op }: Received<ClientRequest>) =>
@@ -59,9 +59,9 @@ const kit = program<Handler, typeof notes, Message>()({
     "would overdraw": ({ account, command }) =>
       command!.amount < 0 && account.balance + command!.amount < 0,
   },
-  delays: { patience: () => PATIENCE },
+  delays: { patience: () => TIMEOUT },
 });
-const { change, note, persist, reply, send } = kit;
+const { assign, log, persist, reply, send } = kit;
 
 const answer = (op: number, reason?: string): ClientReply => ({
   type: "ClientReply",
@@ -76,15 +76,15 @@ const tellClient = (reason?: string) =>
 
 const TOO_LITTLE = "not-enough-money";
 
-const take = change((_, { from, op, operation }: Received<ClientRequest>) => ({
+const take = assign((_, { from, op, operation }: Received<ClientRequest>) => ({
   command: { client: from, op, amount: amountOf(operation)! },
 }));
 
 const fold = [
-  change((_, { snapshot, events }: Stream) => ({
+  assign((_, { snapshot, events }: Stream) => ({
     account: events.reduce(apply, snapshot ?? NEW_ACCOUNT),
   })),
-  note("folded", ({ account }, { snapshot, events }: Stream) => ({
+  log("folded", ({ account }, { snapshot, events }: Stream) => ({
     version: account.version,
     balance: account.balance,
     events: events.length,
@@ -93,9 +93,9 @@ const fold = [
 ];
 
 const refuse = [
-  change(({ refused, command }) => ({ refused: { ...refused, [command!.client]: command!.op } })),
+  assign(({ refused, command }) => ({ refused: { ...refused, [command!.client]: command!.op } })),
   persist(({ refused }) => ({ refused })),
-  note("refused", ({ account, command }) => ({
+  log("refused", ({ account, command }) => ({
     balance: account.balance,
     amount: command!.amount,
   })),
@@ -104,12 +104,12 @@ const refuse = [
 
 /** The other half of a dual write, if this is its moment. */
 function publish(here: Handler, event: AccountEvent, first: boolean) {
-  if (here.outbox || first !== (here.knobs["dual-write"] === "publish-first")) return null;
+  if (here.outbox || first !== (here.parameters["dual-write"] === "publish-first")) return null;
   return { to: QUEUE, message: { type: "Publish", events: [event] } } as const;
 }
 
 const append = [
-  change((here) => ({ outbox: ruleOn(here, "outbox") })),
+  assign((here) => ({ outbox: ruleOn(here, "outbox") })),
   send((here) => publish(here, eventOf(here), true)),
   send((here) => ({
     to: STORE,
@@ -121,7 +121,7 @@ const finish = [
   send((here, { version }: Appended) => publish(here, { ...eventOf(here), version }, false)),
   send((here, { version }: Appended) => {
     const account = apply(here.account, eventOf(here));
-    const every = Number(here.knobs["snapshots"]);
+    const every = Number(here.parameters["snapshots"]);
     const isDue = every > 0 && version % every === 0 && version === account.version;
     return isDue ? { to: STORE, message: { type: "Snapshot", account } } : null;
   }),
@@ -144,7 +144,7 @@ export const handler = kit.machine({
     },
     loading: {
       entry: [
-        change(({ attempt }) => ({ attempt: attempt + 1 })),
+        assign(({ attempt }) => ({ attempt: attempt + 1 })),
         send(({ attempt }) => ({ to: STORE, message: { type: "Load", attempt } })),
       ],
       after: { patience: { target: "loading", reenter: true } },

@@ -14,7 +14,7 @@ export const lab: LabGuide = {
   validRefusals: ["not enough money"],
   window: 8 * SECOND,
   stuckAfter: 2 * SECOND,
-  metrics: [{ type: "gauge", reading: "lag", label: "projection lag" }, { type: "latency" }],
+  metrics: [{ type: "gauge", metric: "lag", label: "projection lag" }, { type: "latency" }],
   explanations: [
     {
       down: "store",

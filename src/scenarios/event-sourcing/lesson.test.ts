@@ -5,11 +5,11 @@ import { balanceOf } from "./account.ts";
 import { scenario } from "./scenario.ts";
 import { logOf } from "./world.ts";
 
-const TROUBLE = 15 * SECOND;
+const FAULT_DURATION = 15 * SECOND;
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => ({
     snapshots: seed % 3 === 0 ? "0" : "5",
     traffic: seed % 5 === 0 ? "steady" : "mixed",

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "event-sourcing",
   title: "Event sourcing",
   chapter: "Communication",
-  promise:
+  summary:
     "Store what happened, and compute the rest. How an outbox keeps database and queue in step, and how long catching up takes.",
   prerequisites: ["publish-subscribe"],
   realWorld: ["KurrentDB (EventStoreDB)", "Debezium"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

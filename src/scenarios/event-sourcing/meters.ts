@@ -1,14 +1,14 @@
 /** The log with its fold, and how far the projection is behind: over time, and after an outage beside the formula. */
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
-import { balanceOf, printAmount, printMoney } from "./account.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
+import { balanceOf, formatAmount, formatMoney } from "./account.ts";
+import type { logEvents } from "./en/notes.ts";
 import { VIEW } from "./messages.ts";
 import { lagOf, logOf } from "./world.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 const SHOWN = 6;
 
@@ -16,18 +16,18 @@ export const fold = picture("fold", (world) => {
   const log = logOf(world);
   const last = log.slice(-SHOWN);
   return {
-    is: "table",
+    type: "table",
     title: "The log, and the balance after each event",
     columns: last.map(({ version }) => `v${version}`),
     rows: [
       {
         label: "event",
-        cells: last.map(({ amount }) => ({ text: printAmount(amount), tone: "leader" })),
+        cells: last.map(({ amount }) => ({ text: formatAmount(amount), tone: "leader" })),
       },
       {
         label: "balance",
         cells: last.map(({ version }) => ({
-          text: printMoney(balanceOf(log.slice(0, version))),
+          text: formatMoney(balanceOf(log.slice(0, version))),
           state: "open",
         })),
       },
@@ -46,30 +46,33 @@ export interface Lag {
   readonly caughtUp: Micros | null;
 }
 
-const MOST_POINTS = 300;
+const MAX_POINTS = 300;
 
 function sampled(lag: Lag, world: World): Lag {
   const [time, now] = [world.time / SECOND, lagOf(world)];
   if (time < lag.points.at(-1)![0] + lag.gap) return { ...lag, now };
   const points = [...lag.points, [time, now] as const];
-  if (points.length <= MOST_POINTS) return { ...lag, now, points };
+  if (points.length <= MAX_POINTS) return { ...lag, now, points };
   return { ...lag, now, points: points.filter((_, i) => i % 2 === 0), gap: 2 * lag.gap };
 }
 
 /** In seconds: the outage, and the time to catch up as measured and as computed. Null: not known, or it never ends. */
-export function outageOf({ crashed, restarted, caughtUp }: Lag, { settings: { knobs } }: World) {
+export function outageOf(
+  { crashed, restarted, caughtUp }: Lag,
+  { settings: { parameters } }: World,
+) {
   if (crashed === null || restarted === null) return null;
   const outage = (restarted - crashed) / SECOND;
   // Steady traffic is one event a second, so the knob is also the ratio of the two speeds.
-  const speed = Number(knobs["speed"]);
+  const speed = Number(parameters["speed"]);
   return {
     outage,
     took: caughtUp === null ? null : (caughtUp - restarted) / SECOND,
-    computed: knobs["traffic"] === "steady" && speed > 1 ? outage / (speed - 1) : null,
+    computed: parameters["traffic"] === "steady" && speed > 1 ? outage / (speed - 1) : null,
   };
 }
 
-export const lag = meter<Lag>({
+export const lag = defineMetric<Lag>({
   id: "lag",
   start: () => ({
     points: [[0, 0]],
@@ -80,25 +83,25 @@ export const lag = meter<Lag>({
     caughtUp: null,
   }),
   on: {
-    crash: (memory, { node, time }) =>
-      node === VIEW ? { ...memory, crashed: time, restarted: null, caughtUp: null } : memory,
-    restart: (memory, { node, time }, world) =>
-      node === VIEW ? { ...sampled(memory, world), restarted: time } : memory,
-    note: {
-      appended: (memory, _, __, world) => sampled(memory, world),
-      applied(memory, _, { time }, world) {
-        const isOver = memory.restarted !== null && world.node(VIEW).mode === "idle";
-        return { ...sampled(memory, world), caughtUp: memory.caughtUp ?? (isOver ? time : null) };
+    crash: (state, { node, time }) =>
+      node === VIEW ? { ...state, crashed: time, restarted: null, caughtUp: null } : state,
+    restart: (state, { node, time }, world) =>
+      node === VIEW ? { ...sampled(state, world), restarted: time } : state,
+    log: {
+      appended: (state, _, __, world) => sampled(state, world),
+      applied(state, _, { time }, world) {
+        const isOver = state.restarted !== null && world.node(VIEW).stateName === "idle";
+        return { ...sampled(state, world), caughtUp: state.caughtUp ?? (isOver ? time : null) };
       },
     },
   },
   read: ({ now }, world) => [
-    reading("events", "events", logOf(world).length),
-    reading("lag", "projection behind by", now),
+    metricValue("events", "events", logOf(world).length),
+    metricValue("lag", "projection behind by", now),
   ],
-  plots(memory, world) {
-    const { outage = 0, computed = null } = outageOf(memory, world) ?? {};
-    const back = (memory.restarted ?? 0) / SECOND;
+  plots(state, world) {
+    const { outage = 0, computed = null } = outageOf(state, world) ?? {};
+    const back = (state.restarted ?? 0) / SECOND;
     const formula = (took: number) =>
       published("formula", "computed", "line", [
         [back - outage, 0],
@@ -112,21 +115,21 @@ export const lag = meter<Lag>({
         x: axis("seconds", { from: 0 }),
         y: axis("events", { from: 0 }),
         series: [
-          measured("run", "measured", "line", memory.points),
+          measured("run", "measured", "line", state.points),
           ...(computed === null ? [] : [formula(computed)]),
         ],
       },
     ];
   },
-  figure(memory, world) {
-    const times = outageOf(memory, world);
+  figure(state, world) {
+    const times = outageOf(state, world);
     if (!times) return null;
     const row = (label: string, seconds: number | null) => ({
       label,
       cells: [{ text: seconds === null ? "–" : `${Math.round(seconds)} s` }],
     });
     return {
-      is: "table",
+      type: "table",
       title: "The projection’s last outage",
       rows: [
         row("down for", times.outage),

@@ -5,9 +5,9 @@
  */
 import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import type { AccountEvent } from "./account.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { QUEUE, type Batch, type Message } from "./messages.ts";
 
 /** What is on disk. */
@@ -18,7 +18,7 @@ export interface Projected {
   readonly offset: number;
 }
 
-export interface Projection extends Projected, Pick<Settings, "knobs"> {
+export interface Projection extends Projected, Pick<Settings, "parameters"> {
   /** Fetched, and not yet applied. */
   readonly backlog: readonly AccountEvent[];
 }
@@ -26,41 +26,42 @@ export interface Projection extends Projected, Pick<Settings, "knobs"> {
 const wanted = ({ offset, backlog }: Projection): number => offset + backlog.length;
 const isOld = ({ backlog, version }: Projection): boolean => backlog[0]!.version <= version;
 
-const kit = program<Projection, typeof notes, Message>()({
+const kit = listProtocol<Projection, typeof logEvents, Message>()({
   guards: {
     "comes next": (here, { offset }: Batch) => offset === wanted(here),
     "has a backlog": ({ backlog }) => backlog.length > 0,
     "applied before": isOld,
   },
   delays: {
-    work: (here) => (isOld(here) ? MILLISECOND : Math.round(SECOND / Number(here.knobs["speed"]))),
+    work: (here) =>
+      isOld(here) ? MILLISECOND : Math.round(SECOND / Number(here.parameters["speed"])),
     fetchAgain: () => 2 * SECOND,
   },
 });
-const { change, note, persist, reply, restart, send } = kit;
+const { assign, log, persist, reply, restart, send } = kit;
 
 const fetch = send((here) => ({ to: QUEUE, message: { type: "Fetch", offset: wanted(here) } }));
 
 const next = [
-  change(({ backlog, offset }) => ({ backlog: backlog.slice(1), offset: offset + 1 })),
+  assign(({ backlog, offset }) => ({ backlog: backlog.slice(1), offset: offset + 1 })),
   persist(({ balance, version, offset }) => ({ balance, version, offset })),
 ];
 
-const skip = [note("skipped", ({ backlog }) => ({ version: backlog[0]!.version })), ...next];
+const skip = [log("skipped", ({ backlog }) => ({ version: backlog[0]!.version })), ...next];
 
 const apply = [
-  change(({ backlog: [event], balance }) => ({
+  assign(({ backlog: [event], balance }) => ({
     balance: balance + event!.amount,
     version: event!.version,
   })),
   ...next,
-  note("applied", ({ version, balance }) => ({ version, balance })),
+  log("applied", ({ version, balance }) => ({ version, balance })),
 ];
 
 export const projection = kit.machine({
   id: "projection",
   context: ({ input: { settings, disk } }) => ({
-    knobs: settings.knobs,
+    parameters: settings.parameters,
     balance: 0,
     version: 0,
     offset: 0,
@@ -74,7 +75,7 @@ export const projection = kit.machine({
     Batch: {
       guard: "comes next",
       actions: [
-        change(({ backlog }, { events }) => ({ backlog: [...backlog, ...events] })),
+        assign(({ backlog }, { events }) => ({ backlog: [...backlog, ...events] })),
         fetch,
         restart("fetchAgain"),
       ],

@@ -2,25 +2,25 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { causeOf, judging, violated } from "../../protocols/judging.ts";
+import { causeOf, defineChecks, violated } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { balanceOf, isSameCommand, type AccountEvent } from "./account.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
 import type { Stored } from "./store.ts";
 import { logOf, queuedIn } from "./world.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 const handlers = nodesOf<Handler>(HANDLER);
 
-const projectionIsFold = promise<null>({
-  ...cards.projectionIsFold,
+const projectionIsFold = defineInvariant<null>({
+  ...invariantInfo.projectionIsFold,
   assumes: [disksSurvive],
   start: () => null,
   on: {
-    note: {
+    log: {
       applied(_, { version, balance }, { id }, world) {
         const log = logOf(world);
         const fold = balanceOf(log.slice(0, version));
@@ -36,12 +36,12 @@ const projectionIsFold = promise<null>({
 });
 
 /** It remembers the append before. */
-const noLostUpdate = promise<EventId>({
-  ...cards.noLostUpdate,
+const noLostUpdate = defineInvariant<EventId>({
+  ...invariantInfo.noLostUpdate,
   assumes: [disksSurvive],
   start: () => 0,
   on: {
-    note: {
+    log: {
       appended(before, { version, expected }, { id }, world) {
         if (expected === version - 1) return id;
         const told = verdicts.lostUpdate(version, expected, balanceOf(logOf(world)));
@@ -54,27 +54,27 @@ const noLostUpdate = promise<EventId>({
 /** Whether an event is in the outbox, on its way to the queue, or with a handler that may yet publish it. */
 function isPending(event: AccountEvent, world: World): boolean {
   const has = (events: readonly AccountEvent[] = []) =>
-    events.some((each) => isSameCommand(each, event));
+    events.some((candidate) => isSameCommand(candidate, event));
   if (has((world.node(STORE).disk as Partial<Stored>).outbox)) return true;
-  const sent = [...[...world.flights.values()].map(({ message }) => message), ...world.arriving()];
+  const sent = [...[...world.packets.values()].map(({ message }) => message), ...world.arriving()];
   return (
     (sent as Message[]).some((message) => message.type === "Publish" && has(message.events)) ||
     handlers
       .all(world)
       .some(
         (node) =>
-          node.mode === "appending" && isSameCommand(handlers.memoryOf(node)!.command!, event),
+          node.stateName === "appending" && isSameCommand(handlers.memoryOf(node)!.command!, event),
       )
   );
 }
 
 /** It remembers the events that are saved and not yet in the queue. */
-const savedIsPublished = promise<readonly (AccountEvent & { readonly saved: EventId })[]>({
-  ...cards.savedIsPublished,
+const savedIsPublished = defineInvariant<readonly (AccountEvent & { readonly saved: EventId })[]>({
+  ...invariantInfo.savedIsPublished,
   assumes: [disksSurvive],
   start: () => [],
   on: {
-    note: {
+    log: {
       appended: (open, _, { id }, world) => [...open, { ...logOf(world).at(-1)!, saved: id }],
     },
   },
@@ -82,7 +82,7 @@ const savedIsPublished = promise<readonly (AccountEvent & { readonly saved: Even
     if (open.length === 0) return open;
     const gone = open.filter((event) => !isPending(event, world));
     const lost = gone.find(
-      (event) => !queuedIn(world).findLast((each) => isSameCommand(each, event)),
+      (event) => !queuedIn(world).findLast((candidate) => isSameCommand(candidate, event)),
     );
     if (!lost) return gone.length === 0 ? open : open.filter((event) => !gone.includes(event));
     const events = [lost.saved, causeOf(step)];
@@ -90,4 +90,4 @@ const savedIsPublished = promise<readonly (AccountEvent & { readonly saved: Even
   },
 });
 
-export const promises = [projectionIsFold, noLostUpdate, savedIsPublished];
+export const invariants = [projectionIsFold, noLostUpdate, savedIsPublished];

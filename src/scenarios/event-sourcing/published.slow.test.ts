@@ -9,7 +9,7 @@ import { lagOf } from "./world.ts";
 const OUTAGE = 200;
 
 function away(speed: number, seconds: number) {
-  const bare = { ...scenario, monitors: [], meters: [lag] };
+  const bare = { ...scenario, monitors: [], metrics: [lag] };
   const script = `set traffic steady; set speed ${speed}; at 10s crash view; at ${10 + OUTAGE}s restart view`;
   return play(bare, script, 10 + OUTAGE + seconds).world;
 }
@@ -21,7 +21,7 @@ test.each([
   { speed: 1.05, outages: 20, tolerance: 0.2 },
 ])("at $speed times the speed it takes $outages outages", ({ speed, outages, tolerance }) => {
   const world = away(speed, (outages + tolerance) * OUTAGE);
-  const { took, computed } = outageOf(world.meters[0] as Lag, world)!;
+  const { took, computed } = outageOf(world.metrics[0] as Lag, world)!;
   console.log(`speed ${speed}: ${took! / OUTAGE} outages measured, ${outages} computed`);
   expect(computed! / OUTAGE).toBeCloseTo(outages);
   expect(Math.abs(took! / OUTAGE - outages)).toBeLessThan(tolerance);

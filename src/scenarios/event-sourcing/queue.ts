@@ -1,5 +1,5 @@
 /** A durable queue that keeps all that it is sent, also twice. Its one consumer fetches by offset, and waits if there is nothing new. */
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import type { AccountEvent } from "./account.ts";
 import { BATCH, VIEW, type Batch, type Fetch, type Message, type Publish } from "./messages.ts";
 
@@ -10,7 +10,11 @@ export interface Queue {
   readonly wanted: number;
 }
 
-const { machine, change, persist, reply, send } = program<Queue, Record<never, never>, Message>()({
+const { machine, assign, persist, reply, send } = listProtocol<
+  Queue,
+  Record<never, never>,
+  Message
+>()({
   guards: {
     "has that": ({ events }, { offset }: Fetch) => offset < events.length,
     "has something new": ({ events, wanted }) => wanted < events.length,
@@ -29,14 +33,14 @@ export const queue = machine({
   on: {
     Publish: {
       actions: [
-        change(({ events }, more: Publish) => ({ events: [...events, ...more.events] })),
+        assign(({ events }, more: Publish) => ({ events: [...events, ...more.events] })),
         persist(({ events }) => ({ events })),
         reply((_, { events }: Publish) => ({ type: "Published", version: events.at(-1)!.version })),
       ],
     },
     Fetch: [
       { guard: "has that", actions: reply((here, { offset }: Fetch) => batch(here, offset)) },
-      { target: ".awaited", actions: change((_, { offset }: Fetch) => ({ wanted: offset })) },
+      { target: ".awaited", actions: assign((_, { offset }: Fetch) => ({ wanted: offset })) },
     ],
   },
   states: {

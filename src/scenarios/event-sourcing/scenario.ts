@@ -8,8 +8,8 @@ import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, presetsOf } from "../../protocols/presets.ts";
 import { balanceOf, type AccountEvent } from "./account.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { handler } from "./handler.ts";
@@ -17,10 +17,10 @@ import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "./messages.ts";
 import { fold, lag } from "./meters.ts";
 import { projection } from "./projection.ts";
-import { promises } from "./promises.ts";
+import { invariants } from "./promises.ts";
 import { queue } from "./queue.ts";
 import { store } from "./store.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const AMOUNTS = ["20", "60"];
 
@@ -36,9 +36,9 @@ const serverFor = (f: string, { own }: CustomerConfig): string => (f === "read" 
 const customer = {
   ...defineClient<CustomerConfig, object>({
     remembers: () => ({}),
-    thinks({ config }, luck) {
-      const f = pick(drawAgain(luck, 1), config.does);
-      return f === "read" ? { f } : { f, key: pick(drawAgain(luck, 2), AMOUNTS) };
+    thinks({ config }, random) {
+      const f = pick(drawAgain(random, 1), config.does);
+      return f === "read" ? { f } : { f, key: pick(drawAgain(random, 2), AMOUNTS) };
     },
     asks: ({ config }, { f }) => serverFor(f, config),
     insists: ({ target }) => target,
@@ -82,7 +82,7 @@ function variant({ traffic = "mixed" }: Choices) {
     thinkLow: 400 * MILLISECOND,
     thinkHigh: (steady ? 400 : 1_600) * MILLISECOND,
     attempt: 2 * SECOND,
-    patience: 5 * SECOND,
+    timeout: 5 * SECOND,
     retry: 200 * MILLISECOND,
   };
   const pairs = (steady ? [1] : [1, 2]).flatMap((i): NodeSpec[] => [
@@ -108,12 +108,12 @@ export const scenario = lesson({
   id: "event-sourcing",
   ...variant({}),
   variant,
-  knobs,
+  parameters,
   lab,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
-  monitors: promises,
-  meters: [lag, fold],
+  monitors: invariants,
+  metrics: [lag, fold],
   dashboard: ["fold", "lag"],
   operations: [
     { f: "deposit", label: "deposit", arguments: ["key"] },
@@ -123,10 +123,10 @@ export const scenario = lesson({
   keys: AMOUNTS,
   object: {
     initially: [{ operation: BALANCE, value: balanceOf(HISTORY) }],
-    asModelled: ({ f, key }) =>
+    asModeled: ({ f, key }) =>
       f === "read" ? BALANCE : { ...BALANCE, f, value: Number(key) || 0 },
   },
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     "both-withdraw": [
@@ -143,5 +143,5 @@ export const scenario = lesson({
     ],
   }),
   recovery: 12 * SECOND,
-  convictions,
+  counterexamples,
 });

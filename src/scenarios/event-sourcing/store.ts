@@ -5,9 +5,9 @@
  */
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import type { Account, AccountEvent } from "./account.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { BATCH, QUEUE } from "./messages.ts";
 import type { Append, Load, Message, Published, Snapshot } from "./messages.ts";
 
@@ -23,7 +23,11 @@ export type Store = Stored & Settings;
 /** How long the relay waits for the queue, in local µs. */
 const RESEND = 600 * MILLISECOND;
 
-const { machine, change, note, persist, reply, send } = program<Store, typeof notes, Message>()({
+const { machine, assign, log, persist, reply, send } = listProtocol<
+  Store,
+  typeof logEvents,
+  Message
+>()({
   guards: {
     "wrong version": (here, { event }: Append) =>
       ruleOn(here, "expected-version") && event.version !== here.log.length + 1,
@@ -34,13 +38,13 @@ const { machine, change, note, persist, reply, send } = program<Store, typeof no
   delays: { resend: () => RESEND },
 });
 
-const stream = reply(({ log, knobs, snapshot: latest }, { attempt }: Load) => {
-  const snapshot = knobs["snapshots"] === "0" ? null : latest;
+const stream = reply(({ log, parameters, snapshot: latest }, { attempt }: Load) => {
+  const snapshot = parameters["snapshots"] === "0" ? null : latest;
   return { type: "Stream", attempt, snapshot, events: log.slice(snapshot?.version ?? 0) };
 });
 
 const reject = [
-  note("conflict", ({ log }, { event }: Append) => ({
+  log("conflict", ({ log }, { event }: Append) => ({
     expected: event.version - 1,
     version: log.length,
   })),
@@ -48,12 +52,12 @@ const reject = [
 ];
 
 const append = [
-  change(({ log, outbox }, request: Append) => {
+  assign(({ log, outbox }, request: Append) => {
     const event = { ...request.event, version: log.length + 1 };
     return { log: [...log, event], outbox: request.outbox ? [...outbox, event] : outbox };
   }),
   persist(({ log, outbox }) => ({ log, outbox })),
-  note("appended", ({ log }, { event, outbox }: Append) => ({
+  log("appended", ({ log }, { event, outbox }: Append) => ({
     version: log.length,
     amount: event.amount,
     expected: event.version - 1,
@@ -63,16 +67,16 @@ const append = [
 ];
 
 const keepSnapshot = [
-  change((_, { account }: Snapshot) => ({ snapshot: account })),
+  assign((_, { account }: Snapshot) => ({ snapshot: account })),
   persist(({ snapshot }) => ({ snapshot })),
-  note("snapshot-saved", (_, { account: { version, balance } }: Snapshot) => ({
+  log("snapshot-saved", (_, { account: { version, balance } }: Snapshot) => ({
     version,
     balance,
   })),
 ];
 
 const takeOut = [
-  change(({ outbox }, { version }: Published) => ({
+  assign(({ outbox }, { version }: Published) => ({
     outbox: outbox.filter((event) => event.version > version),
   })),
   persist(({ outbox }) => ({ outbox })),

@@ -1,12 +1,12 @@
 /** How the nodes and their messages show. */
-import type { Cell, Presenter } from "../../sdk/view/view.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import type { Cell, NodeRenderer } from "../../sdk/view/view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { plural } from "../../text/plural.ts";
-import { printAmount, printMoney, type AccountEvent } from "./account.ts";
+import { formatAmount, formatMoney, type AccountEvent } from "./account.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
 import type { Projected, Projection } from "./projection.ts";
@@ -18,63 +18,63 @@ interface Events {
 }
 
 const count = ({ events }: Events): string => plural(events.length, "{n} event", "{n} events");
-const tell = ({ version, amount }: AccountEvent): string => `v${version}: ${printAmount(amount)}`;
+const tell = ({ version, amount }: AccountEvent): string => `v${version}: ${formatAmount(amount)}`;
 const carried = (all: Events): string =>
   all.events.length === 1 ? tell(all.events[0]!) : count(all);
 
-const messages: MessageLooks<Message> = {
-  Load: { glyph: "ring", tone: "follower", label: "load", means: "load, fetch" },
+const messages: MessageStyles<Message> = {
+  Load: { glyph: "ring", tone: "follower", label: "load", legend: "load, fetch" },
   Stream: {
     glyph: "circle",
     tone: "leader",
     label: (stream) => (stream.snapshot ? `snapshot + ${count(stream)}` : count(stream)),
-    means: "the account’s events",
+    legend: "the account’s events",
   },
   Append: {
     glyph: "square",
     tone: "follower",
-    label: ({ event }) => `${printAmount(event.amount)} after v${event.version - 1}`,
-    means: "append",
+    label: ({ event }) => `${formatAmount(event.amount)} after v${event.version - 1}`,
+    legend: "append",
   },
   Appended: {
     glyph: "bar",
     tone: "leader",
     label: ({ version }) => `saved as v${version}`,
-    means: "saved",
+    legend: "saved",
   },
-  Conflict: { glyph: "cross", tone: "leader", label: "conflict", means: "conflict" },
+  Conflict: { glyph: "cross", tone: "leader", label: "conflict", legend: "conflict" },
   Snapshot: {
     glyph: "star",
     tone: "follower",
     label: ({ account }) => `snapshot v${account.version}`,
-    means: "snapshot",
+    legend: "snapshot",
   },
-  Publish: { glyph: "triangle", tone: "candidate", label: carried, means: "published events" },
-  Published: { glyph: "bar", tone: "candidate", label: "queued", means: "queued" },
+  Publish: { glyph: "triangle", tone: "candidate", label: carried, legend: "published events" },
+  Published: { glyph: "bar", tone: "candidate", label: "queued", legend: "queued" },
   Fetch: { glyph: "ring", tone: "follower", label: "fetch" },
   Batch: { glyph: "triangle", tone: "candidate", label: carried },
 };
 const message = messageView(messages);
-const shared = { notes, message, help };
+const shared = { logEvents, message, help };
 
-const app: ModeLook = {
+const app: StateStyle = {
   role: "handler",
   tone: "follower",
   shape: "circle",
-  means: "command handler",
+  legend: "command handler",
 };
-const log: ModeLook = {
+const log: StateStyle = {
   role: "log",
   tone: "leader",
   shape: "square",
-  means: "event store",
+  legend: "event store",
 };
-const broker: ModeLook = { role: "broker", tone: "candidate", shape: "square", means: "queue" };
-const reader: ModeLook = {
+const broker: StateStyle = { role: "broker", tone: "candidate", shape: "square", legend: "queue" };
+const reader: StateStyle = {
   role: "projection",
   tone: "candidate",
   shape: "circle",
-  means: "projection",
+  legend: "projection",
 };
 
 /** So many events stand below a node. */
@@ -82,22 +82,22 @@ const SHOWN = 6;
 
 const cellsOf = (events: readonly AccountEvent[], open: readonly AccountEvent[] = []): Cell[] =>
   events.slice(-SHOWN).map((event) => ({
-    text: printAmount(event.amount),
+    text: formatAmount(event.amount),
     settled: !open.includes(event),
     title: tell(event) + (open.includes(event) ? ", still in the outbox" : ""),
   }));
 
-const handler = presenterOf<Handler>({
+const handler = rendererOf<Handler>({
   ...shared,
-  modes: {
+  stateStyles: {
     idle: app,
     deciding: app,
     loading: { ...app, ring: "patience" },
     appending: { ...app, ring: "patience" },
   },
-  view: ({ account: { balance, version }, command }, mode) => ({
-    ...(mode === "appending" && { caption: `sees ${printMoney(balance)} at v${version}` }),
-    fields: inMemory({ command: mode === "idle" ? "none" : printAmount(command!.amount) }),
+  view: ({ account: { balance, version }, command }, stateName) => ({
+    ...(stateName === "appending" && { caption: `sees ${formatMoney(balance)} at v${version}` }),
+    fields: inMemory({ command: stateName === "idle" ? "none" : formatAmount(command!.amount) }),
   }),
 });
 
@@ -106,13 +106,13 @@ const stored = ({ log = [], outbox = [], snapshot }: Partial<Stored>) => ({
   fields: onDisk({
     version: log.length,
     outbox: outbox.length === 0 ? "empty" : carried({ events: outbox }),
-    snapshot: snapshot ? `${printMoney(snapshot.balance)} at v${snapshot.version}` : "none",
+    snapshot: snapshot ? `${formatMoney(snapshot.balance)} at v${snapshot.version}` : "none",
   }),
 });
 
-const store = presenterOf<Store, Stored>({
+const store = rendererOf<Store, Stored>({
   ...shared,
-  modes: { idle: log, relaying: { ...log, ring: "resend" } },
+  stateStyles: { idle: log, relaying: { ...log, ring: "resend" } },
   view: (here) => ({
     ...stored(here),
     caption: `v${here.log.length}${here.outbox.length > 0 ? `, ${here.outbox.length} in the outbox` : ""}`,
@@ -125,9 +125,9 @@ const queued = ({ events = [] }: Partial<Queue>) => ({
   fields: onDisk({ entries: events.length }),
 });
 
-const queue = presenterOf<Queue, Queue>({
+const queue = rendererOf<Queue, Queue>({
   ...shared,
-  modes: { idle: broker, awaited: broker },
+  stateStyles: { idle: broker, awaited: broker },
   view: queued,
   down: queued,
 });
@@ -135,11 +135,11 @@ const queue = presenterOf<Queue, Queue>({
 const projected = ({ balance = 0, version = 0, offset = 0 }: Partial<Projected>) =>
   onDisk({ balance, version, offset });
 
-const projection = presenterOf<Projection, Projected>({
+const projection = rendererOf<Projection, Projected>({
   ...shared,
-  modes: { idle: reader, applying: { ...reader, ring: "work" } },
+  stateStyles: { idle: reader, applying: { ...reader, ring: "work" } },
   view: (here) => ({
-    caption: `balance ${printMoney(here.balance)} at v${here.version}`,
+    caption: `balance ${formatMoney(here.balance)} at v${here.version}`,
     ...(here.backlog.length > 0 && {
       badge: { text: String(here.backlog.length), title: "events that it has yet to apply" },
     }),
@@ -148,12 +148,12 @@ const projection = presenterOf<Projection, Projected>({
   down: (disk) => ({ fields: projected(disk) }),
 });
 
-export const presenters: Readonly<Record<string, Presenter>> = {
+export const renderers: Readonly<Record<string, NodeRenderer>> = {
   [HANDLER]: handler,
   [STORE]: store,
   [QUEUE]: queue,
   [VIEW]: projection,
-  client: clientPresenter(message),
+  client: clientRenderer(message),
 };
 
-export const legend = legendOf([{ app, log, broker, reader, clientLook }], messages);
+export const legend = legendOf([{ app, log, broker, reader, clientLook: clientStyle }], messages);

@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { accountsOf } from "../../protocols/exactly-once/world.ts";
 import { scenario } from "./scenario.ts";
 
 /** How each transfer ended, and the accounts after that. */
 function play(text: string) {
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(10 * SECOND);
   const outcomes = run
     .events(1, run.trace.last)
     .flatMap((event) =>
-      event.kind === "return" ? [[event.data.outcome, event.data.about?.["answered"]]] : [],
+      event.type === "return" ? [[event.data.outcome, event.data.data?.["answered"]]] : [],
     );
   return { outcomes, accounts: accountsOf(run.world) };
 }

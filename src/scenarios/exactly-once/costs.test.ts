@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 const PAYS = "at 1s client alice transfer bob 5";
@@ -30,16 +30,16 @@ test.each<[string, readonly string[], number, number, number]>([
 ])("%s", (_, lines, messages, least, most) => {
   for (let seed = 1; seed <= 20; seed++) {
     const text = [`scenario exactly-once`, `seed ${seed}`, "set workload off", ...lines];
-    const run = new Run(scenario, parseScript(text.join("\n"), vocabularyOf(scenario)));
+    const run = new Run(scenario, parseScript(text.join("\n"), scriptSchemaOf(scenario)));
     run.seek(5 * SECOND);
     const events = run.events(1, run.trace.last);
-    const answer = events.find((event) => event.kind === "return");
-    if (answer?.kind !== "return") throw new Error(`seed ${seed}: not answered`);
+    const answer = events.find((event) => event.type === "return");
+    if (answer?.type !== "return") throw new Error(`seed ${seed}: not answered`);
     const took = (answer.time - answer.data.began) / MILLISECOND;
     expect(took, `seed ${seed}`).toBeGreaterThanOrEqual(least);
     expect(took, `seed ${seed}`).toBeLessThanOrEqual(most);
     expect(run.world.counters.sent).toBe(messages);
-    const writes = events.filter((event) => event.kind === "persist" && event.node === "bank");
+    const writes = events.filter((event) => event.type === "persist" && event.node === "bank");
     expect(writes).toHaveLength(1);
   }
 });

@@ -1,12 +1,12 @@
 import { expect } from "vitest";
 import type { TimedIntervention } from "../../kernel/intervention.ts";
-import { TROUBLE } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION } from "../../kernel/testing/troubled.ts";
 import { totalOf } from "../../protocols/exactly-once/state.ts";
 import { accountsOf } from "../../protocols/exactly-once/world.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const [GUARANTEES, INTERVALS] = scenario.knobs.map(({ values }) =>
+const [GUARANTEES, INTERVALS] = scenario.parameters.map(({ values }) =>
   values.map(({ value }) => value),
 ) as [string[], string[]];
 
@@ -18,13 +18,13 @@ testLesson(scenario, {
   // Under some seeds the guarantee changes while requests are under way.
   hands: (seed) =>
     Array.from({ length: seed % 4 === 0 ? 12 : 0 }, (_, i): TimedIntervention => ({
-      at: Math.round((TROUBLE * (i + 1)) / 13),
-      what: { do: "set", knob: "mode", value: GUARANTEES[(seed + i) % GUARANTEES.length]! },
+      at: Math.round((FAULT_DURATION * (i + 1)) / 13),
+      what: { type: "set", parameter: "mode", value: GUARANTEES[(seed + i) % GUARANTEES.length]! },
     })),
-  quietFrom: TROUBLE,
+  quietFrom: FAULT_DURATION,
   recovered({ world }, seed) {
     expect(totalOf(accountsOf(world)), `seed ${seed}: coins`).toBe(300);
-    const asking = world.nodes.filter((node) => node.mode === "asking");
+    const asking = world.nodes.filter((node) => node.stateName === "asking");
     expect(
       asking.map(({ spec }) => spec.id),
       `seed ${seed}: still asking`,

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "exactly-once",
   title: "Exactly-once semantics",
   chapter: "Communication",
-  promise: "Pay once, hear nothing, ask again: is it paid twice, once or not at all?",
+  summary: "Pay once, hear nothing, ask again: is it paid twice, once or not at all?",
   prerequisites: [],
   realWorld: ["Stripe’s API", "Kafka producers", "NFS", "AWS APIs", "card payments"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

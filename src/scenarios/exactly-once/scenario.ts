@@ -1,23 +1,23 @@
 /** Exactly once: a bank, three clients who pay each other, and a choice of how often a payment may be done when messages get lost. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { latencies } from "../../judge/service.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { bankNode } from "../../protocols/exactly-once/bank.ts";
 import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
-import * as promises from "../../protocols/exactly-once/invariants.ts";
+import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/meters.ts";
 import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
-import { bankLegend, bankPresenter, payerPresenter } from "../../protocols/exactly-once/view.ts";
+import { bankLegend, bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
 import { BANK } from "../../protocols/exactly-once/world.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
-import * as troubles from "./troubles.ts";
+import * as faultPresets from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const ACCOUNTS = ["alice", "bob", "carol"];
@@ -32,7 +32,7 @@ const payer: Omit<PayerConfig, "firstThought"> = {
   thinkLow: 800 * MILLISECOND,
   thinkHigh: 1_600 * MILLISECOND,
   amounts: [5, 10, 15, 20],
-  patience: 1_500 * MILLISECOND,
+  timeout: 1_500 * MILLISECOND,
 };
 
 const nodes: NodeSpec[] = [
@@ -43,7 +43,7 @@ const nodes: NodeSpec[] = [
   }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   bank: { x: 0.5, y: 0.74 },
   alice: { x: 0.13, y: 0.38 },
   bob: { x: 0.5, y: 0.14 },
@@ -51,12 +51,13 @@ const layout: Readonly<Record<NodeId, Place>> = {
 };
 
 const presets = presetsOf(presetTexts, {
-  "lose-answer": troubles.answerLost,
-  "lose-request": troubles.requestLost,
-  "crash-before-answer": troubles.crashBeforeAnswer,
-  "crash-in-mid-write": (world) => troubles.crashInMidWrite(world, troubles.writesAtOnce(world)),
-  "slow-bank": troubles.slowBank,
-  "stalled-request": troubles.requestStalls,
+  "lose-answer": faultPresets.answerLost,
+  "lose-request": faultPresets.requestLost,
+  "crash-before-answer": faultPresets.crashBeforeAnswer,
+  "crash-in-mid-write": (world) =>
+    faultPresets.crashInMidWrite(world, faultPresets.writesAtOnce(world)),
+  "slow-bank": faultPresets.slowBank,
+  "stalled-request": faultPresets.requestStalls,
 });
 
 export const scenario = lesson({
@@ -64,11 +65,11 @@ export const scenario = lesson({
   nodes,
   links: (from, to) =>
     from.kind === "client" && to.kind === "client" ? null : { latency: uniformMs(180, 240) },
-  knobs,
+  parameters,
   lab,
   rules,
-  monitors: [promises.moneyConserved, promises.atMostOnce, promises.atLeastOnce],
-  meters: [
+  monitors: [invariants.moneyConserved, invariants.atMostOnce, invariants.atLeastOnce],
+  metrics: [
     transferTally,
     latencies("latency", [
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
@@ -81,17 +82,17 @@ export const scenario = lesson({
       operation: { f: "balance", key },
       value: disk.accounts![key],
     })),
-    asModelled: ({ f, key, value }, from) => ({
+    asModeled: ({ f, key, value }, from) => ({
       f,
       value: { from, to: key, amount: Number(value) },
     }),
   },
   keys: ACCOUNTS,
-  presenters: { [BANK]: bankPresenter, client: payerPresenter },
+  renderers: { [BANK]: bankRenderer, client: payerRenderer },
   layout,
   legend: bankLegend,
   presets,
   pace: 0.4,
   recovery: 6 * SECOND,
-  convictions,
+  counterexamples,
 });

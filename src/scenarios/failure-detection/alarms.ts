@@ -6,8 +6,8 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { Plot } from "../../sdk/view/plot.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, reading } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, metricValue } from "../../protocols/readings.ts";
 import { DETECTORS, secondsBetweenAlarms } from "./detectors.ts";
 import { members, watchOf } from "./protocol.ts";
 
@@ -60,18 +60,18 @@ function plots({ gaps, scores }: Tally): Plot[] {
   ];
 }
 
-export const alarms = judging().meter<Tally>({
+export const alarms = defineChecks().defineMetric<Tally>({
   id: "alarms",
   start,
   on: {
-    intervention: (tally, { data }, world) => (data.what.do === "loss" ? start(world) : tally),
+    intervention: (tally, { data }, world) => (data.what.type === "loss" ? start(world) : tally),
     restart: (tally, { node, time }) => ({
       ...tally,
       restarted: { ...tally.restarted, [node]: time },
     }),
   },
   step(tally, step, { time }) {
-    const peer = step.events.find(({ kind }) => kind === "deliver")?.peer;
+    const peer = step.events.find(({ type }) => type === "deliver")?.peer;
     const [before, after] = [members.memoryBefore(step), members.memoryOf(step.node)];
     if (!peer || !before || !after) return tally;
     const { heard, last, sample } = watchOf(before, peer);
@@ -84,25 +84,25 @@ export const alarms = judging().meter<Tally>({
     return { ...tally, gaps: tally.gaps + 1, scores };
   },
   read(tally, world) {
-    const chosen = COMPARED.findIndex((id) => id === world.settings.knobs["detector"]);
+    const chosen = COMPARED.findIndex((id) => id === world.settings.parameters["detector"]);
     if (chosen < 0) return [];
-    const count = reading("alarms", "past false alarms", tally.scores[chosen]!.count);
+    const count = metricValue("alarms", "past false alarms", tally.scores[chosen]!.count);
     if (chosen >= FIXED.length) return [count];
     const { counted, computed } = intervals(tally, world, chosen + 1);
     return [
       count,
-      reading("between", "seconds between them", counted),
-      reading("formula", "computed", computed),
+      metricValue("between", "seconds between them", counted),
+      metricValue("formula", "computed", computed),
     ];
   },
   plots,
   figure: (tally, world) => ({
-    is: "table",
+    type: "table",
     title: "False alarms, by heartbeats missed in a row",
     columns: ["alarms", "every", "computed"],
     rows: FIXED.map((_, i) => {
       const { counted, computed } = intervals(tally, world, i + 1);
-      const times = [counted, computed].map((each) => (each === null ? "–" : `${each} s`));
+      const times = [counted, computed].map((value) => (value === null ? "–" : `${value} s`));
       const texts = [String(tally.scores[i]!.count), ...times];
       return { label: `${i + 1} missed`, cells: texts.map((text) => ({ text })) };
     }),

@@ -61,8 +61,8 @@ export const DETECTORS = {
 } satisfies Record<string, Detector>;
 
 /** The detector that the knob selects. */
-export const detectorOf = ({ knobs }: Settings): Detector =>
-  DETECTORS[knobs["detector"] as keyof typeof DETECTORS];
+export const detectorOf = ({ parameters }: Settings): Detector =>
+  DETECTORS[parameters["detector"] as keyof typeof DETECTORS];
 
 /** Mean seconds between false alarms when all nodes watch all others and the share `loss` of heartbeats is lost independently. */
 export const secondsBetweenAlarms = (nodes: number, loss: number, missed: number): number =>

@@ -7,7 +7,7 @@ import type { Network } from "../../kernel/network.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
 import { willLose } from "../../kernel/traffic.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
+import { defineChecks } from "../../protocols/judging.ts";
 import { axis, measured, published } from "../../protocols/readings.ts";
 import { PERIOD, secondsBetweenAlarms } from "./detectors.ts";
 import { members } from "./protocol.ts";
@@ -72,12 +72,12 @@ function plotsOf(world: World): Plot[] {
 const known = new WeakMap<Network, Plot[]>();
 
 /** Remembers whether the run is undisturbed: otherwise heartbeats may be sent at other times, and there is no forecast. */
-export const forecast = judging().meter<boolean>({
+export const forecast = defineChecks().defineMetric<boolean>({
   id: "forecast",
   start: () => true,
   on: {
     intervention: (undisturbed, { data: { what, initially } }) =>
-      undisturbed && initially === true && (what.do === "loss" || what.do === "latency"),
+      undisturbed && initially === true && (what.type === "loss" || what.type === "latency"),
   },
   read: () => [],
   plots(undisturbed, world) {

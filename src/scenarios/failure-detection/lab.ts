@@ -7,7 +7,7 @@ export const lab: LabGuide = {
     student:
       "Every node sends a [heartbeat](term:heartbeat) to the others once per second and suspects any peer that stays silent too long. A shorter timeout detects crashes sooner but raises more false alarms.",
   },
-  mainSetting: { knob: "detector" },
+  mainSetting: { parameter: "detector" },
   window: 5 * SECOND,
   metrics: [
     { type: "count", events: ["suspected"], label: "new suspicions" },

@@ -13,6 +13,6 @@ testLesson(scenario, {
     nodes: seed % 25 === 0 ? "10" : seed % 3 === 0 ? "2" : "3",
   }),
   recovered({ world }, seed) {
-    for (const { mode } of world.nodes) expect(mode, `seed ${seed}`).toBe("up.trusting");
+    for (const { stateName } of world.nodes) expect(stateName, `seed ${seed}`).toBe("up.trusting");
   },
 });

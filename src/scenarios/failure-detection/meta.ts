@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "failure-detection",
   title: "Failure detection",
   chapter: "Membership and failure detection",
-  promise: "A node is silent. Is it dead or slow? How long to wait, and how often you are wrong.",
+  summary: "A node is silent. Is it dead or slow? How long to wait, and how often you are wrong.",
   prerequisites: ["client-server"],
   realWorld: ["Akka", "Cassandra", "Erlang/OTP"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -9,7 +9,7 @@ import type { Received } from "../../protocols/machine.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { detectorOf, FIRST_GUESS, PERIOD, withGap, type Sample } from "./detectors.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 export interface Heartbeat {
   readonly type: "Heartbeat";
@@ -73,7 +73,7 @@ function deadlinesOf(node: Member): (watch: Watch) => Micros {
 
 const { machine, action, restartTimer, applySettings } = protocol<
   Heartbeat,
-  typeof notes,
+  typeof logEvents,
   Member
 >()({
   initialContext,

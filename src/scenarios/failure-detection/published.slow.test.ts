@@ -5,18 +5,18 @@ import { drawAgain, fraction } from "../../kernel/chance.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import type { Tally } from "./alarms.ts";
 import { afterMissing, DETECTORS, PERIOD, secondsBetweenAlarms, withGap } from "./detectors.ts";
 import { findLosses, forecast } from "./forecast.ts";
 import { scenario } from "./scenario.ts";
 
 function played(text: string, seconds: number): Run {
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
-const countsOf = ({ world }: Run) => (world.meters[0] as Tally).scores.map(({ count }) => count);
+const countsOf = ({ world }: Run) => (world.metrics[0] as Tally).scores.map(({ count }) => count);
 
 // Up to 400 million heartbeats are too many for the kernel. So these cases draw runs of arrivals and losses, and apply the timeout.
 test.each([
@@ -66,9 +66,9 @@ test.each([
       .events(1, run.trace.last)
       .filter(
         (event) =>
-          event.kind === "note" &&
-          event.data.note === "trusted" &&
-          event.data.about!["silence"] !== event.time,
+          event.type === "log" &&
+          event.data.name === "trusted" &&
+          event.data.data!["silence"] !== event.time,
       );
     expect([withdrawn.length, countsOf(run)[place]]).toEqual([count, count]);
   },
@@ -96,7 +96,7 @@ test("looking ahead finds exactly the alarms that the nodes then raise", () => {
   run.seek(30 * SECOND);
   const raised = run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === "note" && event.data.note === "suspected")
+    .filter((event) => event.type === "log" && event.data.name === "suspected")
     .map(({ time }) => time);
   // The first timeout of all runs from the start, not from a heartbeat.
   const later = (times: number[]) =>
@@ -105,7 +105,7 @@ test("looking ahead finds exactly the alarms that the nodes then raise", () => {
   expect(later(due)).toEqual(later(raised));
 });
 
-const forecastOf = ({ world }: Run) => forecast.plots!(world.meters.at(-1) as boolean, world);
+const forecastOf = ({ world }: Run) => forecast.plots!(world.metrics.at(-1) as boolean, world);
 
 test("the hundred nodes have 38 false alarms in their first hour", () => {
   const [hour] = forecastOf(played(prepared("4-hundred"), 0.01));

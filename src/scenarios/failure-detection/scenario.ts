@@ -2,8 +2,8 @@
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { inCircle, lesson } from "../../protocols/lesson.ts";
 import { alarms } from "./alarms.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { forecast } from "./forecast.ts";
@@ -11,7 +11,7 @@ import { lab } from "./lab.ts";
 import { accuracy, completeness, mistakesEnd } from "./promises.ts";
 import { member, MEMBER } from "./protocol.ts";
 import { timeline } from "./timeline.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 
 /** Ten in a row: a hundred nodes would overlap in a circle. */
 const inGrid = (ids: readonly string[]) =>
@@ -31,16 +31,16 @@ export const scenario = lesson({
   id: "failure-detection",
   ...cluster(3),
   variant: (choices) => cluster(Number(choices["nodes"])),
-  links: () => ({ latency: { kind: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } }),
-  knobs,
+  links: () => ({ latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } }),
+  parameters,
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
-  meters: [alarms, timeline, forecast],
+  metrics: [alarms, timeline, forecast],
   presets,
-  presenters: { [MEMBER]: presenter },
+  renderers: { [MEMBER]: renderer },
   legend,
   pace: 1,
   recovery: 5 * SECOND,
-  convictions,
+  counterexamples,
 });

@@ -1,7 +1,7 @@
 /** The textbook's figure: what n2 really does, when its heartbeats reach n1, and what n1 makes of them. */
 import type { TimeLine } from "../../sdk/view/figure.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { judging } from "../../protocols/judging.ts";
+import { defineChecks } from "../../protocols/judging.ts";
 import { members } from "./protocol.ts";
 
 const SHOWN = 10 * SECOND;
@@ -27,7 +27,7 @@ function continued(spans: Spans, text: keyof typeof TONES, time: Micros): Spans 
   return [...ended, { from: time, to: null, text, tone: TONES[text] }];
 }
 
-export const timeline = judging().meter<Lines>({
+export const timeline = defineChecks().defineMetric<Lines>({
   id: "timeline",
   start: () => ({ truth: [], opinion: [], arrivals: [] }),
   on: {
@@ -51,7 +51,7 @@ export const timeline = judging().meter<Lines>({
     const visible = (spans: Spans): Spans => spans.filter(({ to }) => (to ?? time) > from);
     const marks = arrivals.filter((at) => at >= from).map((at) => ({ at, text: "♥" }));
     return {
-      is: "times",
+      type: "times",
       title: "What n2 does, and what n1 thinks of it",
       from,
       to: from + SHOWN,

@@ -4,41 +4,41 @@ import {
   inMemory,
   legendOf,
   messageView,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { timeoutOf, type Heartbeat, type Member, type Watch } from "./protocol.ts";
 
-const modes = {
+const stateStyles = {
   up: {
     role: "node",
     tone: "follower",
     shape: "circle",
     ring: "timeout",
-    means: "trusts all others",
+    legend: "trusts all others",
   },
   "up.suspecting": {
     role: "node",
     tone: "candidate",
     shape: "hexagon",
-    means: "suspects another node",
+    legend: "suspects another node",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<Heartbeat> = {
-  Heartbeat: { glyph: "circle", tone: "follower", label: "heartbeat", means: "heartbeat" },
+const messages: MessageStyles<Heartbeat> = {
+  Heartbeat: { glyph: "circle", tone: "follower", label: "heartbeat", legend: "heartbeat" },
 };
 
 /** So many peers can be named under a node. */
 const FEW = 2;
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);
 
-export const presenter = presenterOf<Member>({
-  modes,
-  notes,
+export const renderer = rendererOf<Member>({
+  stateStyles,
+  logEvents,
   help: { suspects: "The peers that have been silent for longer than their timeout." },
   message: messageView(messages),
   view(node) {

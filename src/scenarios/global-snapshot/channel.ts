@@ -40,7 +40,9 @@ export const afterSending = <M extends Numbered>(
 });
 
 export const isCopy = ({ received, waiting, ahead }: Channel<Numbered>, { number }: Numbered) =>
-  number <= received || ahead.includes(number) || waiting.some((each) => each.number === number);
+  number <= received ||
+  ahead.includes(number) ||
+  waiting.some((numbered) => numbered.number === number);
 
 export const isNext = ({ received }: Channel<Numbered>, { number }: Numbered): boolean =>
   number === received + 1;
@@ -52,7 +54,7 @@ export function afterHandingOver<M extends Numbered>(channel: Channel<M>, messag
   return {
     ...channel,
     received,
-    waiting: channel.waiting.filter((each) => each !== message),
+    waiting: channel.waiting.filter((item) => item !== message),
     ahead: ahead.filter((number) => number > received),
   };
 }

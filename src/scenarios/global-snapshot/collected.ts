@@ -22,19 +22,19 @@ export interface Collecting {
 }
 
 /** What to do with the note `finished`. `done`: what becomes of a memory once a snapshot is whole. */
-export function whenWhole<M extends Collecting, R>(done: (memory: M, whole: Whole) => M | R) {
-  return (memory: M, part: Part, { node, id }: Happened<"note">, { nodes }: World): M | R => {
+export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole) => M | R) {
+  return (state: M, part: Part, { node, id }: Happened<"log">, { nodes }: World): M | R => {
     const { snapshot } = part;
-    const all = [...memory.parts, { ...part, node, event: id }];
-    const its = all.filter((each) => each.snapshot === snapshot);
-    if (its.length < nodes.length) return { ...memory, parts: all };
+    const all = [...state.parts, { ...part, node, event: id }];
+    const its = all.filter((item) => item.snapshot === snapshot);
+    if (its.length < nodes.length) return { ...state, parts: all };
     return done(
-      { ...memory, parts: all.filter((each) => each.snapshot !== snapshot) },
+      { ...state, parts: all.filter((item) => item.snapshot !== snapshot) },
       {
         snapshot,
-        sum: its.reduce((sum, each) => sum + each.balance + inChannels(each), 0),
+        sum: its.reduce((sum, item) => sum + item.balance + inChannels(item), 0),
         money: CAPITAL * nodes.length,
-        nodes: its.map((each) => each.node),
+        nodes: its.map((item) => item.node),
         events: its.map(({ event }) => event),
       },
     );

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
       "Banks keep paying each other while a snapshot counts their money. In the Chandy–Lamport algorithm, [markers](term:snapshot-marker) tell each bank when to record its state.",
   },
   mainSetting: { rule: "record-channels" },
-  traffic: { knob: "workload", unit: "per second", values: ["off", "0.2", "1", "2", "4"] },
+  traffic: { parameter: "workload", unit: "per second", values: ["off", "0.2", "1", "2", "4"] },
   start: ["fire p nextSnapshot"],
   window: 5 * SECOND,
   metrics: [

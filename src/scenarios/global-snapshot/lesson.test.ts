@@ -16,7 +16,7 @@ testLesson(scenario, {
   }),
   // A second initiator, at any moment of the first one's snapshots.
   hands: (seed) => [
-    { at: 2 * SECOND + seed * 10_000, what: { do: "fire", node: "q", timer: "nextSnapshot" } },
+    { at: 2 * SECOND + seed * 10_000, what: { type: "fire", node: "q", timer: "nextSnapshot" } },
   ],
   recovered({ world }, seed) {
     const banks = all(world).map((node) => memoryOf(node)!);

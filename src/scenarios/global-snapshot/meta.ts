@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "global-snapshot",
   title: "Global snapshots",
   chapter: "Time and order",
-  promise:
+  summary:
     "Count all the money while it keeps moving. The sum is right, though that state never was.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Apache Flink"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

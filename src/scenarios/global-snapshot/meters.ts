@@ -4,12 +4,12 @@ import type { TableCell } from "../../sdk/view/figure.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, picture, type Happened } from "../../protocols/judging.ts";
-import { mishaps, reading, share } from "../../protocols/readings.ts";
+import { defineChecks, picture, type Happened } from "../../protocols/judging.ts";
+import { errorCount, metricValue, share } from "../../protocols/readings.ts";
 import { commonLatency, nodesOf } from "../../protocols/world.ts";
 import { plural } from "../../text/plural.ts";
 import { whenWhole, type Collecting } from "./collected.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { rateOf } from "./protocol.ts";
 import { BANK, CAPITAL, FIFO_CHANNELS, inChannels, isOpen, RECORD_CHANNELS } from "./state.ts";
 import type { Bank } from "./state.ts";
@@ -26,7 +26,7 @@ export const latestSnapshot = picture("snapshot", (world) => {
   const whole = parts.every((part) => part && !isOpen(part));
   const senders = ruleOn(world.settings, RECORD_CHANNELS) ? names : [];
   return {
-    is: "table",
+    type: "table",
     title: `Snapshot ${number}: what each bank has recorded`,
     columns: ["balance", ...senders.map((name) => `from ${name}`)],
     rows: parts.map((part, i) => {
@@ -55,7 +55,7 @@ interface Tally extends Collecting {
 const NONE: Tally["counted"] = { all: 0, never: 0, wrong: 0 };
 
 /** The system has been in a snapshot's state exactly if all that is before the cut has happened before all that is beyond it. */
-function moneyMoves(tally: Tally, _: unknown, { node }: Happened<"note">): Tally {
+function moneyMoves(tally: Tally, _: unknown, { node }: Happened<"log">): Tally {
   const after = tally.recorded[node] ?? 0;
   if (after > tally.passed) return { ...tally, passed: after };
   if (after === tally.passed) return tally;
@@ -69,7 +69,7 @@ function moneyMoves(tally: Tally, _: unknown, { node }: Happened<"note">): Tally
  */
 function chanceOf({ network, settings, nodes }: World): number | null {
   const delay = commonLatency(network);
-  if (delay?.kind !== "fixed") return null;
+  if (delay?.type !== "fixed") return null;
   const a = (2 * rateOf(settings) * delay.value) / SECOND;
   if (a === 0) return null;
   const b = a * (nodes.length - 1);
@@ -78,28 +78,28 @@ function chanceOf({ network, settings, nodes }: World): number | null {
 
 const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
 
-export const tally = judging<typeof notes>().meter<Tally>({
+export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
   id: "tally",
   start: () => ({ parts: [], recorded: {}, passed: 0, neverWere: [], counted: NONE }),
   on: {
     // What was counted under other settings says nothing about these.
-    intervention: (memory, { data: { what } }) =>
-      ["set", "rule", "latency"].includes(what.do) ? { ...memory, counted: NONE } : memory,
-    note: {
+    intervention: (state, { data: { what } }) =>
+      ["set", "rule", "latency"].includes(what.type) ? { ...state, counted: NONE } : state,
+    log: {
       paid: moneyMoves,
       credited: moneyMoves,
-      recorded: (memory, { snapshot }, { node }) => ({
-        ...memory,
-        recorded: { ...memory.recorded, [node]: snapshot },
+      recorded: (state, { snapshot }, { node }) => ({
+        ...state,
+        recorded: { ...state.recorded, [node]: snapshot },
       }),
-      finished: whenWhole<Tally, never>((memory, { snapshot, sum, money }) => {
-        const { all, never, wrong } = memory.counted;
+      finished: whenWhole<Tally, never>((state, { snapshot, sum, money }) => {
+        const { all, never, wrong } = state.counted;
         return {
-          ...memory,
-          neverWere: memory.neverWere.filter((each) => each !== snapshot),
+          ...state,
+          neverWere: state.neverWere.filter((value) => value !== snapshot),
           counted: {
             all: all + 1,
-            never: never + Number(memory.neverWere.includes(snapshot)),
+            never: never + Number(state.neverWere.includes(snapshot)),
             wrong: wrong + Number(sum !== money),
           },
         };
@@ -109,17 +109,17 @@ export const tally = judging<typeof notes>().meter<Tally>({
   read({ counted: { all, never, wrong } }, world) {
     const chance = chanceOf(world);
     return [
-      reading("snapshots", "snapshots", all),
+      metricValue("snapshots", "snapshots", all),
       share("never", "state never was", never, all),
       ...(chance === null ? [] : [share("computed", "computed", chance, 1)]),
-      mishaps("wrong", "wrong sums", wrong),
+      errorCount("wrong", "wrong sums", wrong),
     ];
   },
   figure({ counted: { all, never, wrong } }, world) {
     if (all === 0) return null;
     const correct = [FIFO_CHANNELS, RECORD_CHANNELS].every((rule) => ruleOn(world.settings, rule));
     return {
-      is: "table",
+      type: "table",
       title: plural(all, "{n} snapshot", "{n} snapshots"),
       columns: ["state never was", "wrong sum"],
       rows: [

@@ -2,12 +2,18 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { forget, judging, remember, violated, type Violation } from "../../protocols/judging.ts";
+import {
+  forget,
+  defineChecks,
+  remember,
+  violated,
+  type Violation,
+} from "../../protocols/judging.ts";
 import { whenWhole, type Collecting } from "./collected.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** A payment's sending: after its sender had recorded this snapshot, and before it recorded the next. */
 interface Sending {
@@ -29,12 +35,12 @@ interface Cuts {
 /** So many payments on their way are remembered. */
 const WATCHED = 500;
 
-export const consistentCut = promise<Cuts>({
-  ...cards.consistentCut,
+export const consistentCut = defineInvariant<Cuts>({
+  ...invariantInfo.consistentCut,
   assumes: [disksSurvive],
   start: () => ({ recorded: {}, sent: new Map(), orphans: {} }),
   on: {
-    note: {
+    log: {
       paid(cuts, { to, number }, { node, id }) {
         const sending = { after: cuts.recorded[node] ?? 0, event: id };
         return { ...cuts, sent: remember(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED) };
@@ -60,15 +66,15 @@ export const consistentCut = promise<Cuts>({
   },
 });
 
-export const conservation = promise<Collecting>({
-  ...cards.conservation,
+export const conservation = defineInvariant<Collecting>({
+  ...invariantInfo.conservation,
   assumes: [disksSurvive],
   start: () => ({ parts: [] }),
   on: {
-    note: {
-      finished: whenWhole<Collecting, Violation>((memory, { nodes, events, ...whole }) =>
+    log: {
+      finished: whenWhole<Collecting, Violation>((state, { nodes, events, ...whole }) =>
         whole.sum === whole.money
-          ? memory
+          ? state
           : violated({ ...verdicts.wrongSum(whole), nodes, events }),
       ),
     },

@@ -11,16 +11,16 @@ import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { afterHandingOver, afterSending, isCopy, isNext, UNUSED } from "./channel.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { BANK, CAPITAL, FIFO_CHANNELS, isOpen, lastOf, RECORD_CHANNELS } from "./state.ts";
 import type { Ack, Bank, BankMessage, Carried, Marker, Part, Payment } from "./state.ts";
 
 /** Payments a second of each bank, on average; 0: only by hand. */
-export const rateOf = ({ knobs }: Settings): number =>
-  knobs["workload"] === "off" ? 0 : Number(knobs["workload"]);
+export const rateOf = ({ parameters }: Settings): number =>
+  parameters["workload"] === "off" ? 0 : Number(parameters["workload"]);
 
 /** What a payment by hand is worth. */
-const BY_HAND = 10;
+const MANUAL = 10;
 /** A message that is younger may still be on its way, and is not sent again. */
 const ON_ITS_WAY = 2 * SECOND;
 /** So many are sent again at a time. */
@@ -36,7 +36,7 @@ function initialContext({ id, members, settings }: Boot): Bank {
   return { ...settings, peers, initiates: place === 0, ...fresh };
 }
 
-type BankNode = ProtocolNode<BankMessage, typeof notes, Bank>;
+type BankNode = ProtocolNode<BankMessage, typeof logEvents, Bank>;
 
 function setChannel(node: BankNode, peer: NodeId, channel: Bank["channels"][NodeId]): void {
   node.assign({ channels: { ...node.context.channels, [peer]: channel } });
@@ -98,7 +98,7 @@ function credit(node: BankNode, from: NodeId, { number, amount }: Payment): void
 
 /** Adds a message to its channel, then handles every message that the channel can deliver. */
 function receive(node: BankNode, event: Received<Carried>): void {
-  const { from, monotonic: _, now: __, luck: ___, ...message } = event;
+  const { from, monotonic: _, now: __, random: ___, ...message } = event;
   const fifo = ruleOn(node.context, FIFO_CHANNELS);
   let channel = node.context.channels[from]!;
   if (fifo && !isNext(channel, message)) node.log("held", { from, ...message });
@@ -133,14 +133,14 @@ export const payeeOf = ({ peers, payments }: Bank): NodeId => peers[payments % p
 /** By itself a bank pays anybody up to a twentieth of its balance, so that none goes broke. */
 function makePayment(node: BankNode): void {
   const { context: bank, random } = node;
-  if (rateOf(bank) === 0) return pay(node, payeeOf(bank), BY_HAND);
+  if (rateOf(bank) === 0) return pay(node, payeeOf(bank), MANUAL);
   const amount = between(drawAgain(random, 101), 1, Math.max(1, Math.round(bank.balance / 20)));
   pay(node, pick(drawAgain(random, 102), bank.peers), amount);
 }
 
 const { machine, action, restartTimer, applySettings } = protocol<
   BankMessage,
-  typeof notes,
+  typeof logEvents,
   Bank
 >()({
   initialContext,
@@ -152,8 +152,8 @@ const { machine, action, restartTimer, applySettings } = protocol<
     "has all markers": ({ parts }) => !parts.some(isOpen),
   },
   delays: {
-    nextPayment: (bank, luck) =>
-      rateOf(bank) === 0 ? NEVER : Math.ceil((exponential(luck) * SECOND) / rateOf(bank)),
+    nextPayment: (bank, random) =>
+      rateOf(bank) === 0 ? NEVER : Math.ceil((exponential(random) * SECOND) / rateOf(bank)),
     nextSnapshot: (bank) => (bank.initiates && rateOf(bank) > 0 ? 2 * SECOND : NEVER),
     nextAck: () => 5 * SECOND,
   },

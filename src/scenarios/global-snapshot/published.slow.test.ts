@@ -6,7 +6,7 @@ import { scenario } from "./scenario.ts";
 /** The lesson's table after so many simulated seconds, as shares: of states that never were, and of wrong sums. */
 function tallyOf(script: string, seconds: number) {
   const figure = figureOf(play(scenario, script, seconds), "tally");
-  if (figure?.is !== "table") throw new Error("nothing was counted");
+  if (figure?.type !== "table") throw new Error("nothing was counted");
   const [counted, computed] = figure.rows.map(({ cells }) =>
     cells.map((cell) => Number.parseFloat(cell?.text ?? "") / 100),
   );

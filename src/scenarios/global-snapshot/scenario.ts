@@ -2,8 +2,8 @@
 import { SECOND } from "../../kernel/time.ts";
 import { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -11,7 +11,7 @@ import { latestSnapshot, tally } from "./meters.ts";
 import { conservation, consistentCut } from "./promises.ts";
 import { bankNode } from "./protocol.ts";
 import { BANK } from "./state.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 
 function banksOf(count: number) {
   const names = ["p", "q", "r", "s", "t"].slice(0, count);
@@ -26,20 +26,20 @@ export const scenario = lesson({
   ...banksOf(3),
   variant: ({ banks }) => banksOf(Number(banks)),
   links: () => ({ latency: uniformMs(200, 700) }),
-  knobs,
+  parameters,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  meters: [latestSnapshot, tally],
+  metrics: [latestSnapshot, tally],
   dashboard: ["snapshot", "tally"],
   presets: presetsOf(presetTexts, {
     two: (world) => ["fire p nextSnapshot", after(world, 50, "fire q nextSnapshot")],
     busy: ["set banks 5", "set workload 4", "latency all 500ms"],
   }),
-  presenters: { [BANK]: presenter },
+  renderers: { [BANK]: renderer },
   legend,
   pace: 0.4,
   recovery: 25 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

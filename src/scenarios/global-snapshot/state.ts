@@ -65,4 +65,4 @@ export const lastOf = ({ parts }: BankDisk): number => parts.at(-1)?.snapshot ??
 export const isOpen = ({ awaited }: Part): boolean => awaited.length > 0;
 
 export const inChannels = ({ coins }: Part): number =>
-  Object.values(coins).reduce((sum, each) => sum + each, 0);
+  Object.values(coins).reduce((sum, coin) => sum + coin, 0);

@@ -3,39 +3,39 @@ import {
   legendOf,
   messageView,
   onDisk,
-  presenterOf,
-  type MessageLooks,
+  rendererOf,
+  type MessageStyles,
 } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { payeeOf, rateOf } from "./protocol.ts";
 import { CAPITAL, inChannels, type Bank, type BankDisk, type BankMessage } from "./state.ts";
 
-const modes = {
-  idle: { role: "bank", tone: "follower", shape: "circle", means: "bank, with its balance" },
-  recording: { role: "recording", tone: "candidate", shape: "dashed", means: "awaits a marker" },
+const stateStyles = {
+  idle: { role: "bank", tone: "follower", shape: "circle", legend: "bank, with its balance" },
+  recording: { role: "recording", tone: "candidate", shape: "dashed", legend: "awaits a marker" },
 } as const;
 
-const messages: MessageLooks<BankMessage> = {
+const messages: MessageStyles<BankMessage> = {
   Payment: {
     glyph: "circle",
     tone: "follower",
     label: ({ amount }) => `pay ${amount}`,
-    means: "payment",
+    legend: "payment",
     varies: ({ amount }) => ({ mark: `−${amount}` }),
   },
   Marker: {
     glyph: "bar",
     tone: "candidate",
     label: ({ snapshot }) => `marker ${snapshot}`,
-    means: "marker, with its snapshot’s number",
+    legend: "marker, with its snapshot’s number",
     varies: () => ({ control: true }),
   },
   Ack: {
     glyph: "ring",
     tone: "plain",
     label: ({ received }) => `ack ${received}`,
-    means: "acknowledgement of the channel",
+    legend: "acknowledgement of the channel",
   },
 };
 
@@ -57,9 +57,9 @@ function stored({ balance = CAPITAL, parts = [], channels = {} }: Partial<BankDi
   };
 }
 
-export const presenter = presenterOf<Bank, BankDisk>({
-  modes,
-  notes,
+export const renderer = rendererOf<Bank, BankDisk>({
+  stateStyles,
+  logEvents,
   help,
   message: messageView(messages),
   view: (bank) => ({
@@ -69,4 +69,4 @@ export const presenter = presenterOf<Bank, BankDisk>({
   down: stored,
 });
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);

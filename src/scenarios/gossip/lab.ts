@@ -7,11 +7,11 @@ export const lab: LabGuide = {
     student:
       "Members spread an update by contacting random peers in rounds. This [gossip](term:rumour-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
   },
-  mainSetting: { knob: "mode" },
+  mainSetting: { parameter: "mode" },
   start: ["fire n1 news"],
   window: 3 * SECOND,
   metrics: [
-    { type: "gauge", reading: "known", label: "have the update" },
+    { type: "gauge", metric: "known", label: "have the update" },
     { type: "count", events: ["heard", "caught-up"], label: "newly informed" },
   ],
   explanations: [

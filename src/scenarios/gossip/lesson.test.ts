@@ -18,7 +18,7 @@ testLesson(scenario, {
   }),
   // A second update, while the first is on its way.
   hands: (seed) => [
-    { at: 2 * SECOND, what: { do: "fire", node: `n${2 + (seed % 19)}`, timer: "news" } },
+    { at: 2 * SECOND, what: { type: "fire", node: `n${2 + (seed % 19)}`, timer: "news" } },
   ],
   recovered({ world: { nodes } }, seed) {
     const news = newsOf(nodes[0]!.state);

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "gossip",
   title: "Gossip",
   chapter: "Membership and failure detection",
-  promise:
+  summary:
     "Each member tells one other, drawn at random: how soon do a thousand know, and who is left out?",
   prerequisites: [],
   realWorld: ["Cassandra", "Amazon S3", "Consul and Serf", "Redis Cluster", "Riak"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

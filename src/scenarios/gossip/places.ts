@@ -1,5 +1,5 @@
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 
 /** How many stand in the rows; every other row is set off by half a step. */
 const ROWS: Readonly<Record<number, { readonly rows: number; readonly columns: number }>> = {
@@ -9,7 +9,7 @@ const ROWS: Readonly<Record<number, { readonly rows: number; readonly columns: n
 };
 
 /** Few stand in a ring; many in rows, set off against each other, so that each has as much room as may be. */
-export function placesOf(count: number): Readonly<Record<NodeId, Place>> {
+export function placesOf(count: number): Readonly<Record<NodeId, Position>> {
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   const grid = ROWS[count];
   const places = grid ? inRows(count, grid) : inRing(count);
@@ -21,8 +21,8 @@ const WIDE = 1.7;
 const STEPS = 2_000;
 
 /** Equally far apart on a ring that fills the stage's corners: there is more room than on an ellipse. */
-function inRing(count: number): Place[] {
-  const edge = Array.from({ length: STEPS + 1 }, (_, i): Place => {
+function inRing(count: number): Position[] {
+  const edge = Array.from({ length: STEPS + 1 }, (_, i): Position => {
     const angle = (2 * Math.PI * i) / STEPS;
     const [across, up] = [Math.sin(angle), Math.cos(angle)].map(
       (value) => Math.sign(value) * Math.abs(value) ** 0.74,
@@ -42,10 +42,10 @@ function inRing(count: number): Place[] {
 }
 
 /** Where rows of two lengths fill up exactly, every other one is shorter by one; else all are equally long. */
-function inRows(count: number, { rows, columns }: { rows: number; columns: number }): Place[] {
+function inRows(count: number, { rows, columns }: { rows: number; columns: number }): Position[] {
   const shorter = rows * columns > count;
   const step = 0.9 / (shorter ? columns - 1 : columns - 0.5);
-  const places: Place[] = [];
+  const places: Position[] = [];
   for (let row = 0; row < rows; row++) {
     const odd = row % 2 === 1;
     for (let column = 0; column < columns - (shorter && odd ? 1 : 0); column++)

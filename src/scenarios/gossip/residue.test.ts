@@ -3,20 +3,20 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { isInfective } from "../../protocols/epidemic/world.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: readonly string[], seconds: number): Run {
   const text = ["scenario gossip", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
 
 function reading({ world }: Run, id: string): number | null {
-  const readings = scenario.meters[0]!.read(world.meters[0], world);
-  return readings.find((each) => each.id === id)!.value;
+  const metricValues = scenario.metrics[0]!.read(world.metrics[0], world);
+  return metricValues.find((candidate) => candidate.id === id)!.value;
 }
 
 const HALVES = `partition ${Array.from({ length: 20 }, (_, i) => `${i === 10 ? "| " : ""}n${i + 1}`).join(" ")}`;

@@ -8,14 +8,14 @@ import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invari
 import { spreading } from "../../protocols/epidemic/meters.ts";
 import { members, WAYS } from "../../protocols/epidemic/nodes.ts";
 import { MEMBER } from "../../protocols/epidemic/state.ts";
-import { epidemicLegend, memberPresenter } from "../../protocols/epidemic/view.ts";
+import { epidemicLegend, memberRenderer } from "../../protocols/epidemic/view.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { placesOf } from "./places.ts";
-import { troubles } from "./troubles.ts";
+import { faultPresets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 
 /** What so many members make different. A thousand calls in a round want more time to be looked at. */
 const variantFor = (count: number) => ({
@@ -29,15 +29,15 @@ export const scenario = lesson({
   ...variantFor(100),
   variant: ({ members: count }) => variantFor(Number(count)),
   links: () => WAYS,
-  knobs,
+  parameters,
   rules,
   monitors: [everyoneHears, nothingForgotten],
-  meters: [spreading, groups, told],
+  metrics: [spreading, groups, told],
   faults: { ...USUAL_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
-  presenters: { [MEMBER]: memberPresenter },
+  renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,
-  presets: troubles,
+  presets: faultPresets,
   recovery: 40 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

@@ -18,7 +18,7 @@ function idsOf({ nodes }: World): NodeId[] {
   return nodes.map(({ spec }) => spec.id);
 }
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   news: ifFound(somebody, (node) => [`fire ${node} news`]),
   "bad-lines": (world) => ["loss all 50%", `at ${later(world, 6)} loss all 0%`],
   river: (world) => {

@@ -7,7 +7,7 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Answer, Result, Rollback, Statement } from "./messages.ts";
 import { documentOf, hasDocuments, INITIAL, isAtLeast, RULES } from "./settings.ts";
 import * as store from "./store.ts";
@@ -17,7 +17,7 @@ export interface Database extends store.Store, Settings {
   readonly last: Readonly<Record<NodeId, { readonly number: number; readonly committed: boolean }>>;
 }
 
-type DatabaseNode = ProtocolNode<Answer, typeof notes, Database>;
+type DatabaseNode = ProtocolNode<Answer, typeof logEvents, Database>;
 
 /**
  * Commits the transaction, or aborts it if it conflicts with another one.
@@ -71,7 +71,7 @@ function transactionOf(db: Database, { txn, step }: Statement): store.Transactio
   return store.running(db).find(({ by, number }) => by === txn.by && number === txn.number);
 }
 
-const { machine, action } = protocol<Answer, typeof notes, Database, Statement | Rollback>()({
+const { machine, action } = protocol<Answer, typeof logEvents, Database, Statement | Rollback>()({
   initialContext: ({ settings }) => ({
     ...settings,
     commits: 0,

@@ -7,10 +7,10 @@ import { between, pick } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import * as client from "../../protocols/client-parts.ts";
-import type { ByHand } from "../../protocols/program.ts";
+import type { ManualRequest } from "../../protocols/program.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Answer, Rollback, Statement } from "./messages.ts";
 import { after, isAnswerTo, rowsOf, statementOf, writesOf, type Session } from "./session.ts";
 import { hasDocuments } from "./settings.ts";
@@ -22,7 +22,7 @@ export interface Doctor extends client.ClosedLoop, Session, Settings {
   readonly callId: number;
 }
 
-type DoctorNode = ProtocolNode<Statement | Rollback, typeof notes, Doctor>;
+type DoctorNode = ProtocolNode<Statement | Rollback, typeof logEvents, Doctor>;
 
 /** The workload draws evenly from this list. */
 const WORK = ["sign-off", "sign-off", "sign-on", "sign-on", "admit", "admit", "count"];
@@ -37,7 +37,7 @@ function resultOf(doctor: Doctor): string {
   return stays(doctor) ? "stays on call" : Object.values(values).join(", then ");
 }
 
-const { machine, action } = protocol<Statement | Rollback, typeof notes, Doctor, Answer>()({
+const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doctor, Answer>()({
   initialContext: (boot) => ({
     ...boot.settings,
     by: boot.id,
@@ -53,15 +53,18 @@ const { machine, action } = protocol<Statement | Rollback, typeof notes, Doctor,
   durable: ["op"],
   guards: {
     "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ knobs }) => knobs["workload"] !== "off",
+    working: ({ parameters }) => parameters["workload"] !== "off",
     "answers this": isAnswerTo,
     "all is answered": (doctor) => due(doctor) === null,
   },
   delays: {
-    thinkTime: ({ knobs }, luck) =>
-      client.atWorkload(between(luck, 200 * MILLISECOND, 600 * MILLISECOND), knobs["workload"]),
+    thinkTime: ({ parameters }, random) =>
+      client.atWorkload(
+        between(random, 200 * MILLISECOND, 600 * MILLISECOND),
+        parameters["workload"],
+      ),
     patience: () => 1_500 * MILLISECOND,
-    backoff: (_, luck) => between(luck, 50 * MILLISECOND, 250 * MILLISECOND),
+    backoff: (_, random) => between(random, 50 * MILLISECOND, 250 * MILLISECOND),
   },
 });
 
@@ -71,14 +74,16 @@ function startOperation(node: DoctorNode, operation: Command): void {
   node.call(callId, operation);
 }
 
-const startCommand = action((node, { operation }: ByHand) => startOperation(node, operation));
+const startCommand = action((node, { operation }: ManualRequest) =>
+  startOperation(node, operation),
+);
 const startRandom = action((node) => startOperation(node, { f: pick(node.random, WORK) }));
 const startQueued = action((node) => {
   const [operation, ...queue] = node.context.queue;
   node.assign({ queue });
   startOperation(node, operation!);
 });
-const enqueue = action((node, command: ByHand) =>
+const enqueue = action((node, command: ManualRequest) =>
   node.assign(client.enqueue(node.context, command)),
 );
 
@@ -114,7 +119,7 @@ const giveUp = action((node) => {
   node.return({
     op: callId,
     outcome: unsure ? "unknown" : "fail",
-    about: { reason: "nobody answered in time", answered: false },
+    data: { reason: "nobody answered in time", answered: false },
   });
   node.send("db", { type: "Rollback", by });
 });

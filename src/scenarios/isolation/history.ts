@@ -2,21 +2,21 @@
  * The history of transactions as their clients know it: what they have sent and what they were told. The judge of histories finds the
  * anomalies in it and knows nothing of the store. A row's version is known by the transaction that wrote it.
  */
-import type { Action, Operation } from "../../judge/operation.ts";
+import type { MicroOperation, HistoryOperation } from "../../judge/operation.ts";
 import type { Level } from "../../judge/transactions/finding.ts";
 import { isolation } from "../../judge/transactions/isolation.ts";
 import { transactionsOf } from "../../judge/transactions/transaction.ts";
 import type { StepView } from "../../kernel/monitor.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, type Happened, type Proof } from "../../protocols/judging.ts";
-import { tellAnomaly } from "./en/anomalies.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks, type Happened, type Proof } from "../../protocols/judging.ts";
+import { describeAnomaly } from "./en/anomalies.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Answer, Statement, TransactionMessage } from "./messages.ts";
 import { nameOf } from "./store.ts";
 
 /** A transaction. It counts as failed until its commit is sent, and as unknown until that is answered. */
-interface Entry extends Operation {
-  readonly input: readonly Action[];
+interface Entry extends HistoryOperation {
+  readonly input: readonly MicroOperation[];
   readonly name: string;
   /** How many statements were sent and answers received, without repeats. */
   readonly messages: number;
@@ -32,9 +32,14 @@ export interface History {
 export const NO_HISTORY: History = { entries: [], anomalies: 0, found: null };
 
 /** About so many of the latest transactions are judged. */
-const MOST = 24;
+const MAX_TRANSACTIONS = 24;
 
-function entryOf(process: string, name: string, id: number, input: readonly Action[]): Entry {
+function entryOf(
+  process: string,
+  name: string,
+  id: number,
+  input: readonly MicroOperation[],
+): Entry {
   const operation = { id, process, f: "txn", key: null, called: id, returned: id, output: null };
   return { ...operation, input, name, messages: 0, outcome: "fail" };
 }
@@ -42,7 +47,7 @@ function entryOf(process: string, name: string, id: number, input: readonly Acti
 /** Stand-ins for the writers that have left the history, but whose versions are still read. */
 function earlier(entries: readonly Entry[]): readonly Entry[] {
   const known = new Set<unknown>([null, ...entries.map(({ name }) => name)]);
-  const writes = new Map<string, Action>();
+  const writes = new Map<string, MicroOperation>();
   for (const [, key, writer] of entries.flatMap(({ input }) => input))
     if (!known.has(writer)) writes.set(`${key} ${writer as string}`, ["w", key, writer]);
   return [...writes.values()].map((w, i) => ({ ...entryOf("", "", -1 - i, [w]), outcome: "ok" }));
@@ -55,15 +60,15 @@ function succeed(
   event: Happened<"send" | "deliver" | "return">,
 ): History {
   const ended: Entry = { ...own, outcome: "ok", returned: event.id };
-  const entries = history.entries.map((each) => (each === own ? ended : each));
+  const entries = history.entries.map((entry) => (entry === own ? ended : entry));
   const transactions = transactionsOf({ operations: [...earlier(entries), ...entries] });
-  const { finding, answer } = isolation(transactions, "serializable", { states: 2_000 });
+  const { result, answer } = isolation(transactions, "serializable", { states: 2_000 });
   if (answer !== "no") return { ...history, entries };
-  const parts = entries.filter(({ id }) => finding?.ids.includes(id) ?? true);
+  const parts = entries.filter(({ id }) => result?.ids.includes(id) ?? true);
   const who = [...new Set(parts.map(({ process }) => process))];
   const nodes = event.node === "tester" ? [event.node] : [...new Set([event.node, ...who])];
-  const { anomaly = "", level = "serializable" } = finding ?? {};
-  const found = { ...tellAnomaly(anomaly, who), level, nodes, events: [event.id] };
+  const { anomaly = "", level = "serializable" } = result ?? {};
+  const found = { ...describeAnomaly(anomaly, who), level, nodes, events: [event.id] };
   // Without the transactions that showed it, the same anomaly is not found again.
   const rest = entries.filter(({ outcome }) => outcome !== "ok");
   return { entries: rest, anomalies: history.anomalies + 1, found };
@@ -77,21 +82,23 @@ function add(
   const { txn, step, type } = message;
   const name = nameOf(txn);
   const { entries } = history;
-  const own = entries.find((each) => each.name === name) ?? entryOf(txn.by, name, event.id, []);
+  const own = entries.find((entry) => entry.name === name) ?? entryOf(txn.by, name, event.id, []);
   const messages = own.messages + 1;
-  if (own.outcome === "ok" || messages !== 2 * step - Number(event.kind === "send")) return history;
+  if (own.outcome === "ok" || messages !== 2 * step - Number(event.type === "send")) return history;
   if (type === "Committed") return succeed(history, own, event);
   const input = [...own.input];
   if ("rows" in message) for (const { key, writer } of message.rows) input.push(["r", key, writer]);
   if ("values" in message) for (const key in message.values) input.push(["w", key, name]);
   const outcome = type === "Commit" || type === "Replace" ? "unknown" : "fail";
   // Only a client's own transactions push out its old ones, so that a slow one is still judged.
-  const kept = entries.filter((each, i) => each.process !== txn.by || i > entries.length - MOST);
+  const kept = entries.filter(
+    (entry, i) => entry.process !== txn.by || i > entries.length - MAX_TRANSACTIONS,
+  );
   const next: Entry = { ...own, input, messages, outcome, returned: event.id };
-  return { ...history, entries: [...kept.filter((each) => each !== own), next] };
+  return { ...history, entries: [...kept.filter((entry) => entry !== own), next] };
 }
 
-const follow = judging<typeof notes, TransactionMessage>().follow<History>({
+const follow = defineChecks<typeof logEvents, TransactionMessage>().follow<History>({
   send: { Read: add, Write: add, Replace: add, Commit: add },
   deliver: { Rows: add, Written: add, Committed: add, Aborted: add },
   // At a document store, an operation that only reads ends with its last answer, without a commit.
@@ -104,10 +111,10 @@ const follow = judging<typeof notes, TransactionMessage>().follow<History>({
 });
 
 /** All promises remember the same history, so that each step is judged once. */
-const judged = new WeakMap<StepView, readonly [before: History, after: History]>();
+const checked = new WeakMap<StepView, readonly [before: History, after: History]>();
 
 /** The history after a step. */
 export function followHistory(before: History, step: StepView, world: World): History {
-  if (judged.get(step)?.[0] !== before) judged.set(step, [before, follow(before, step, world)]);
-  return judged.get(step)![1];
+  if (checked.get(step)?.[0] !== before) checked.set(step, [before, follow(before, step, world)]);
+  return checked.get(step)![1];
 }

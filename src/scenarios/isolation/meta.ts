@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "isolation",
   title: "Transaction isolation levels",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "What transactions may see of each other, what goes wrong then, and what each level forbids.",
   prerequisites: [],
   realWorld: ["PostgreSQL", "Oracle Database", "MongoDB"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,28 +1,28 @@
 /** The schedule of the transactions, their antidependencies and anomalies, and how many of all orders go wrong. */
 import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { mishaps, reading } from "../../protocols/readings.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { errorCount, metricValue } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import type { Database } from "./database.ts";
-import { tellRead, type notes } from "./en/notes.ts";
+import { describeRead, type logEvents } from "./en/notes.ts";
 import { followHistory, NO_HISTORY } from "./history.ts";
 import { DOCTORS, hasDocuments } from "./settings.ts";
 import { misses } from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 const testers = nodesOf<Tester>("tester");
 const stores = nodesOf<Database>("database");
 
 /** The tester's results; null without a tester. */
-export const orders = meter<Tester["results"] | null>({
+export const orders = defineMetric<Tester["results"] | null>({
   id: "orders",
   start: () => null,
   step: (results, { node }) => testers.memoryOf(node)?.results ?? results,
   read(results) {
     if (!results) return [];
-    const wrong = mishaps("wrong", "orders that go wrong", results.filter(Boolean).length);
-    return [reading("played", "orders played", results.length), wrong];
+    const wrong = errorCount("wrong", "orders that go wrong", results.filter(Boolean).length);
+    return [metricValue("played", "orders played", results.length), wrong];
   },
   figure(results) {
     if (!results) return null;
@@ -34,20 +34,20 @@ export const orders = meter<Tester["results"] | null>({
     const row = (i: number) => ({ label: `${i + 1}`, cells: cells.slice(i, i + 4) });
     const below = `Measured: ${results.filter(Boolean).length} of ${results.length} go wrong. Computed: ${ORDERS.length - 2} overlap.`;
     const rows = [0, 4, 8, 12, 16].map(row);
-    return { is: "table", title: "All orders", rows, ...(results.length > 0 && { below }) };
+    return { type: "table", title: "All orders", rows, ...(results.length > 0 && { below }) };
   },
 });
 
 /** Names each anomaly when it happens. */
-export const anomalies = meter({
+export const anomalies = defineMetric({
   id: "anomalies",
   start: () => NO_HISTORY,
   step: followHistory,
-  read: (history) => [mishaps("anomalies", "anomalies", history.anomalies)],
-  remark({ found }, before) {
+  read: (history) => [errorCount("anomalies", "anomalies", history.anomalies)],
+  annotate({ found }, before) {
     if (!found || found === before.found) return null;
-    const { name, simple, expert, nodes, events } = found;
-    return { node: nodes[0]!, word: name, simple, expert, cause: events[0]! };
+    const { name, eli5, expert, nodes, events } = found;
+    return { node: nodes[0]!, word: name, eli5, expert, cause: events[0]! };
   },
 });
 
@@ -56,7 +56,7 @@ type Schedule = readonly TableRow[];
 /** One more step of a doctor; the last six are kept. */
 function append(rows: Schedule, by: string, cell: TableCell): Schedule {
   const label = String(Number(rows.at(-1)?.label ?? 0) + 1);
-  const cells = DOCTORS.map((each) => (each === by ? cell : null));
+  const cells = DOCTORS.map((doctor) => (doctor === by ? cell : null));
   return DOCTORS.includes(by) ? [...rows, { label, cells }].slice(-6) : rows;
 }
 function fails(text: string) {
@@ -64,12 +64,12 @@ function fails(text: string) {
 }
 
 /** A schedule as textbooks draw it: a column for each client, and time runs downwards. */
-export const schedule = meter<Schedule>({
+export const schedule = defineMetric<Schedule>({
   id: "schedule",
   start: () => [],
   on: {
-    note: {
-      read: (rows, read) => append(rows, read.by, { text: tellRead(read.rows) }),
+    log: {
+      read: (rows, read) => append(rows, read.by, { text: describeRead(read.rows) }),
       wrote: (rows, { by, writes }) =>
         append(rows, by, { text: `writes ${Object.values(writes)[0]}` }),
       committed(rows, { by, writes }, _, { settings }) {
@@ -83,7 +83,7 @@ export const schedule = meter<Schedule>({
     },
   },
   read: () => [],
-  figure: (rows) => ({ is: "table", title: "Steps at the store", columns: DOCTORS, rows }),
+  figure: (rows) => ({ type: "table", title: "Steps at the store", columns: DOCTORS, rows }),
 });
 
 /** An arrow from each reader to each writer that it has missed. */
@@ -94,5 +94,5 @@ export const antidependencies = picture("antidependencies", (world) => {
       .filter((writer) => misses(reader, writer))
       .map((writer) => ({ from: reader.by, to: writer.by, tone: "candidate" as const })),
   );
-  return { is: "arrows", arrows };
+  return { type: "arrows", arrows };
 });

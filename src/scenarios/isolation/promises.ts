@@ -1,25 +1,25 @@
 /** What each isolation level promises, judged by what clients were told; and the hospital's rule, judged by what the store holds. */
 import type { Level } from "../../judge/transactions/finding.ts";
 import { disksSurvive } from "../../kernel/assumptions.ts";
-import { judging, violated } from "../../protocols/judging.ts";
+import { defineChecks, violated } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import type { Database } from "./database.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, nobodyOnCall } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, nobodyOnCall } from "./en/promises.ts";
 import { followHistory, NO_HISTORY } from "./history.ts";
 import { DOCTORS, isAtLeast } from "./settings.ts";
 import { versionAt } from "./store.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 const { one, memoryOf } = nodesOf<Database>("database");
 
 /** No anomaly occurs that one of these levels is the first to forbid. */
-const keeps = (level: Level & keyof typeof cards, weaker?: Level) =>
-  promise({
+const keeps = (level: Level & keyof typeof invariantInfo, weaker?: Level) =>
+  defineInvariant({
     id: level,
-    ...cards[level],
+    ...invariantInfo[level],
     assumes: [disksSurvive],
-    promised: (settings) => isAtLeast(settings, level),
+    guaranteed: (settings) => isAtLeast(settings, level),
     start: () => NO_HISTORY,
     step(before, step, world) {
       const history = followHistory(before, step, world);
@@ -28,16 +28,17 @@ const keeps = (level: Level & keyof typeof cards, weaker?: Level) =>
     },
   });
 
-const somebodyOnCall = promise<null>({
+const somebodyOnCall = defineInvariant<null>({
   id: "somebody-on-call",
-  ...cards["somebody-on-call"],
+  ...invariantInfo["somebody-on-call"],
   assumes: [disksSurvive],
-  promised: (chosen) => isAtLeast(chosen, "serializable") || chosen.knobs["data"] === "document",
+  guaranteed: (chosen) =>
+    isAtLeast(chosen, "serializable") || chosen.parameters["data"] === "document",
   start: () => null,
   on: {
-    note: {
+    log: {
       committed: (_, { by }, { id, node }, world) =>
-        DOCTORS.some((each) => versionAt(memoryOf(one(world))!, each).value === "on")
+        DOCTORS.some((doctor) => versionAt(memoryOf(one(world))!, doctor).value === "on")
           ? null
           : violated({ ...nobodyOnCall(by), nodes: [node], events: [id] }),
     },

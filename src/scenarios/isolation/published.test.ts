@@ -3,16 +3,16 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { orders } from "./meters.ts";
 import { scenario } from "./scenario.ts";
 
 /** How many orders were played, and how many went wrong. */
 function played(...lines: readonly string[]) {
-  const script = parseScript(["scenario isolation", ...lines].join("\n"), vocabularyOf(scenario));
-  const run = new Run({ ...scenario, monitors: [], meters: [orders] }, script);
+  const script = parseScript(["scenario isolation", ...lines].join("\n"), scriptSchemaOf(scenario));
+  const run = new Run({ ...scenario, monitors: [], metrics: [orders] }, script);
   run.seek(10 * SECOND);
-  return orders.read(run.world.meters[0] as never, run.world).map(({ value }) => value);
+  return orders.read(run.world.metrics[0] as never, run.world).map(({ value }) => value);
 }
 
 test.each([

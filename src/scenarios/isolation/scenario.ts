@@ -4,11 +4,11 @@ import type { Choices } from "../../kernel/variant.ts";
 import type { World } from "../../kernel/world.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import { workloadKnob } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import { workloadParameter } from "../../protocols/workload.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
 import { database } from "./database.ts";
 import { doctor } from "./doctor.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -17,7 +17,7 @@ import { anomalies, antidependencies, orders, schedule } from "./meters.ts";
 import { monitors } from "./promises.ts";
 import { DOCTORS } from "./settings.ts";
 import { tester } from "./tester.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const STORE: NodeSpec = { id: "db", kind: "database", behavior: database };
 
@@ -40,25 +40,27 @@ function variantOf({ clients }: Choices) {
 
 const TASKS = ["sign-off", "sign-on", "admit", "count"];
 const both = (task: string) => (world: World) =>
-  world.settings.knobs["clients"] === "doctors" ? DOCTORS.map((id) => `client ${id} ${task}`) : [];
+  world.settings.parameters["clients"] === "doctors"
+    ? DOCTORS.map((id) => `client ${id} ${task}`)
+    : [];
 
 export const scenario = lesson({
   id: "isolation",
   ...variantOf({ clients: "doctors" }),
   variant: variantOf,
-  knobs: [...knobs, workloadKnob],
-  validateSettings: ({ knobs: { clients, data } }) =>
+  parameters: [...parameters, workloadParameter],
+  validateSettings: ({ parameters: { clients, data } }) =>
     clients !== "doctors" && data !== "rows"
       ? "The tester counts the orders of transactions; choose data in rows"
       : null,
   rules,
   monitors,
-  meters: [anomalies, orders, schedule, antidependencies],
+  metrics: [anomalies, orders, schedule, antidependencies],
   operations: TASKS.map((f) => ({ f, label: f.replace("-", " "), arguments: [] })),
   presets: presetsOf(presetTexts, { admit: both("admit"), "sign-off": both("sign-off") }),
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
-  convictions,
+  counterexamples,
   lab,
 });

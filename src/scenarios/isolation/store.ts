@@ -52,7 +52,7 @@ export const running = (store: Store) => store.transactions.filter((txn) => !txn
 
 /** A row as a snapshot has it; by default its newest version. */
 export const versionAt = ({ versions }: Store, key: Key, snapshot = Infinity): Version =>
-  versions.findLast((each) => each.key === key && each.commit <= snapshot)!;
+  versions.findLast((version) => version.key === key && version.commit <= snapshot)!;
 
 /** What a transaction reads: its own write, then another uncommitted one if `dirty`, then its snapshot. */
 export function read(store: Store, txn: Transaction, key: Key, dirty: boolean): Version {

@@ -5,7 +5,7 @@
 import { MILLISECOND } from "../../kernel/time.ts";
 import { lastOp } from "../../protocols/client-parts.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Answer, Statement } from "./messages.ts";
 import { after, isAnswerTo, rowsOf, statementOf, type Session } from "./session.ts";
 import { INITIAL } from "./settings.ts";
@@ -50,14 +50,16 @@ const hasCommitted = ({ answers }: Session): boolean => answers.at(-1)?.type ===
 /** Nobody is on call, or there are fewer patients than were admitted. */
 function isWrong({ a, b, reset }: Tester["sessions"]): boolean {
   const { ann, bob, patients } = valuesOf(rowsOf(reset));
-  const admitted = [a, b].filter((each) => each.task === "admit" && hasCommitted(each)).length;
+  const admitted = [a, b].filter(
+    (session) => session.task === "admit" && hasCommitted(session),
+  ).length;
   return patients !== INITIAL.patients + admitted || (ann === "off" && bob === "off");
 }
 
 const isDone = ({ results }: Tester): boolean => results.length === ORDERS.length;
 const current = ({ sessions, turns }: Tester): Session => sessions[turns[0]!];
 
-const { machine, action } = protocol<Statement, typeof notes, Tester, Answer>()({
+const { machine, action } = protocol<Statement, typeof logEvents, Tester, Answer>()({
   initialContext: (boot) => ({
     ...round(boot.config as string, lastOp(boot) + 1),
     op: lastOp(boot),

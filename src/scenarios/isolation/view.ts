@@ -1,50 +1,50 @@
 /** How the store, its clients and their statements show. */
 import type { Cell } from "../../sdk/view/view.ts";
-import { clientLook } from "../../protocols/client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { clientStyle } from "../../protocols/client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
 import { help } from "./en/help.ts";
-import { notes, tell } from "./en/notes.ts";
+import { logEvents, tell } from "./en/notes.ts";
 import type { TransactionMessage } from "./messages.ts";
 import { DOCTORS, documentOf, hasDocuments } from "./settings.ts";
 import { running, valuesOf, versionAt, type Store } from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
-const storing: ModeLook = { role: "store", tone: "leader", shape: "square", means: "store" };
-const doctor = { ...clientLook, means: "doctor", role: "doctor" };
-const testing = { ...clientLook, role: "tester" };
+const storing: StateStyle = { role: "store", tone: "leader", shape: "square", legend: "store" };
+const doctor = { ...clientStyle, legend: "doctor", role: "doctor" };
+const testing = { ...clientStyle, role: "tester" };
 
-const looks: MessageLooks<TransactionMessage> = {
+const styles: MessageStyles<TransactionMessage> = {
   Read: {
     glyph: "circle",
     tone: "client",
     label: (m) => `read ${m.keys.join(", ")}`,
-    means: "read",
+    legend: "read",
   },
   Write: {
     glyph: "diamond",
     tone: "client",
     label: (m) => `write ${tell(m.values)}`,
-    means: "write",
+    legend: "write",
   },
-  Commit: { glyph: "star", tone: "client", label: "commit", means: "commit" },
+  Commit: { glyph: "star", tone: "client", label: "commit", legend: "commit" },
   Rollback: { glyph: "cross", tone: "client", label: "roll back" },
   Replace: { glyph: "diamond", tone: "client", label: ({ values }) => `replace ${tell(values)}` },
-  Rows: { glyph: "circle", tone: "leader", label: (m) => tell(valuesOf(m.rows)), means: "rows" },
-  Written: { glyph: "bar", tone: "leader", label: "noted", means: "noted" },
-  Committed: { glyph: "star", tone: "leader", label: "committed", means: "committed" },
-  Aborted: { glyph: "cross", tone: "leader", label: "aborted", means: "aborted" },
+  Rows: { glyph: "circle", tone: "leader", label: (m) => tell(valuesOf(m.rows)), legend: "rows" },
+  Written: { glyph: "bar", tone: "leader", label: "noted", legend: "noted" },
+  Committed: { glyph: "star", tone: "leader", label: "committed", legend: "committed" },
+  Aborted: { glyph: "cross", tone: "leader", label: "aborted", legend: "aborted" },
 };
 
-export const legend = legendOf([{ storing, doctor }], looks);
+export const legend = legendOf([{ storing, doctor }], styles);
 
 /**
  * A cell for each version of a row or document; an old version is grey. An uncommitted write follows, behind an arrow, the version that
  * its transaction sees. Once the doctors' rows or the patients' row are in use, unused ones are left out.
  */
-function cellsOf(db: Store & Pick<Database, "knobs">): readonly Cell[] {
+function cellsOf(db: Store & Pick<Database, "parameters">): readonly Cell[] {
   const used = [
     ...db.versions.filter(({ writer }) => writer).map(({ key }) => key),
     ...db.transactions.flatMap(({ reads, writes }) => [...reads, ...Object.keys(writes)]),
@@ -60,25 +60,27 @@ function cellsOf(db: Store & Pick<Database, "knobs">): readonly Cell[] {
     const values = valuesOf([version, ...others.map((other) => versionAt(db, other))]);
     const text = [tell(values), ...open].join("→");
     const title = `${text}: ${open.size > 0 ? "the last value is not committed" : "committed"}`;
-    const colour = version === versionAt(db, key) && { epoch: 1 };
+    const color = version === versionAt(db, key) && { epoch: 1 };
     // With a value, even an empty one, the cells may take more room.
-    return { text, value: "", settled: open.size === 0, title, ...colour };
+    return { text, value: "", settled: open.size === 0, title, ...color };
   });
 }
 
-const shared = { notes, help, message: messageView(looks) };
+const shared = { logEvents, help, message: messageView(styles) };
 
-export const presenters = {
-  database: presenterOf<Database, Store>({
+export const renderers = {
+  database: rendererOf<Database, Store>({
     ...shared,
-    modes: { idle: storing, busy: storing },
+    stateStyles: { idle: storing, busy: storing },
     view(db) {
       const open = running(db).map(
         ({ by, snapshot }) => `${by} reads ${Math.min(snapshot, db.commits)}`,
       );
       return {
         cells: cellsOf(db),
-        caption: hasDocuments(db) ? "document store" : db.knobs["isolation"]!.replace("-", " "),
+        caption: hasDocuments(db)
+          ? "document store"
+          : db.parameters["isolation"]!.replace("-", " "),
         fields: [
           ...onDisk({ commits: db.commits }),
           ...inMemory({ running: open.join(", ") || "none" }),
@@ -86,22 +88,23 @@ export const presenters = {
       };
     },
     down: ({ versions = [], commits = 0 }) => ({
-      cells: cellsOf({ versions, commits, transactions: [], knobs: {} }),
+      cells: cellsOf({ versions, commits, transactions: [], parameters: {} }),
       fields: onDisk({ commits }),
     }),
   }),
-  client: presenterOf<Doctor>({
+  client: rendererOf<Doctor>({
     ...shared,
-    modes: { idle: doctor, busy: doctor, waiting: doctor },
-    view({ task, last, number }, mode) {
-      const result = mode === "waiting" ? "tries again" : last ? String(last.value) : "gave up";
-      const caption = mode === "busy" ? `${task} …` : `${task}: ${result}`;
+    stateStyles: { idle: doctor, busy: doctor, waiting: doctor },
+    view({ task, last, number }, stateName) {
+      const result =
+        stateName === "waiting" ? "tries again" : last ? String(last.value) : "gave up";
+      const caption = stateName === "busy" ? `${task} …` : `${task}: ${result}`;
       return { ...(task && { caption }), fields: onDisk({ transactions: number }) };
     },
   }),
-  tester: presenterOf<Tester>({
+  tester: rendererOf<Tester>({
     ...shared,
-    modes: { asking: testing, done: testing },
+    stateStyles: { asking: testing, done: testing },
     view: ({ results }) => ({
       caption: `order ${Math.min(results.length + 1, ORDERS.length)} of ${ORDERS.length}`,
       fields: inMemory({ orders: results.length }),

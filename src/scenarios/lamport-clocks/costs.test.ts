@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 import fixture from "./costs.fixture.json";
 
@@ -11,7 +11,7 @@ import fixture from "./costs.fixture.json";
 function calm(): Run {
   const lines = ["p", "q", "r"].map((id, i) => `at ${1 + 3 * i}s fire ${id} nextUpdate`);
   const text = [`scenario ${scenario.id}`, "set workload off", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(12 * SECOND);
   return run;
 }
@@ -19,11 +19,11 @@ function calm(): Run {
 test("an update takes n(n − 1) messages: one multicast and n − 1 acknowledgements to all", () => {
   const run = calm();
   expect(run.world.counters.sent).toBe(3 * 6);
-  const readings = scenario.meters.flatMap((meter, i) =>
-    meter.read(run.world.meters[i], run.world),
+  const metricValues = scenario.metrics.flatMap((metric, i) =>
+    metric.read(run.world.metrics[i], run.world),
   );
-  expect(readings.find(({ id }) => id === "messages")?.value).toBe(6);
-  expect(readings.find(({ id }) => id === "everywhere")?.value).toBe(3);
+  expect(metricValues.find(({ id }) => id === "messages")?.value).toBe(6);
+  expect(metricValues.find(({ id }) => id === "everywhere")?.value).toBe(3);
 });
 
 test("for three processes that is as many as Lamport’s mutual exclusion takes by Ricart and Agrawala’s count", () => {

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
       "Three processes stamp their updates with [Lamport clocks](term:lamport-clock). Sorting by timestamp, then by process name, gives all of them the same order without using wall clocks.",
   },
   mainSetting: { rule: "merge-on-receive" },
-  traffic: { knob: "workload", values: ["off", "on", "busy"] },
+  traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire p nextUpdate"],
   window: 5 * SECOND,
   metrics: [

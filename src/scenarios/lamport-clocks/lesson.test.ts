@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { TROUBLE } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION } from "../../kernel/testing/troubled.ts";
 import { nameOf } from "../../protocols/lamport-clocks/clock.ts";
 import { knownTo } from "../../protocols/lamport-clocks/world.ts";
 import { testLesson } from "../testing/lesson.ts";
@@ -7,7 +7,7 @@ import { scenario } from "./scenario.ts";
 
 testLesson(scenario, {
   settings: (seed) => ({ workload: seed % 2 === 0 ? "busy" : "on" }),
-  quietFrom: TROUBLE,
+  quietFrom: FAULT_DURATION,
   recovered(run, seed) {
     const lists = run.world.nodes.map((node) => {
       const { applied, log, queue, outbox } = knownTo(node);

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "lamport-clocks",
   title: "Lamport clocks",
   chapter: "Time and order",
-  promise: "No two clocks agree, and still everybody puts everything into one order.",
+  summary: "No two clocks agree, and still everybody puts everything into one order.",
   prerequisites: [],
   realWorld: ["git-bug", "Automerge", "CockroachDB (hybrid clocks)", "replicated state machines"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,20 +1,20 @@
 /** Lamport clocks: three processes that keep one list in the same order by nothing but numbers on their messages. */
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import * as promises from "../../protocols/lamport-clocks/invariants.ts";
+import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
 import { orderingCosts } from "../../protocols/lamport-clocks/meters.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
-import { processLegend, processPresenter } from "../../protocols/lamport-clocks/view.ts";
+import { processLegend, processRenderer } from "../../protocols/lamport-clocks/view.ts";
 import { PROCESS } from "../../protocols/lamport-clocks/world.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { lab } from "./lab.ts";
-import { troubles } from "./troubles.ts";
+import { faultPresets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 
 const config: ProcessConfig = {
   pauses: {
@@ -29,7 +29,7 @@ const config: ProcessConfig = {
 /** The processes of the paper's Figure 1. */
 const PROCESSES = ["p", "q", "r"];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   p: { x: 0.18, y: 0.26 },
   q: { x: 0.82, y: 0.5 },
   r: { x: 0.36, y: 0.8 },
@@ -40,20 +40,20 @@ export const scenario = lesson({
   nodes: group(PROCESSES, { kind: PROCESS, behavior: processNode, config }),
   // As the paper assumes: messages arrive in the order in which they were sent.
   links: () => ({ latency: uniformMs(250, 450), order: "fifo" }),
-  knobs,
+  parameters,
   rules,
-  monitors: [promises.clockCondition, promises.sameOrder, promises.causesFirst].map((each) =>
-    assuming(each, disksSurvive),
+  monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
+    (monitor) => assuming(monitor, disksSurvive),
   ),
-  meters: [orderingCosts],
+  metrics: [orderingCosts],
   faults: { ...USUAL_FAULTS, loss: 0.3, duplication: 0.3 },
   receivers: { nextUpdate: [...PROCESSES, NOBODY] },
-  presenters: { [PROCESS]: processPresenter },
+  renderers: { [PROCESS]: processRenderer },
   layout,
   legend: processLegend,
-  presets: troubles,
+  presets: faultPresets,
   pace: 0.4,
   recovery: 15 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

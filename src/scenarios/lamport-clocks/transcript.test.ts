@@ -7,21 +7,21 @@ import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { makes } from "./troubles.ts";
 import { scenario } from "./scenario.ts";
 
-const BY_HAND = "set workload off";
+const MANUAL = "set workload off";
 
 test.each<[string, readonly string[], number]>([
-  ["one update", [BY_HAND, `at 1s ${makes("p")}`], 4],
-  ["two at once", [BY_HAND, `at 1s ${makes("p")}`, `at 1s ${makes("r")}`], 4],
+  ["one update", [MANUAL, `at 1s ${makes("p")}`], 4],
+  ["two at once", [MANUAL, `at 1s ${makes("p")}`, `at 1s ${makes("r")}`], 4],
   [
     "one is silent and wakes",
-    [BY_HAND, "at 1s crash r", `at 1s ${makes("p")}`, "at 5s restart r"],
+    [MANUAL, "at 1s crash r", `at 1s ${makes("p")}`, "at 5s restart r"],
     9,
   ],
   [
     "no merge, left behind",
     [
       "rule merge-on-receive off",
-      BY_HAND,
+      MANUAL,
       "at 1s partition r | p q",
       `at 1s ${makes("p")}`,
       `at 1.1s ${makes("p")}`,

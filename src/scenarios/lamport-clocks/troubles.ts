@@ -18,7 +18,7 @@ export function byClock(world: World): readonly NodeId[] {
     .map(({ spec }) => spec.id);
 }
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   "at-once": (world) => byClock(world).slice(0, 2).map(makes),
   answer(world) {
     const [first, , last] = byClock(world);

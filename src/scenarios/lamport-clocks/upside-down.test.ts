@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 test("without merging, the list stands upside down", () => {
@@ -12,9 +12,9 @@ test("without merging, the list stands upside down", () => {
     at 1s partition r | p q
     at 12s heal
     at 15s fire r nextUpdate`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(25 * SECOND);
-  const broken = run.world.findings.flatMap(({ verdict }, i) =>
+  const broken = run.world.results.flatMap(({ verdict }, i) =>
     verdict === "violated" ? [scenario.monitors[i]!.id] : [],
   );
   expect(broken).toContain("causes-first");

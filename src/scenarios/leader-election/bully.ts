@@ -7,7 +7,7 @@
 import { between } from "../../kernel/chance.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import {
   electorOf,
   OK_SILENCES,
@@ -16,16 +16,16 @@ import {
   type Elector,
   type ElectionMessage,
 } from "./election.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 const stronger = ({ id, seats }: Elector) =>
   seats.filter((other) => strengthOf(other) > strengthOf(id));
 const weaker = ({ id, seats }: Elector) =>
   seats.filter((other) => strengthOf(other) < strengthOf(id));
 
-const { machine, change, broadcast, reply, note, restart } = program<
+const { machine, assign, broadcast, reply, log, restart } = listProtocol<
   Elector,
-  typeof notes,
+  typeof logEvents,
   ElectionMessage
 >()({
   guards: {
@@ -34,7 +34,7 @@ const { machine, change, broadcast, reply, note, restart } = program<
   },
   delays: {
     heartbeat: () => SECOND,
-    leaderTimeout: (_, luck) => between(luck, 2.5 * SECOND, 3.5 * SECOND),
+    leaderTimeout: (_, random) => between(random, 2.5 * SECOND, 3.5 * SECOND),
     // Longer than a question and its answer take together.
     answerTimeout: () => 400 * MILLISECOND,
     coordinatorTimeout: () => 1.5 * SECOND,
@@ -43,13 +43,13 @@ const { machine, change, broadcast, reply, note, restart } = program<
 
 type Led = Pick<Coordinator, "leader">;
 const learn = [
-  note("followed", (node, { leader }: Led) => (leader === node.leader ? null : { leader })),
-  change((_, { leader }: Led) => ({ leader })),
+  log("followed", (node, { leader }: Led) => (leader === node.leader ? null : { leader })),
+  assign((_, { leader }: Led) => ({ leader })),
 ];
 const led = { target: "#bully.follower", actions: learn };
 const deposed = {
   target: "#bully.follower",
-  actions: [note("deposed", (_, { leader: by }: Led) => ({ by })), ...learn],
+  actions: [log("deposed", (_, { leader: by }: Led) => ({ by })), ...learn],
 };
 const ok = reply(() => ({ type: "OK" }));
 
@@ -65,8 +65,8 @@ export const bully = machine({
     },
     candidate: {
       entry: [
-        change(() => ({ leader: null })),
-        note("called", () => ({})),
+        assign(() => ({ leader: null })),
+        log("called", () => ({})),
         broadcast((node) => ({
           to: stronger(node),
           message: { type: "Election", candidate: node.id },
@@ -78,15 +78,15 @@ export const bully = machine({
         OK: {
           guard: "OK silences",
           target: "silenced",
-          actions: note("silenced", (_, { from }: Received<ElectionMessage>) => ({ by: from })),
+          actions: log("silenced", (_, { from }: Received<ElectionMessage>) => ({ by: from })),
         },
       },
     },
     silenced: { after: { coordinatorTimeout: "candidate" } },
     leader: {
       entry: [
-        change(({ id }) => ({ leader: id })),
-        note("won", () => ({})),
+        assign(({ id }) => ({ leader: id })),
+        log("won", () => ({})),
         broadcast((node) => ({
           to: weaker(node),
           message: { type: "Coordinator", leader: node.id },

@@ -26,7 +26,7 @@ export type ElectionMessage = Election | Ok | Coordinator | Alive;
 
 export interface ElectionConfig {
   /** How long a node on the ring waits for the end of an election before it calls another, in local µs. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
 }
 
 /** What a node knows. All of it is in memory. */

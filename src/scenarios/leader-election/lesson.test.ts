@@ -10,7 +10,7 @@ testLesson(scenario, {
   }),
   recovered({ world }, seed) {
     expect(groupsIn(world), `seed ${seed}: all are connected`).toHaveLength(1);
-    const leaders = world.nodes.filter(({ mode }) => mode === "leader");
+    const leaders = world.nodes.filter(({ stateName }) => stateName === "leader");
     expect(
       leaders.map(({ spec }) => spec.id),
       `seed ${seed}`,

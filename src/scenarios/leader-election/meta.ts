@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "leader-election",
   title: "Leader election: bully and ring",
   chapter: "Consensus and commit",
-  promise: "Two ways to choose a leader, what each costs, and what breaks them.",
+  summary: "Two ways to choose a leader, what each costs, and what breaks them.",
   prerequisites: [],
   realWorld: ["VRRP", "Token Ring", "Elasticsearch (before 7)"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

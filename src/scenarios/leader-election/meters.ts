@@ -1,12 +1,12 @@
 /** What an election costs in messages, beside what the formulas say. */
 import type { Figure } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, mishaps, published, reading } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, errorCount, published, metricValue } from "../../protocols/readings.ts";
 import { numeral } from "../../text/plural.ts";
 import type { ElectionMessage } from "./election.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 interface Count {
   /** Of the latest election: on the ring without the round that tells the result, as the formulas have it. */
@@ -17,7 +17,7 @@ interface Count {
   readonly restarts: number;
 }
 
-const isRing = ({ settings }: World): boolean => settings.knobs["algorithm"] === "ring";
+const isRing = ({ settings }: World): boolean => settings.parameters["algorithm"] === "ring";
 
 /** n·Hₙ: all call at once, in random order (Chang & Roberts 1979). */
 export function ringMean(n: number): number {
@@ -32,9 +32,11 @@ export const ringBest = (n: number): number => 2 * n - 1;
 /** The strongest node is down, and the weakest notices: each of the others calls once. */
 export const bullyWorst = (n: number): number => (n - 1) ** 2 + n - 2;
 
-const isOver = ({ nodes, flights }: World): boolean =>
-  nodes.every(({ status, mode }) => status !== "up" || mode === "leader" || mode === "follower") &&
-  [...flights.values()].every(({ message }) => message.type === "Alive");
+const isOver = ({ nodes, packets }: World): boolean =>
+  nodes.every(
+    ({ status, stateName }) =>
+      status !== "up" || stateName === "leader" || stateName === "follower",
+  ) && [...packets.values()].every(({ message }) => message.type === "Alive");
 const one = (count: Count): Count => ({ ...count, messages: count.messages + 1 });
 
 const SIZES = [2, 5, 10, 20, 40, 60, 80, 100];
@@ -42,14 +44,14 @@ const curve = (f: (n: number) => number) => SIZES.map((n) => [n, Math.round(f(n)
 
 /** The same count, as a meter that shows this of it. */
 const counting = (
-  own: Pick<VisualMeter<Count>, "id" | "read" | "plots" | "figure">,
-): VisualMeter<Count> =>
-  judging<typeof notes, ElectionMessage>().meter<Count>({
+  own: Pick<VisualMetric<Count>, "id" | "read" | "plots" | "figure">,
+): VisualMetric<Count> =>
+  defineChecks<typeof logEvents, ElectionMessage>().defineMetric<Count>({
     ...own,
     start: () => ({ messages: 0, over: false, deposed: 0, restarts: 0 }),
     on: {
       restart: (count) => ({ ...count, restarts: count.restarts + 1 }),
-      note: {
+      log: {
         called: (count) => (count.over ? { ...count, messages: 0, over: false } : count),
         deposed: (count) => ({ ...count, deposed: count.deposed + 1 }),
       },
@@ -64,7 +66,7 @@ const counting = (
 
 /** The first row stands out. */
 const table = (title: string, rows: Readonly<Record<string, number>>): Figure => ({
-  is: "table",
+  type: "table",
   title,
   rows: Object.entries(rows).map(([label, value], i) => ({
     label,
@@ -90,15 +92,15 @@ export const cost = counting({
   read: ({ messages, deposed }, world) => {
     const n = world.nodes.length;
     return [
-      reading("messages", "election messages", messages),
+      metricValue("messages", "election messages", messages),
       ...(isRing(world)
         ? [
-            reading("mean", "n·Hₙ, on average", Math.round(ringMean(n))),
-            reading("worst", "n(n+1)/2, worst order", ringWorst(n)),
+            metricValue("mean", "n·Hₙ, on average", Math.round(ringMean(n))),
+            metricValue("worst", "n(n+1)/2, worst order", ringWorst(n)),
           ]
         : [
-            reading("worst", "if n1 notices a crash", bullyWorst(n)),
-            mishaps("deposed", "healthy leaders deposed", deposed),
+            metricValue("worst", "if n1 notices a crash", bullyWorst(n)),
+            errorCount("deposed", "healthy leaders deposed", deposed),
           ]),
     ];
   },

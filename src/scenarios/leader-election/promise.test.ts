@@ -2,17 +2,17 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MINUTE } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 /** The promises that a ring breaks within three minutes. */
 function broken(lines: string): string[] {
   const text = `scenario leader-election; set algorithm ring; ${lines}`.replaceAll("; ", "\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(3 * MINUTE);
   return run
     .events(1, run.trace.last)
-    .flatMap((event) => (event.kind === "verdict" ? [event.data.monitor] : []));
+    .flatMap((event) => (event.type === "verdict" ? [event.data.monitor] : []));
 }
 
 test.each([

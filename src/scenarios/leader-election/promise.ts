@@ -2,14 +2,14 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { TRUE_RATE } from "../../kernel/clock.ts";
 import { longestOf } from "../../kernel/conditions.ts";
-import { MILLISECOND, SECOND, tellTime, type Micros } from "../../kernel/time.ts";
+import { MILLISECOND, SECOND, formatSeconds, type Micros } from "../../kernel/time.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
-import { causeOf, judging, violated } from "../../protocols/judging.ts";
+import { causeOf, defineChecks, violated } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { ELECTOR, strengthOf, type Elector } from "./election.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 const { memoryOf } = nodesOf<Elector>(ELECTOR);
 
 // ── The strongest wins ────────────────────────────────────────────────────────────────────────────────────────
@@ -33,15 +33,15 @@ const touch = (
 ) => disturb(contest, node, time);
 
 /** Whether a message between the two is still on its way. */
-const isTalking = ({ flights }: World, a: NodeState, b: NodeState): boolean =>
-  [...flights.values()].some(
+const isTalking = ({ packets }: World, a: NodeState, b: NodeState): boolean =>
+  [...packets.values()].some(
     ({ from, to }) => (from === a.index && to === b.index) || (from === b.index && to === a.index),
   );
 
-export const strongestWins = promise<Contest>({
+export const strongestWins = defineInvariant<Contest>({
   id: "strongest-wins",
   title: "Nobody wins against a stronger node that it could ask",
-  simple: "The tallest friend who is awake becomes captain, and no other.",
+  eli5: "The tallest friend who is awake becomes captain, and no other.",
   source: "Garcia-Molina 1982; Chang & Roberts 1979",
   start: () => ({ called: {}, disturbed: {} }),
   on: {
@@ -50,7 +50,7 @@ export const strongestWins = promise<Contest>({
     pause: touch,
     resume: touch,
     drop: (contest, { node, peer, time }) => disturb(contest, between(node, peer), time),
-    note: {
+    log: {
       called: (contest, _, { node, time }) => ({
         ...contest,
         called: { ...contest.called, [node]: time },
@@ -70,8 +70,8 @@ export const strongestWins = promise<Contest>({
         if (!passedOver) return { called, disturbed };
         const { id: other } = passedOver.spec;
         return violated({
-          simple: `${node} calls itself captain, though ${other} is awake and taller.`,
-          expert: `${node} has called an election at ${tellTime(since)} and declares itself leader, though ${other} is stronger and could be asked all the time.`,
+          eli5: `${node} calls itself captain, though ${other} is awake and taller.`,
+          expert: `${node} has called an election at ${formatSeconds(since)} and declares itself leader, though ${other} is stronger and could be asked all the time.`,
           nodes: [node, other],
           events: [id],
         });
@@ -104,10 +104,10 @@ function works({ network }: World, from: NodeState, to: NodeState): boolean | nu
 export function groupsIn(world: World): readonly (readonly NodeState[])[] {
   if (world.holdTimers) return [];
   const left = new Set(world.nodes.filter(({ status }) => status !== "crashed"));
-  const least = world.settings.knobs["algorithm"] === "ring" ? world.nodes.length : 1;
+  const least = world.settings.parameters["algorithm"] === "ring" ? world.nodes.length : 1;
   // A message that was sent during a fault can still be late after the repair.
   const waiting = new Set(
-    [...world.flights.values()].filter(({ sent }) => world.time - sent > LATE).map(({ to }) => to),
+    [...world.packets.values()].filter(({ sent }) => world.time - sent > LATE).map(({ to }) => to),
   );
   const groups: NodeState[][] = [];
   for (const first of left) {
@@ -137,15 +137,15 @@ const isLinked = ({ network }: World, a: NodeState, b: NodeState): boolean =>
 
 /** Whether exactly one leads, and all know it. */
 function isLed(group: readonly NodeState[]): boolean {
-  const leaders = group.filter(({ mode }) => mode === "leader");
+  const leaders = group.filter(({ stateName }) => stateName === "leader");
   return (
     leaders.length === 1 && group.every((one) => memoryOf(one)?.leader === leaders[0]!.spec.id)
   );
 }
 
 /** Nothing is on its way, and no timer runs: what is now stays so. A ring comes to rest, and then nobody asks its judge again. */
-const isAtRest = ({ flights, nodes }: World): boolean =>
-  flights.size === 0 && nodes.every(({ timers }) => timers.length === 0);
+const isAtRest = ({ packets, nodes }: World): boolean =>
+  packets.size === 0 && nodes.every(({ timers }) => timers.length === 0);
 
 interface Calm {
   /** Since when somebody has been without the one leader, and nothing was done to the run; null: all is well. */
@@ -155,12 +155,12 @@ interface Calm {
 
 /** An election that is lost with a crash is held again after the nodes' patience. */
 const longestIn = (world: World): Micros =>
-  Math.max(10 * SECOND, 3 * (memoryOf(world.nodes[0]!)?.patience ?? 0));
+  Math.max(10 * SECOND, 3 * (memoryOf(world.nodes[0]!)?.timeout ?? 0));
 
-export const oneLeader = promise<Calm>({
+export const oneLeader = defineInvariant<Calm>({
   id: "one-leader",
   title: "Each connected group gets exactly one leader",
-  simple: "Friends who can all talk to each other soon have one captain, and not two.",
+  eli5: "Friends who can all talk to each other soon have one captain, and not two.",
   source: "Garcia-Molina 1982; Chang & Roberts 1979",
   start: () => ({ since: null, checked: 0 }),
   on: { intervention: (_, { time }) => ({ since: null, checked: time }) },
@@ -168,16 +168,18 @@ export const oneLeader = promise<Calm>({
     const { time } = world;
     const rests = isAtRest(world);
     if (time - calm.checked < SECOND / 2 && !rests) return calm;
-    const group = groupsIn(world).find((each) => !isLed(each));
+    const group = groupsIn(world).find((candidate) => !isLed(candidate));
     if (!group) return { since: null, checked: time };
     const since = calm.since ?? time;
     if (time - since <= longestIn(world) && !rests) return { since, checked: time };
     const names = group.map(({ spec }) => spec.id);
-    const leaders = group.filter(({ mode }) => mode === "leader").map(({ spec }) => spec.id);
+    const leaders = group
+      .filter(({ stateName }) => stateName === "leader")
+      .map(({ spec }) => spec.id);
     const who = leaders.length === 0 ? "none" : leaders.join(", ");
     return violated({
-      simple: `${names.join(", ")} can all talk to each other, but they have not agreed on one captain.`,
-      expert: `${names.join(", ")} are connected and undisturbed, but have not agreed on one leader since ${tellTime(since)}. Leaders: ${who}.`,
+      eli5: `${names.join(", ")} can all talk to each other, but they have not agreed on one captain.`,
+      expert: `${names.join(", ")} are connected and undisturbed, but have not agreed on one leader since ${formatSeconds(since)}. Leaders: ${who}.`,
       nodes: names,
       events: [causeOf(step)],
     });

@@ -5,7 +5,7 @@
  * The paper assumes that nobody crashes. Here a node that hears no result calls again, so that the ring recovers once it is whole.
  */
 import { SECOND } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import {
   electorOf,
   strengthOf,
@@ -15,11 +15,11 @@ import {
   type Elector,
   type ElectionMessage,
 } from "./election.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 const next = ({ id, seats }: Elector) => seats[(seats.indexOf(id) + 1) % seats.length]!;
 
-const { machine, change, send, note } = program<Elector, typeof notes, ElectionMessage>()({
+const { machine, assign, send, log } = listProtocol<Elector, typeof logEvents, ElectionMessage>()({
   guards: {
     "it is my own": ({ id }, { candidate }: Election) => candidate === id,
     "is smaller": ({ id, rules }, { candidate }: Election) =>
@@ -28,15 +28,15 @@ const { machine, change, send, note } = program<Elector, typeof notes, ElectionM
   },
   delays: {
     call: () => SECOND,
-    patience: ({ patience }) => patience,
+    patience: ({ timeout }) => timeout,
   },
 });
 
 const stand = [
-  note("called", () => ({})),
+  log("called", () => ({})),
   send((node) => ({ to: next(node), message: { type: "Election", candidate: node.id } })),
 ];
-const swallow = note("swallowed", (_, { candidate }: Election) => ({ candidate }));
+const swallow = log("swallowed", (_, { candidate }: Election) => ({ candidate }));
 const pass = send((node, { candidate }: Election) => ({
   to: next(node),
   message: { type: "Election", candidate },
@@ -71,8 +71,8 @@ export const ring = machine({
       {
         target: ".follower",
         actions: [
-          note("followed", (_, { leader }: Coordinator) => ({ leader })),
-          change((_, { leader }: Coordinator) => ({ leader })),
+          log("followed", (_, { leader }: Coordinator) => ({ leader })),
+          assign((_, { leader }: Coordinator) => ({ leader })),
           send((node, { leader }: Coordinator) => ({
             to: next(node),
             message: { type: "Coordinator", leader },
@@ -88,8 +88,8 @@ export const ring = machine({
     relaying: participant,
     leader: {
       entry: [
-        change(({ id }) => ({ leader: id })),
-        note("won", () => ({})),
+        assign(({ id }) => ({ leader: id })),
+        log("won", () => ({})),
         send((node) => ({ to: next(node), message: { type: "Coordinator", leader: node.id } })),
       ],
       on: { Election: fresh },

@@ -6,15 +6,15 @@ import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { bully } from "./bully.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "./election.ts";
 import { cost, sent, takeovers } from "./meters.ts";
 import { oneLeader, strongestWins } from "./promise.ts";
 import { ring } from "./ring.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 /** The nodes as they sit on the ring, each beside the one that it sends to. */
@@ -35,8 +35,8 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
   const ids = seatsOf(count, isRing ? seats! : "rising", seed);
   // A round of a hundred hops should not take longer than one can watch.
   const [low, high] = count > 10 ? [16, 24] : [80, 120];
-  const latency = { kind: "uniform", low: low! * MILLISECOND, high: high! * MILLISECOND } as const;
-  const config: ElectionConfig = { patience: 4 * count * latency.high };
+  const latency = { type: "uniform", low: low! * MILLISECOND, high: high! * MILLISECOND } as const;
+  const config: ElectionConfig = { timeout: 4 * count * latency.high };
   const isNext = (from: NodeSpec, to: NodeSpec): boolean =>
     ids[(ids.indexOf(from.id) + 1) % count] === to.id;
   return {
@@ -57,18 +57,18 @@ export const scenario = lesson({
   ...variantOf(START, 1),
   variant: variantOf,
   variantUsesSeed: true,
-  knobs,
-  validateSettings: ({ knobs: { algorithm, nodes } }) =>
+  parameters,
+  validateSettings: ({ parameters: { algorithm, nodes } }) =>
     algorithm === "bully" && nodes === "100"
       ? "A hundred bullies start with tens of thousands of messages; choose 10 nodes, or the ring"
       : null,
   rules,
   monitors: [strongestWins, oneLeader],
-  meters: [cost, sent, takeovers],
+  metrics: [cost, sent, takeovers],
   presets,
   faults: { ...USUAL_FAULTS, down: 2 },
-  presenters: { [ELECTOR]: presenter },
+  renderers: { [ELECTOR]: renderer },
   legend,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -3,58 +3,58 @@ import {
   inMemory,
   legendOf,
   messageView,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
 import type { Elector, ElectionMessage } from "./election.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 
-const candidate: ModeLook = {
+const candidate: StateStyle = {
   role: "candidate",
   tone: "candidate",
   shape: "dashed",
   ring: "answerTimeout",
-  means: "takes part in an election",
+  legend: "takes part in an election",
 };
 
-const modes = {
+const stateStyles = {
   follower: {
     role: "follower",
     tone: "follower",
     shape: "circle",
     ring: "leaderTimeout",
-    means: "follower",
+    legend: "follower",
   },
   candidate,
   silenced: { ...candidate, role: "waits", ring: "coordinatorTimeout" },
   relaying: { ...candidate, role: "waits" },
   starting: { role: "starting", tone: "plain", shape: "circle" },
-  leader: { role: "leader", tone: "leader", shape: "hexagon", crown: true, means: "leader" },
-} satisfies Record<string, ModeLook>;
+  leader: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<ElectionMessage> = {
+const messages: MessageStyles<ElectionMessage> = {
   Election: {
     glyph: "triangle",
     tone: "candidate",
     label: ({ candidate }) => `election ${candidate}`,
-    means: "election, with its candidate",
+    legend: "election, with its candidate",
   },
-  OK: { glyph: "circle", tone: "follower", label: "OK", means: "OK: I am stronger" },
+  OK: { glyph: "circle", tone: "follower", label: "OK", legend: "OK: I am stronger" },
   Coordinator: {
     glyph: "star",
     tone: "leader",
     label: ({ leader }) => `${leader} leads`,
-    means: "tells who leads",
+    legend: "tells who leads",
   },
-  Alive: { glyph: "bar", tone: "leader", label: "alive", means: "heartbeat" },
+  Alive: { glyph: "bar", tone: "leader", label: "alive", legend: "heartbeat" },
 };
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);
 
-export const presenter = presenterOf<Elector>({
-  modes,
-  notes,
+export const renderer = rendererOf<Elector>({
+  stateStyles,
+  logEvents,
   help: { leader: "Whom it takes for the leader. A crash takes that away." },
   message: messageView(messages),
   view: ({ id, leader }) => ({

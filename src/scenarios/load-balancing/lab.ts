@@ -7,9 +7,9 @@ export const lab: LabGuide = {
     student:
       "A [load balancer](term:load-balancer), lb, sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
   },
-  mainSetting: { knob: "algorithm" },
+  mainSetting: { parameter: "algorithm" },
   traffic: {
-    knob: "load",
+    parameter: "load",
     unit: "load",
     values: ["30%", "50%", "70%", "80%", "90%", "95%"],
     gate: "workload",
@@ -17,7 +17,7 @@ export const lab: LabGuide = {
   requests: { "*": ["request"] },
   window: 4 * SECOND,
   stuckAfter: 8 * SECOND,
-  metrics: [{ type: "latency" }, { type: "gauge", reading: "longest", label: "longest queue" }],
+  metrics: [{ type: "latency" }, { type: "gauge", metric: "longest", label: "longest queue" }],
   explanations: [
     {
       down: "balancer",

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(seconds: number, ...lines: readonly string[]): Run {
@@ -12,7 +12,7 @@ function played(seconds: number, ...lines: readonly string[]): Run {
     ...(lines[0]?.startsWith("seed") ? [] : ["seed 1"]),
     ...lines,
   ].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
@@ -24,7 +24,7 @@ function shareOfS1(run: Run, from: number): number {
     .filter(
       (event) =>
         event.time >= from * SECOND &&
-        event.kind === "send" &&
+        event.type === "send" &&
         event.node === "lb" &&
         event.data.message.type === "Request",
     );
@@ -42,7 +42,7 @@ test("a request that a short cut has taken does not keep others away from its se
   expect(shareOfS1(played(75, ...SHORT_CUT), 25)).toBeGreaterThan(0.17);
   const leaking = played(75, "rule request-timeout off", ...SHORT_CUT);
   expect(shareOfS1(leaking, 25)).toBeLessThan(0.1);
-  expect(leaking.world.findings.map(({ verdict }) => verdict)).toContain("violated");
+  expect(leaking.world.results.map(({ verdict }) => verdict)).toContain("violated");
 });
 
 test("without redispatch, the late answer of a paused server reaches its client", () => {
@@ -54,20 +54,20 @@ test("without redispatch, the late answer of a paused server reaches its client"
     "at 1.15s pause s1",
     "at 6s resume s1",
   );
-  const returns = run.events(1, run.trace.last).filter(({ kind }) => kind === "return");
+  const returns = run.events(1, run.trace.last).filter(({ type }) => type === "return");
   expect(returns).toMatchObject([{ data: { outcome: "ok" } }]);
 });
 
 test("a broken promise stays broken when health checks are switched on again", () => {
   const run = played(10, "rule health-check off", "at 2s crash s2", "at 6s rule health-check on");
   const place = scenario.monitors.findIndex(({ id }) => id === "no-traffic-to-the-dead");
-  expect(run.world.findings[place]?.verdict).toBe("violated");
+  expect(run.world.results[place]?.verdict).toBe("violated");
 });
 
 test("a server that is back with an empty disk cannot tell that it has started anew: nothing is promised", () => {
   const run = played(2.8, "seed 2992", "at 1s crash s4", "at 1.5s restart s4 wiped");
   const answered = scenario.monitors.findIndex(({ id }) => id === "answered");
-  expect(run.world.findings[answered]).toMatchObject({ verdict: "unknown", promised: false });
+  expect(run.world.results[answered]).toMatchObject({ verdict: "unknown", guaranteed: false });
 });
 
 test("clients that have lost their disk give no request an id that was given before", () => {
@@ -83,7 +83,7 @@ test("clients that have lost their disk give no request an id that was given bef
   const ids = run
     .events(1, run.trace.last)
     .flatMap((event) =>
-      event.kind === "send" && event.node === "c1" ? [JSON.stringify(event.data.message)] : [],
+      event.type === "send" && event.node === "c1" ? [JSON.stringify(event.data.message)] : [],
     );
   expect(ids).toHaveLength(2);
   expect(new Set(ids).size).toBe(2);

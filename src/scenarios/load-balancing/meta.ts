@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "load-balancing",
   title: "Load balancing",
   chapter: "Scaling out",
-  promise:
+  summary:
     "Many servers, one queue each: which one gets the next request, and what if one is slow or dead?",
   prerequisites: [],
   realWorld: ["nginx", "HAProxy", "Envoy", "AWS Elastic Load Balancing", "Kubernetes Services"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

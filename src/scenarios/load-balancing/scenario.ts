@@ -4,11 +4,11 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import { balancingPromises } from "../../protocols/load-balancing/invariants.ts";
+import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
 import {
   balancedNodes,
   balancedOperations,
@@ -16,11 +16,11 @@ import {
 } from "../../protocols/load-balancing/lesson.ts";
 import { latencyPercentiles, queueLengths } from "../../protocols/load-balancing/meters.ts";
 import { queueHistory } from "../../protocols/load-balancing/queue-history.ts";
-import { balancingLegend, balancingPresenters } from "../../protocols/load-balancing/view.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { troubles } from "./troubles.ts";
+import { balancingLegend, balancingRenderers } from "../../protocols/load-balancing/view.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { faultPresets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 /** How many stand side by side. */
@@ -31,15 +31,15 @@ function nodesFor(servers: number): NodeSpec[] {
     servers,
     service: 500 * MILLISECOND,
     interval: 500 * MILLISECOND,
-    patience: 15 * SECOND,
+    timeout: 15 * SECOND,
   });
 }
 
 /** Clients and balancer above, the servers in rows under them. */
-function layoutFor(servers: number): Readonly<Record<NodeId, Place>> {
+function layoutFor(servers: number): Readonly<Record<NodeId, Position>> {
   const row = ROW[servers] ?? 10;
   const rows = Math.ceil(servers / row);
-  const place = (i: number): Place => ({
+  const place = (i: number): Position => ({
     x: 0.1 + (0.8 * (i % row)) / (row - 1),
     // A few stand in a zigzag: long queues hang under them.
     y:
@@ -68,16 +68,16 @@ export const scenario = lesson({
     [from, to].some(({ kind }) => kind === "balancer")
       ? { latency: uniformMs(80, 120), order: "fifo" }
       : null,
-  knobs,
+  parameters,
   lab,
   rules,
-  monitors: balancingPromises,
-  meters: [latencyPercentiles, queueLengths, queueHistory],
+  monitors: balancingInvariants,
+  metrics: [latencyPercentiles, queueLengths, queueHistory],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,
   timers: balancedTimers,
-  presenters: balancingPresenters,
+  renderers: balancingRenderers,
   legend: balancingLegend,
-  presets: troubles,
-  convictions,
+  presets: faultPresets,
+  counterexamples,
 });

@@ -16,9 +16,9 @@ function busiest(world: World): NodeId | null {
 /** So many come at once. */
 const RUSH = 20;
 
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   "slow-server": ({ settings }) => [
-    `set speed ${settings.knobs["speed"] === "25%" ? "100%" : "25%"}`,
+    `set speed ${settings.parameters["speed"] === "25%" ? "100%" : "25%"}`,
   ],
   kill: ifFound(busiest, (server, world) => [
     `crash ${server}`,

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 /** Alice dies with the lock in hand; Bob waits for it. */
@@ -17,12 +17,12 @@ const DIES = `scenario lock-lease
 
 /** When Bob has his turn, and what becomes of it. */
 function turnOfBob(...lines: readonly string[]) {
-  const run = new Run(scenario, parseScript([DIES, ...lines].join("\n"), vocabularyOf(scenario)));
-  expect(brokenPromise(run, 12 * SECOND)).toBeNull();
+  const run = new Run(scenario, parseScript([DIES, ...lines].join("\n"), scriptSchemaOf(scenario)));
+  expect(brokenInvariant(run, 12 * SECOND)).toBeNull();
   const end = run
     .events(1, run.world.lastEvent)
-    .find((event) => event.kind === "return" && event.node === "bob");
-  return end?.kind === "return" ? { time: end.time, outcome: end.data.outcome } : null;
+    .find((event) => event.type === "return" && event.node === "bob");
+  return end?.type === "return" ? { time: end.time, outcome: end.data.outcome } : null;
 }
 
 test.each(["lock", "bob"])("the wall clock of %s is set, and Bob waits as long as before", (id) => {
@@ -41,7 +41,7 @@ test("a holder that has lost its disk is not told that an older write was its ow
     at 5s crash alice
     at 5.1s restart alice wiped
     at 5.2s fire alice nextTurn`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(12 * SECOND);
   expect(run.world.counters.ok).toBe(2);
   expect(run.world.node("storage").disk["value"]).toBe(7);

@@ -4,26 +4,29 @@ import { seedCount } from "../../../build/test-tiers.ts";
 import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = seedCount(200);
-const TROUBLE = 12 * SECOND;
+const FAULT_DURATION = 12 * SECOND;
 
 test(`changing lease and work under way breaks no promise in ${SEEDS} seeds`, () => {
   for (let seed = 1; seed <= SEEDS; seed += 2) {
     const changes = Array.from({ length: 8 }, (_, i): TimedIntervention => {
-      const knob = scenario.knobs[(seed + i) % 2]!;
+      const parameter = scenario.parameters[(seed + i) % 2]!;
       // With a lease of 3 s, 2 s of work would be refused.
-      const values = knob.values.map(({ value }) => value).filter((value) => value !== "3s");
-      const at = Math.round((TROUBLE * (i + 1)) / 9);
-      return { at, what: { do: "set", knob: knob.id, value: values[(seed + i) % values.length]! } };
+      const values = parameter.values.map(({ value }) => value).filter((value) => value !== "3s");
+      const at = Math.round((FAULT_DURATION * (i + 1)) / 9);
+      return {
+        at,
+        what: { type: "set", parameter: parameter.id, value: values[(seed + i) % values.length]! },
+      };
     });
-    const steps = [...randomFaults(scenario, seed, TROUBLE), ...changes].toSorted(
+    const steps = [...randomFaults(scenario, seed, FAULT_DURATION), ...changes].toSorted(
       (a, b) => a.at - b.at,
     );
     const one = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
-    expect(brokenPromise(one, TROUBLE), `seed ${seed}`).toBeNull();
+    expect(brokenInvariant(one, FAULT_DURATION), `seed ${seed}`).toBeNull();
   }
 });

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "lock-lease",
   title: "Locks, leases, and fencing tokens",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "A lock that comes back by itself, a holder who has slept too long, and a number that saves the day.",
   prerequisites: [],
   realWorld: ["Chubby", "ZooKeeper", "etcd", "Redis (Redlock)", "Hazelcast", "HBase"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,6 +1,6 @@
 /** Times of a turn, and what may go wrong in one, as lines of script. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { MILLISECOND, parseDuration, printDuration, type Micros } from "../../kernel/time.ts";
+import { MILLISECOND, parseDuration, formatDuration, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import type { HolderConfig } from "../../protocols/lease-lock/holder-state.ts";
 import { believes, holdersIn, lockNode, serviceOf } from "../../protocols/lease-lock/world.ts";
@@ -12,7 +12,7 @@ export const HIGH = 190 * MILLISECOND;
 export const SERVICE_TIME = 60 * MILLISECOND;
 
 /** What all clients have in common. */
-export const HABITS: Omit<HolderConfig, "firstTurn"> = {
+export const STRATEGY: Omit<HolderConfig, "firstTurn"> = {
   lock: "lock",
   storage: "storage",
   pauseLow: 1_500 * MILLISECOND,
@@ -24,7 +24,7 @@ export const HABITS: Omit<HolderConfig, "firstTurn"> = {
 
 /** From asking for the lock until the last look at the clock, when all goes slowly but well. */
 export function untilLastLook(work: Micros): Micros {
-  return HABITS.askAgain + 4 * HIGH + SERVICE_TIME + work;
+  return STRATEGY.askAgain + 4 * HIGH + SERVICE_TIME + work;
 }
 
 /** What is offered while time passes stands still for so long. */
@@ -32,11 +32,11 @@ const GRID = 50 * MILLISECOND;
 
 /** A line so long from now, or a little later. */
 function after({ time }: World, wait: Micros, line: string): string {
-  return `at ${printDuration(Math.ceil((time + wait) / GRID) * GRID)} ${line}`;
+  return `at ${formatDuration(Math.ceil((time + wait) / GRID) * GRID)} ${line}`;
 }
 
-function knob({ settings }: World, id: string): Micros {
-  return parseDuration(settings.knobs[id] ?? "") ?? 0;
+function parameter({ settings }: World, id: string): Micros {
+  return parseDuration(settings.parameters[id] ?? "") ?? 0;
 }
 
 /** Whether the lock is free and nobody who is up wants it. */
@@ -45,8 +45,8 @@ export function isQuiet(world: World): boolean {
     lockNode(world).status === "up" &&
     serviceOf(world)?.lease === null &&
     holdersIn(world).every((id) => {
-      const { status, mode } = world.node(id);
-      return status === "crashed" || (status === "up" && mode === "idle");
+      const { status, stateName } = world.node(id);
+      return status === "crashed" || (status === "up" && stateName === "idle");
     })
   );
 }
@@ -68,12 +68,18 @@ export function dies(world: World, first: NodeId, second: NodeId): readonly stri
 
 /** When the second one’s turn is over for certain, if the first one’s lease had to end for it. */
 function untilSecondIsDone(world: World): Micros {
-  return knob(world, "lease") + 7 * HIGH + 2 * SERVICE_TIME + knob(world, "work") + HABITS.lastStep;
+  return (
+    parameter(world, "lease") +
+    7 * HIGH +
+    2 * SERVICE_TIME +
+    parameter(world, "work") +
+    STRATEGY.lastStep
+  );
 }
 
 /** How long after it wants a lock that is free a client has looked at its clock for the last time. */
 function untilLooked(world: World): Micros {
-  return 4 * HIGH + SERVICE_TIME + knob(world, "work") + 30 * MILLISECOND;
+  return 4 * HIGH + SERVICE_TIME + parameter(world, "work") + 30 * MILLISECOND;
 }
 
 /** The first stands still right after its last look at the clock, until the second has had its turn. */
@@ -87,22 +93,22 @@ export function stillInTheGap(world: World, first: NodeId, second: NodeId): read
 
 /** When this client will have looked at its clock for the last time before it writes, as far as can be told; null where it has, or has no turn. */
 function lastLookOf(world: World, id: NodeId): Micros | null {
-  const { status, mode, timers, index } = world.node(id);
+  const { status, stateName, timers, index } = world.node(id);
   if (status !== "up") return null;
-  const reading = 2 * HIGH + SERVICE_TIME + knob(world, "work");
-  const timer = (label: string) => timers.find((each) => each.label === label);
-  switch (mode) {
+  const metricValue = 2 * HIGH + SERVICE_TIME + parameter(world, "work");
+  const timer = (label: string) => timers.find((candidate) => candidate.label === label);
+  switch (stateName) {
     case "holding.sending":
       return world.time;
     case "holding.working":
       return timer("workTime")!.time;
     case "holding.reading":
-      return timer("readAgain")!.set + reading;
+      return timer("readAgain")!.set + metricValue;
     case "waiting": {
-      const grant = [...world.flights.values()].find(
+      const grant = [...world.packets.values()].find(
         ({ to, message, fate }) => to === index && message.type === "Grant" && fate === "arrives",
       );
-      return grant === undefined ? null : grant.arrives + reading;
+      return grant === undefined ? null : grant.arrives + metricValue;
     }
     default:
       return null;
@@ -134,17 +140,17 @@ export function holderStandsStill(world: World): readonly string[] {
 /** Who has the lock by the service’s books dies. Else two take turns, and the first dies. */
 export function holderDies(world: World): readonly string[] {
   const holder = serviceOf(world)?.lease?.client;
-  if (holder !== undefined && believes(world.node(holder).mode)) return [`crash ${holder}`];
+  if (holder !== undefined && believes(world.node(holder).stateName)) return [`crash ${holder}`];
   return isQuiet(world) && areUp(world) ? dies(world, "alice", "bob") : [];
 }
 
 /** The way to the storage takes so long, from `from` on, that a write arrives after somebody else’s turn. */
 function slowWay(world: World, id: NodeId, from: Micros): readonly string[] {
-  const long = printDuration(untilSecondIsDone(world));
-  const usual = `${printDuration(LOW)}..${printDuration(HIGH)}`;
+  const long = formatDuration(untilSecondIsDone(world));
+  const usual = `${formatDuration(LOW)}..${formatDuration(HIGH)}`;
   return [
     after(world, from, `latency ${id}>storage ${long}`),
-    after(world, from + HABITS.lastStep + 150 * MILLISECOND, `latency ${id}>storage ${usual}`),
+    after(world, from + STRATEGY.lastStep + 150 * MILLISECOND, `latency ${id}>storage ${usual}`),
   ];
 }
 

@@ -2,11 +2,11 @@
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, parseDuration, SECOND } from "../../kernel/time.ts";
 import { lockTurns } from "../../protocols/lease-lock/figure.ts";
 import { holderNode } from "../../protocols/lease-lock/holder.ts";
-import * as promises from "../../protocols/lease-lock/invariants.ts";
+import * as invariants from "../../protocols/lease-lock/invariants.ts";
 import { lockTally } from "../../protocols/lease-lock/meters.ts";
 import { serviceNode } from "../../protocols/lease-lock/service.ts";
 import type { ServiceDisk } from "../../protocols/lease-lock/service-state.ts";
@@ -16,11 +16,11 @@ import * as view from "../../protocols/lease-lock/view.ts";
 import { HOLDER, LOCK, STORAGE } from "../../protocols/lease-lock/world.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import * as moments from "./moments.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const CLIENTS = ["alice", "bob", "carol"];
@@ -35,11 +35,11 @@ const nodes: NodeSpec[] = [
   { id: "storage", kind: STORAGE, behavior: storageNode, config: storage, disk: { ...door } },
   ...CLIENTS.map((id, i): NodeSpec => {
     const firstTurn = (300 + 500 * i) * MILLISECOND;
-    return { id, kind: HOLDER, behavior: holderNode, config: { ...moments.HABITS, firstTurn } };
+    return { id, kind: HOLDER, behavior: holderNode, config: { ...moments.STRATEGY, firstTurn } };
   }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   lock: { x: 0.14, y: 0.54 },
   alice: { x: 0.5, y: 0.22 },
   bob: { x: 0.5, y: 0.54 },
@@ -61,28 +61,33 @@ export const scenario = lesson({
   links: (from, to) =>
     (from.kind === HOLDER) === (to.kind === HOLDER)
       ? null
-      : { latency: { kind: "uniform", low: moments.LOW, high: moments.HIGH } },
-  knobs,
-  validateSettings: ({ knobs }) => {
-    const [lease, work] = [knobs["lease"], knobs["work"]].map((each) => parseDuration(each!)!);
-    return moments.untilLastLook(work!) > lease! * (1 - moments.HABITS.allowance)
+      : { latency: { type: "uniform", low: moments.LOW, high: moments.HIGH } },
+  parameters,
+  validateSettings: ({ parameters }) => {
+    const [lease, work] = [parameters["lease"], parameters["work"]].map((item) =>
+      parseDuration(item!)!,
+    );
+    return moments.untilLastLook(work!) > lease! * (1 - moments.STRATEGY.allowance)
       ? `a lease of ${lease! / SECOND} s is over before ${work! / SECOND} s of work are done and written: choose a longer lease or less work`
       : null;
   },
   rules,
   object: { initially: [{ operation: { f: "add", value: door.value } }] },
   monitors: [
-    ...[promises.fencing, promises.noLostUpdate, promises.oneLease, promises.tokensGrow].map(
-      (each) => assuming(each, disksSurvive),
-    ),
-    promises.boundedWait,
+    ...[
+      invariants.fencing,
+      invariants.noLostUpdate,
+      invariants.oneLease,
+      invariants.tokensGrow,
+    ].map((monitor) => assuming(monitor, disksSurvive)),
+    invariants.boundedWait,
   ],
-  meters: [lockTally, lockTurns],
+  metrics: [lockTally, lockTurns],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
-  presenters: {
-    [LOCK]: view.servicePresenter,
-    [STORAGE]: view.storagePresenter,
-    [HOLDER]: view.holderPresenter,
+  renderers: {
+    [LOCK]: view.serviceRenderer,
+    [STORAGE]: view.storageRenderer,
+    [HOLDER]: view.holderRenderer,
   },
   layout,
   legend: view.leaseLegend,
@@ -90,5 +95,5 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 14 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

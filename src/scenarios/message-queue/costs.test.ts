@@ -3,26 +3,26 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(seconds: number, ...lines: readonly string[]): Run {
   const text = ["scenario message-queue", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
 
 /** What a reading of the queue says at the end. */
 function reading(run: Run, id: string): number {
-  const readings = scenario.meters[0]!.read(run.world.meters[0], run.world);
-  return readings.find((each) => each.id === id)!.value!;
+  const metricValues = scenario.metrics[0]!.read(run.world.metrics[0], run.world);
+  return metricValues.find((candidate) => candidate.id === id)!.value!;
 }
 
 function notes(run: Run, note: string) {
   return run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === "note" && event.data.note === note);
+    .filter((event) => event.type === "log" && event.data.name === note);
 }
 
 test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) => {
@@ -35,7 +35,7 @@ test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) 
   expect(notes(run, "deleted")).toHaveLength(8);
   const sent = run
     .events(1, run.trace.last)
-    .flatMap((event) => (event.kind === "send" ? [event] : []));
+    .flatMap((event) => (event.type === "send" ? [event] : []));
   const last = notes(run, "deleted").at(-1)!.time;
   const polls = sent.filter(
     ({ node, time, data }) =>
@@ -68,9 +68,9 @@ test.each([
   ["batches of 1", 2.9, 3, ["set batch 1"]],
   ["batches of 4", 3.4, 3.5, ["set batch 4"]],
   ["room for them", 3.8, 3.9, ["set batch 4", "set visibility 6s", "set capacity 12"]],
-])("in a rush three workers with %s do %d to %d jobs a second", (_, low, high, knobs) => {
+])("in a rush three workers with %s do %d to %d jobs a second", (_, low, high, parameters) => {
   for (const seed of [1, 2, 3]) {
-    const run = played(60, `seed ${seed}`, "set workload rush", ...knobs);
+    const run = played(60, `seed ${seed}`, "set workload rush", ...parameters);
     expect(reading(run, "done") / 60, `seed ${seed}`).toBeGreaterThan(low);
     expect(reading(run, "done") / 60, `seed ${seed}`).toBeLessThan(high);
   }

@@ -8,12 +8,12 @@ export const lab: LabGuide = {
       "Two producers send jobs to a [message broker](term:message-broker), which queues them for three workers. A request succeeds as soon as the broker stores the job, before any worker has done it.",
   },
   mainSetting: { rule: "ack-after-work" },
-  traffic: { knob: "workload", values: ["off", "on", "rush"] },
+  traffic: { parameter: "workload", values: ["off", "on", "rush"] },
   requests: { "*": ["send job"] },
   window: 4 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [
-    { type: "gauge", reading: "depth", label: "jobs in the queue" },
+    { type: "gauge", metric: "depth", label: "jobs in the queue" },
     { type: "count", events: ["done"], label: "jobs completed" },
   ],
   explanations: [

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "message-queue",
   title: "Message queues",
   chapter: "Communication",
-  promise:
+  summary:
     "Hand work over to a queue, let workers die with it in their hands, and see why none of it is lost and some is done twice.",
   prerequisites: ["exactly-once"],
   realWorld: ["Amazon SQS", "RabbitMQ", "Celery", "Sidekiq", "Google Cloud Pub/Sub"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

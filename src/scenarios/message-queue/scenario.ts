@@ -1,23 +1,23 @@
 /** A work queue: two producers who hand jobs over, a broker who keeps them, three workers who do them. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
-import { queuePromises } from "../../protocols/message-queue/invariants.ts";
+import { queueInvariants } from "../../protocols/message-queue/invariants.ts";
 import { queueTally } from "../../protocols/message-queue/meters.ts";
 import { JOB, POISON, producerNode } from "../../protocols/message-queue/producer.ts";
 import type { ProducerConfig } from "../../protocols/message-queue/producer.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
-import { queueLegend, queuePresenters } from "../../protocols/message-queue/view.ts";
+import { queueLegend, queueRenderers } from "../../protocols/message-queue/view.ts";
 import { workerNode, type WorkerConfig } from "../../protocols/message-queue/worker.ts";
 import { BROKER, PRODUCER, WORKER } from "../../protocols/message-queue/world.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { troubles } from "./troubles.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { faultPresets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const WAIT = 4 * SECOND;
@@ -57,7 +57,7 @@ const nodes: NodeSpec[] = [
   }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   p1: { x: 0.12, y: 0.22 },
   p2: { x: 0.12, y: 0.6 },
   broker: { x: 0.45, y: 0.4 },
@@ -71,18 +71,18 @@ export const scenario = lesson({
   nodes,
   links: (from, to) =>
     from.kind === BROKER || to.kind === BROKER ? { latency: uniformMs(150, 200) } : null,
-  knobs,
+  parameters,
   lab,
   rules,
-  monitors: queuePromises,
-  meters: [queueTally, jobs],
+  monitors: queueInvariants,
+  metrics: [queueTally, jobs],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],
-  presenters: queuePresenters,
+  renderers: queueRenderers,
   layout,
   legend: queueLegend,
-  presets: troubles,
+  presets: faultPresets,
   recovery: 25 * SECOND,
-  convictions,
+  counterexamples,
 });

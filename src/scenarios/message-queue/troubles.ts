@@ -40,11 +40,14 @@ export const ackLost = ifFound(nextWorker, (worker, world) => [
 
 /** A worker with a job in its hands, the first by name; null while there is none. */
 function busyWorker({ nodes }: World): NodeId | null {
-  return nodes.find(({ status, mode }) => status === "up" && mode === "working")?.spec.id ?? null;
+  return (
+    nodes.find(({ status, stateName }) => status === "up" && stateName === "working")?.spec.id ??
+    null
+  );
 }
 
 // A node that is busy loses what it holds; while nobody is, a job is sent to somebody who will be.
-export const troubles = presetsOf(presetTexts, {
+export const faultPresets = presetsOf(presetTexts, {
   "crash-worker"(world) {
     const busy = busyWorker(world);
     if (busy === null) return crashInHand(world);
@@ -62,6 +65,6 @@ export const troubles = presetsOf(presetTexts, {
   },
   poison: () => [SENDS_POISON],
   rush: ({ settings }) => [
-    settings.knobs["workload"] === "rush" ? "set workload on" : "set workload rush",
+    settings.parameters["workload"] === "rush" ? "set workload on" : "set workload rush",
   ],
 });

@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(seconds: number, ...lines: readonly string[]): Run {
   const text = ["scenario message-queue", "set workload off", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
@@ -16,7 +16,7 @@ function played(seconds: number, ...lines: readonly string[]): Run {
 function notes(run: Run, note: string) {
   return run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === "note" && event.data.note === note);
+    .filter((event) => event.type === "log" && event.data.name === note);
 }
 
 test("no job is handed to workers that are down, nor dead-lettered without having been tried", () => {
@@ -34,7 +34,7 @@ test("without acknowledgements a job is done at most once, whatever is lost", ()
     const lossy = ["w1", "w2", "w3"].map((worker) => `at 500ms loss ${worker}-broker 40%`);
     const run = played(20, `seed ${seed}`, "rule ack-after-work off", ...lossy, ...jobs);
     const done = notes(run, "done").map(
-      (event) => event.kind === "note" && event.data.about?.["job"],
+      (event) => event.type === "log" && event.data.data?.["job"],
     );
     expect(new Set(done).size, `seed ${seed}`).toBe(done.length);
   }
@@ -62,8 +62,6 @@ test("a producer that has lost its disk gives no job a name that was given befor
     "at 3.5s restart p1 wiped",
     `at 4s ${job}`,
   );
-  const names = notes(run, "done").map(
-    (event) => event.kind === "note" && event.data.about?.["job"],
-  );
+  const names = notes(run, "done").map((event) => event.type === "log" && event.data.data?.["job"]);
   expect(new Set(names).size).toBe(2);
 });

@@ -1,7 +1,7 @@
 /** An enterprise service bus for synchronous calls: it translates each message and routes it. A crash loses the messages inside. */
 import { MILLISECOND } from "../../kernel/time.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { ShopMessage } from "./services.ts";
 
 export interface Bus {
@@ -9,7 +9,7 @@ export interface Bus {
   readonly inside: readonly ShopMessage[];
 }
 
-const { machine, action } = protocol<ShopMessage, typeof notes, Bus>()({
+const { machine, action } = protocol<ShopMessage, typeof logEvents, Bus>()({
   initialContext: () => ({ inside: [] }),
   guards: { "has a message": ({ inside }) => inside.length > 0 },
   delays: { translation: () => MILLISECOND },

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
       "A shop calls three [microservices](term:microservices). Orders need stock and then pay, while product pages need recs for recommendations. Each request holds one of the shop’s threads while it waits.",
   },
   mainSetting: { rule: "bulkhead" },
-  traffic: { knob: "orders", unit: "orders/s", values: ["0", "3", "9", "11", "20"] },
+  traffic: { parameter: "orders", unit: "orders/s", values: ["0", "3", "9", "11", "20"] },
   requests: { "*": ["order", "page"] },
   window: 4 * SECOND,
   stuckAfter: 3 * SECOND,

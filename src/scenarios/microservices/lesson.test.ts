@@ -12,10 +12,13 @@ testLesson(scenario, {
   lasts,
   settings: (seed) =>
     Object.fromEntries(
-      scenario.knobs.map(({ id, values }, i) => [id, pick(drawAgain(seed, i), values).value]),
+      scenario.parameters.map(({ id, values }, i) => [id, pick(drawAgain(seed, i), values).value]),
     ),
   hands: () =>
-    ["orders", "pages"].map((knob) => ({ at: lasts, what: { do: "set", knob, value: "0" } })),
+    ["orders", "pages"].map((parameter) => ({
+      at: lasts,
+      what: { type: "set", parameter, value: "0" },
+    })),
   recovered({ world }, seed) {
     expect(contextOf<Shop>(world.node("shop"))?.tasks, `seed ${seed}: threads`).toEqual([]);
   },

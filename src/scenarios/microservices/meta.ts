@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "microservices",
   title: "Microservices",
   chapter: "Resilience, operations, security",
-  promise:
+  summary:
     "The least important service gets slow, and the shop stops selling: how to contain a failure.",
   prerequisites: ["circuit-breaker"],
   realWorld: ["Netflix Hystrix", "Resilience4j", "enterprise service buses (SOA)"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

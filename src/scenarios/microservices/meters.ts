@@ -2,13 +2,13 @@
 import type { TableRow } from "../../sdk/view/figure.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
+import { defineChecks } from "../../protocols/judging.ts";
 import { axis, measured, published, share } from "../../protocols/readings.ts";
 import { disciplineOf, SERVICE_TIME } from "./services.ts";
 import { threadsOf, timeoutOf } from "./settings.ts";
 import { inTime } from "./theory.ts";
 
-const { meter } = judging();
+const { defineMetric } = defineChecks();
 
 const row = (label: string, ...cells: readonly (string | number)[]): TableRow => ({
   label,
@@ -18,7 +18,7 @@ const row = (label: string, ...cells: readonly (string | number)[]): TableRow =>
 const NONE = { paid: 0, order: 0, recommendations: 0, bestsellers: 0, page: 0 };
 
 /** Counts successes by their value, and failures by their operation. */
-export const outcomes = meter<typeof NONE>({
+export const outcomes = defineMetric<typeof NONE>({
   id: "outcomes",
   start: () => NONE,
   on: {
@@ -32,7 +32,7 @@ export const outcomes = meter<typeof NONE>({
     share("fallback", "pages with fallback", bestsellers, recommendations + bestsellers + page),
   ],
   figure: ({ paid, order, recommendations, bestsellers, page }) => ({
-    is: "table",
+    type: "table",
     title: "What customers got",
     columns: ["done", "fallback", "failed"],
     rows: [row("orders", paid, "–", order), row("pages", recommendations, bestsellers, page)],
@@ -53,12 +53,12 @@ const finished = (spans: Spans, { time }: World) =>
 /** The percentage of orders that theory expects in time, if every order reaches pay. */
 function expected({ settings }: World): number | null {
   if (threadsOf(settings) < Infinity) return null;
-  const load = (Number(settings.knobs["orders"]) * SERVICE_TIME.pay) / SECOND;
+  const load = (Number(settings.parameters["orders"]) * SERVICE_TIME.pay) / SECOND;
   const part = inTime(load, timeoutOf(settings) / SERVICE_TIME.pay, disciplineOf(settings));
   return part === null ? null : Math.round(100 * part);
 }
 
-export const goodput = meter<Spans>({
+export const goodput = defineMetric<Spans>({
   id: "goodput",
   start: () => ({}),
   on: {
@@ -78,7 +78,7 @@ export const goodput = meter<Spans>({
     const percent = Math.round((100 * sum("paid")) / sum("all"));
     const rows = [row(`measured, last ${last.length * SPAN} s`, `${percent} %`)];
     if (computed !== null) rows.push(row("computed, long run", `${computed} %`));
-    return { is: "table", title: "Share answered in time", rows };
+    return { type: "table", title: "Share answered in time", rows };
   },
   plots(spans, world) {
     const points = finished(spans, world).map(
@@ -106,7 +106,7 @@ interface Held {
 const SHOWN = 6 * SECOND;
 
 /** The tasks of each thread. Drawn only for a pool with a limit. */
-export const threads = meter<readonly (readonly Held[])[]>({
+export const threads = defineMetric<readonly (readonly Held[])[]>({
   id: "threads",
   start: () => [],
   on: {
@@ -141,7 +141,7 @@ export const threads = meter<readonly (readonly Held[])[]>({
         })),
     }));
     const title = "Threads: orders are green, pages purple";
-    return { is: "times", title, from: start, to: start + SHOWN, lines };
+    return { type: "times", title, from: start, to: start + SHOWN, lines };
   },
 });
 
@@ -171,21 +171,21 @@ function availabilityRow(label: string, up: number): TableRow {
   );
 }
 
-export const availability = meter<Downtime>({
+export const availability = defineMetric<Downtime>({
   id: "availability",
   start: () => ({ down: [], since: 0, pay: 0, bus: 0, either: 0 }),
   on: {
     crash: (before, { node, time }) => ({ ...upTo(before, time), down: [...before.down, node] }),
     restart: (before, { node, time }) => ({
       ...upTo(before, time),
-      down: before.down.filter((each) => each !== node),
+      down: before.down.filter((item) => item !== node),
     }),
   },
   read: () => [],
   figure(before, { time }) {
     const up = (what: "pay" | "bus" | "either") => 1 - upTo(before, time)[what] / Math.max(1, time);
     return {
-      is: "table",
+      type: "table",
       title: "Availability in this run",
       columns: ["up", "down a year"],
       rows: [

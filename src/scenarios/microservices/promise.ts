@@ -1,30 +1,30 @@
 /** What each defence guarantees. Each promise is about one node and its own clock, so none assumes anything of the network. */
 import { HOLDS } from "../../kernel/monitor.ts";
-import { tellSpan } from "../../kernel/time.ts";
-import { causeOf, excused, judging, violated } from "../../protocols/judging.ts";
+import { formatSpan } from "../../kernel/time.ts";
+import { causeOf, outOfModel, defineChecks, violated } from "../../protocols/judging.ts";
 import type { QueueContext } from "../../protocols/request-queue.ts";
 import { nodesOf } from "../../protocols/world.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { limitOf, PAGE_THREADS, timeoutOf } from "./settings.ts";
 import { pagesIn, type Shop } from "./shop.ts";
 
-const { promise, monitor } = judging<typeof notes>();
+const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 const shops = nodesOf<Shop>("client");
 const services = nodesOf<QueueContext>("service");
 
-export const checkoutSurvives = promise<null>({
+export const checkoutSurvives = defineInvariant<null>({
   id: "checkout-survives",
   title: "Recommendations never crowd out checkout",
-  simple: "However slow the balloons are, most waiters are there for meals.",
+  eli5: "However slow the balloons are, most waiters are there for meals.",
   source: "Nygard 2007, Bulkheads",
   start: () => null,
   on: {
-    note: {
+    log: {
       "no-thread"(_, { service }, { id, node }, world) {
         const pages = pagesIn(shops.memoryOf(shops.one(world))!);
         if (service === "recs" || pages <= PAGE_THREADS) return null;
         return violated({
-          simple: `A hungry guest is sent away, because ${pages} waiters wait for balloons.`,
+          eli5: `A hungry guest is sent away, because ${pages} waiters wait for balloons.`,
           expert: `An order is refused because ${pages} threads wait for recs, which no order needs.`,
           nodes: [node, "recs"],
           events: [id],
@@ -41,38 +41,38 @@ const WINDOW = 20;
 type Ends = readonly Readonly<{ id: number; how: "ok" | "crowded" | "failed" }>[];
 
 /** Goodput is lost while most orders fail. That breaks the promise only if pages have crowded out most of those. */
-export const keepsGoodput = monitor<Ends>({
+export const keepsGoodput = defineMonitor<Ends>({
   id: "checkout-goodput",
   title: "Checkout keeps its goodput when recs is slow",
-  simple: `However slow recs is, at least half of the last ${WINDOW} orders succeed.`,
+  eli5: `However slow recs is, at least half of the last ${WINDOW} orders succeed.`,
   source: "Nygard 2007, Bulkheads",
   start: () => [],
   on: {
-    return(ends, { id, data: { operation, outcome, about } }, world) {
+    return(ends, { id, data: { operation, outcome, data } }, world) {
       if (operation.f !== "order") return ends;
-      const shop = about?.["reason"] === "no thread" && shops.memoryOf(shops.one(world));
+      const shop = data?.["reason"] === "no thread" && shops.memoryOf(shops.one(world));
       const failure = shop && pagesIn(shop) > PAGE_THREADS ? "crowded" : "failed";
       return [...ends.slice(1 - WINDOW), { id, how: outcome === "ok" ? "ok" : failure }];
     },
   },
-  judge(ends) {
+  check(ends) {
     const lost = ends.filter(({ how }) => how !== "ok");
     if (lost.length <= WINDOW / 2) return HOLDS;
-    const { finding } = violated({
-      simple: `${lost.length} of the last ${ends.length} hungry guests got no meal.`,
+    const { result } = violated({
+      eli5: `${lost.length} of the last ${ends.length} hungry guests got no meal.`,
       expert: `${lost.length} of the last ${ends.length} orders did not succeed.`,
       nodes: ["shop"],
       events: lost.map(({ id }) => id),
     });
-    if (lost.filter(({ how }) => how === "crowded").length > lost.length / 2) return finding;
-    return excused(finding, "But checkout itself is overloaded or broken. Nothing was promised.");
+    if (lost.filter(({ how }) => how === "crowded").length > lost.length / 2) return result;
+    return outOfModel(result, "But checkout itself is overloaded or broken. Nothing was promised.");
   },
 });
 
-export const boundedBacklog = promise<null>({
+export const boundedBacklog = defineInvariant<null>({
   id: "bounded-backlog",
   title: "Queues stay bounded",
-  simple: "No pile of slips grows for ever.",
+  eli5: "No pile of slips grows for ever.",
   source: "Beyer et al. 2016, chapter 22",
   start: () => null,
   step(_, step) {
@@ -82,7 +82,7 @@ export const boundedBacklog = promise<null>({
     if (!now || !before || now.queue.length <= Math.max(before.queue.length, limitOf(now)))
       return null;
     return violated({
-      simple: `${now.queue.length} slips lie at ${now.id}, and nobody says “no”.`,
+      eli5: `${now.queue.length} slips lie at ${now.id}, and nobody says “no”.`,
       expert: `${now.queue.length} requests wait at ${now.id}, more than ${limitOf(now)}, and it rejects none.`,
       nodes: [now.id],
       events: [causeOf(step)],
@@ -90,10 +90,10 @@ export const boundedBacklog = promise<null>({
   },
 });
 
-export const freshBeforeExpired = promise<null>({
+export const freshBeforeExpired = defineInvariant<null>({
   id: "fresh-before-expired",
   title: "Expired requests do not go before fresh ones",
-  simple: "Guests who have just come are served before those who left long ago.",
+  eli5: "Guests who have just come are served before those who left long ago.",
   source: "Maurer 2015, Adaptive LIFO",
   start: () => null,
   step(_, step) {
@@ -104,8 +104,8 @@ export const freshBeforeExpired = promise<null>({
     const older = (now.queue.at(-1)?.queued ?? 0) - begun.queued;
     if (older <= timeoutOf(now)) return null;
     return violated({
-      simple: `${now.id} picks up the slip of a guest who has left. A newer one must wait.`,
-      expert: `${now.id} begins a request that has waited for longer than the timeout. One that came ${tellSpan(older)} later must wait.`,
+      eli5: `${now.id} picks up the slip of a guest who has left. A newer one must wait.`,
+      expert: `${now.id} begins a request that has waited for longer than the timeout. One that came ${formatSpan(older)} later must wait.`,
       nodes: [now.id],
       events: [causeOf(step)],
     });

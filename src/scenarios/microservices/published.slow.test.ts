@@ -18,7 +18,7 @@ const LENGTH = 8_000;
 function answered(load: number, settings: Settings): number {
   const mean = SERVICE_TIME.pay;
   const end = LENGTH * mean;
-  const at = (now: number) => ({ now, monotonic: now, luck: drawAt(1, now, 0) });
+  const at = (now: number) => ({ now, monotonic: now, random: drawAt(1, now, 0) });
   const counts = (sent: number) => sent >= end / 2 && sent < end;
   const config = { workers: 1, service: mean };
   let { state } = service.boot({
@@ -60,14 +60,17 @@ test.each([
   [1.1, 100, "limit 50", 0.909_091, 0.035],
   // A simulated value. It varies more, since most waits end near the timeout.
   [1.1, 100, "drop expired", 0.83, 0.05],
-])("load %d, patience %d, %s: %d are in time", (load, patience, queue, expected, tolerance) => {
+])("load %d, patience %d, %s: %d are in time", (load, timeout, queue, expected, tolerance) => {
   const settings = startingSettings(scenario, {
-    knobs: { timeout: `${patience / 10}s`, expired: queue === "drop expired" ? "drop" : "serve" },
+    parameters: {
+      timeout: `${timeout / 10}s`,
+      expired: queue === "drop expired" ? "drop" : "serve",
+    },
     rules: { "newest-first": queue === "newest first", "shed-load": queue === "limit 50" },
   });
   const share = answered(load, settings);
   expect(Math.abs(share - expected)).toBeLessThan(tolerance);
-  expect(inTime(load, patience, disciplineOf(settings))).toEqual(
+  expect(inTime(load, timeout, disciplineOf(settings))).toEqual(
     queue === "drop expired" ? null : expect.closeTo(expected, 2),
   );
 });
@@ -79,8 +82,8 @@ test.each([
   ["6-newest-first", 220, goodput, "measured, last 100 s", ["89 %"]],
   ["7-shed-load", 220, goodput, "measured, last 100 s", ["89 %"]],
   ["8-bus", 10_000, availability, "both, measured", ["99.89 %", "9.6 h"]],
-])("the whole shop in %s measures what the caption says", (name, seconds, meter, label, texts) => {
-  const run = play({ ...scenario, meters: [meter] }, `${name}.txt`, seconds);
+])("the whole shop in %s measures what the caption says", (name, seconds, metric, label, texts) => {
+  const run = play({ ...scenario, metrics: [metric] }, `${name}.txt`, seconds);
   const row = { label, cells: texts.map((text) => ({ text })) };
-  expect(figureOf(run, meter.id)).toHaveProperty("rows", expect.arrayContaining([row]));
+  expect(figureOf(run, metric.id)).toHaveProperty("rows", expect.arrayContaining([row]));
 });

@@ -5,8 +5,8 @@ import type { Choices } from "../../kernel/variant.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import type { QueueConfig } from "../../protocols/request-queue.ts";
 import { bus } from "./bus.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -14,7 +14,7 @@ import { availability, goodput, outcomes, threads } from "./meters.ts";
 import { boundedBacklog, checkoutSurvives, freshBeforeExpired, keepsGoodput } from "./promise.ts";
 import { service, SERVICE_TIME } from "./services.ts";
 import { shop } from "./shop.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const latency = uniformMs(15, 25);
 
@@ -53,18 +53,18 @@ export const scenario = lesson({
   id: "microservices",
   ...variant({}),
   variant,
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput],
-  meters: [outcomes, goodput, threads, availability],
+  metrics: [outcomes, goodput, threads, availability],
   // Connections carry nothing twice.
   faults: { ...USUAL_FAULTS, stall: true, duplication: 0 },
   operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),
-  presenters,
+  renderers,
   legend,
   presets,
   pace: 0.25,
   recovery: 12 * SECOND,
-  convictions,
+  counterexamples,
 });

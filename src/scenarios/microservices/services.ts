@@ -26,16 +26,16 @@ export interface Call extends Request {
 export type ShopMessage = Call | Response | Rejected;
 
 /** The share of its full speed at which a service works. */
-export const speedOf = ({ id, knobs }: QueueContext): number =>
-  id === "recs" && knobs["recs"] === "slow" ? 0.01 : 1;
+export const speedOf = ({ id, parameters }: QueueContext): number =>
+  id === "recs" && parameters["recs"] === "slow" ? 0.01 : 1;
 
 /** How every service manages its queue under these settings. */
 export const disciplineOf = (settings: Settings): Discipline => ({
   newestFirst: ruleOn(settings, NEWEST_FIRST),
   limit: ruleOn(settings, SHED_LOAD) ? limitOf(settings) : Infinity,
-  maxWait: settings.knobs["expired"] === "drop" ? timeoutOf(settings) : Infinity,
+  maxWait: settings.parameters["expired"] === "drop" ? timeoutOf(settings) : Infinity,
 });
 
-export const service = queueNode(speedOf, ({ knobs, rules = {} }) =>
-  disciplineOf({ knobs, rules }),
+export const service = queueNode(speedOf, ({ parameters, rules = {} }) =>
+  disciplineOf({ parameters, rules }),
 );

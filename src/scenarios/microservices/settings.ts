@@ -12,11 +12,13 @@ export const NEWEST_FIRST = "newest-first";
 /** The bulkhead: so many threads may wait for recommendations. */
 export const PAGE_THREADS = 3;
 
-type Knobs = Pick<Settings, "knobs">;
+type Parameters = Pick<Settings, "parameters">;
 
 /** The size of the shop’s pool; Infinity if calls do not block. */
-export const threadsOf = ({ knobs }: Knobs): number => Number(knobs["threads"]) || Infinity;
+export const threadsOf = ({ parameters }: Parameters): number =>
+  Number(parameters["threads"]) || Infinity;
 /** How long the shop waits for one call, in local µs. */
-export const timeoutOf = ({ knobs }: Knobs): Micros => parseDuration(knobs["timeout"]!)!;
+export const timeoutOf = ({ parameters }: Parameters): Micros =>
+  parseDuration(parameters["timeout"]!)!;
 /** How many requests may wait at a service that sheds load. */
-export const limitOf = ({ knobs }: Knobs): number => Number(knobs["limit"]);
+export const limitOf = ({ parameters }: Parameters): number => Number(parameters["limit"]);

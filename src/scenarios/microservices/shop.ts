@@ -4,14 +4,14 @@
  *
  * Customers arrive as Poisson streams, whether or not earlier ones were served. Nothing is retried, and services aren't told about timeouts.
  */
-import { drawAgain, type Luck } from "../../kernel/chance.ts";
+import { drawAgain, type RandomValue } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import { LONGEST, SECOND, type Micros } from "../../kernel/time.ts";
-import type { ByHand } from "../../protocols/program.ts";
+import { MAX_TIME, SECOND, type Micros } from "../../kernel/time.ts";
+import type { ManualRequest } from "../../protocols/program.ts";
 import { exponentialTime } from "../../protocols/request-queue.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Call, Service } from "./services.ts";
 import { BULKHEAD, PAGE_THREADS, threadsOf, timeoutOf } from "./settings.ts";
 
@@ -39,10 +39,10 @@ export const pagesIn = ({ tasks }: Shop): number =>
 const taskAt = (service: Service, op: number): Task => ({ id: `${service}.${op}`, service, op });
 const taskOf = ({ tasks }: Shop, { id }: OfCall) => tasks.find((task) => task.id === id);
 
-type ShopNode = ProtocolNode<Call, typeof notes, Shop>;
+type ShopNode = ProtocolNode<Call, typeof logEvents, Shop>;
 
 function callService(node: ShopNode, { id, service }: Task): void {
-  const to = node.context.knobs["wiring"] === "bus" ? "bus" : service;
+  const to = node.context.parameters["wiring"] === "bus" ? "bus" : service;
   node.send(to, { type: "Request", id, attempt: 1, service });
   node.setTimer("timeout", timeoutOf(node.context), { id, data: { id } });
 }
@@ -50,14 +50,18 @@ function callService(node: ShopNode, { id, service }: Task): void {
 function failTask(node: ShopNode, { op, service }: Task, failure: Failure): void {
   node.log(failure, { service });
   // Even the fallback needs a thread to run on.
-  if (service === "recs" && node.context.knobs["fallback"] === "on" && failure !== "no-thread") {
+  if (
+    service === "recs" &&
+    node.context.parameters["fallback"] === "on" &&
+    failure !== "no-thread"
+  ) {
     node.return({ op, outcome: "ok", value: "bestsellers" });
     return;
   }
   const answered = failure !== "timed-out";
   // Only a payment has side effects, and one that timed out may still go through.
   const outcome = service === "pay" && !answered ? "unknown" : "fail";
-  node.return({ op, outcome, about: { reason: failure.replace("-", " "), answered } });
+  node.return({ op, outcome, data: { reason: failure.replace("-", " "), answered } });
 }
 
 function refusal(shop: Shop, { service }: Task): Failure | null {
@@ -96,10 +100,10 @@ function endCall(node: ShopNode, call: OfCall, failure: Failure | null): void {
 }
 
 /** The time to the next customer, if so many come each second. With none, it is longer than any run. */
-const gap = (luck: Luck, rate: number): Micros =>
-  rate === 0 ? 2 * LONGEST : exponentialTime(luck, SECOND / rate);
+const gap = (random: RandomValue, rate: number): Micros =>
+  rate === 0 ? 2 * MAX_TIME : exponentialTime(random, SECOND / rate);
 
-const { machine, action, restartTimer, applySettings } = protocol<Call, typeof notes, Shop>()({
+const { machine, action, restartTimer, applySettings } = protocol<Call, typeof logEvents, Shop>()({
   // If the disk was wiped, numbering tasks from the clock ensures that no ID is used twice.
   initialContext: ({ settings, monotonic }) => ({ ...settings, op: monotonic, tasks: [] }),
   durable: ["op"],
@@ -109,8 +113,8 @@ const { machine, action, restartTimer, applySettings } = protocol<Call, typeof n
     "a thread is free": (shop) => shop.tasks.length < threadsOf(shop),
   },
   delays: {
-    nextOrder: ({ knobs }, luck) => gap(luck, Number(knobs["orders"])),
-    nextPage: ({ knobs }, luck) => gap(drawAgain(luck, 1), Number(knobs["pages"])),
+    nextOrder: ({ parameters }, random) => gap(random, Number(parameters["orders"])),
+    nextPage: ({ parameters }, random) => gap(drawAgain(random, 1), Number(parameters["pages"])),
   },
 });
 
@@ -126,7 +130,9 @@ export const shop = machine({
   id: "shop",
   on: {
     settings: { actions: applySettings({ orders: ["nextOrder"], pages: ["nextPage"] }) },
-    command: { actions: action((node, { operation }: ByHand) => startTask(node, operation.f)) },
+    command: {
+      actions: action((node, { operation }: ManualRequest) => startTask(node, operation.f)),
+    },
     Response: [onEnd(null), { actions: action((node) => node.log("too-late", {})) }],
     Rejected: onEnd("rejected"),
     timeout: onEnd("timed-out"),

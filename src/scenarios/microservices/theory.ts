@@ -5,9 +5,9 @@ import type { Discipline } from "../../protocols/request-queue.ts";
  * Newest first: a request waits for the one in service and for all that come before its turn. Their number is a random walk from 1. The number
  * of its steps within the timeout has a Poisson distribution (uniformization).
  */
-function newestFirstInTime(load: number, patience: number): number {
+function newestFirstInTime(load: number, timeout: number): number {
   const down = 1 / (1 + load);
-  const mean = (1 + load) * patience;
+  const mean = (1 + load) * timeout;
   /** The probability that so many are ahead of it; at 0 it is in service. */
   let ahead = [0, 1];
   let [done, weight, weights, sum] = [0, 1, 1, 0];
@@ -33,13 +33,13 @@ function newestFirstInTime(load: number, patience: number): number {
  */
 export function inTime(
   load: number,
-  patience: number,
+  timeout: number,
   { newestFirst, limit, maxWait }: Discipline,
 ): number | null {
   if (load <= 1 || maxWait < Infinity) return null;
-  if (newestFirst) return limit === Infinity ? newestFirstInTime(load, patience) : null;
-  if (limit >= 2 * patience) return 0;
-  if (limit > patience / 2) return null;
+  if (newestFirst) return limit === Infinity ? newestFirstInTime(load, timeout) : null;
+  if (limit >= 2 * timeout) return 0;
+  if (limit > timeout / 2) return null;
   // M/M/1/K: nearly all that is accepted is in time.
   let full = 1;
   for (let places = 0; places <= limit; places++) full = (load * full) / (1 + load * full);

@@ -4,9 +4,9 @@ import {
   inMemory,
   legendOf,
   messageView,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
 import type { QueueContext } from "../../protocols/request-queue.ts";
 import {
@@ -17,38 +17,43 @@ import {
   startsField,
 } from "../../protocols/request-queue-view.ts";
 import type { Bus } from "./bus.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { speedOf, type ShopMessage } from "./services.ts";
 import { threadsOf } from "./settings.ts";
 import { pagesIn, type Shop } from "./shop.ts";
 
 const ASKS = { stock: "in stock?", pay: "charge", recs: "suggest" };
 
-const messages: MessageLooks<ShopMessage> = {
+const messages: MessageStyles<ShopMessage> = {
   Request: {
     glyph: "triangle",
     tone: "client",
     label: ({ service }) => ASKS[service],
-    means: "call for an order",
+    legend: "call for an order",
     varies: ({ service }) => (service === "recs" ? { tone: "candidate" } : {}),
   },
-  Response: { glyph: "circle", tone: "leader", label: "ok", means: "answer" },
-  Rejected: { glyph: "cross", tone: "traitor", label: "rejected", means: "rejected: queue full" },
+  Response: { glyph: "circle", tone: "leader", label: "ok", legend: "answer" },
+  Rejected: { glyph: "cross", tone: "traitor", label: "rejected", legend: "rejected: queue full" },
 };
 const message = messageView(messages);
 
-const shopModes = {
-  accepting: { role: "shop", tone: "client", shape: "rounded", means: "shop" },
-  full: { role: "shop", tone: "candidate", shape: "rounded", means: "shop, no thread free" },
-} satisfies Record<string, ModeLook>;
+const shopStyles = {
+  accepting: { role: "shop", tone: "client", shape: "rounded", legend: "shop" },
+  full: { role: "shop", tone: "candidate", shape: "rounded", legend: "shop, no thread free" },
+} satisfies Record<string, StateStyle>;
 
-const serviceModes = {
-  idle: { role: "service", tone: "plain", shape: "square", means: "service, idle" },
-  busy: { role: "service", tone: "follower", shape: "square", means: "service at work" },
-} satisfies Record<string, ModeLook>;
+const serviceStyles = {
+  idle: { role: "service", tone: "plain", shape: "square", legend: "service, idle" },
+  busy: { role: "service", tone: "follower", shape: "square", legend: "service at work" },
+} satisfies Record<string, StateStyle>;
 
-const busLook: ModeLook = { role: "ESB", tone: "plain", shape: "hexagon", means: "service bus" };
-const busModes = { idle: busLook, translating: busLook };
+const busStyle: StateStyle = {
+  role: "ESB",
+  tone: "plain",
+  shape: "hexagon",
+  legend: "service bus",
+};
+const busStyles = { idle: busStyle, translating: busStyle };
 
 /** The number of the request in service, then those of the oldest and the newest that wait. */
 function cellsOf({ served: [job], queue }: QueueContext): Cell[] {
@@ -61,10 +66,10 @@ function cellsOf({ served: [job], queue }: QueueContext): Cell[] {
   ];
 }
 
-export const presenters = {
-  client: presenterOf<Shop, Pick<Shop, "op">>({
-    modes: shopModes,
-    notes,
+export const renderers = {
+  client: rendererOf<Shop, Pick<Shop, "op">>({
+    stateStyles: shopStyles,
+    logEvents,
     message,
     help: { orders: "Orders that wait for stock or pay.", pages: "Pages that wait for recs." },
     view(shop) {
@@ -76,9 +81,9 @@ export const presenters = {
     },
     down: ({ op = 0 }) => ({ fields: requestsField(op) }),
   }),
-  service: presenterOf<QueueContext, Pick<QueueContext, "start">>({
-    modes: serviceModes,
-    notes,
+  service: rendererOf<QueueContext, Pick<QueueContext, "start">>({
+    stateStyles: serviceStyles,
+    logEvents,
     message,
     view: (server) => ({
       ...queueDress(server, speedOf(server)),
@@ -91,9 +96,9 @@ export const presenters = {
     }),
     down: ({ start = 0 }) => ({ fields: startsField(start) }),
   }),
-  bus: presenterOf<Bus>({
-    modes: busModes,
-    notes,
+  bus: rendererOf<Bus>({
+    stateStyles: busStyles,
+    logEvents,
     message,
     view: ({ inside }) => ({
       fields: inMemory(["inside", inside.length, "Messages that it has not passed on yet."]),
@@ -101,7 +106,7 @@ export const presenters = {
   }),
 };
 
-export const legend = legendOf([shopModes, serviceModes, busModes], {
-  page: { ...messages.Request, tone: "candidate", means: "call for a page" },
+export const legend = legendOf([shopStyles, serviceStyles, busStyles], {
+  page: { ...messages.Request, tone: "candidate", legend: "call for a page" },
   ...messages,
 });

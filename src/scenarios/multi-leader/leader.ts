@@ -11,7 +11,7 @@ import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { seenBy } from "../../structures/siblings.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import {
   byTimestamp,
   dropped,
@@ -33,7 +33,7 @@ export type LeaderMessage = Readonly<
   | { type: "Changes"; after: number; upTo: number; rows: Rows }
   | { type: "Pull"; after: number }
 >;
-type Got<T> = Received<Extract<LeaderMessage, { type: T }>>;
+type ReceivedMessage<T> = Received<Extract<LeaderMessage, { type: T }>>;
 
 /** The rows that a message carries, for onlookers. */
 export function rowsIn(message: Message): Rows {
@@ -58,13 +58,14 @@ export interface Leader extends Stored, Settings {
 }
 
 export const placeOf = (leader: NodeId) => Number(leader.slice(1)) - 1;
-const receivedFrom = ({ received }: Leader, { from }: Got<"Changes">) => received[placeOf(from)]!;
-const underLoad = ({ knobs }: Leader) => knobs["load"] === "on";
+const receivedFrom = ({ received }: Leader, { from }: ReceivedMessage<"Changes">) =>
+  received[placeOf(from)]!;
+const underLoad = ({ parameters }: Leader) => parameters["load"] === "on";
 const hasSiblings = ({ table }: Leader) => Object.values(table[0]!).some((row) => row.length > 1);
 
-type LeaderNode = ProtocolNode<LeaderMessage, typeof notes, Leader>;
+type LeaderNode = ProtocolNode<LeaderMessage, typeof logEvents, Leader>;
 
-const { machine, action } = protocol<LeaderMessage, typeof notes, Leader>()({
+const { machine, action } = protocol<LeaderMessage, typeof logEvents, Leader>()({
   initialContext: ({ id, peers, settings }) => ({
     ...settings,
     id,
@@ -77,10 +78,12 @@ const { machine, action } = protocol<LeaderMessage, typeof notes, Leader>()({
   durable: ["table", "count", "received", "done"],
   writeUnchanged: true,
   guards: {
-    "new write": ({ done }, { from, op, operation }: Got<"ClientRequest">) =>
+    "new write": ({ done }, { from, op, operation }: ReceivedMessage<"ClientRequest">) =>
       operation.f === "write" && op > (done[from] ?? 0),
-    gap: (leader, changes: Got<"Changes">) => changes.after > receivedFrom(leader, changes),
-    news: (leader, changes: Got<"Changes">) => changes.upTo > receivedFrom(leader, changes),
+    gap: (leader, changes: ReceivedMessage<"Changes">) =>
+      changes.after > receivedFrom(leader, changes),
+    news: (leader, changes: ReceivedMessage<"Changes">) =>
+      changes.upTo > receivedFrom(leader, changes),
     "under load": underLoad,
     "no load": (leader) => !underLoad(leader),
     "has siblings": hasSiblings,
@@ -88,7 +91,7 @@ const { machine, action } = protocol<LeaderMessage, typeof notes, Leader>()({
   },
   delays: {
     // Leaders begin at different moments, and then write once a second.
-    nextWrite: ({ count }, luck) => (count === 0 ? between(luck, 1, SECOND) : SECOND),
+    nextWrite: ({ count }, random) => (count === 0 ? between(random, 1, SECOND) : SECOND),
     announce: () => 3 * SECOND,
   },
 });
@@ -107,15 +110,15 @@ function accept(node: LeaderNode, key: string, value: unknown): void {
   node.send(leader.peers, { type: "Changes", after: count - 1, upTo: count, rows: { [key]: row } });
 }
 
-const acceptWrite = action((node, { operation }: Got<"ClientRequest">) =>
+const acceptWrite = action((node, { operation }: ReceivedMessage<"ClientRequest">) =>
   accept(node, operation.key!, operation.value),
 );
 
-const markDone = action((node, { from, op }: Got<"ClientRequest">) =>
+const markDone = action((node, { from, op }: ReceivedMessage<"ClientRequest">) =>
   node.assign({ done: { ...node.context.done, [from]: op } }),
 );
 
-const respond = action((node, { op, operation: { f, key } }: Got<"ClientRequest">) => {
+const respond = action((node, { op, operation: { f, key } }: ReceivedMessage<"ClientRequest">) => {
   const leader = node.context;
   node.reply({
     type: "ClientReply",
@@ -128,13 +131,13 @@ const respond = action((node, { op, operation: { f, key } }: Got<"ClientRequest"
 });
 
 const writeRandomRow = action((node) => {
-  const { id, count, knobs } = node.context;
-  const row = between(node.random, 1, Number(knobs["rows"]));
+  const { id, count, parameters } = node.context;
+  const row = between(node.random, 1, Number(parameters["rows"]));
   accept(node, loadKey(row), `${id}.${count + 1}`);
   node.restartTimer("nextWrite");
 });
 
-const applyChanges = action((node, { from, upTo, rows }: Got<"Changes">) => {
+const applyChanges = action((node, { from, upTo, rows }: ReceivedMessage<"Changes">) => {
   const leader = node.context;
   let { table } = leader;
   for (const [key, arriving] of Object.entries(rows)) {
@@ -150,12 +153,12 @@ const applyChanges = action((node, { from, upTo, rows }: Got<"Changes">) => {
   node.assign({ table, received: leader.received.with(placeOf(from), upTo) });
 });
 
-const pull = action((node, changes: Got<"Changes">) => {
+const pull = action((node, changes: ReceivedMessage<"Changes">) => {
   node.log("gap", { from: changes.from });
   node.reply({ type: "Pull", after: receivedFrom(node.context, changes) });
 });
 
-const sendMissed = action((node, { after }: Got<"Pull">) => {
+const sendMissed = action((node, { after }: ReceivedMessage<"Pull">) => {
   const { id, table, count } = node.context;
   const all = table.flatMap((page) => Object.entries(page));
   const rows = Object.fromEntries(all.filter(([, row]) => (seenBy(row)[id] ?? 0) > after));

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "multi-leader",
   title: "Multi-leader replication",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "Every data centre accepts writes. Let two of them change the same row, and decide what survives.",
   prerequisites: ["primary-backup", "vector-clocks"],
   realWorld: ["DynamoDB global tables", "CouchDB", "PouchDB", "OpenLDAP"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,13 +1,13 @@
 /** How often writes conflict, beside the formula; and the versions of a row as a figure. */
 import { longestOf } from "../../kernel/conditions.ts";
 import type { TableRow } from "../../sdk/view/figure.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
 import { hasSeen, seenBy } from "../../structures/siblings.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { placeOf, rowsIn } from "./leader.ts";
 import { leaders } from "./promises.ts";
 import { byTimestamp, EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
@@ -40,7 +40,7 @@ const anew = (world: World, pairs: number) => ({
 
 /** Pairs a second; null without load, or while too little has been measured. */
 export function rateOf({ pairs, pairsBefore, from, to }: Conflicts, { settings }: World) {
-  const measurable = settings.knobs["load"] === "on" && to - from > SECOND / 2;
+  const measurable = settings.parameters["load"] === "on" && to - from > SECOND / 2;
   return measurable ? ((pairs - pairsBefore) * SECOND) / (to - from) : null;
 }
 
@@ -48,50 +48,50 @@ export function rateOf({ pairs, pairsBefore, from, to }: Conflicts, { settings }
 function computed(world: World, n: number): number {
   const all = delays(world);
   const mean = all.reduce((sum, delay) => sum + delay, 0) / all.length / SECOND;
-  const { knobs } = world.settings;
-  const delay = knobs["told"] === "in-turn" ? (mean * n) / (all.length + 1) : mean;
-  return (n * (n - 1) * delay) / Number(knobs["rows"]);
+  const { parameters } = world.settings;
+  const delay = parameters["told"] === "in-turn" ? (mean * n) / (all.length + 1) : mean;
+  return (n * (n - 1) * delay) / Number(parameters["rows"]);
 }
 
-export const conflicts = judging<typeof notes>().meter<Conflicts>({
+export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts>({
   id: "conflicts",
   start: (world) => ({ recent: EMPTY, pairs: 0, ...anew(world, 0) }),
   on: {
-    intervention: (memory, _, world) => ({ ...memory, ...anew(world, memory.pairs) }),
-    note: {
-      written(memory, { key, write }, { node, time }, world) {
+    intervention: (state, _, world) => ({ ...state, ...anew(world, state.pairs) }),
+    log: {
+      written(state, { key, write }, { node, time }, world) {
         const { received } = leaders.memoryOf(world.node(node))!;
-        const earlier = rowAt(memory.recent, key);
+        const earlier = rowAt(state.recent, key);
         const missed = earlier.filter(
           (other) =>
             other.tag.by !== node &&
             other.tag.counter > received[placeOf(other.tag.by)]! &&
             !hasSeen(write.vector, other),
         );
-        const pairs = memory.pairs + missed.length;
+        const pairs = state.pairs + missed.length;
         return {
-          recent: withRow(memory.recent, key, [...earlier, write].slice(-RECENT)),
+          recent: withRow(state.recent, key, [...earlier, write].slice(-RECENT)),
           pairs,
-          from: memory.from,
+          from: state.from,
           to: time,
-          pairsBefore: time < memory.from ? pairs : memory.pairsBefore,
+          pairsBefore: time < state.from ? pairs : state.pairsBefore,
         };
       },
     },
   },
-  read: ({ pairs }) => [reading("conflicts", "conflicts", pairs)],
-  figure(memory, world) {
-    const [rate, n] = [rateOf(memory, world), leaders.all(world).length];
+  read: ({ pairs }) => [metricValue("conflicts", "conflicts", pairs)],
+  figure(state, world) {
+    const [rate, n] = [rateOf(state, world), leaders.all(world).length];
     if (rate === null) return null;
-    const cells = [rate, computed(world, n)].map((each) => ({
-      text: each.toFixed(each < 1 ? 2 : 1),
+    const cells = [rate, computed(world, n)].map((value) => ({
+      text: value.toFixed(value < 1 ? 2 : 1),
     }));
     const rows = [{ label: `${n} leaders`, cells }];
-    return { is: "table", title: "Conflicts a second", columns: ["measured", "computed"], rows };
+    return { type: "table", title: "Conflicts a second", columns: ["measured", "computed"], rows };
   },
-  plots(memory, world) {
-    const [rate, n] = [rateOf(memory, world), leaders.all(world).length];
-    if (world.settings.knobs["load"] !== "on") return [];
+  plots(state, world) {
+    const [rate, n] = [rateOf(state, world), leaders.all(world).length];
+    if (world.settings.parameters["load"] !== "on") return [];
     const curve = Array.from({ length: 100 }, (_, i) => [i + 1, computed(world, i + 1)] as const);
     const series = [
       published("formula", "computed", "line", curve),
@@ -110,7 +110,7 @@ const versions = picture("versions", (world) => {
   const line = (label: string, write: Write): TableRow => ({
     label,
     cells: [
-      { text: printValue(write.value), epoch: placeOf(write.tag.by) + 1 },
+      { text: formatValue(write.value), epoch: placeOf(write.tag.by) + 1 },
       ...(stamps
         ? [{ text: `${(write.at / SECOND).toFixed(2)} s` }]
         : names.map((id) => ({ text: String(seenBy([write])[id] ?? 0) }))),
@@ -121,16 +121,16 @@ const versions = picture("versions", (world) => {
     .flatMap((node) =>
       rowAt(leaders.knownTo(node).table ?? EMPTY, "x").map((w) => line(`at ${node.spec.id}`, w)),
     );
-  const flying = [...world.flights.values()].flatMap(({ message, to }) =>
+  const flying = [...world.packets.values()].flatMap(({ message, to }) =>
     (rowsIn(message)["x"] ?? []).map((w) => line(`sent to ${names[to]}`, w)),
   );
   if (stored.length === 0) return null;
   return {
-    is: "table",
+    type: "table",
     title: stamps ? "Timestamps of x" : "Version vectors of x",
     columns: ["value", ...(stamps ? ["timestamp"] : names)],
     rows: [...stored, ...flying.slice(0, 4)],
   };
 });
 
-export const meters = [conflicts, versions];
+export const metrics = [conflicts, versions];

@@ -1,12 +1,12 @@
 /** The copies become equal, and no write disappears unseen. */
 import { convergence } from "../../judge/convergence.ts";
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { causeOf, judging, violated } from "../../protocols/judging.ts";
+import { causeOf, defineChecks, violated } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { hasSeen } from "../../structures/siblings.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { card, lost } from "./en/promises.ts";
 import { LEADER, rowsIn, type Leader } from "./leader.ts";
 import { byTimestamp, dropped, EMPTY, rowAt, type Row } from "./rows.ts";
@@ -17,13 +17,13 @@ export const leaders = nodesOf<Leader>(LEADER);
 const unseen = (all: Row, kept: Row) =>
   dropped(all, kept).find((write) => !kept.some(({ vector }) => hasSeen(vector, write)));
 
-const noWriteLost = judging<typeof notes>().promise<null>({
+const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
   ...card,
-  promised: (settings) => !byTimestamp(settings),
+  guaranteed: (settings) => !byTimestamp(settings),
   assumes: [disksSurvive],
   start: () => null,
   on: {
-    note: {
+    log: {
       written: (_, { key, write, kept }, { id, node }) =>
         write === kept
           ? null
@@ -32,7 +32,7 @@ const noWriteLost = judging<typeof notes>().promise<null>({
   },
   step(_, step) {
     const [before, after] = [leaders.memoryBefore(step), leaders.memoryOf(step.node)];
-    const got = step.events.find((event) => event.kind === "deliver");
+    const got = step.events.find((event) => event.type === "deliver");
     if (!before || !after || !got || before.received === after.received) return null;
     for (const [key, arriving] of Object.entries(rowsIn(got.data.message))) {
       const kept = rowAt(after.table, key);
@@ -48,13 +48,13 @@ const noWriteLost = judging<typeof notes>().promise<null>({
 /** Only the clients' rows: the load never stops writing. */
 const converges = convergence({
   kind: LEADER,
-  promised: () => true,
+  guaranteed: () => true,
   within: 14 * SECOND,
   copies: (node) =>
     Object.fromEntries(
       Object.entries((leaders.knownTo(node).table ?? EMPTY)[0]!).map(([key, row]) => [
         key,
-        row.map(({ value }) => printValue(value)).join(" or "),
+        row.map(({ value }) => formatValue(value)).join(" or "),
       ]),
     ),
 });

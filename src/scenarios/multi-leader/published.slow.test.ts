@@ -4,12 +4,12 @@ import { play } from "../testing/played.ts";
 import { conflicts, rateOf, type Conflicts } from "./meters.ts";
 import { scenario as whole } from "./scenario.ts";
 
-const scenario = { ...whole, monitors: [], meters: [conflicts] };
+const scenario = { ...whole, monitors: [], metrics: [conflicts] };
 
 function rate(leaders: number, seconds: number, more: string): number {
   const script = `seed 1; set workload off; set load on; set leaders ${leaders}; ${more}`;
   const { world } = play(scenario, script, seconds);
-  return rateOf(world.meters[0] as Conflicts, world)!;
+  return rateOf(world.metrics[0] as Conflicts, world)!;
 }
 
 test("told at once, ten times the leaders have 110 times the conflicts", () => {
@@ -26,5 +26,5 @@ test("told in turn, they have about 1,000 times the conflicts", () => {
 
 test("without version vectors, crossing writes leave the copies different", () => {
   const { world } = play(whole, "2-swap.txt", 20);
-  expect(world.findings.map(({ verdict }) => verdict)).toEqual(["violated", "violated"]);
+  expect(world.results.map(({ verdict }) => verdict)).toEqual(["violated", "violated"]);
 });

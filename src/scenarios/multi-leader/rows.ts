@@ -1,6 +1,6 @@
 /** A leader's table, and the ways in which two copies of a row become one. */
 import { fingerprint } from "../../kernel/chance.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import { compareTags, keepBoth, type Version } from "../../structures/siblings.ts";
@@ -33,7 +33,8 @@ export function withRow(table: Table, key: string, row: Row): Table {
   return table.with(page, { ...table[page], [key]: row });
 }
 
-export const byTimestamp = ({ knobs }: Pick<Settings, "knobs">) => knobs["resolution"] === "lww";
+export const byTimestamp = ({ parameters }: Pick<Settings, "parameters">) =>
+  parameters["resolution"] === "lww";
 
 /** What a leader keeps of its own copy of a row and one that arrives. */
 export function reconcile(settings: Settings, own: Row, arriving: Row): Row {
@@ -52,9 +53,9 @@ export const dropped = (all: Row, kept: Row): Row =>
   all.filter((write) => !kept.some(({ tag }) => compareTags(tag, write.tag) === 0));
 
 /** What a read returns. The merge function takes values for sets, written `milk+tea`, and gives their union. */
-export function valueOf({ knobs }: Pick<Settings, "knobs">, row: Row): unknown {
+export function valueOf({ parameters }: Pick<Settings, "parameters">, row: Row): unknown {
   if (row.length < 2) return row[0]?.value ?? null;
-  const values = row.map(({ value }) => printValue(value)).toSorted();
-  if (knobs["resolution"] !== "merge") return values.join(" or ");
+  const values = row.map(({ value }) => formatValue(value)).toSorted();
+  if (parameters["resolution"] !== "merge") return values.join(" or ");
   return [...new Set(values.flatMap((value) => value.split("+")))].toSorted().join("+");
 }

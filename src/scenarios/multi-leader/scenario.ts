@@ -7,15 +7,15 @@ import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, isolate, presetsOf } from "../../protocols/presets.ts";
 import { dataOperations, nextDataOperation } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 import { LEADER, leaderNode, placeOf } from "./leader.ts";
-import { meters } from "./meters.ts";
+import { metrics } from "./meters.ts";
 import { monitors } from "./promises.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const keys = ["x", "y"];
 
@@ -24,16 +24,16 @@ const config: ClientConfig = {
   thinkLow: SECOND / 2,
   thinkHigh: 3 * SECOND,
   attempt: 2 * SECOND,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: SECOND / 10,
 };
 
 /** It asks the nearest leader or the row's home, and after silence the next one. */
 const client = defineClient<ClientConfig, object>({
   remembers: () => ({}),
-  thinks: ({ op, id }, luck) =>
-    nextDataOperation({ is: "data", keys, reads: 0.4 }, luck, op + 1, id),
-  asks: ({ id, servers, knobs: set }, { f, key }) =>
+  thinks: ({ op, id }, random) =>
+    nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id),
+  asks: ({ id, servers, parameters: set }, { f, key }) =>
     servers[f === "write" && set["routing"] === "home" ? Number(key !== "x") : placeOf(id)]!,
 });
 
@@ -69,7 +69,7 @@ function cluster({
     const turn = (placeOf(to.id) - placeOf(from.id) + size) % size;
     const inTurn = told === "in-turn" && from.kind === to.kind;
     if (turn === 0) return uniformMs(20, 40);
-    return { kind: "fixed", value: (inTurn ? 100 * turn : 500) * MILLISECOND } as const;
+    return { type: "fixed", value: (inTurn ? 100 * turn : 500) * MILLISECOND } as const;
   };
   return {
     nodes: [
@@ -88,15 +88,15 @@ export const scenario = lesson({
   id: "multi-leader",
   ...cluster({}),
   variant: (choices) => cluster(choices),
-  knobs,
+  parameters,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
   monitors,
-  meters,
+  metrics,
   dashboard: ["versions", "conflicts"],
   operations: dataOperations,
   keys,
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     "write-at-once": () => ["client c1 write x Oslo", "client c2 write x Rome"],
@@ -105,6 +105,6 @@ export const scenario = lesson({
     "ten-leaders": ["set leaders 10", "set load on", "set workload off", "latency all 1s"],
   }),
   recovery: 20 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

@@ -1,13 +1,13 @@
 /** How leaders and their messages show. A value has the colour of the leader that accepted it. */
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { Cell } from "../../sdk/view/view.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
-import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { seenBy } from "../../structures/siblings.ts";
-import { printVector } from "../../structures/version-vector.ts";
+import { formatVector } from "../../structures/version-vector.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { LEADER, placeOf, type Leader, type LeaderMessage, type Stored } from "./leader.ts";
 import { EMPTY, valueOf, type Rows } from "./rows.ts";
 
@@ -15,14 +15,14 @@ const writesIn = (rows: Rows) =>
   Object.entries(rows)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([key, row]) =>
-      row.map((write) => ({ text: `${key} ${printValue(write.value)}`, write, row })),
+      row.map((write) => ({ text: `${key} ${formatValue(write.value)}`, write, row })),
     );
 
-const messages: MessageLooks<LeaderMessage> = {
+const messages: MessageStyles<LeaderMessage> = {
   Changes: {
     glyph: "triangle",
     tone: "leader",
-    means: "changed rows",
+    legend: "changed rows",
     label({ rows, upTo }) {
       const writes = writesIn(rows);
       if (writes.length === 0) return `${upTo} so far`;
@@ -30,14 +30,14 @@ const messages: MessageLooks<LeaderMessage> = {
     },
     varies: ({ after, upTo }) => (after === upTo ? { glyph: "ring", tone: "plain" } : {}),
   },
-  Pull: { glyph: "square", tone: "follower", means: "asks for missed rows", label: "missed some" },
+  Pull: { glyph: "square", tone: "follower", legend: "asks for missed rows", label: "missed some" },
 };
 const message = messageView(messages);
 
-const modes = {
-  clear: { role: "leader", tone: "leader", shape: "hexagon", means: "leader" },
-  conflict: { role: "conflict", tone: "candidate", shape: "hexagon", means: "has siblings" },
-} satisfies Record<string, ModeLook>;
+const stateStyles = {
+  clear: { role: "leader", tone: "leader", shape: "hexagon", legend: "leader" },
+  conflict: { role: "conflict", tone: "candidate", shape: "hexagon", legend: "has siblings" },
+} satisfies Record<string, StateStyle>;
 
 function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
   const writes = writesIn(table[0]!);
@@ -49,26 +49,26 @@ function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
     title: `written at ${write.tag.by}`,
   }));
   const vectors = writes.map(
-    ({ text, write }) => [text, printVector(seenBy([write])), help.vector] as const,
+    ({ text, write }) => [text, formatVector(seenBy([write])), help.vector] as const,
   );
   return { cells, fields: onDisk({ writes: count }, ...vectors) };
 }
 
-export const presenters = {
-  client: clientPresenter(message),
-  [LEADER]: presenterOf<Leader, Stored>({
-    modes,
-    notes,
+export const renderers = {
+  client: clientRenderer(message),
+  [LEADER]: rendererOf<Leader, Stored>({
+    stateStyles,
+    logEvents,
     help,
     message,
     view(leader) {
       const merged = Object.values(leader.table[0]!)
-        .filter((row) => row.length > 1 && leader.knobs["resolution"] === "merge")
-        .map((row) => printValue(valueOf(leader, row)));
+        .filter((row) => row.length > 1 && leader.parameters["resolution"] === "merge")
+        .map((row) => formatValue(valueOf(leader, row)));
       return { ...shown(leader), ...(merged.length > 0 && { caption: `merged: ${merged[0]}` }) };
     },
     down: shown,
   }),
 };
 
-export const legend = legendOf([modes, { clientLook }], messages);
+export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "The servers agree on a log by running Paxos for each [slot](term:slot). A leader runs phase 1 once for all slots, and then each command takes one round trip.",
   },
-  mainSetting: { knob: "quorum" },
+  mainSetting: { parameter: "quorum" },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 4 * SECOND,

@@ -12,7 +12,7 @@ testLesson(scenario, {
   settings: (seed) => ({ servers: seed % 3 === 0 ? "5" : "3", quorum: QUORUMS[seed % 5]! }),
   recovered({ world }, seed) {
     const all = servers.all(world);
-    const leaders = all.filter(({ mode }) => mode.startsWith("leader"));
+    const leaders = all.filter(({ stateName }) => stateName.startsWith("leader"));
     expect(leaders.length, `seed ${seed}`).toBe(1);
     const { log, proposals } = servers.memoryOf(leaders[0]!)!;
     expect(proposals, `seed ${seed}`).toEqual([]);

@@ -23,6 +23,6 @@ export type MultiPaxosMessage =
   /** Answers a heartbeat: how far the follower has applied the log. */
   | { readonly type: "Progress"; readonly ballot: number; readonly applied: number };
 
-export type Got<T extends MultiPaxosMessage["type"]> = Received<
+export type ReceivedMessage<T extends MultiPaxosMessage["type"]> = Received<
   Extract<MultiPaxosMessage, { readonly type: T }>
 >;

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "multi-paxos",
   title: "Multi-Paxos",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "Let one leader fill a whole log, see one gap hold up 500 commands, and find out how small a quorum may be.",
   prerequisites: ["paxos"],
   realWorld: ["Chubby", "Spanner"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,10 +1,10 @@
 /** The logs side by side, and what a gap holds up. */
 import type { TableCell } from "../../sdk/view/figure.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { drillMeter } from "../../protocols/crash-drill.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, reading } from "../../protocols/readings.ts";
-import type { notes } from "./en/notes.ts";
+import { drillMetric } from "../../protocols/crash-drill.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, metricValue } from "../../protocols/readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import { EMPTY_LOG, entryAt, lastSlot, type Log } from "./log.ts";
 import { jobRate, phase1Quorum, RESEND, servers } from "./state.ts";
 import { shortName } from "./view.ts";
@@ -29,7 +29,7 @@ const logs = picture("logs", (world) => {
   if (last === 0) return null;
   const slots = Array.from({ length: Math.min(last, COLUMNS) }, (_, i) => last - i).toReversed();
   return {
-    is: "table",
+    type: "table",
     title: "The logs. Dashed: accepted (ballot), not known to be chosen",
     columns: slots.map((slot) => `slot ${slot}`),
     rows: all.map(({ node, log }) => ({
@@ -61,11 +61,11 @@ function advanced(progress: Progress, time: number, chosen: number, applied: num
   return { ...progress, now, points: due ? [...points.slice(1 - POINTS), last] : points };
 }
 
-export const gap = judging<typeof notes>().meter<Progress>({
+export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
   id: "gap",
   start: () => ({ now: [0, 0, 0], points: [], most: 0, slots: 0, retried: 0 }),
   on: {
-    note: {
+    log: {
       chosen: (progress, { slot, tries }, { time }) => ({
         ...advanced(progress, time, slot, 0),
         slots: progress.slots + 1,
@@ -76,14 +76,14 @@ export const gap = judging<typeof notes>().meter<Progress>({
     },
   },
   read: ({ now, most }) => [
-    reading("applied", "slots applied", now[2]),
-    reading("most", "most behind a gap", most),
+    metricValue("applied", "slots applied", now[2]),
+    metricValue("most", "most behind a gap", most),
   ],
   figure({ most }, { settings }) {
     const computed = (jobRate(settings) * RESEND) / SECOND;
     if (computed === 0) return null;
     return {
-      is: "table",
+      type: "table",
       title: "Chosen slots behind a gap",
       columns: ["measured", "rate × timeout"],
       rows: [{ label: "at most", cells: [most, computed].map((n) => ({ text: String(n) })) }],
@@ -101,9 +101,9 @@ export const gap = judging<typeof notes>().meter<Progress>({
 });
 
 /** The first accept must miss all servers of the next phase 1 quorum, and the second must not. */
-export const drill = drillMeter("Multi-Paxos", (loss, { settings }) => {
+export const drill = drillMetric("Multi-Paxos", (loss, { settings }) => {
   const missed = loss ** phase1Quorum(settings);
   return missed * (1 - missed);
 });
 
-export const meters = [gap, logs, drill];
+export const metrics = [gap, logs, drill];

@@ -3,8 +3,8 @@ import { linearizable } from "../../judge/linearizability.ts";
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, violated } from "../../protocols/judging.ts";
-import type { Acceptance, notes } from "./en/notes.ts";
+import { defineChecks, violated } from "../../protocols/judging.ts";
+import type { Acceptance, logEvents } from "./en/notes.ts";
 import { oneValueCard, twoValues } from "./en/promises.ts";
 import { phase2Quorum } from "./state.ts";
 
@@ -31,12 +31,12 @@ function withSlot(slots: Slots, slot: Slot): Slots {
 }
 
 /** Judged from the acceptors' votes: a value is chosen whether anybody knows it or not. */
-const oneValue = judging<typeof notes>().promise<Slots>({
+const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
   ...oneValueCard,
   assumes: [disksSurvive],
   start: () => [],
   on: {
-    note: {
+    log: {
       accepted(slots, accepted, { node, id: event }, { settings }) {
         const { slot, ballot, id } = accepted;
         const [page, line] = placeOf(slot);
@@ -53,8 +53,8 @@ const oneValue = judging<typeof notes>().promise<Slots>({
         const both = [...chosen, ...quorum];
         return violated({
           ...twoValues(chosen[0]!, vote),
-          nodes: [...new Set(both.map((each) => each.node))],
-          events: both.map((each) => each.event),
+          nodes: [...new Set(both.map((other) => other.node))],
+          events: both.map((other) => other.event),
         });
       },
     },
@@ -62,6 +62,6 @@ const oneValue = judging<typeof notes>().promise<Slots>({
 });
 
 /** It is promised from the start under all settings, so no values are left over from a time without the promise. */
-const likeOneCopy = linearizable({ promise: () => "multi-paxos", present: () => new Map() });
+const likeOneCopy = linearizable({ invariant: () => "multi-paxos", present: () => new Map() });
 
 export const monitors = [oneValue, assuming(likeOneCopy, disksSurvive)];

@@ -6,7 +6,7 @@ import { play } from "../testing/played.ts";
 import { drill, gap, type Progress } from "./meters.ts";
 import { scenario as whole } from "./scenario.ts";
 
-const scenario = { ...whole, monitors: [], meters: [gap, drill] };
+const scenario = { ...whole, monitors: [], metrics: [gap, drill] };
 const sample = (usual: number) => Number(process.env["NETSPLIT_SAMPLE"] ?? usual);
 const fourSigma = (share: number, n: number) => 4 * Math.sqrt((share * (1 - share)) / n);
 
@@ -26,7 +26,7 @@ test.each([
       ...lost.map((node) => `at 199.5ms loss n1>${node} 100%`),
       "at 200.5ms loss all 0%",
     ];
-    const { most, retried } = play(scenario, lines.join("; "), 0.8).world.meters[0] as Progress;
+    const { most, retried } = play(scenario, lines.join("; "), 0.8).world.metrics[0] as Progress;
     console.log(`behind the gap: ${most} measured, ${computed} computed`);
     expect(retried).toBe(computed === 0 ? 0 : 1);
     expect(Math.abs(most - computed)).toBeLessThanOrEqual(tolerance);
@@ -36,7 +36,7 @@ test.each([
 test("at 5 % loss, 0.95 % of the slots are not chosen at the first try", () => {
   const script = `${START}; ${LEAD}; at 100ms set load 100; at 100ms loss all 5%`;
   const run = play(scenario, script, sample(10_000) / 100);
-  const { slots, retried } = run.world.meters[0] as Progress;
+  const { slots, retried } = run.world.metrics[0] as Progress;
   console.log(`sent again: ${retried / slots} of ${slots} slots, 0.00950625 computed`);
   expect(Math.abs(retried / slots - 0.00950625)).toBeLessThan(fourSigma(0.00950625, slots));
 });
@@ -50,7 +50,7 @@ test.each([
   ({ servers, loss, crashes: usual, computed }) => {
     const script = `${START}; set servers ${servers}; set drill on; loss all ${loss}%`;
     const run = play(scenario, script, 0);
-    const counted = () => tally(run.world.meters[1] as Trials);
+    const counted = () => tally(run.world.metrics[1] as Trials);
     while (counted().crashes < sample(usual)) run.seek(run.time + 100 * SECOND);
     const { crashes, secondOnly } = counted();
     console.log(`second only: ${secondOnly / crashes} of ${crashes} crashes, ${computed} computed`);

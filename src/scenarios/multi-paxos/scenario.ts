@@ -6,15 +6,15 @@ import { inDrill } from "../../protocols/crash-drill.ts";
 import { group, inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, ifFound, isolate, presetsOf } from "../../protocols/presets.ts";
 import { dataOperations, nextDataOperation, serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs, NOT_BOTH } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters, NOT_BOTH } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
-import { meters } from "./meters.ts";
+import { metrics } from "./meters.ts";
 import { monitors } from "./promises.ts";
 import { serverNode } from "./server.ts";
 import { jobRate, servers } from "./state.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 import { lab } from "./lab.ts";
 
 const keys = ["x", "y"];
@@ -23,15 +23,15 @@ const clients = group(["c1", "c2"], {
   kind: "client",
   behavior: defineClient({
     remembers: () => ({}),
-    thinks: ({ op, id }, luck) =>
-      nextDataOperation({ is: "data", keys, reads: 0.3 }, luck, op + 1, id),
+    thinks: ({ op, id }, random) =>
+      nextDataOperation({ type: "data", keys, reads: 0.3 }, random, op + 1, id),
   }),
   config: {
     servers: "server",
     thinkLow: 600 * MILLISECOND,
     thinkHigh: 1.5 * SECOND,
     attempt: 2 * SECOND,
-    patience: 6 * SECOND,
+    timeout: 6 * SECOND,
     retry: 200 * MILLISECOND,
   } satisfies ClientConfig,
 });
@@ -46,8 +46,10 @@ function cluster(size: number) {
 }
 
 const leaderOf = (world: World) =>
-  servers.all(world).find(({ status, mode }) => status === "up" && mode.startsWith("leader"))?.spec
-    .id ?? null;
+  servers
+    .all(world)
+    .find(({ status, stateName }) => status === "up" && stateName.startsWith("leader"))?.spec.id ??
+  null;
 
 const presets = presetsOf(presetTexts, {
   "crash-leader": ifFound(leaderOf, (leader, world) => [
@@ -67,18 +69,18 @@ export const scenario = lesson({
   ...cluster(3),
   variant: (choices) => cluster(Number(choices["servers"])),
   links: serviceLinks([80_000, 120_000], [50_000, 80_000]),
-  knobs,
+  parameters,
   rules,
   validateSettings: (settings) => (inDrill(settings) && jobRate(settings) > 0 ? NOT_BOTH : null),
   monitors,
-  meters,
+  metrics,
   dashboard: ["logs", "gap", "drill"],
   operations: dataOperations,
   keys,
-  presenters,
+  renderers,
   legend,
   presets,
   recovery: 15 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -6,9 +6,9 @@ import { between } from "../../kernel/chance.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { inDrill, RESTART_DELAY } from "../../protocols/crash-drill.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { lastSlot } from "./log.ts";
-import type { Got, MultiPaxosMessage } from "./messages.ts";
+import type { ReceivedMessage, MultiPaxosMessage } from "./messages.ts";
 import { EMPTY, FOLLOWING, jobRate, leaderKnownTo, phase1Quorum, RESEND } from "./state.ts";
 import type { Server } from "./state.ts";
 import * as steps from "./steps.ts";
@@ -16,9 +16,9 @@ import * as steps from "./steps.ts";
 /** The leader proposes at most so many slots beyond the last applied one: Lamport's α. */
 const WINDOW = 1_000;
 
-type OfBallot = Pick<Got<"Refused">, "ballot" | "from">;
+type OfBallot = Pick<ReceivedMessage<"Refused">, "ballot" | "from">;
 
-const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof notes, Server>()({
+const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof logEvents, Server>()({
   initialContext: ({ id, peers, members, settings }) => ({
     ...EMPTY,
     ...settings,
@@ -44,7 +44,7 @@ const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof not
       server.heard.length === server.peers.length,
   },
   delays: {
-    electionTimeout: (_, luck) => between(luck, 1.5 * SECOND, 3 * SECOND),
+    electionTimeout: (_, random) => between(random, 1.5 * SECOND, 3 * SECOND),
     heartbeatInterval: () => 600 * MILLISECOND,
     // One timer serves all slots: a slot proposed later is not due before it rings.
     resendTimeout: ({ proposals }, _, { monotonic }) =>
@@ -63,7 +63,7 @@ const refuse = {
   }),
 } as const;
 
-const redirect = action((node, { op }: Got<"ClientRequest">) => {
+const redirect = action((node, { op }: ReceivedMessage<"ClientRequest">) => {
   const leader = leaderKnownTo(node.context);
   const other = leader === node.context.id ? null : leader;
   node.reply({ type: "ClientReply", op, ok: false, value: null, leader: other });
@@ -88,7 +88,7 @@ export const serverNode = machine({
   initial: "follower",
   states: {
     follower: {
-      on: { Chosen: { actions: action<Got<"Chosen">>(steps.learn) } },
+      on: { Chosen: { actions: action<ReceivedMessage<"Chosen">>(steps.learn) } },
       after: { electionTimeout: "candidate" },
     },
     candidate: {

@@ -47,20 +47,20 @@ export const FOLLOWING = { heard: [], reported: [], proposals: [] };
 export const servers = nodesOf<Server, Partial<Stored>>("server");
 
 /** How many acceptors choose a value. */
-export function phase2Quorum({ knobs }: Settings): number {
-  const [all, size] = [Number(knobs["servers"]), knobs["quorum"]];
+export function phase2Quorum({ parameters }: Settings): number {
+  const [all, size] = [Number(parameters["servers"]), parameters["quorum"]];
   return size === "majority" ? majority(all) : size === "all" ? all : Number(size);
 }
 
 /** How many promises a leader needs: the fewest that meet every phase 2 quorum (Howard et al. 2016). Its own is one of them. */
 export function phase1Quorum(settings: Settings): number {
   if (!ruleOn(settings, PHASE_1)) return 1;
-  const others = Number(settings.knobs["servers"]) - phase2Quorum(settings);
+  const others = Number(settings.parameters["servers"]) - phase2Quorum(settings);
   return ruleOn(settings, INTERSECT) ? others + 1 : Math.max(1, others);
 }
 
 /** Jobs a second that the application on the leader submits. */
-export const jobRate = ({ knobs }: Settings): number => Number(knobs["load"]);
+export const jobRate = ({ parameters }: Settings): number => Number(parameters["load"]);
 
 /** Whose ballot a server has promised: its best guess at the leader. */
 export const leaderKnownTo = ({ promised, all }: Server): NodeId | null =>

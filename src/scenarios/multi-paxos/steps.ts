@@ -4,13 +4,13 @@ import { ruleOn } from "../../kernel/settings.ts";
 import { inDrill } from "../../protocols/crash-drill.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { nextBallot } from "../../structures/ballots.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { applyChosen, entryAt, excerptAfter, lastSlot, NO_OP, waiting } from "./log.ts";
 import { withChosen, withEntry, type Command, type Excerpt } from "./log.ts";
-import type { Got, MultiPaxosMessage } from "./messages.ts";
+import type { ReceivedMessage, MultiPaxosMessage } from "./messages.ts";
 import { FOLLOWING, PHASE_1, phase2Quorum, RESEND, type Proposal, type Server } from "./state.ts";
 
-type PaxosNode = ProtocolNode<MultiPaxosMessage, typeof notes, Server>;
+type PaxosNode = ProtocolNode<MultiPaxosMessage, typeof logEvents, Server>;
 
 // ── Acceptor ────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -19,13 +19,19 @@ export function follow(node: PaxosNode, { ballot }: { readonly ballot: number })
   if (ballot > node.context.promised) node.assign({ ...FOLLOWING, promised: ballot });
 }
 
-export function promise(node: PaxosNode, { from, ballot, applied }: Got<"Prepare">): void {
+export function promise(
+  node: PaxosNode,
+  { from, ballot, applied }: ReceivedMessage<"Prepare">,
+): void {
   follow(node, { ballot });
   node.log("promised", { ballot, leader: from });
   node.reply({ type: "Promise", ballot, ...excerptAfter(node.context.log, applied) });
 }
 
-export function accept(node: PaxosNode, { ballot, slot, command }: Got<"Accept">): void {
+export function accept(
+  node: PaxosNode,
+  { ballot, slot, command }: ReceivedMessage<"Accept">,
+): void {
   follow(node, { ballot });
   store(node, slot, command);
   node.reply({ type: "Accepted", ballot, slot });
@@ -39,7 +45,7 @@ function store(node: PaxosNode, slot: number, command: Command): void {
 
 // ── Learner ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-export function answerHeartbeat(node: PaxosNode, heartbeat: Got<"Heartbeat">): void {
+export function answerHeartbeat(node: PaxosNode, heartbeat: ReceivedMessage<"Heartbeat">): void {
   follow(node, heartbeat);
   const { applied } = node.context.log.machine;
   if (applied < heartbeat.applied || inDrill(node.context))
@@ -73,7 +79,7 @@ export function prepare(node: PaxosNode): void {
   node.send(peers, { type: "Prepare", ballot, applied: log.machine.applied });
 }
 
-export function collect(node: PaxosNode, answer: Got<"Promise">): void {
+export function collect(node: PaxosNode, answer: ReceivedMessage<"Promise">): void {
   const { heard, reported } = node.context;
   node.assign({ heard: [...heard, answer.from], reported: [...reported, ...answer.entries] });
   learn(node, answer);
@@ -117,7 +123,7 @@ function sendAccepts(node: PaxosNode, proposal: Proposal): Proposal {
 function track(node: PaxosNode, proposal: Proposal): void {
   const { slot, command, acceptors, tries } = proposal;
   const { proposals, peers, promised: ballot } = node.context;
-  const others = proposals.filter((each) => each.slot !== slot);
+  const others = proposals.filter((candidate) => candidate.slot !== slot);
   const chosen = acceptors.length >= phase2Quorum(node.context);
   node.assign({ proposals: chosen ? others : [...others, proposal] });
   if (!chosen) return;
@@ -130,8 +136,8 @@ function track(node: PaxosNode, proposal: Proposal): void {
   if (slot > gap) node.log("blocked", { slot, gap, waiting: waiting(log) });
 }
 
-export function count(node: PaxosNode, { from, slot }: Got<"Accepted">): void {
-  const proposal = node.context.proposals.find((each) => each.slot === slot);
+export function count(node: PaxosNode, { from, slot }: ReceivedMessage<"Accepted">): void {
+  const proposal = node.context.proposals.find((candidate) => candidate.slot === slot);
   if (proposal && !proposal.acceptors.includes(from))
     track(node, { ...proposal, acceptors: [...proposal.acceptors, from] });
 }
@@ -148,7 +154,7 @@ export function resend(node: PaxosNode): void {
 /** Reads take a slot like writes: only a quorum can confirm that the leader still leads. */
 export function serve(
   node: PaxosNode,
-  { from: client, op, operation }: Got<"ClientRequest">,
+  { from: client, op, operation }: ReceivedMessage<"ClientRequest">,
 ): void {
   const label = describeOperation(operation);
   propose(node, { id: `${client}#${op}`, label, request: { client, op, operation } });
@@ -159,7 +165,7 @@ export function submitJob(node: PaxosNode): void {
   propose(node, { id: `${node.context.promised}.${slot}`, label: "job" });
 }
 
-export function helpCatchUp(node: PaxosNode, { from, applied }: Got<"Progress">): void {
+export function helpCatchUp(node: PaxosNode, { from, applied }: ReceivedMessage<"Progress">): void {
   const { log, heard } = node.context;
   if (!heard.includes(from)) node.assign({ heard: [...heard, from] });
   if (applied >= log.machine.applied) return;

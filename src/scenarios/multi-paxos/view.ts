@@ -1,13 +1,13 @@
 /** How servers and their messages show. */
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { Cell } from "../../sdk/view/view.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
 import { stoppedLook } from "../../protocols/crash-drill.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { plural } from "../../text/plural.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { lastSlot, waiting, type Command, type Entry, type Excerpt } from "./log.ts";
 import type { MultiPaxosMessage } from "./messages.ts";
 import { EMPTY, phase1Quorum, phase2Quorum, type Server, type Stored } from "./state.ts";
@@ -18,7 +18,7 @@ const SHOWN = 9;
 /** A write by its value. */
 export function shortName({ request, label }: Command): string {
   if (!request) return label;
-  return request.operation.f === "write" ? printValue(request.operation.value) : "read";
+  return request.operation.f === "write" ? formatValue(request.operation.value) : "read";
 }
 
 const inSlot = ({ slot, command }: Pick<Entry, "slot" | "command">) =>
@@ -29,14 +29,14 @@ function contents({ entries, snapshot }: Excerpt): string {
   return entries.length > 2 ? `${entries.length} slots` : entries.map(inSlot).join(", ");
 }
 
-const answer = { glyph: "circle", tone: "follower", means: "answer" } as const;
+const answer = { glyph: "circle", tone: "follower", legend: "answer" } as const;
 
-const messages: MessageLooks<MultiPaxosMessage> = {
+const messages: MessageStyles<MultiPaxosMessage> = {
   Prepare: {
     glyph: "triangle",
     tone: "candidate",
     label: ({ ballot }) => `prepare ${ballot}`,
-    means: "prepare",
+    legend: "prepare",
   },
   Promise: {
     ...answer,
@@ -46,32 +46,32 @@ const messages: MessageLooks<MultiPaxosMessage> = {
     glyph: "square",
     tone: "leader",
     label: (accept) => `accept ${accept.ballot}: ${inSlot(accept)}`,
-    means: "accept",
+    legend: "accept",
   },
   Accepted: { ...answer, label: ({ slot }) => `accepted slot ${slot}` },
   Refused: {
     ...answer,
     glyph: "cross",
     label: ({ ballot }) => `no: promised ${ballot}`,
-    means: "refusal",
+    legend: "refusal",
   },
   Chosen: {
     glyph: "star",
     tone: "leader",
     label: (chosen) => `chosen: ${contents(chosen)}`,
-    means: "chosen",
+    legend: "chosen",
   },
-  Heartbeat: { glyph: "ring", tone: "leader", label: "heartbeat", means: "heartbeat" },
+  Heartbeat: { glyph: "ring", tone: "leader", label: "heartbeat", legend: "heartbeat" },
   Progress: { ...answer, label: ({ applied }) => `applied ${applied}` },
 };
 
 const ring = "electionTimeout";
-const modes = {
-  leader: { role: "leader", tone: "leader", shape: "hexagon", crown: true, means: "leader" },
-  follower: { role: "follower", tone: "follower", shape: "circle", ring, means: "follower" },
-  candidate: { role: "candidate", tone: "candidate", shape: "dashed", ring, means: "in phase 1" },
+const stateStyles = {
+  leader: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
+  follower: { role: "follower", tone: "follower", shape: "circle", ring, legend: "follower" },
+  candidate: { role: "candidate", tone: "candidate", shape: "dashed", ring, legend: "in phase 1" },
   stopped: stoppedLook,
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 function cellOf(entry: Entry | null, slot: number): Cell {
   const column = String(slot);
@@ -83,7 +83,7 @@ function cellOf(entry: Entry | null, slot: number): Cell {
 
 function stored({ promised, log }: Stored) {
   const { applied, store } = log.machine;
-  const pairs = Object.entries(store).map(([key, value]) => `${key} = ${printValue(value)}`);
+  const pairs = Object.entries(store).map(([key, value]) => `${key} = ${formatValue(value)}`);
   const shown = log.entries.slice(-SHOWN);
   return {
     badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
@@ -92,8 +92,8 @@ function stored({ promised, log }: Stored) {
   };
 }
 
-function captionOf(server: Server, mode: string): string | null {
-  if (mode === "candidate")
+function captionOf(server: Server, stateName: string): string | null {
+  if (stateName === "candidate")
     return `${plural(server.heard.length + 1, "{n} promise", "{n} promises")}, needs ${phase1Quorum(server)}`;
   const blocked = waiting(server.log);
   return blocked > 0 ? plural(blocked, "{n} chosen slot waits", "{n} chosen slots wait") : null;
@@ -101,25 +101,25 @@ function captionOf(server: Server, mode: string): string | null {
 
 const message = messageView(messages);
 
-export const presenters = {
-  client: clientPresenter(message),
-  server: presenterOf<Server, Stored>({
-    modes,
-    notes,
+export const renderers = {
+  client: clientRenderer(message),
+  server: rendererOf<Server, Stored>({
+    stateStyles,
+    logEvents,
     help,
     message,
-    view(server, mode) {
+    view(server, stateName) {
       const { fields, ...view } = stored(server);
-      const caption = captionOf(server, mode);
-      const memory = inMemory({
+      const caption = captionOf(server, stateName);
+      const state = inMemory({
         "phase 1 quorum": phase1Quorum(server),
         "phase 2 quorum": phase2Quorum(server),
-        "under way": mode.startsWith("leader") ? server.proposals.length : null,
+        "under way": stateName.startsWith("leader") ? server.proposals.length : null,
       });
-      return { ...view, ...(caption && { caption }), fields: [...fields, ...memory] };
+      return { ...view, ...(caption && { caption }), fields: [...fields, ...state] };
     },
     down: (disk) => stored({ ...EMPTY, ...disk }),
   }),
 };
 
-export const legend = legendOf([modes, { clientLook }], messages);
+export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);

@@ -1,14 +1,14 @@
 /** Every hidden fault can be found from the dashboard, and is not shown at the services. */
 import { describe, expect, test } from "vitest";
 import type { Log, Table, Waterfall } from "../../sdk/view/figure.ts";
-import { printEvent } from "../../sdk/view/run-text.ts";
+import { formatEvent } from "../../sdk/view/run-text.ts";
 import type { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { figureOf, play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
 import { faultOf, SERVICES } from "./shop.ts";
-import { presenters } from "./view.ts";
+import { renderers } from "./view.ts";
 
 const played = (seed: number, seconds: number, ...lines: string[]) =>
   play(scenario, [`seed ${seed}`, ...lines].join("; "), seconds);
@@ -16,8 +16,8 @@ const played = (seed: number, seconds: number, ...lines: string[]) =>
 const told = (run: Run<LessonScenario>, kind: string) =>
   run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === kind)
-    .map((event) => printEvent(event, run.scenario));
+    .filter((event) => event.type === kind)
+    .map((event) => formatEvent(event, run.scenario));
 
 /** Reads the waterfall of a bad order as the lesson teaches it. */
 function suspectIn(run: Run<LessonScenario>): string {
@@ -26,16 +26,16 @@ function suspectIn(run: Run<LessonScenario>): string {
 }
 
 const shown = ({ world }: Run<LessonScenario>) =>
-  SERVICES.map((id) => presenters.service.view(world.node(id).state, { id }));
+  SERVICES.map((id) => renderers.service.view(world.node(id).state, { id }));
 
 describe.each(Array.from({ length: 12 }, (_, i) => i + 1))("seed %i", (seed) => {
   test("the waterfall leads to the culprit, and only its rollback ends the alert", () => {
     const [[suspect], [other]] = [faultOf(seed), faultOf(seed + 1)];
     const run = played(seed, 15.5, `at 1s set culprit ${other}`, `at 16s set culprit ${suspect}`);
     expect(suspectIn(run)).toBe(suspect);
-    expect(run.world.node("ops").mode).toBe("alerting");
+    expect(run.world.node("ops").stateName).toBe("alerting");
     run.seek(28 * SECOND);
-    expect(run.world.node("ops").mode).toBe("quiet");
+    expect(run.world.node("ops").stateName).toBe("quiet");
     expect(told(run, "remark").map((line) => line.split(":")[0])).toEqual([
       `${other} REMARK innocent`,
       `${suspect} REMARK culprit`,
@@ -54,7 +54,7 @@ test.each([1, 2, 3])(
 
 test("requests that arrive in the same instant get spans of their own", () => {
   const run = played(1, 4, "at 10ms pause cart", "at 1s resume cart");
-  const spans = told(run, "note")
+  const spans = told(run, "log")
     .map((line) => /span=\d+/.exec(line)?.[0])
     .filter(Boolean);
   expect(new Set(spans).size).toBe(spans.length);

@@ -6,7 +6,7 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { FRONT } from "./shop.ts";
 import { SLO, type Counters, type LogLine, type Report, type Span } from "./telemetry.ts";
 
@@ -37,7 +37,7 @@ export function total(
   window = ALERT.short,
 ): number {
   return (counters[service] ?? []).reduce(
-    (sum, each) => sum + (each.at > time - window ? each[what] : 0),
+    (sum, item) => sum + (item.at > time - window ? item[what] : 0),
     0,
   );
 }
@@ -56,7 +56,7 @@ function joined(traces: readonly Trace[], span: Span): readonly Trace[] {
   return at < 0 ? [...traces, [span]].slice(-KEPT.traces) : traces.with(at, [...traces[at]!, span]);
 }
 
-const { machine, action } = protocol<Report, typeof notes, Collector>()({
+const { machine, action } = protocol<Report, typeof logEvents, Collector>()({
   initialContext: () => ({ time: 0, heard: {}, counters: {}, traces: [], lines: [] }),
   guards: {
     "is newer": ({ heard }, { from, sent }: Received<Report>) => sent > (heard[from] ?? -1),

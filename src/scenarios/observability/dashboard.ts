@@ -5,7 +5,7 @@ import { picture } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { total, type Collector, type Trace } from "./collector.ts";
 import { FRONT, SERVICES } from "./shop.ts";
-import { isBad, printId, type Span } from "./telemetry.ts";
+import { isBad, formatId, type Span } from "./telemetry.ts";
 
 const collectors = nodesOf<Collector>("collector");
 
@@ -34,18 +34,18 @@ function rowsOf(trace: Trace): Waterfall["spans"] {
 const waterfall = (kind: "good" | "bad") =>
   panel(kind, ({ traces }) => {
     const fits = (span: Span) => span.service === FRONT && isBad(span) === (kind === "bad");
-    const trace = traces.findLast((each) => each.some(fits));
+    const trace = traces.findLast((candidate) => candidate.some(fits));
     const spans = rowsOf(trace ?? []);
     return {
-      is: "waterfall",
-      title: `A ${kind} order${trace ? `: trace ${printId(trace[0]!.trace)}` : ""}`,
+      type: "waterfall",
+      title: `A ${kind} order${trace ? `: trace ${formatId(trace[0]!.trace)}` : ""}`,
       length: Math.max(0.1 * SECOND, ...spans.map(({ start, duration }) => start + duration)),
       spans,
       ...(!trace && { below: `ops has no trace of a ${kind} order.` }),
     };
   });
 
-const trouble = (n: number) => ({ text: `${n}`, tone: n > 0 ? "traitor" : "plain" }) as const;
+const faults = (n: number) => ({ text: `${n}`, tone: n > 0 ? "traitor" : "plain" }) as const;
 
 function metricsOf(ops: Collector): Figure {
   const rows = SERVICES.map((label): TableRow => {
@@ -53,33 +53,33 @@ function metricsOf(ops: Collector): Figure {
     const mean = Math.round(total(ops, label, "time") / calls / MILLISECOND);
     const errors = total(ops, label, "errors");
     // The objective is about whole orders, so only the front has slow calls.
-    const slow = label === FRONT ? trouble(total(ops, label, "bad") - errors) : { text: "–" };
+    const slow = label === FRONT ? faults(total(ops, label, "bad") - errors) : { text: "–" };
     const cells = [
       { text: `${calls}` },
-      trouble(errors),
+      faults(errors),
       slow,
       { text: calls ? `${mean} ms` : "–" },
     ];
     return { label, cells };
   });
   const columns = ["calls", "errors", "slow", "mean time"];
-  return { is: "table", title: "Metrics of the last 10 s", columns, rows };
+  return { type: "table", title: "Metrics of the last 10 s", columns, rows };
 }
-const metrics = panel("metrics", metricsOf, { is: "table", title: "ops is down.", rows: [] });
+const metrics = panel("metrics", metricsOf, { type: "table", title: "ops is down.", rows: [] });
 
 const logs = panel("logs", ({ lines }) => ({
-  is: "log",
+  type: "log",
   title: "The last log lines",
-  lines: lines.toSorted((a, b) => a.at - b.at).map((it) => ({ ...it, tag: printId(it.trace) })),
+  lines: lines.toSorted((a, b) => a.at - b.at).map((it) => ({ ...it, tag: formatId(it.trace) })),
   ...(lines.length === 0 && { below: "None so far." }),
 }));
 
 const lastTraces = panel("traces", ({ traces }) => ({
-  is: "table",
+  type: "table",
   title: "Spans in the last traces",
   columns: SERVICES,
   rows: traces.slice(-5).map((trace) => ({
-    label: printId(trace[0]!.trace),
+    label: formatId(trace[0]!.trace),
     cells: SERVICES.map((id) => {
       const { length } = trace.filter(({ service }) => service === id);
       return length === 0 ? { text: "–", state: "open" } : { text: `${length}`, tone: "follower" };

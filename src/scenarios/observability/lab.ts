@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Five services handle each order and report [metrics](term:metric), logs, and [traces](term:distributed-trace) to a collector, ops. If one of them has a hidden bug, those reports are your evidence for finding it.",
   },
-  mainSetting: { knob: "culprit" },
+  mainSetting: { parameter: "culprit" },
   traffic: workloadTraffic,
   requests: { "*": ["order"] },
   window: 5 * SECOND,

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "observability",
   title: "Observability",
   chapter: "Resilience, operations, security",
-  promise: "One of five services has a hidden fault. Find it from metrics, traces and logs.",
+  summary: "One of five services has a hidden fault. Find it from metrics, traces and logs.",
   prerequisites: ["microservices"],
   realWorld: ["OpenTelemetry", "Dapper", "Jaeger", "Zipkin", "Prometheus"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

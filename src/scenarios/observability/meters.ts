@@ -1,15 +1,15 @@
 /** What only an onlooker knows: how much of each order was sampled, and whether the learner has named the right service. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Remark } from "../../kernel/monitor.ts";
+import type { Annotation } from "../../kernel/monitor.ts";
 import { ruleOn } from "../../kernel/settings.ts";
-import { judging, remember, type Happened } from "../../protocols/judging.ts";
+import { defineChecks, remember, type Happened } from "../../protocols/judging.ts";
 import { plural } from "../../text/plural.ts";
-import type { notes, Opened } from "./en/notes.ts";
+import type { logEvents, Opened } from "./en/notes.ts";
 import { verdictOn } from "./en/verdicts.ts";
 import { SERVICES, type Fault } from "./shop.ts";
 import { PROPAGATE, rateIn, WHOLE } from "./telemetry.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 /** Of the orders that have reached all services since sampling was last changed. */
 interface Sampled extends Readonly<Record<"orders" | "some" | "whole", number>> {
@@ -18,7 +18,7 @@ interface Sampled extends Readonly<Record<"orders" | "some" | "whole", number>> 
 }
 const NONE: Sampled = { open: new Map(), orders: 0, some: 0, whole: 0 };
 
-function opened(counts: Sampled, span: Opened, { node }: Happened<"note">): Sampled {
+function opened(counts: Sampled, span: Opened, { node }: Happened<"log">): Sampled {
   const before = counts.open.get(span.order) ?? {};
   if (node in before) return counts;
   const open = remember(counts.open, span.order, { ...before, [node]: span }, 6);
@@ -39,13 +39,15 @@ function percent(share: number): string {
   return `${digits.replace(/\.?0+$/, "")} %`;
 }
 
-export const sampling = meter<Sampled>({
+export const sampling = defineMetric<Sampled>({
   id: "sampling",
   start: () => NONE,
   on: {
-    note: { "began-trace": opened, "joined-trace": opened },
+    log: { "began-trace": opened, "joined-trace": opened },
     intervention: (counts, { data: { what } }) =>
-      what.do === "rule" || (what.do === "set" && what.knob === "sampling") ? { ...NONE } : counts,
+      what.type === "rule" || (what.type === "set" && what.parameter === "sampling")
+        ? { ...NONE }
+        : counts,
   },
   read: () => [],
   figure({ orders, some, whole }, { settings }) {
@@ -59,7 +61,7 @@ export const sampling = meter<Sampled>({
       ],
     });
     return {
-      is: "table",
+      type: "table",
       title: `What was kept of ${plural(orders, "{n} order", "{n} orders")}`,
       columns: ["measured", "computed"],
       rows: [
@@ -72,17 +74,17 @@ export const sampling = meter<Sampled>({
 
 /** Answers when a service is named as the culprit. Until then it shows nothing. */
 export const verdict = (fault: Fault | null) =>
-  meter<Remark | null>({
+  defineMetric<Annotation | null>({
     id: "verdict",
     start: () => null,
     on: {
       intervention(last, { id: cause, data: { what } }) {
-        if (what.do !== "set" || what.knob !== "culprit") return last;
+        if (what.type !== "set" || what.parameter !== "culprit") return last;
         const node = what.value;
         return SERVICES.includes(node) ? { node, cause, ...verdictOn(node, fault) } : null;
       },
     },
     read: () => [],
-    remark: (last) => last,
-    figure: (last) => last && { is: "table", title: "Your answer", rows: [], below: last.expert },
+    annotate: (last) => last,
+    figure: (last) => last && { type: "table", title: "Your answer", rows: [], below: last.expert },
   });

@@ -2,15 +2,15 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import {
-  judging,
+  defineChecks,
   remember,
   violated,
-  type Card,
+  type InvariantInfo,
   type Happened,
   type Proof,
 } from "../../protocols/judging.ts";
-import type { notes, Opened } from "./en/notes.ts";
-import { printId } from "./telemetry.ts";
+import type { logEvents, Opened } from "./en/notes.ts";
+import { formatId } from "./telemetry.ts";
 
 type Seen = Opened & { readonly node: NodeId; readonly id: EventId };
 type Firsts = ReadonlyMap<number, Seen>;
@@ -20,19 +20,19 @@ const ORDERS = 16;
 
 /** A promise that compares each span with the first one of its order. */
 function comparing(
-  card: Card,
-  differs: (first: Seen, span: Seen) => Pick<Proof, "simple" | "expert"> | false,
+  card: InvariantInfo,
+  differs: (first: Seen, span: Seen) => Pick<Proof, "eli5" | "expert"> | false,
 ) {
-  const opened = (firsts: Firsts, about: Opened, { node, id }: Happened<"note">) => {
+  const opened = (firsts: Firsts, about: Opened, { node, id }: Happened<"log">) => {
     const [first, span] = [firsts.get(about.order), { node, id, ...about }];
     if (!first) return remember(firsts, about.order, span, ORDERS);
     const why = differs(first, span);
     return why ? violated({ ...why, nodes: [first.node, node], events: [first.id, id] }) : firsts;
   };
-  return judging<typeof notes>().promise<Firsts>({
+  return defineChecks<typeof logEvents>().defineInvariant<Firsts>({
     ...card,
     start: () => new Map(),
-    on: { note: { "began-trace": opened, "joined-trace": opened } },
+    on: { log: { "began-trace": opened, "joined-trace": opened } },
   });
 }
 
@@ -40,13 +40,13 @@ export const oneTrace = comparing(
   {
     id: "one-trace",
     title: "One order, one trace",
-    simple: "All slips about one pizza have the same number.",
+    eli5: "All slips about one pizza have the same number.",
     source: "Sigelman et al. 2010, §2.1",
   },
   (first, { node, trace }) =>
     trace !== first.trace && {
-      simple: `${first.node} and ${node} work on the same pizza, but their slips have different numbers.`,
-      expert: `The same order is trace ${printId(first.trace)} at ${first.node} and trace ${printId(trace)} at ${node}.`,
+      eli5: `${first.node} and ${node} work on the same pizza, but their slips have different numbers.`,
+      expert: `The same order is trace ${formatId(first.trace)} at ${first.node} and trace ${formatId(trace)} at ${node}.`,
     },
 );
 
@@ -54,15 +54,15 @@ export const wholeTraces = comparing(
   {
     id: "whole-traces",
     title: "A trace is sampled whole or not at all",
-    simple: "The cooks keep all slips about a pizza, or none.",
+    eli5: "The cooks keep all slips about a pizza, or none.",
     source: "Sigelman et al. 2010, §4.6",
   },
   (first, { node, trace, sampled }) => {
     if (trace !== first.trace || sampled === first.sampled) return false;
     const [keeps, drops] = sampled ? [node, first.node] : [first.node, node];
     return {
-      simple: `${keeps} keeps its slip about a pizza, but ${drops} does not.`,
-      expert: `${keeps} keeps its span of trace ${printId(trace)}, but ${drops} does not: the trace has a gap.`,
+      eli5: `${keeps} keeps its slip about a pizza, but ${drops} does not.`,
+      expert: `${keeps} keeps its span of trace ${formatId(trace)}, but ${drops} does not: the trace has a gap.`,
     };
   },
 );

@@ -11,7 +11,7 @@ import { childOf, WHOLE, type TraceContext } from "./telemetry.ts";
 
 const TRACES = 50_000;
 const settingsOf = (rate: string, follows: boolean) => ({
-  knobs: { sampling: rate, fault: "none" },
+  parameters: { sampling: rate, fault: "none" },
   rules: { [WHOLE]: follows },
 });
 
@@ -24,7 +24,7 @@ const CASES = [
 function played(rate: string, follows: boolean, seconds: number) {
   const run = new Run(scenario, { ...emptyScript(scenario.id, 1), ...settingsOf(rate, follows) });
   run.seek(seconds * SECOND);
-  const counts = run.world.meters[scenario.meters.indexOf(sampling)] as ReturnType<
+  const counts = run.world.metrics[scenario.metrics.indexOf(sampling)] as ReturnType<
     typeof sampling.start
   >;
   return { ...counts, figure: sampling.figure!(counts, run.world) };

@@ -4,9 +4,9 @@ import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { clientTimers } from "../../protocols/workload.ts";
 import { collector } from "./collector.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { panels } from "./dashboard.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -14,7 +14,7 @@ import { sampling, verdict } from "./meters.ts";
 import { oneTrace, wholeTraces } from "./promise.ts";
 import { shopService } from "./service.ts";
 import { CALLS, faultOf, FRONT, OPS, SERVICES, type Fault } from "./shop.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const customer = defineClient({
   remembers: () => ({}),
@@ -27,13 +27,13 @@ const config: ClientConfig = {
   servers: "service",
   thinkLow: 100 * MILLISECOND,
   thinkHigh: 400 * MILLISECOND,
-  patience: 4 * SECOND,
+  timeout: 4 * SECOND,
   attempt: 5 * SECOND,
   retry: SECOND,
 };
 
 function shopWith(fault: Fault | null) {
-  const meters = [verdict(fault), ...panels, sampling];
+  const metrics = [verdict(fault), ...panels, sampling];
   const nodes = [
     ...["c1", "c2"].map((id) => ({ id, kind: "client", behavior: customer, config })),
     ...SERVICES.map((id) => ({
@@ -44,7 +44,7 @@ function shopWith(fault: Fault | null) {
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  return { nodes, meters, dashboard: meters.map(({ id }) => id) };
+  return { nodes, metrics, dashboard: metrics.map(({ id }) => id) };
 }
 
 const sendsTo = (from: string, to: string): boolean =>
@@ -56,7 +56,7 @@ export const scenario = lesson({
   variant: ({ fault }, seed) => shopWith(fault === "none" ? null : faultOf(seed)),
   variantUsesSeed: true,
   links: ({ id: a }, { id: b }) =>
-    sendsTo(a, b) || sendsTo(b, a) ? { latency: { kind: "fixed", value: 40 * MILLISECOND } } : null,
+    sendsTo(a, b) || sendsTo(b, a) ? { latency: { type: "fixed", value: 40 * MILLISECOND } } : null,
   layout: {
     c1: { x: 0.08, y: 0.3 },
     c2: { x: 0.08, y: 0.78 },
@@ -67,16 +67,16 @@ export const scenario = lesson({
     bank: { x: 0.9, y: 0.83 },
     ops: { x: 0.69, y: 0.54 },
   },
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [oneTrace, wholeTraces],
   operations: [{ f: "order", label: "order", arguments: [] }],
   timers: [...clientTimers, "work", "timeout", "report", "tick"],
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
   presets,
   recovery: 3 * SECOND,
-  convictions,
+  counterexamples,
 });

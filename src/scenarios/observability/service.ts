@@ -10,7 +10,7 @@ import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import { logTexts, type notes } from "./en/notes.ts";
+import { logTexts, type logEvents } from "./en/notes.ts";
 import { BUG, CALLS, FRONT, OPS, type Bug } from "./shop.ts";
 import { childOf, countersOf, PROPAGATE } from "./telemetry.ts";
 import type { LogLine, Report, Span, TraceContext } from "./telemetry.ts";
@@ -59,7 +59,7 @@ export interface Service {
 /** An event that a job waits for: a timer or an answer. */
 type Awaited = Pick<Answer, "op">;
 
-type ServiceNode = ProtocolNode<ShopMessage, typeof notes, Service>;
+type ServiceNode = ProtocolNode<ShopMessage, typeof logEvents, Service>;
 
 /** In this share of its calls any service logs a harmless warning. */
 const NOISE = 0.04;
@@ -104,7 +104,7 @@ function finish(node: ServiceNode, job: Job, error: string | null): void {
   node.assign({ lines: [...lines, { at: node.now, node: id, trace: context.trace, level, text }] });
 }
 
-const { machine, action, restartTimer } = protocol<ShopMessage, typeof notes, Service>()({
+const { machine, action, restartTimer } = protocol<ShopMessage, typeof logEvents, Service>()({
   initialContext: ({ id, config, settings }) => ({
     id,
     bug: config as Bug | null,
@@ -130,7 +130,7 @@ const startJob = action((node, request: Received<Call | ClientRequest>) => {
     request.type === "Call" ? request : { order: random, context: null };
   const context = childOf(parent, settings, random);
   // Naming a service as the culprit rolls it back, which removes its bug.
-  const isExposed = node.monotonic >= BUG.from && settings.knobs["culprit"] !== id;
+  const isExposed = node.monotonic >= BUG.from && settings.parameters["culprit"] !== id;
   const fault = isExposed && happens(drawAgain(random, 4), BUG.share) ? bug : null;
   const work = between(random, 40, 80) * MILLISECOND + (fault === "slow" ? BUG.delay : 0);
   const job: Job = {

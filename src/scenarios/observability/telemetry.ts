@@ -1,6 +1,6 @@
 /** What services record of their work: spans (Sigelman et al. 2010, §2.1), counters and log lines. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { drawAgain, happens, type Luck } from "../../kernel/chance.ts";
+import { drawAgain, happens, type RandomValue } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 
@@ -59,17 +59,22 @@ export const countersOf = (spans: readonly Span[]): Counters => ({
 });
 
 /** The sampling rate, 0 to 1. */
-export const rateIn = ({ knobs }: Settings): number => Number.parseFloat(knobs["sampling"]!) / 100;
+export const rateIn = ({ parameters }: Settings): number =>
+  Number.parseFloat(parameters["sampling"]!) / 100;
 
 /** The context of a new span. Without a parent it begins a new trace. */
-export function childOf(parent: TraceContext | null, settings: Settings, luck: Luck): TraceContext {
-  const coin = happens(drawAgain(luck, 1), rateIn(settings));
+export function childOf(
+  parent: TraceContext | null,
+  settings: Settings,
+  random: RandomValue,
+): TraceContext {
+  const coin = happens(drawAgain(random, 1), rateIn(settings));
   return {
-    trace: parent?.trace ?? drawAgain(luck, 2),
-    span: drawAgain(luck, 3),
+    trace: parent?.trace ?? drawAgain(random, 2),
+    span: drawAgain(random, 3),
     sampled: parent && ruleOn(settings, WHOLE) ? parent.sampled : coin,
   };
 }
 
 /** An id as people see it, by its last four digits: `#3fa9`. */
-export const printId = (id: number): string => `#${id.toString(16).padStart(4, "0").slice(-4)}`;
+export const formatId = (id: number): string => `#${id.toString(16).padStart(4, "0").slice(-4)}`;

@@ -1,30 +1,30 @@
 /** How the shop shows. Nothing here tells a faulty service from a healthy one, or an error from another answer: that is left to the telemetry. */
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
 import {
   inMemory,
   legendOf,
   messageView,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
 import { ALERT, burnRate, total, type Collector } from "./collector.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { Service, ShopMessage } from "./service.ts";
 import { CALLS, FRONT } from "./shop.ts";
-import { printId } from "./telemetry.ts";
+import { formatId } from "./telemetry.ts";
 
-const messages: MessageLooks<ShopMessage> = {
+const messages: MessageStyles<ShopMessage> = {
   Call: {
     glyph: "triangle",
     tone: "follower",
-    means: "call",
-    label: ({ context }) => (context ? `call ${printId(context.trace)}` : "call"),
+    legend: "call",
+    label: ({ context }) => (context ? `call ${formatId(context.trace)}` : "call"),
     varies: ({ context }) => ({
       fields: context
         ? inMemory({
-            trace: printId(context.trace),
-            parent: printId(context.span),
+            trace: formatId(context.trace),
+            parent: formatId(context.span),
             sampled: context.sampled,
           })
         : [],
@@ -34,51 +34,58 @@ const messages: MessageLooks<ShopMessage> = {
     glyph: "circle",
     tone: "follower",
     label: "answer",
-    means: "answer, good or bad",
+    legend: "answer, good or bad",
     varies: () => ({ fields: [] }),
   },
   Report: {
     glyph: "square",
     tone: "plain",
     label: "report",
-    means: "report",
+    legend: "report",
     varies: ({ spans }) => ({ fields: inMemory({ spans: spans.length }) }),
   },
 };
 const message = messageView(messages);
 
-const service: ModeLook = { role: "service", tone: "follower", shape: "circle", means: "service" };
-const collectorModes = {
-  quiet: { role: "collector", tone: "plain", shape: "square", means: "collector" },
-  alerting: { role: "alert", tone: "candidate", shape: "hexagon", means: "collector, alerting" },
-} satisfies Record<string, ModeLook>;
+const service: StateStyle = {
+  role: "service",
+  tone: "follower",
+  shape: "circle",
+  legend: "service",
+};
+const collectorStyles = {
+  quiet: { role: "collector", tone: "plain", shape: "square", legend: "collector" },
+  alerting: { role: "alert", tone: "candidate", shape: "hexagon", legend: "collector, alerting" },
+} satisfies Record<string, StateStyle>;
 
-export const presenters = {
-  client: clientPresenter(message),
+export const renderers = {
+  client: clientRenderer(message),
   service: {
-    ...presenterOf<Service>({
-      modes: { idle: service, serving: service },
-      notes,
+    ...rendererOf<Service>({
+      stateStyles: { idle: service, serving: service },
+      logEvents,
       message,
       view: ({ id, jobs, settings }) => ({
         fields: inMemory({
           calls: CALLS[id]!.join(", then ") || "no other service",
           "open spans": jobs.length,
-          version: settings.knobs["culprit"] === id ? "rolled back" : "new",
+          version: settings.parameters["culprit"] === id ? "rolled back" : "new",
         }),
       }),
     }),
     // The length of this timer would give a slow service away.
     chance: { work: "finish its work" },
   },
-  collector: presenterOf<Collector>({
-    modes: collectorModes,
-    notes,
+  collector: rendererOf<Collector>({
+    stateStyles: collectorStyles,
+    logEvents,
     message,
-    view(ops, mode) {
+    view(ops, stateName) {
       const [short, long] = [burnRate(ops), burnRate(ops, ALERT.long)];
       return {
-        ...(mode === "alerting" && { caption: short === null ? "no data" : `burn rate ${short}` }),
+        ...(stateName === "alerting" && {
+          caption: short === null ? "no data" : `burn rate ${short}`,
+        }),
         fields: inMemory({
           orders: `${total(ops, FRONT, "bad")} of ${total(ops, FRONT, "calls")} bad in 10 s`,
           "burn rate, 10 s": short,
@@ -90,4 +97,4 @@ export const presenters = {
   }),
 };
 
-export const legend = legendOf([{ clientLook, service }, collectorModes], messages);
+export const legend = legendOf([{ clientLook: clientStyle, service }, collectorStyles], messages);

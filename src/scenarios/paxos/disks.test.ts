@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { learners } from "../../protocols/paxos/world.ts";
 import { scenario } from "./scenario.ts";
 
@@ -13,7 +13,7 @@ const WRITE = 400 * MILLISECOND;
 function played(lines: string, seconds: number): Run {
   const run = new Run(
     scenario,
-    parseScript(`scenario paxos\nseed 1\nset start hand\n${lines}`, vocabularyOf(scenario)),
+    parseScript(`scenario paxos\nseed 1\nset start hand\n${lines}`, scriptSchemaOf(scenario)),
   );
   run.seek(seconds * SECOND);
   return run;
@@ -24,12 +24,12 @@ test("a learner that asks is told only what is on disk", () => {
   const events = run.events(1, run.world.lastEvent);
   const told = events.filter(
     (event) =>
-      event.kind === "send" && event.peer === "l1" && event.data.message.type === "Accepted",
+      event.type === "send" && event.peer === "l1" && event.data.message.type === "Accepted",
   );
   expect(told.length).toBeGreaterThan(5);
   for (const { node, time } of told) {
     const accepted = events.find(
-      (event) => event.kind === "note" && event.node === node && event.data.note === "accepted",
+      (event) => event.type === "log" && event.node === node && event.data.name === "accepted",
     )!;
     expect(time, node!).toBeGreaterThanOrEqual(accepted.time + WRITE);
   }

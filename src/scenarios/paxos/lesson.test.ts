@@ -14,8 +14,8 @@ testLesson(scenario, {
   settings: (seed) => ({ ...SETTINGS[seed % SETTINGS.length] }),
   recovered({ world }, seed) {
     // P2c is no promise to anybody, and holds all the same.
-    for (const finding of world.findings)
-      expect(finding.expert ?? finding.verdict, `seed ${seed}`).toBe("holds");
+    for (const result of world.results)
+      expect(result.expert ?? result.verdict, `seed ${seed}`).toBe("holds");
     const values = learnedValues(world);
     expect(values, `seed ${seed}: both learners know`).toHaveLength(2);
     expect(values[0], `seed ${seed}: and the same`).toBe(values[1]);

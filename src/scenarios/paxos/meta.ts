@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "paxos",
   title: "Paxos: choosing one value",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "Several ask, more than half must agree, and once a value is chosen nobody can choose another one.",
   prerequisites: [],
   realWorld: ["Chubby", "Spanner", "Cassandra", "ScyllaDB", "Ceph monitors"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -3,7 +3,7 @@
  * 135 ms, writing takes 400 ms.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { MILLISECOND, printDuration } from "../../kernel/time.ts";
+import { MILLISECOND, formatDuration } from "../../kernel/time.ts";
 
 /** So many ms after a round began all promises are in, and accept requests are on their way to everybody. */
 const ASKS_TO_ACCEPT = 700;
@@ -16,7 +16,7 @@ export const OVERTAKES = 450;
 
 /** Where a script says `at`, so many ms from the start. */
 function at(ms: number, ...lines: readonly string[]): readonly string[] {
-  return lines.map((line) => `at ${printDuration(ms * MILLISECOND)} ${line}`);
+  return lines.map((line) => `at ${formatDuration(ms * MILLISECOND)} ${line}`);
 }
 
 /** When set-ups begin: the stage is there, and nothing moves yet. */
@@ -34,7 +34,7 @@ export function roundOfP1(
 }
 
 function cuts(from: NodeId, to: readonly NodeId[]): string[] {
-  return to.map((each) => `cut ${from}>${each}`);
+  return to.map((item) => `cut ${from}>${item}`);
 }
 
 /** p1's accept request reaches a1 alone, and p1 is gone. */

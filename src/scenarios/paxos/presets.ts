@@ -9,8 +9,8 @@ import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./moments.ts";
 
 /** Has a proposer begin a round now, if it waits for the time to; nothing while it is in one. */
 export function asks(world: World, id: NodeId): readonly string[] {
-  const { mode, status } = world.node(id);
-  const timer = { idle: "begin", done: "again", backingOff: "backoff" }[mode];
+  const { stateName, status } = world.node(id);
+  const timer = { idle: "begin", done: "again", backingOff: "backoff" }[stateName];
   return status === "up" && timer !== undefined ? [`fire ${id} ${timer}`] : [];
 }
 

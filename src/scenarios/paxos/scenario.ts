@@ -7,13 +7,13 @@ import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost } from "../../protocols/paxos/meters.ts";
-import { paxosLegend, paxosPresenters } from "../../protocols/paxos/view.ts";
+import { paxosLegend, paxosRenderers } from "../../protocols/paxos/view.ts";
 import { ACCEPTOR } from "../../protocols/paxos/world.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presets } from "./presets.ts";
 import { world } from "./world.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 export const scenario = lesson({
@@ -23,16 +23,16 @@ export const scenario = lesson({
   // Everybody talks with acceptors, and with nobody else.
   links: (from, to) =>
     (from.kind === ACCEPTOR) === (to.kind === ACCEPTOR) ? null : { latency: uniformMs(115, 135) },
-  knobs,
+  parameters,
   rules,
   monitors: [...consensus, p2c],
-  meters: [acceptances, cost, ballots],
+  metrics: [acceptances, cost, ballots],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
-  presenters: paxosPresenters,
+  renderers: paxosRenderers,
   legend: paxosLegend,
   presets,
   pace: 0.3,
   recovery: 16 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { learnedValues, proposers } from "../../protocols/paxos/world.ts";
 import { scenario } from "./scenario.ts";
 
@@ -12,22 +12,22 @@ function opened(preset: string, seed: number, seconds: number, ...lines: readonl
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
   if (!("opens" in chosen)) throw new Error("a trouble, not a set-up");
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...chosen.opens, ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
 
 function broken(run: Run): readonly string[] {
   return scenario.monitors
-    .filter((_, i) => run.world.findings[i]?.verdict === "violated")
+    .filter((_, i) => run.world.results[i]?.verdict === "violated")
     .map(({ id }) => id);
 }
 
 function reading(run: Run, id: string): number | null {
-  const readings = scenario.meters.flatMap((meter, i) =>
-    meter.read(run.world.meters[i], run.world),
+  const metricValues = scenario.metrics.flatMap((metric, i) =>
+    metric.read(run.world.metrics[i], run.world),
   );
-  return readings.find((each) => each.id === id)?.value ?? null;
+  return metricValues.find((candidate) => candidate.id === id)?.value ?? null;
 }
 
 describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (seed) => {
@@ -78,7 +78,7 @@ test("one notebook decides or does not, as chance has it", () => {
 function outcomes(...settings: readonly string[]): readonly (readonly string[])[] {
   return Array.from({ length: 30 }, (_, i) => {
     const text = [`scenario ${scenario.id}`, `seed ${i + 1}`, ...settings].join("\n");
-    const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+    const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
     run.seek(11 * SECOND);
     return learnedValues(run.world);
   });

@@ -1,7 +1,7 @@
 /** Who takes part, as chosen before the start: proposers, acceptors and two learners, and where they stand. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
@@ -19,22 +19,21 @@ const WISHES = ["fig", "kiwi", "plum"];
 // An hour: nobody begins but by hand.
 const NEVER = 3_600 * SECOND;
 
-const patience = {
+const timeout = {
   phaseTimeout: 1_200 * MILLISECOND,
   backoff: 900 * MILLISECOND,
   longestBackoff: 3_600 * MILLISECOND,
 };
 
 /** When proposers act by themselves, by the knob `start`. */
-const beginnings: Readonly<Record<string, Omit<ProposerConfig, "value" | keyof typeof patience>>> =
-  {
-    self: {
-      beginLow: 400 * MILLISECOND,
-      beginHigh: 1_200 * MILLISECOND,
-      again: 6 * SECOND,
-    },
-    hand: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
-  };
+const beginnings: Readonly<Record<string, Omit<ProposerConfig, "value" | keyof typeof timeout>>> = {
+  self: {
+    beginLow: 400 * MILLISECOND,
+    beginHigh: 1_200 * MILLISECOND,
+    again: 6 * SECOND,
+  },
+  hand: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
+};
 
 /** How long a disk takes, by the knob `disks`. */
 const disks: Readonly<Record<string, AcceptorConfig>> = {
@@ -49,7 +48,7 @@ function ids(letter: string, count: number): readonly NodeId[] {
 }
 
 /** So many in a row, evenly; the middle ones hang a little lower, so that links do not lie on each other. */
-function row(all: readonly NodeId[], y: number, width: number, sag = 0): Record<NodeId, Place> {
+function row(all: readonly NodeId[], y: number, width: number, sag = 0): Record<NodeId, Position> {
   const middle = (all.length - 1) / 2;
   return Object.fromEntries(
     all.map((id, i) => {
@@ -76,7 +75,7 @@ export function world({
       behavior: proposer,
       config: {
         ...beginnings[start!]!,
-        ...patience,
+        ...timeout,
         value: WISHES[i]!,
       } satisfies ProposerConfig,
     })),

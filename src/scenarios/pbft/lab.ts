@@ -9,7 +9,7 @@ export const lab: LabGuide = {
       "The replicas keep one log even if some of them are [Byzantine](term:byzantine-fault), which means that they can lie. It takes 3f + 1 replicas to tolerate f faulty ones.",
   },
   mainSetting: { rule: "matching-replies" },
-  traffic: { knob: "workload", values: ["off", "on", "busy"] },
+  traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire c1 thinkTime"],
   requests: writeThenRead("x"),
   window: 5 * SECOND,

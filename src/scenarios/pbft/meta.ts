@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "pbft",
   title: "PBFT",
   chapter: "Consensus and commit",
-  promise: "Four replicas keep one log although one of them lies, even if that one is the leader.",
+  summary: "Four replicas keep one log although one of them lies, even if that one is the leader.",
   prerequisites: ["byzantine-generals", "raft-replication"],
   realWorld: ["Tendermint", "BFT-SMaRt", "Hyperledger Fabric"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

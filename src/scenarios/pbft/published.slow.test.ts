@@ -5,8 +5,8 @@ import { perSecond, throughput, type Throughput } from "../../protocols/pbft/thr
 import { figureOf, play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
 
-const measuredIn = ({ world, scenario: { meters } }: Run) =>
-  world.meters[meters.indexOf(throughput as never)] as Throughput;
+const measuredIn = ({ world, scenario: { metrics } }: Run) =>
+  world.metrics[metrics.indexOf(throughput as never)] as Throughput;
 
 test.each([
   { delay: 1, stall: 996, honest: 2_000, left: 0.00499002, tolerance: 0.0008 },

@@ -15,13 +15,13 @@ import {
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
 import { throughput } from "../../protocols/pbft/throughput.ts";
-import { topics, treacheries } from "../../protocols/pbft/treacheries.ts";
-import { legend, presenters } from "../../protocols/pbft/view.ts";
+import { topics, byzantineBehaviors } from "../../protocols/pbft/treacheries.ts";
+import { legend, renderers } from "../../protocols/pbft/view.ts";
 import { valuesPresent } from "../../protocols/pbft/world.ts";
 import { presetsOf } from "../../protocols/presets.ts";
 import { dataOperations } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -49,7 +49,7 @@ function variant(choices: Choices) {
       oneCertificate(f),
       validity(f),
       assuming(
-        linearizable({ promise: () => "pbft", present: valuesPresent }),
+        linearizable({ invariant: () => "pbft", present: valuesPresent }),
         ...assumptionsFor(f),
       ),
     ],
@@ -65,16 +65,16 @@ export const scenario = lesson({
     from.kind === REPLICA || to.kind === REPLICA
       ? { latency: uniformMs(60, 110), order: "fifo" }
       : null,
-  knobs,
+  parameters,
   rules,
-  meters: [phases, replies, throughput],
+  metrics: [phases, replies, throughput],
   dashboard: ["phases", "throughput"],
-  treacheries,
+  byzantineBehaviors,
   topics,
   operations: dataOperations,
   keys: [KEY],
   timers: ["viewTimeout", "status", "stall", "thinkTime", "retransmit"],
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     equivocate: [
@@ -88,5 +88,5 @@ export const scenario = lesson({
   }),
   pace: 0.3,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -2,28 +2,28 @@
 import { expect, test } from "vitest";
 import { drawAt, pick } from "../../kernel/chance.ts";
 import type { Run } from "../../kernel/run.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
 
-const verdicts = ({ world }: Run) => world.findings.map(({ verdict }) => verdict);
+const verdicts = ({ world }: Run) => world.results.map(({ verdict }) => verdict);
 const ALL_HOLD = scenario.monitors.map(() => "holds");
 const TWO_WRITES = "at 1s client c1 write x Oslo; at 1s client c2 write x Rome";
 
 test("with a lie drawn for each topic and receiver, all promises hold and all are answered", () => {
   for (let seed = 1; seed <= 24; seed++) {
     const liar = `r${seed % 3}`;
-    const lies = vocabularyOf(scenario)
+    const lies = scriptSchemaOf(scenario)
       .topics.flatMap(({ id, to, claims }) =>
-        to.filter((each) => each !== liar).map((each) => ({ id, each, claims })),
+        to.filter((item) => item !== liar).map((item) => ({ id, each: item, claims })),
       )
       .map(
         ({ id, each, claims }, i) =>
           `lie ${liar}>${each} ${id} ${pick(drawAt(seed, i, 1), claims).id}`,
       );
     // The pause forces a view change also where the traitor is a backup.
-    const trouble = "at 2s pause r0; at 5s resume r0; at 8s set workload off";
-    const run = play(scenario, `seed ${seed}; ${lies.join("; ")}; ${trouble}`, 20);
+    const faults = "at 2s pause r0; at 5s resume r0; at 8s set workload off";
+    const run = play(scenario, `seed ${seed}; ${lies.join("; ")}; ${faults}`, 20);
     expect(verdicts(run), `seed ${seed}`).toEqual(ALL_HOLD);
     expect(
       run.world.nodes.flatMap(({ calls }) => calls),
@@ -43,7 +43,7 @@ test("a backup refuses a new view that does not follow from its view changes", (
   const refusals = run
     .events(1, run.trace.last)
     .flatMap((event) =>
-      event.kind === "note" && event.data.about?.["what"] === "new-view" ? event.node : [],
+      event.type === "log" && event.data.data?.["what"] === "new-view" ? event.node : [],
     );
   expect(refusals).toEqual(["r2", "r3"]);
 });
@@ -59,7 +59,7 @@ test("without the prepare quorum, a view change takes the wrong certificate", ()
 test("a second traitor takes the promise away, unless there are seven replicas", () => {
   const lines =
     "set workload off; latency all 100ms; lie r0>c1 reply forged; lie r1>c1 reply forged; crash r2; at 1s client c1 read x";
-  const four = play(scenario, lines, 2).world.findings.at(-1)!;
+  const four = play(scenario, lines, 2).world.results.at(-1)!;
   expect(four.verdict).toBe("unknown");
   expect(four.expert).toContain("r1 became a traitor too");
   expect(verdicts(play(scenario, `set replicas 7; ${lines}`, 2))).toEqual(ALL_HOLD);

@@ -1,6 +1,6 @@
 /** The two decisions of a swarm (Cohen 2003): which chunk to ask for, and whom to upload to. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { pick, type Luck } from "../../kernel/chance.ts";
+import { pick, type RandomValue } from "../../kernel/chance.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { Received } from "../../protocols/machine.ts";
 import { chunksIn, has, hasMore, isWhole } from "./bitfield.ts";
@@ -20,7 +20,7 @@ function lowest<T>(all: readonly T[], scoreOf: (one: T) => number): T[] {
 export function chunkToAskFor(
   node: SwarmNode,
   { known, fetching }: Pick<SwarmNode, "known" | "fetching">,
-  { have, uploaded, luck }: Received<Unchoke>,
+  { have, uploaded, random }: Received<Unchoke>,
 ): number | null {
   const coming = fetching.map(({ chunk }) => chunk);
   const wanted = chunksIn(have, node.have).filter((chunk) => !coming.includes(chunk));
@@ -34,7 +34,7 @@ export function chunkToAskFor(
     for (const bits of others) if (has(bits, chunk)) copies++;
     return copies;
   };
-  return pick(luck, lowest(wanted, copiesOf));
+  return pick(random, lowest(wanted, copiesOf));
 }
 
 /** As far as it knows, that neighbour lacks a chunk that it has. */
@@ -47,19 +47,19 @@ export interface Choice {
 }
 
 /** Whom to unchoke. At least one neighbour must seem interested. */
-export function neighbourToUnchoke(node: SwarmNode, luck: Luck): Choice {
-  const { neighbours, givers } = node;
+export function neighborToUnchoke(node: SwarmNode, random: RandomValue): Choice {
+  const { neighbors, givers } = node;
   if (node.role === "server") {
-    const next = neighbours.indexOf(node.to ?? "") + 1;
-    const inTurn = [...neighbours.slice(next), ...neighbours.slice(0, next)];
+    const next = neighbors.indexOf(node.to ?? "") + 1;
+    const inTurn = [...neighbors.slice(next), ...neighbors.slice(0, next)];
     return { to: inTurn.find((other) => seemsInterested(node, other))!, why: "in turn" };
   }
-  const interested = neighbours.filter((other) => seemsInterested(node, other));
+  const interested = neighbors.filter((other) => seemsInterested(node, other));
   const partners = interested.filter((other) => givers.includes(other));
   if (!ruleOn(node, TIT_FOR_TAT) || isWhole(node.have) || partners.length === 0)
-    return { to: pick(luck, interested), why: "at random" };
+    return { to: pick(random, interested), why: "at random" };
   if ((node.unchokes + 1) % OPTIMISTIC === 0)
-    return { to: pick(luck, interested), why: "optimistic" };
+    return { to: pick(random, interested), why: "optimistic" };
   const best = lowest(partners, (other) => -givers.filter((giver) => giver === other).length);
-  return { to: pick(luck, best), why: "gave most" };
+  return { to: pick(random, best), why: "gave most" };
 }

@@ -7,10 +7,10 @@ export const lab: LabGuide = {
     student:
       "A server has a file that every peer wants. In a [peer-to-peer](term:peer-to-peer) swarm, peers can upload the chunks they already have. The run goes quiet once everyone has the whole file.",
   },
-  mainSetting: { knob: "sharing" },
+  mainSetting: { parameter: "sharing" },
   window: 3 * SECOND,
   metrics: [
-    { type: "gauge", reading: "done", label: "peers with the file" },
+    { type: "gauge", metric: "done", label: "peers with the file" },
     { type: "count", events: ["stored"], label: "chunks received" },
   ],
   explanations: [

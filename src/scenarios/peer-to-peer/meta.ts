@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "peer-to-peer",
   title: "Peer-to-peer",
   chapter: "Scaling out",
-  promise:
+  summary:
     "Everybody wants the same file. A server gets slower with each of them, a swarm hardly does.",
   prerequisites: ["client-server"],
   realWorld: ["BitTorrent"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -2,23 +2,23 @@
 import type { TableCell } from "../../sdk/view/figure.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
-import { judging, picture } from "../../protocols/judging.ts";
-import { axis, measured, published, reading, share } from "../../protocols/readings.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue, share } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { has, isWhole } from "./bitfield.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { PEER, SERVER, type NodeConfig, type SwarmNode } from "./state.ts";
 import { copyTimeOf, FEW_CHUNKS } from "./swarm.ts";
 
 const peers = nodesOf<SwarmNode>(PEER);
 const configOf = ({ spec }: NodeState): NodeConfig => spec.config as NodeConfig;
-const chunksOf = ({ settings }: World): number => Number(settings.knobs["chunks"]);
+const chunksOf = ({ settings }: World): number => Number(settings.parameters["chunks"]);
 
 export const chunkTable = picture("chunks", (world) => {
   if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return null;
   const chunks = Array.from({ length: chunksOf(world) }, (_, i) => i + 1);
   return {
-    is: "table",
+    type: "table",
     title: "Who has which chunk",
     columns: chunks.map(String),
     rows: peers.all(world).map((node) => {
@@ -26,7 +26,7 @@ export const chunkTable = picture("chunks", (world) => {
       const cellOf = (chunk: number): TableCell | null => {
         const text = String(chunk);
         if (has(have, chunk)) return { text, epoch: chunk };
-        return fetching.some((each) => each.chunk === chunk) ? { text, state: "open" } : null;
+        return fetching.some((item) => item.chunk === chunk) ? { text, state: "open" } : null;
       };
       return { label: node.spec.id, cells: chunks.map(cellOf) };
     }),
@@ -53,28 +53,29 @@ const seconds = (time: Micros): number => Math.round((10 * time) / SECOND) / 10;
 
 /** The least time in which so many peers can get the file, if so many of them upload. With none, it is that of the server alone. */
 function boundOf(world: World, count: number, uploading: number): Micros {
-  const server = Number(world.settings.knobs["uplink"]);
+  const server = Number(world.settings.parameters["uplink"]);
   return copyTimeOf(chunksOf(world)) * Math.max(1 / server, count / (server + uploading));
 }
 
 /** How it stands: `took` is when the last peer got its last chunk, null until then. */
-function standingOf(memory: Progress, world: World) {
+function standingOf(state: Progress, world: World) {
   const all = peers.all(world);
   const riders = all.filter((node) => configOf(node).role === "free rider").length;
   const done = all.filter((node) => isWhole(peers.knownTo(node).have ?? "0")).length;
   // Once peers have helped, the time of the server alone is no bound any more.
-  const helped = memory.fromServer < memory.sharers + memory.riders;
-  const uploading = helped || world.settings.knobs["sharing"] === "on" ? all.length - riders : 0;
-  const took = done === all.length ? seconds(memory.at) : null;
+  const helped = state.fromServer < state.sharers + state.riders;
+  const uploading =
+    helped || world.settings.parameters["sharing"] === "on" ? all.length - riders : 0;
+  const took = done === all.length ? seconds(state.at) : null;
   const bound = seconds(boundOf(world, all.length, uploading));
   return { count: all.length, riders, done, took, bound };
 }
 
-export const progress = judging<typeof notes>().meter<Progress>({
+export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>({
   id: "time",
   start: () => ({ at: 0, sharers: 0, riders: 0, fromServer: 0, samples: [] }),
   on: {
-    note: {
+    log: {
       stored(before, { from }, { node, time: at }, world) {
         const rides = configOf(world.node(node)).role === "free rider";
         const sharers = before.sharers + Number(!rides);
@@ -91,20 +92,20 @@ export const progress = judging<typeof notes>().meter<Progress>({
       },
     },
   },
-  read(memory, world) {
-    const { done, took, bound } = standingOf(memory, world);
+  read(state, world) {
+    const { done, took, bound } = standingOf(state, world);
     return [
-      reading("done", "peers with the file", done),
-      share("server", "chunks from the server", memory.fromServer, memory.sharers + memory.riders),
-      reading("took", `${unitOf(world)} for all`, took),
-      reading("bound", "computed: at least", bound),
+      metricValue("done", "peers with the file", done),
+      share("server", "chunks from the server", state.fromServer, state.sharers + state.riders),
+      metricValue("took", `${unitOf(world)} for all`, took),
+      metricValue("bound", "computed: at least", bound),
     ];
   },
-  figure(memory, world) {
-    const { count, done, took, bound } = standingOf(memory, world);
+  figure(state, world) {
+    const { count, done, took, bound } = standingOf(state, world);
     const time = took === null ? `${done} so far` : took.toFixed(1);
     return {
-      is: "table",
+      type: "table",
       title: `Until all ${count} peers have the file, in ${unitOf(world)}`,
       rows: [
         { label: "measured", cells: [{ text: time, tone: "leader" }] },
@@ -112,9 +113,9 @@ export const progress = judging<typeof notes>().meter<Progress>({
       ],
     };
   },
-  plots(memory, world) {
-    const { count, riders, took } = standingOf(memory, world);
-    const samples = [{ at: 0, sharers: 0, riders: 0 }, ...memory.samples, memory];
+  plots(state, world) {
+    const { count, riders, took } = standingOf(state, world);
+    const samples = [{ at: 0, sharers: 0, riders: 0 }, ...state.samples, state];
     const curve = (group: "sharers" | "riders", size: number) =>
       samples.map((at) => [at.at / SECOND, (100 * at[group]) / (size * chunksOf(world))] as const);
     const sizes = Array.from({ length: 41 }, (_, i) => 1 + (i * (1.2 * count - 1)) / 40);

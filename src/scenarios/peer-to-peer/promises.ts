@@ -2,19 +2,19 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { forget, judging, violated } from "../../protocols/judging.ts";
+import { forget, defineChecks, violated } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { hasMore, isWhole } from "./bitfield.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { PEER, SERVER, type SwarmMessage, type SwarmNode } from "./state.ts";
 
-const { promise } = judging<typeof notes, SwarmMessage>();
+const { defineInvariant } = defineChecks<typeof logEvents, SwarmMessage>();
 const peers = nodesOf<SwarmNode>(PEER);
 
 /** Remembers the server's first upload of each chunk. */
-export const eachChunkOnce = promise<ReadonlyMap<number, EventId>>({
-  ...cards.eachChunkOnce,
+export const eachChunkOnce = defineInvariant<ReadonlyMap<number, EventId>>({
+  ...invariantInfo.eachChunkOnce,
   assumes: [disksSurvive],
   start: () => new Map(),
   on: {
@@ -34,8 +34,8 @@ export const eachChunkOnce = promise<ReadonlyMap<number, EventId>>({
 });
 
 /** Remembers the peers whose last unchoke has passed over a neighbour that had given to them. */
-export const reciprocation = promise<ReadonlyMap<NodeId, EventId>>({
-  ...cards.reciprocation,
+export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
+  ...invariantInfo.reciprocation,
   assumes: [disksSurvive],
   start: () => new Map(),
   on: {

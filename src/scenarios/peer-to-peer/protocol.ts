@@ -10,13 +10,13 @@ import { SECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { countOf, every, has, isWhole, none, withChunk } from "./bitfield.ts";
-import { chunkToAskFor, neighbourToUnchoke, seemsInterested } from "./choices.ts";
-import type { notes } from "./en/notes.ts";
+import { chunkToAskFor, neighborToUnchoke, seemsInterested } from "./choices.ts";
+import type { logEvents } from "./en/notes.ts";
 import { RAREST_FIRST, SERVER } from "./state.ts";
 import type { NodeConfig, Piece, Request, SwarmMessage, SwarmNode, Unchoke } from "./state.ts";
 
 /** How long a node waits for the answer to an `Unchoke`, and for a chunk beyond the time of its upload. */
-const PATIENCE = 2 * SECOND;
+const TIMEOUT = 2 * SECOND;
 /** Tit for tat remembers who sent so many chunks. */
 const REMEMBERED = 8;
 /** A peer tells all its neighbours what it has about so often in one download. Its other messages tell it, too. */
@@ -48,13 +48,13 @@ function knownAfter({ known }: SwarmNode, { from, have }: Received<SwarmMessage>
   return next;
 }
 
-const { machine, action } = protocol<SwarmMessage, typeof notes, SwarmNode>()({
+const { machine, action } = protocol<SwarmMessage, typeof logEvents, SwarmNode>()({
   initialContext,
   durable: ["have", "uploaded"],
   guards: {
     "shares, and somebody seems interested": (node) =>
-      (node.role === "server" || (node.role === "peer" && node.knobs["sharing"] === "on")) &&
-      node.neighbours.some((other) => seemsInterested(node, other)),
+      (node.role === "server" || (node.role === "peer" && node.parameters["sharing"] === "on")) &&
+      node.neighbors.some((other) => seemsInterested(node, other)),
     "is from the unchoked one": ({ to }, { from }: Received<SwarmMessage>) => from === to,
     // A request that was held up answers an older `Unchoke`, and its chunk may have been uploaded since.
     "answers this unchoke": (node, { from, chunk }: Received<Request>) =>
@@ -66,15 +66,15 @@ const { machine, action } = protocol<SwarmMessage, typeof notes, SwarmNode>()({
   delays: {
     upload: ({ uploadTime }) => uploadTime,
     askAgain: ({ uploadTime }) => uploadTime,
-    noAnswer: () => PATIENCE,
+    noAnswer: () => TIMEOUT,
   },
 });
 
 /** Announces the node's chunks after a restart, because the others may think that it has more than it does. */
 const announceRestart = action((node) => {
-  const { role, neighbours, have } = node.context;
+  const { role, neighbors, have } = node.context;
   if (role !== "server" && node.monotonic >= SECOND)
-    node.send([SERVER, ...neighbours], { type: "Have", have });
+    node.send([SERVER, ...neighbors], { type: "Have", have });
 });
 
 const recordBitfield = action((node, message: Received<SwarmMessage>) =>
@@ -83,7 +83,7 @@ const recordBitfield = action((node, message: Received<SwarmMessage>) =>
 
 const unchoke = action((node) => {
   const { have, uploaded, role, unchokes } = node.context;
-  const choice = neighbourToUnchoke(node.context, node.random);
+  const choice = neighborToUnchoke(node.context, node.random);
   node.assign({ to: choice.to, unchokes: unchokes + 1 });
   node.log("unchoked", choice);
   node.send(choice.to, { type: "Unchoke", have, ...(role === "server" && { uploaded }) });
@@ -103,7 +103,7 @@ const answerUnchoke = action((node, offer: Received<Unchoke>) => {
     node.reply({ type: "NotInterested", have });
     return;
   }
-  const until = monotonic + uploadTime + PATIENCE;
+  const until = monotonic + uploadTime + TIMEOUT;
   node.assign({ known, fetching: [...fetching, { from, chunk, until }] });
   node.reply({ type: "Request", chunk, have });
 });
@@ -137,7 +137,7 @@ const finishUpload = action((node) => {
 
 const storePiece = action((node, piece: Received<Piece>) => {
   const { from, chunk } = piece;
-  const { chunks, neighbours, fetching, givers, knobs } = node.context;
+  const { chunks, neighbors, fetching, givers, parameters } = node.context;
   const have = withChunk(node.context.have, chunk);
   const count = countOf(have);
   node.assign({
@@ -149,7 +149,7 @@ const storePiece = action((node, piece: Received<Piece>) => {
   node.log("stored", { chunk, from, count });
   if (count === chunks) node.log("completed", {});
   const announces = count === chunks || count % Math.ceil(chunks / ANNOUNCEMENTS) === 0;
-  if (announces && knobs["sharing"] === "on") node.send(neighbours, { type: "Have", have });
+  if (announces && parameters["sharing"] === "on") node.send(neighbors, { type: "Have", have });
 });
 
 export const swarmNode = machine({

@@ -6,13 +6,13 @@ import { play } from "../testing/played.ts";
 import { progress } from "./meters.ts";
 import { scenario as whole } from "./scenario.ts";
 
-const scenario = { ...whole, monitors: [], meters: [progress] };
+const scenario = { ...whole, monitors: [], metrics: [progress] };
 
-function meterOf({ scenario: { meters }, world }: Run<LessonScenario>) {
-  const at = meters.findIndex(({ id }) => id === "time");
-  const [meter, memory] = [meters[at]!, world.meters[at]];
-  const values = new Map(meter.read(memory, world).map(({ id, value }) => [id, value]));
-  return { values, plots: meter.plots!(memory, world) };
+function metricOf({ scenario: { metrics }, world }: Run<LessonScenario>) {
+  const at = metrics.findIndex(({ id }) => id === "time");
+  const [metric, state] = [metrics[at]!, world.metrics[at]];
+  const values = new Map(metric.read(state, world).map(({ id, value }) => [id, value]));
+  return { values, plots: metric.plots!(state, world) };
 }
 
 // A simulated second stands for a minute. A hundred peers are timed by the claims of `runs/5-hundred.txt`.
@@ -23,7 +23,7 @@ test.each([
   { peers: 300, chunks: 100, sharing: "on", hours: 1.03, tolerance: 0.12 },
 ])("$peers peers, sharing $sharing", ({ peers, chunks, sharing, hours, tolerance }) => {
   const script = `seed 1; set peers ${peers}; set chunks ${chunks}; set sharing ${sharing}; set uplink 10`;
-  const { values } = meterOf(play(scenario, script, 60 * (hours + tolerance)));
+  const { values } = metricOf(play(scenario, script, 60 * (hours + tolerance)));
   const bound = (60 * peers) / (10 + (sharing === "on" ? peers : 0));
   expect(values.get("bound")).toBeCloseTo(bound, 0);
   expect(values.get("took")).toBeGreaterThanOrEqual(bound);
@@ -34,15 +34,15 @@ test.each([
   { run: "7-no-tit-for-tat.txt", shares: [80, 83] },
   { run: "7-free-riders.txt", shares: [92, 45] },
 ])("the captions say what peers and free riders have in $run", ({ run, shares }) => {
-  const { series } = meterOf(play(scenario, run, 45)).plots.find(({ id }) => id === "progress")!;
+  const { series } = metricOf(play(scenario, run, 45)).plots.find(({ id }) => id === "progress")!;
   expect(series.map(({ points }) => Math.round(points.at(-1)![1]))).toEqual(shares);
 });
 
 test("a run in which peers stop sharing does not beat the bound that is shown", () => {
-  const { values } = meterOf(play(scenario, "seed 1; at 11s set sharing off", 20));
+  const { values } = metricOf(play(scenario, "seed 1; at 11s set sharing off", 20));
   expect(values.get("took")).toBeGreaterThanOrEqual(values.get("bound")!);
 });
 
 test("of the small swarm's 32 chunks, the server uploads 10", () => {
-  expect(meterOf(play(scenario, "2-swarm.txt", 13)).values.get("server")).toBe(31);
+  expect(metricOf(play(scenario, "2-swarm.txt", 13)).values.get("server")).toBe(31);
 });

@@ -18,7 +18,7 @@ export type SwarmMessage = Unchoke | Request | Piece | Telling<"NotInterested"> 
 export interface NodeConfig {
   readonly chunks: number;
   /** Those to which it may upload. The server has all peers, and is nobody's neighbour. */
-  readonly neighbours: readonly NodeId[];
+  readonly neighbors: readonly NodeId[];
   /** How long its uplink needs for one chunk, in local µs. */
   readonly uploadTime: Micros;
   /** A free rider never uploads. */

@@ -1,8 +1,8 @@
 /** A server and its peers under the choices at the start: who knows whom, how fast each uploads, where each stands. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { CROWD } from "../../kernel/crowd.ts";
+import { LARGE_CLUSTER } from "../../kernel/crowd.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
@@ -23,17 +23,17 @@ const DISTANCES: Readonly<Record<number, readonly number[]>> = {
   300: [1, 3, 7, 20, 55, 149],
 };
 
-function neighboursOf(place: number, peers: readonly NodeId[]): NodeId[] {
+function neighborsOf(place: number, peers: readonly NodeId[]): NodeId[] {
   const distances = DISTANCES[peers.length];
   if (!distances) return peers.filter((_, i) => i !== place);
   return distances.flatMap((by) => [peers[(place + by) % peers.length]!, peers.at(place - by)!]);
 }
 
 /** Few stand in a circle with the server; many around it, in rings of 30 to 60. */
-function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Place>> {
+function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
   if (peers.length <= 10) return inCircle([SERVER, ...peers], { rx: 0.36, ry: 0.34 });
   const rings = Math.ceil(peers.length / 60);
-  const layout: Record<NodeId, Place> = { [SERVER]: { x: 0.5, y: 0.5 } };
+  const layout: Record<NodeId, Position> = { [SERVER]: { x: 0.5, y: 0.5 } };
   for (let ring = 0; ring < rings; ring++) {
     const own = peers.filter((_, i) => i % rings === ring);
     const radius = 0.44 - (0.24 * ring) / rings;
@@ -56,24 +56,26 @@ export function swarmOf(
   });
   const rides = (place: number): boolean => choices["riders"] === "some" && place % 4 === 3;
   const small = chunks <= FEW_CHUNKS;
-  const latency = { kind: "fixed", value: (small ? 100 : 0.1) * MILLISECOND } as const;
+  const latency = { type: "fixed", value: (small ? 100 : 0.1) * MILLISECOND } as const;
   return {
     nodes: [
       node(SERVER, SERVER, {
         role: "server",
-        neighbours: peers,
+        neighbors: peers,
         uploadTime: uploadTime / Number(choices["uplink"]),
       }),
       ...peers.map((id, place) =>
         node(id, PEER, {
           role: rides(place) ? "free rider" : "peer",
-          neighbours: neighboursOf(place, peers),
+          neighbors: neighborsOf(place, peers),
           uploadTime,
         }),
       ),
     ],
     links: ({ config }, to) =>
-      peers.length > CROWD || to.id === SERVER || (config as NodeConfig).neighbours.includes(to.id)
+      peers.length > LARGE_CLUSTER ||
+      to.id === SERVER ||
+      (config as NodeConfig).neighbors.includes(to.id)
         ? { latency, order: "fifo" }
         : null,
     layout: layoutOf(peers),

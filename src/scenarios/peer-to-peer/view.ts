@@ -4,53 +4,53 @@ import {
   legendOf,
   messageView,
   onDisk,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
 import { chunksIn, countOf, isWhole } from "./bitfield.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { NodeDisk, SwarmMessage, SwarmNode } from "./state.ts";
 import { FEW_CHUNKS } from "./swarm.ts";
 
-const looks = {
-  server: { role: "source", tone: "leader", shape: "square", means: "server" },
-  peer: { role: "peer", tone: "follower", shape: "circle", means: "peer: still lacks chunks" },
-  seed: { role: "seed", tone: "leader", shape: "hexagon", means: "seed: has the whole file" },
-  "free rider": { role: "free rider", tone: "traitor", shape: "diamond", means: "never uploads" },
-} satisfies Record<string, ModeLook>;
+const styles = {
+  server: { role: "source", tone: "leader", shape: "square", legend: "server" },
+  peer: { role: "peer", tone: "follower", shape: "circle", legend: "peer: still lacks chunks" },
+  seed: { role: "seed", tone: "leader", shape: "hexagon", legend: "seed: has the whole file" },
+  "free rider": { role: "free rider", tone: "traitor", shape: "diamond", legend: "never uploads" },
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<SwarmMessage> = {
+const messages: MessageStyles<SwarmMessage> = {
   Unchoke: {
     glyph: "triangle",
     tone: "candidate",
     label: "unchoke",
-    means: "unchoke: you may ask",
+    legend: "unchoke: you may ask",
   },
   Request: {
     glyph: "diamond",
     tone: "follower",
     label: ({ chunk }) => `request ${chunk}`,
-    means: "request for a chunk",
+    legend: "request for a chunk",
   },
   NotInterested: {
     glyph: "cross",
     tone: "plain",
     label: "not interested",
-    means: "not interested",
+    legend: "not interested",
   },
   Piece: {
     glyph: "square",
     tone: "leader",
     label: ({ chunk }) => `chunk ${chunk}`,
-    means: "chunk",
+    legend: "chunk",
   },
   Have: {
     glyph: "ring",
     tone: "plain",
     label: ({ have }) => `have ${listOf(have)}`,
-    means: "what a peer has",
+    legend: "what a peer has",
   },
 };
 
@@ -60,7 +60,7 @@ function listOf(have: string): string {
 }
 
 /** More chunks have no room under a node, and are counted instead. */
-const MOST_CELLS = 5;
+const MAX_CELLS = 5;
 
 /** What its disk tells, whether it is up or down. */
 function stored({ have }: Partial<NodeDisk>) {
@@ -71,7 +71,7 @@ function stored({ have }: Partial<NodeDisk>) {
     const text = `${Math.floor((100 * chunks.length) / have.length)} %`;
     return { fields, badge: { text, title: `has ${text} of the file` } };
   }
-  if (chunks.length > MOST_CELLS) {
+  if (chunks.length > MAX_CELLS) {
     const text = `${chunks.length} of ${have.length}`;
     return { fields, cells: [{ text, epoch: 2, settled: true, title: `chunks: ${listOf(have)}` }] };
   }
@@ -84,20 +84,20 @@ function stored({ have }: Partial<NodeDisk>) {
   return { fields, cells: chunks.map(cellOf) };
 }
 
-function presenterAs({ means: _, ...look }: ModeLook) {
-  return presenterOf<SwarmNode, NodeDisk>({
-    modes: { idle: look, unchoking: look, uploading: { ...look, ring: "upload" } },
-    notes,
+function rendererAs({ legend: _, ...style }: StateStyle) {
+  return rendererOf<SwarmNode, NodeDisk>({
+    stateStyles: { idle: style, unchoking: style, uploading: { ...style, ring: "upload" } },
+    logEvents,
     help,
     message: messageView(messages),
-    view(node, mode) {
+    view(node, stateName) {
       const { role, have, chunk, to, givers, fetching, chunks } = node;
-      const { means: __, ...own } = looks[role === "peer" && isWhole(have) ? "seed" : role];
+      const { legend: __, ...own } = styles[role === "peer" && isWhole(have) ? "seed" : role];
       const { fields = [], ...shown } = stored(node);
-      const upload = mode === "uploading" ? `${chunk} to ${to}` : null;
+      const upload = stateName === "uploading" ? `${chunk} to ${to}` : null;
       const rows = inMemory({
         uploads: upload,
-        "waits for": fetching.map((each) => `${each.chunk} from ${each.from}`).join(", ") || null,
+        "waits for": fetching.map((item) => `${item.chunk} from ${item.from}`).join(", ") || null,
         "last givers": givers.join(" ") || null,
       });
       return {
@@ -111,6 +111,6 @@ function presenterAs({ means: _, ...look }: ModeLook) {
   });
 }
 
-export const presenters = { server: presenterAs(looks.server), peer: presenterAs(looks.peer) };
+export const renderers = { server: rendererAs(styles.server), peer: rendererAs(styles.peer) };
 
-export const legend = legendOf([looks], messages);
+export const legend = legendOf([styles], messages);

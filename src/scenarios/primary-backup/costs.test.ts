@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 /** One-way delays, least and most, in ms, and the interval of batches, as in `scenario.ts`. */
@@ -13,13 +13,13 @@ const SHIP = 600;
 
 function play(seed: number, ...lines: string[]): Run {
   const text = ["scenario primary-backup", `seed ${seed}`, "set workload off", ...lines];
-  return new Run(scenario, parseScript(text.join("\n"), vocabularyOf(scenario)));
+  return new Run(scenario, parseScript(text.join("\n"), scriptSchemaOf(scenario)));
 }
 
 function reading(run: Run, id: string): number | null | undefined {
-  return run.world.meters
-    .flatMap((memory, i) => scenario.meters[i]!.read(memory, run.world))
-    .find((each) => each.id === id)?.value;
+  return run.world.metrics
+    .flatMap((state, i) => scenario.metrics[i]!.read(state, run.world))
+    .find((value) => value.id === id)?.value;
 }
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
       run.seek(3 * SECOND);
       const events = run.events(1, run.trace.last).filter(({ time }) => time > SECOND);
       const sent = events.filter(
-        (event) => event.kind === "send" && !["Ping", "Pong"].includes(event.data.message.type),
+        (event) => event.type === "send" && !["Ping", "Pong"].includes(event.data.message.type),
       );
       expect(sent, `seed ${seed}`).toHaveLength(6);
       const latency = reading(run, `write-${way}`)!;

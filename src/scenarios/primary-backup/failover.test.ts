@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(seconds: number, ...lines: readonly string[]): Run {
   const text = ["scenario primary-backup", "set workload off", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
@@ -18,15 +18,15 @@ const CUT_FROM_OPERATOR = ["seed 6", "set replication asynchronous", "at 1.5s cu
 
 test("a primary steps down at the first update of a newer epoch", () => {
   const run = played(5, ...CUT_FROM_OPERATOR, "at 4.3s client c1 write x 1");
-  expect(run.world.node("n1").mode).toMatch(/^backup/);
-  const lost = run.world.findings.map(({ verdict }) => verdict);
+  expect(run.world.node("n1").stateName).toMatch(/^backup/);
+  const lost = run.world.results.map(({ verdict }) => verdict);
   expect(lost, "no write is acknowledged by the old primary and lost").not.toContain("violated");
 });
 
 test("service is back when the new primary answers, be it a read", () => {
   const run = played(12, "seed 1", "at 2s crash n1", "at 6s client c1 read x");
-  const rto = run.world.meters
-    .flatMap((memory, i) => scenario.meters[i]!.read(memory, run.world))
+  const rto = run.world.metrics
+    .flatMap((state, i) => scenario.metrics[i]!.read(state, run.world))
     .find(({ id }) => id === "rto")!;
   expect(rto.tone).toBe("plain");
   expect(rto.value).toBeLessThan(6_000);
@@ -44,7 +44,7 @@ test("a promise that was broken stays broken when the replication is changed", (
     "at 9s set replication asynchronous",
     "at 10s set replication synchronous",
   );
-  expect(run.world.findings[PROMISE]?.verdict).toBe("violated");
+  expect(run.world.results[PROMISE]?.verdict).toBe("violated");
 });
 
 test("nothing is promised once a disk has been wiped", () => {
@@ -57,5 +57,5 @@ test("nothing is promised once a disk has been wiped", () => {
     "at 4.1s crash n1",
     "at 4.2s restart n2 wiped",
   );
-  expect(run.world.findings[PROMISE]).toMatchObject({ verdict: "unknown" });
+  expect(run.world.results[PROMISE]).toMatchObject({ verdict: "unknown" });
 });

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "The [primary](term:primary) handles writes and copies its log to two backups. If it stops responding, the operator, op, can promote a backup in a [failover](term:failover).",
   },
-  mainSetting: { knob: "replication" },
+  mainSetting: { parameter: "replication" },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 3 * SECOND,

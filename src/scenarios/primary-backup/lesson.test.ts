@@ -5,17 +5,17 @@ import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
 /** Shorter trouble than elsewhere: an epoch ends and another begins within a few seconds. */
-const TROUBLE = 9 * SECOND;
-const WAYS = scenario.knobs[0]!.values.map(({ value }) => value);
+const FAULT_DURATION = 9 * SECOND;
+const WAYS = scenario.parameters[0]!.values.map(({ value }) => value);
 
 testLesson(scenario, {
-  lasts: TROUBLE,
+  lasts: FAULT_DURATION,
   settings: (seed) => ({
     replication: WAYS[seed % 3]!,
     failover: seed % 4 === 0 ? "by-hand" : "automatic",
     silence: seed % 5 === 0 ? "carry-on" : "wait",
   }),
-  quietFrom: TROUBLE + scenario.recovery - 3 * SECOND,
+  quietFrom: FAULT_DURATION + scenario.recovery - 3 * SECOND,
   recovered(run, seed) {
     const primary = presentPrimary(run.world);
     expect(primary, `seed ${seed}: a primary`).not.toBeNull();
@@ -26,7 +26,8 @@ testLesson(scenario, {
     const late = run
       .events(1, run.trace.last)
       .filter(
-        (event) => event.kind === "return" && event.time > TROUBLE && event.data.outcome === "ok",
+        (event) =>
+          event.type === "return" && event.time > FAULT_DURATION && event.data.outcome === "ok",
       );
     expect(late.length, `seed ${seed}: answers after trouble`).toBeGreaterThan(0);
   },

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "primary-backup",
   title: "Primary-backup replication",
   chapter: "Replication and consistency",
-  promise: "When may the primary say “done”? You choose, then crash it, and count what is lost.",
+  summary: "When may the primary say “done”? You choose, then crash it, and count what is lost.",
   prerequisites: [],
   realWorld: ["MySQL", "PostgreSQL", "MariaDB", "Redis", "GitHub (Orchestrator)"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

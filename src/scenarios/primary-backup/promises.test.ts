@@ -5,43 +5,43 @@ import { emptyScript, type TimedIntervention } from "../../kernel/intervention.t
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = seedCount(200);
-const TROUBLE = 9 * SECOND;
-const WAYS = scenario.knobs[0]!.values.map(({ value }) => value);
+const FAULT_DURATION = 9 * SECOND;
+const WAYS = scenario.parameters[0]!.values.map(({ value }) => value);
 
-function troubled(
+function faulty(
   seed: number,
-  knobs: Settings["knobs"],
+  parameters: Settings["parameters"],
   turns: readonly TimedIntervention[] = [],
 ): Run {
-  const steps = [...randomFaults(scenario, seed, TROUBLE), ...turns].toSorted(
+  const steps = [...randomFaults(scenario, seed, FAULT_DURATION), ...turns].toSorted(
     (a, b) => a.at - b.at,
   );
-  return new Run(scenario, { ...emptyScript(scenario.id, seed), knobs, steps });
+  return new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, steps });
 }
 
 test(`turning the knob in the midst of it breaks no promise in ${SEEDS} seeds`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const turns = Array.from({ length: 8 }, (_, i): TimedIntervention => ({
-      at: Math.round((TROUBLE * (i + 1)) / 9),
-      what: { do: "set", knob: "replication", value: WAYS[(seed + i) % 3]! },
+      at: Math.round((FAULT_DURATION * (i + 1)) / 9),
+      what: { type: "set", parameter: "replication", value: WAYS[(seed + i) % 3]! },
     }));
-    expect(brokenPromise(troubled(seed, {}, turns), TROUBLE), `seed ${seed}`).toBe(null);
+    expect(brokenInvariant(faulty(seed, {}, turns), FAULT_DURATION), `seed ${seed}`).toBe(null);
   }
 });
 
 test.each([{ replication: "asynchronous" }, { silence: "carry-on" }])(
   "an acknowledged write is lost in some seed with %j",
-  (knobs) => {
+  (parameters) => {
     const monitor = scenario.monitors.findIndex(({ id }) => id === "no-lost-write");
     for (let seed = 1; seed <= 400; seed++) {
-      const run = troubled(seed, knobs);
-      while (run.time < TROUBLE) run.advance(TROUBLE);
-      if (run.world.findings[monitor]?.verdict === "violated") return;
+      const run = faulty(seed, parameters);
+      while (run.time < FAULT_DURATION) run.advance(FAULT_DURATION);
+      if (run.world.results[monitor]?.verdict === "violated") return;
     }
     expect.fail("no seed up to 400 loses one");
   },

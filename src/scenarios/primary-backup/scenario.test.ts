@@ -3,25 +3,25 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { logOf, presentPrimary } from "../../protocols/primary-backup/world.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
-const vocabulary = vocabularyOf(scenario);
+const schema = scriptSchemaOf(scenario);
 const BEGIN = 6 * SECOND;
 
 function act(run: Run, preset: string): void {
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
   if ("opens" in chosen) throw new Error("a trouble, not a set-up");
   const lines = chosen.script(run.world).join("\n");
-  for (const action of parseActions(lines, vocabulary, run.time)) run.act(action);
+  for (const action of parseActions(lines, schema, run.time)) run.intervene(action);
 }
 
 /** A run that has gone on for 6 s, then presets 1.5 s apart, then so many seconds more. */
 function after(presets: readonly string[], seed: number, seconds: number, ...settings: string[]) {
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...settings].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabulary));
+  const run = new Run(scenario, parseScript(text, schema));
   run.seek(BEGIN);
   for (const preset of presets) {
     act(run, preset);
@@ -33,7 +33,7 @@ function after(presets: readonly string[], seed: number, seconds: number, ...set
 
 function lost(run: Run): boolean {
   const monitor = scenario.monitors.findIndex(({ id }) => id === "no-lost-write");
-  return run.world.findings[monitor]?.verdict === "violated";
+  return run.world.results[monitor]?.verdict === "violated";
 }
 
 describe.each(SEEDS)("under seed %d", (seed) => {
@@ -52,7 +52,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
       const events = run.events(1, run.trace.last);
       const done = events.filter(
         (event) =>
-          event.kind === "return" &&
+          event.type === "return" &&
           event.data.outcome === "ok" &&
           event.data.operation.f === "write" &&
           event.time > BEGIN + SECOND,

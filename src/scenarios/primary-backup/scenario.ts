@@ -1,26 +1,26 @@
 /** Primary and backups: three servers with a copy of the log each, an operator who decides which one is primary, two clients. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { availability } from "../../judge/service.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { ifFound, isolate, presetsOf } from "../../protocols/presets.ts";
 import { caller, replicationOperations } from "../../protocols/primary-backup/client.ts";
 import type { CallerConfig } from "../../protocols/primary-backup/client.ts";
-import { replicationPromises } from "../../protocols/primary-backup/invariants.ts";
+import { replicationInvariants } from "../../protocols/primary-backup/invariants.ts";
 import { recovery, writeLatency } from "../../protocols/primary-backup/meters.ts";
 import { operator, type OperatorConfig } from "../../protocols/primary-backup/operator.ts";
 import { server } from "../../protocols/primary-backup/server.ts";
 import type { ServerConfig } from "../../protocols/primary-backup/state.ts";
-import { replicationLegend, replicationPresenters } from "../../protocols/primary-backup/view.ts";
+import { replicationLegend, replicationRenderers } from "../../protocols/primary-backup/view.ts";
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/world.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 
 const serving: ServerConfig = {
   first: "n1",
@@ -36,11 +36,11 @@ const operating: OperatorConfig = {
 
 const client: CallerConfig = {
   servers: SERVER,
-  workload: { is: "data", keys: ["x", "y"], reads: 0.3 },
+  workload: { type: "data", keys: ["x", "y"], reads: 0.3 },
   thinkLow: 500 * MILLISECOND,
   thinkHigh: 1_100 * MILLISECOND,
   attempt: 1_200 * MILLISECOND,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: 250 * MILLISECOND,
 };
 
@@ -50,7 +50,7 @@ const nodes: NodeSpec[] = [
   ...group(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.16 },
   n2: { x: 0.2, y: 0.56 },
   n3: { x: 0.8, y: 0.56 },
@@ -62,7 +62,7 @@ const layout: Readonly<Record<NodeId, Place>> = {
 const presets = presetsOf(presetTexts, {
   "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
   "crash-after-answer": (world) => [
-    ...(world.settings.knobs["workload"] === "off" ? [] : ["set workload off"]),
+    ...(world.settings.parameters["workload"] === "off" ? [] : ["set workload off"]),
     ...crashAfterTheAnswer(world),
   ],
   "backup-down"(world) {
@@ -90,18 +90,18 @@ export const scenario = lesson({
     // A log is copied over a connection that keeps order.
     return { latency: uniformMs(low, high), order: kinds.includes("client") ? "any" : "fifo" };
   },
-  knobs,
+  parameters,
   rules,
-  monitors: replicationPromises,
-  meters: [recovery, availability("client", layout), writeLatency],
+  monitors: replicationInvariants,
+  metrics: [recovery, availability("client", layout), writeLatency],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: replicationOperations,
   keys: ["x", "y"],
-  presenters: replicationPresenters,
+  renderers: replicationRenderers,
   layout,
   legend: replicationLegend,
   presets,
   recovery: 8 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

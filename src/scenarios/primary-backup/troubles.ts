@@ -1,6 +1,6 @@
 /** What goes wrong around the present primary, as lines of script. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { MILLISECOND, printDuration } from "../../kernel/time.ts";
+import { MILLISECOND, formatDuration } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { presentPrimary, SERVER } from "../../protocols/primary-backup/world.ts";
 
@@ -36,6 +36,6 @@ export function crashAfterTheAnswer(world: World): readonly string[] {
   if (primary === null || !isIdle(world, "c1")) return [];
   const tick = world.node(primary).timers.find(({ label }) => label === "shipInterval");
   const start = Math.max(world.time, tick?.time ?? 0);
-  const at = (ms: number): string => `at ${printDuration(start + ms * MILLISECOND)}`;
+  const at = (ms: number): string => `at ${formatDuration(start + ms * MILLISECOND)}`;
   return [`${at(20)} client c1 write x ${nextValue(world)}`, `${at(250)} crash ${primary}`];
 }

@@ -9,7 +9,7 @@ import type { ClientRequest } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { assign, emptyGroup, join, remove, type Group } from "./group.ts";
 import type { Entry, Msg, TopicMessage } from "./messages.ts";
 
@@ -36,7 +36,7 @@ export const emptyTopic = (partitions: number, groups: readonly string[]): Store
   seen: {},
 });
 
-type BrokerNode = ProtocolNode<TopicMessage, typeof notes, Broker>;
+type BrokerNode = ProtocolNode<TopicMessage, typeof logEvents, Broker>;
 type Numbered = Received<ClientRequest | Msg<"JoinGroup"> | Msg<"OffsetCommit">>;
 /** A message that concerns one consumer. */
 type About = Readonly<{ group: string; from: NodeId }>;
@@ -48,7 +48,7 @@ const channelOf = ({ from, type }: Numbered) => `${from} ${type}`;
 const rebalances = ({ groups }: Broker) => Object.values(groups).some((one) => one.rebalancing);
 
 function renewSession(node: BrokerNode, { group, from }: About): void {
-  const timeout = parseDuration(node.context.knobs["session"]!)!;
+  const timeout = parseDuration(node.context.parameters["session"]!)!;
   node.setTimer("sessionTimeout", timeout, { id: from, data: { group, member: from } });
 }
 
@@ -71,7 +71,7 @@ function updateGroup(node: BrokerNode, changed: Group): void {
   for (const { id, answer } of members) node.send(id, answer!);
 }
 
-const { machine, action } = protocol<TopicMessage, typeof notes, Broker>()({
+const { machine, action } = protocol<TopicMessage, typeof logEvents, Broker>()({
   initialContext: ({ config, settings }) => ({
     ...(config as Stored),
     ...settings,

@@ -6,7 +6,7 @@
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, parseDuration, SECOND } from "../../kernel/time.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { BROKER, type Claim, type Entry, type Msg, type TopicMessage } from "./messages.ts";
 
 /** Off: a consumer commits a batch first and processes it afterwards. */
@@ -33,7 +33,7 @@ const claimFor = ({ claims }: Consumer, { entries: [first] }: Msg<"Records">) =>
 
 const { machine, action, restartTimer, applySettings } = protocol<
   TopicMessage,
-  typeof notes,
+  typeof logEvents,
   Consumer
 >()({
   initialContext: ({ settings, config, monotonic }) => ({
@@ -63,8 +63,8 @@ const { machine, action, restartTimer, applySettings } = protocol<
   },
   delays: {
     // A fifth of the session timeout, but 1 to 3 s.
-    heartbeat: ({ knobs }) =>
-      Math.max(SECOND, Math.min(3 * SECOND, parseDuration(knobs["session"]!)! / 5)),
+    heartbeat: ({ parameters }) =>
+      Math.max(SECOND, Math.min(3 * SECOND, parseDuration(parameters["session"]!)! / 5)),
     work: () => 300 * MILLISECOND,
     fetchWait: () => 2 * SECOND,
     commitRetry: () => SECOND,
@@ -80,8 +80,9 @@ const sendHeartbeat = action((node) => {
 const planJoin = action((node, { removed }: Msg<"Rejoin">) => node.assign({ rejoin: { removed } }));
 
 const joinGroup = action((node) => {
-  const { group, rejoin, knobs } = node.context;
-  const claims = rejoin!.removed || knobs["rebalancing"] === "eager" ? [] : node.context.claims;
+  const { group, rejoin, parameters } = node.context;
+  const claims =
+    rejoin!.removed || parameters["rebalancing"] === "eager" ? [] : node.context.claims;
   const keeps = claims.map(({ partition }) => partition);
   const seq = node.context.seq + 1;
   const join = { type: "JoinGroup", group, seq, keeps } as const;
@@ -94,8 +95,8 @@ const keepAssignment = action((node, assignment: Msg<"Assignment">) => node.assi
 
 /** Continues reading the partitions that the consumer kept. A new partition starts at its committed offset once setup is done. */
 const adoptAssignment = action((node) => {
-  const { group, knobs, assignment, claims: previous } = node.context;
-  const setupTime = parseDuration(knobs["setup"]!)!;
+  const { group, parameters, assignment, claims: previous } = node.context;
+  const setupTime = parseDuration(parameters["setup"]!)!;
   const claims: Consumer["claims"][number][] = [];
   for (const claim of assignment!.claims) {
     const { partition, since } = claim;
@@ -118,8 +119,8 @@ const endSetup = action((node, { since }: Claim) => {
 /** Requests the next events: either a full batch, or as many as there are. */
 const fetch = (batch: "full" | "any") =>
   action((node) => {
-    const { claims, knobs } = node.context;
-    const most = Number(knobs["batch"]);
+    const { claims, parameters } = node.context;
+    const most = Number(parameters["batch"]);
     const positions = claims.filter(({ ready }) => ready);
     node.send(BROKER, { type: "Fetch", positions, least: batch === "full" ? most : 1, most });
   });

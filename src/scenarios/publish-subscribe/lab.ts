@@ -8,14 +8,14 @@ export const lab: LabGuide = {
     student:
       "A shop [publishes](term:publish-subscribe) events to a broker, which appends them to a partitioned log. A [consumer group](term:consumer-group) divides up the partitions, and each consumer commits an offset to mark its progress.",
   },
-  mainSetting: { knob: "rebalancing" },
+  mainSetting: { parameter: "rebalancing" },
   traffic: workloadTraffic,
   requests: { "*": ["publish Ann", "publish Bob", "publish Cem"] },
   window: 4 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
-    { type: "gauge", reading: "lag", label: "events behind" },
-    { type: "gauge", reading: "standing", label: "partitions stalled" },
+    { type: "gauge", metric: "lag", label: "events behind" },
+    { type: "gauge", metric: "standing", label: "partitions stalled" },
   ],
   explanations: [
     {

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "publish-subscribe",
   title: "Publish/subscribe",
   chapter: "Communication",
-  promise:
+  summary:
     "Publish an event once for many readers, and see how one crashed consumer stops nine healthy ones.",
   prerequisites: ["message-queue"],
   realWorld: ["Apache Kafka", "Redis Pub/Sub", "MQTT", "Amazon Kinesis"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,16 +1,16 @@
 /** The log with its committed offsets, and who has processed which event. Readings are about the group `mail`. */
-import { SECOND, tellSpan, type Micros } from "../../kernel/time.ts";
+import { SECOND, formatSpan, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, reading, span } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, metricValue, span } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import type { Stored } from "./broker.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { BROKER, type Entry } from "./messages.ts";
 
 export const MAIL = "mail";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 const brokers = nodesOf(BROKER);
 
 /** What the broker has on disk, also while it is down. */
@@ -31,11 +31,11 @@ const sample = (lags: Lags, _: unknown, { time }: { time: Micros }, world: World
   [time / SECOND, lagIn(world)],
 ];
 
-export const log = meter<Lags>({
+export const log = defineMetric<Lags>({
   id: "log",
   start: () => [],
-  on: { note: { appended: sample, committed: sample } },
-  read: (_, world) => [reading("lag", "lag, in events", lagIn(world))],
+  on: { log: { appended: sample, committed: sample } },
+  read: (_, world) => [metricValue("lag", "lag, in events", lagIn(world))],
   plots(lags) {
     const [x, y] = [axis("time", { unit: "s" }), axis("events", { from: 0 })];
     const series = [measured("lag", "this run", "steps", lags)];
@@ -52,7 +52,7 @@ export const log = meter<Lags>({
       })),
       note: `committed offset ${next}`,
     }));
-    return { is: "table", title: "The log at the broker", rows };
+    return { type: "table", title: "The log at the broker", rows };
   },
 });
 
@@ -68,11 +68,11 @@ const credit = (all: Deliveries, { op }: Entry, { node }: { node: string }): Del
   events: all.events.map((it) => (it.op === op ? { ...it, by: [...it.by, node] } : it)),
 });
 
-export const processed = meter<Deliveries>({
+export const processed = defineMetric<Deliveries>({
   id: "processed",
   start: () => ({ events: [], delay: null }),
   on: {
-    note: {
+    log: {
       appended: (all, entry, { time }) => ({
         ...all,
         events: [...all.events.slice(-200), { ...entry, at: time, by: [] }],
@@ -97,8 +97,8 @@ export const processed = meter<Deliveries>({
           by.includes(id) ? { text: `${offset} ${key}`, epoch: partition + 1 } : null,
         ),
     }));
-    const waited = settings.knobs["batch"] !== "1" && delay !== null;
-    const below = waited && { below: `Delay of the last event: ${tellSpan(delay)}` };
-    return { is: "table", title: "Who has processed what", rows, ...below };
+    const waited = settings.parameters["batch"] !== "1" && delay !== null;
+    const below = waited && { below: `Delay of the last event: ${formatSpan(delay)}` };
+    return { type: "table", title: "Who has processed what", rows, ...below };
   },
 });

@@ -1,9 +1,9 @@
 /** What a consumer group can rely on. Plain subscribers are promised nothing, and an event may be processed twice. */
-import { judging, violated, type Happened } from "../../protocols/judging.ts";
-import type { InGroup, notes } from "./en/notes.ts";
-import { cards, proofs } from "./en/promises.ts";
+import { defineChecks, violated, type Happened } from "../../protocols/judging.ts";
+import type { InGroup, logEvents } from "./en/notes.ts";
+import { invariantInfo, proofs } from "./en/promises.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** An offset for each group and partition. */
 type Offsets = Readonly<Record<string, number>>;
@@ -15,18 +15,18 @@ const offsetIn = (offsets: Offsets, at: InGroup) => offsets[keyOf(at)] ?? 0;
 const advance = (next: Offsets, at: InGroup): Offsets =>
   at.offset === offsetIn(next, at) ? { ...next, [keyOf(at)]: at.offset + 1 } : next;
 
-const broken = (how: keyof typeof proofs, known: Offsets, at: InGroup, event: Happened<"note">) =>
+const broken = (how: keyof typeof proofs, known: Offsets, at: InGroup, event: Happened<"log">) =>
   violated({
     ...proofs[how](event.node, at, offsetIn(known, at)),
     nodes: [event.node],
     events: [event.id],
   });
 
-const noneSkipped = promise<Offsets>({
-  ...cards.noneSkipped,
+const noneSkipped = defineInvariant<Offsets>({
+  ...invariantInfo.noneSkipped,
   start: () => ({}),
   on: {
-    note: {
+    log: {
       processed: advance,
       assigned: (next, at, event) =>
         at.offset > offsetIn(next, at) ? broken("skipped", next, at, event) : next,
@@ -34,22 +34,22 @@ const noneSkipped = promise<Offsets>({
   },
 });
 
-const inOrder = promise<Offsets>({
-  ...cards.inOrder,
+const inOrder = defineInvariant<Offsets>({
+  ...invariantInfo.inOrder,
   start: () => ({}),
   on: {
-    note: {
+    log: {
       processed: (next, at, event) =>
         at.offset > offsetIn(next, at) ? broken("early", next, at, event) : advance(next, at),
     },
   },
 });
 
-const offsetsGrow = promise<Offsets>({
-  ...cards.offsetsGrow,
+const offsetsGrow = defineInvariant<Offsets>({
+  ...invariantInfo.offsetsGrow,
   start: () => ({}),
   on: {
-    note: {
+    log: {
       committed: (last, at, event) =>
         at.offset < offsetIn(last, at)
           ? broken("back", last, at, event)

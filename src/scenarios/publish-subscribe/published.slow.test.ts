@@ -10,8 +10,8 @@ import { standstill } from "./standstill.ts";
 const played = (lines: string, seconds: number) => play(scenario, lines, seconds);
 
 function read({ world }: Run, id: string): number {
-  const stops = world.meters.at(-1) as ReturnType<typeof standstill.start>;
-  return standstill.read(stops, world).find((reading) => reading.id === id)!.value!;
+  const stops = world.metrics.at(-1) as ReturnType<typeof standstill.start>;
+  return standstill.read(stops, world).find((metricValue) => metricValue.id === id)!.value!;
 }
 
 const mailIn = ({ world }: Run) => topicIn(world).groups[MAIL]!;

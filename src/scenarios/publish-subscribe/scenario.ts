@@ -8,8 +8,8 @@ import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { inCircle, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { brokerNode, emptyTopic } from "./broker.ts";
 import { consumerNode } from "./consumer.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -18,20 +18,20 @@ import { log, MAIL, processed } from "./meters.ts";
 import { monitors } from "./promises.ts";
 import { standstill } from "./standstill.ts";
 import { subscriberNode } from "./subscriber.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const keys = ["Ann", "Bob", "Cem", "Dan", "Eve", "Fay", "Gus", "Hal", "Ivy", "Joe"];
 
 const producer = defineClient({
   remembers: () => ({}),
-  thinks: (_, luck) => ({ f: "publish", key: pick(luck, keys) }),
+  thinks: (_, random) => ({ f: "publish", key: pick(random, keys) }),
 });
 const atProducer: ClientConfig = {
   servers: BROKER,
   thinkLow: 200 * MILLISECOND,
   thinkHigh: 400 * MILLISECOND,
   attempt: SECOND,
-  patience: 4 * SECOND,
+  timeout: 4 * SECOND,
   retry: SECOND,
 };
 
@@ -61,17 +61,17 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   links: (from, to) => (from.id === BROKER || to.id === BROKER ? { latency } : null),
-  knobs,
+  parameters,
   lab,
   rules,
   monitors,
-  meters: [log, processed, standstill],
+  metrics: [log, processed, standstill],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,
   timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
   presets,
-  convictions,
+  counterexamples,
 });

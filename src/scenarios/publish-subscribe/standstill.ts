@@ -1,7 +1,7 @@
 /** How long the partitions of the group `mail` stand still, beside the time that is computed for one crash. */
 import { parseDuration, SECOND, type Micros } from "../../kernel/time.ts";
 import type { NodeState, World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
+import { defineChecks } from "../../protocols/judging.ts";
 import { share, span } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import type { Consumer } from "./consumer.ts";
@@ -29,17 +29,20 @@ const standingIn = (world: World): boolean[] =>
 const mean = (all: Stops, now: Micros): Micros =>
   all.flat().reduce((sum, { from, to }) => sum + (to ?? now) - from, 0) / all.length;
 
-function computed({ settings: { knobs } }: World) {
-  const [detection, pause] = [parseDuration(knobs["session"]!)!, parseDuration(knobs["setup"]!)!];
-  const n = Number(knobs["consumers"]);
+function computed({ settings: { parameters } }: World) {
+  const [detection, pause] = [
+    parseDuration(parameters["session"]!)!,
+    parseDuration(parameters["setup"]!)!,
+  ];
+  const n = Number(parameters["consumers"]);
   const average =
-    knobs["rebalancing"] === "eager" ? detection / n + pause : (detection + pause) / n;
+    parameters["rebalancing"] === "eager" ? detection / n + pause : (detection + pause) / n;
   return { average, longest: detection + pause };
 }
 
 const seconds = (time: Micros) => `${(time / SECOND).toFixed(1)} s`;
 
-export const standstill = judging().meter<Stops>({
+export const standstill = defineChecks().defineMetric<Stops>({
   id: "standstill",
   start: (world) => topicIn(world).logs.map(() => []),
   step(before, _, world) {
@@ -66,6 +69,6 @@ export const standstill = judging().meter<Stops>({
       ? `Standing still now: ${all.filter(stands).length} of ${all.length}`
       : `Average: ${seconds(mean(all, world.time))} measured, ${seconds(average)} computed`;
     const to = Math.max(world.time, from + longest + 4 * SECOND);
-    return { is: "times", title: "When each partition stands still", from, to, lines, below };
+    return { type: "times", title: "When each partition stands still", from, to, lines, below };
   },
 });

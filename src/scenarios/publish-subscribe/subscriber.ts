@@ -1,10 +1,10 @@
 /** A plain subscriber: the broker sends it each new event once, and it acknowledges nothing. */
 import { SECOND } from "../../kernel/time.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { BROKER, type Msg, type TopicMessage } from "./messages.ts";
 
-const { machine, action } = protocol<TopicMessage, typeof notes>()({
+const { machine, action } = protocol<TopicMessage, typeof logEvents>()({
   delays: { subscribeRetry: () => SECOND, renewal: () => 10 * SECOND },
 });
 

@@ -1,23 +1,27 @@
 /** How the producer, the broker, its subscribers and their messages show. */
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import type { Broker, Stored } from "./broker.ts";
 import type { Consumer } from "./consumer.ts";
-import { notes, partitionNames } from "./en/notes.ts";
+import { logEvents, partitionNames } from "./en/notes.ts";
 import type { TopicMessage } from "./messages.ts";
 
-const event = { glyph: "square", tone: "leader", means: "events" } as const;
-const request = { glyph: "triangle", tone: "follower", means: "fetch, commit, subscribe" } as const;
-const answer = { glyph: "circle", tone: "follower", means: "reply" } as const;
-const rebalance = { glyph: "star", tone: "candidate", means: "rebalance" } as const;
+const event = { glyph: "square", tone: "leader", legend: "events" } as const;
+const request = {
+  glyph: "triangle",
+  tone: "follower",
+  legend: "fetch, commit, subscribe",
+} as const;
+const answer = { glyph: "circle", tone: "follower", legend: "reply" } as const;
+const rebalance = { glyph: "star", tone: "candidate", legend: "rebalance" } as const;
 
 const named = (claims: readonly { partition: number }[]) =>
   partitionNames(claims.map(({ partition }) => partition));
 const brief = (claims: readonly { partition: number }[]) =>
   claims.length > 3 ? `${claims.length} partitions` : named(claims);
 
-const messages: MessageLooks<TopicMessage> = {
+const messages: MessageStyles<TopicMessage> = {
   Subscribe: { ...request, label: "subscribe" },
   Subscribed: { ...answer, label: "ok" },
   Notify: { ...event, label: ({ entry }) => entry.key },
@@ -32,27 +36,27 @@ const messages: MessageLooks<TopicMessage> = {
     label: "ok",
     varies: ({ ok }) => (ok ? {} : { label: "refused", glyph: "cross", tone: "traitor" }),
   },
-  Heartbeat: { glyph: "ring", tone: "plain", label: "heartbeat", means: "heartbeat" },
+  Heartbeat: { glyph: "ring", tone: "plain", label: "heartbeat", legend: "heartbeat" },
   Rejoin: { ...rebalance, label: "rejoin" },
   JoinGroup: { ...rebalance, label: "join" },
   Assignment: { ...rebalance, label: ({ claims }) => `take ${brief(claims) || "nothing"}` },
 };
 const message = messageView(messages);
 
-const member = { role: "consumer", tone: "follower", shape: "circle", means: "consumer" } as const;
+const member = { role: "consumer", tone: "follower", shape: "circle", legend: "consumer" } as const;
 const plain = { role: "listener", tone: "follower", shape: "square" } as const;
-const modes = {
-  producer: { ...clientLook, means: "producer" },
-  stable: { role: "topic", tone: "leader", shape: "hexagon", means: "broker" },
+const stateStyles = {
+  producer: { ...clientStyle, legend: "producer" },
+  stable: { role: "topic", tone: "leader", shape: "hexagon", legend: "broker" },
   rebalancing: { role: "topic", tone: "leader", shape: "hexagon" },
   fetching: member,
   processing: { ...member, ring: "work" },
   committing: member,
-  idle: { ...member, tone: "candidate", shape: "dashed", means: "consumer that cannot read" },
+  idle: { ...member, tone: "candidate", shape: "dashed", legend: "consumer that cannot read" },
   subscribing: plain,
-  listening: { ...plain, means: "plain subscriber" },
-} satisfies Record<string, ModeLook>;
-const shared = { modes, notes, message };
+  listening: { ...plain, legend: "plain subscriber" },
+} satisfies Record<string, StateStyle>;
+const shared = { stateStyles, logEvents, message };
 
 const stored = ({ logs = [], groups = {} }: Partial<Stored>) => ({
   fields: onDisk(
@@ -65,22 +69,25 @@ const stored = ({ logs = [], groups = {} }: Partial<Stored>) => ({
   ),
 });
 
-const broker = presenterOf<Broker, Stored>({
+const broker = rendererOf<Broker, Stored>({
   ...shared,
-  view: (topic, mode) => ({ ...stored(topic), ...(mode !== "stable" && { caption: mode }) }),
+  view: (topic, stateName) => ({
+    ...stored(topic),
+    ...(stateName !== "stable" && { caption: stateName }),
+  }),
   down: stored,
 });
 
-const consumer = presenterOf<Consumer>({
+const consumer = rendererOf<Consumer>({
   ...shared,
-  view({ group, generation, claims, batch, join }, mode) {
+  view({ group, generation, claims, batch, join }, stateName) {
     const offsets = claims.map((it) => `P${it.partition}: ${it.offset}`).join(", ") || "none";
     const loading = brief(claims.filter(({ ready }) => !ready));
     const idle = join ? "joining" : claims.length > 0 ? "setup" : "no partition";
     return {
       role: group,
       ...(loading && { caption: `setup ${loading}` }),
-      ...(mode === "idle" && { caption: idle }),
+      ...(stateName === "idle" && { caption: idle }),
       ...(claims.length > 0 && { badge: { text: brief(claims), title: `holds ${named(claims)}` } }),
       cells: batch.map(({ offset, key, partition }) => ({
         text: batch.length > 1 ? `${offset}` : `${offset} ${key}`,
@@ -93,7 +100,7 @@ const consumer = presenterOf<Consumer>({
   },
 });
 
-const subscriber = presenterOf({ ...shared, view: () => ({}) });
+const subscriber = rendererOf({ ...shared, view: () => ({}) });
 
-export const presenters = { client: clientPresenter(message), broker, consumer, subscriber };
-export const legend = legendOf([modes], messages);
+export const renderers = { client: clientRenderer(message), broker, consumer, subscriber };
+export const legend = legendOf([stateStyles], messages);

@@ -4,7 +4,7 @@ import { Run } from "../../kernel/run.ts";
 import type { SetUp } from "../../sdk/teaching/preset.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import type { World } from "../../kernel/world.ts";
 import { isNewer, type DynamoDisk } from "../../protocols/dynamo/state.ts";
 import { replicasOf } from "../../protocols/dynamo/world.ts";
@@ -13,7 +13,7 @@ import { scenario } from "./scenario.ts";
 
 function played(seconds: number, ...lines: readonly string[]): Run {
   const text = [`scenario ${scenario.id}`, ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
@@ -21,14 +21,14 @@ function played(seconds: number, ...lines: readonly string[]): Run {
 function answers(run: Run): unknown[] {
   return run
     .events(1, run.trace.last)
-    .flatMap(({ kind, data }) => (kind === "return" ? [data.value ?? data.outcome] : []));
+    .flatMap(({ type, data }) => (type === "return" ? [data.value ?? data.outcome] : []));
 }
 
 /** On how many disks a write of x is, or something newer; what is kept for another node counts in a sloppy quorum alone. */
 function disksWith(world: World, { tag, strict }: { tag: Tag; strict: boolean }): number {
   return replicasOf(world).filter(({ disk }) => {
     const { copies = {}, hints = {} } = disk as DynamoDisk;
-    const kept = strict ? [] : Object.values(hints).map((each) => each["x"]);
+    const kept = strict ? [] : Object.values(hints).map((hint) => hint["x"]);
     return [copies["x"], ...kept].some(
       (version) => version !== undefined && !isNewer(tag, version.tag),
     );
@@ -50,19 +50,19 @@ test("a write that its coordinator stores late is on W disks before it is acknow
     "at 2s client c2 read x",
   );
   expect(answers(run)).toEqual(["A", "A"]);
-  expect(run.world.findings[0]).toEqual({ verdict: "holds" });
+  expect(run.world.results[0]).toEqual({ verdict: "holds" });
 });
 
 test("an acknowledged write that a fast clock’s older one replaces is missed, and nobody had promised that it stays", () => {
   const { opens } = scenario.presets.find(({ id }) => id === "fast-clock") as SetUp;
   const run = played(8, ...opens);
   expect(answers(run)).toEqual(["A", "B", "A"]);
-  const [overlap, stays] = run.world.findings;
+  const [overlap, stays] = run.world.results;
   expect(overlap).toEqual({ verdict: "holds" });
   expect(stays).toMatchObject({
     verdict: "unknown",
     expert: expect.stringContaining("missed B"),
-    simple: expect.stringContaining("n2’s clock was set wrong at"),
+    eli5: expect.stringContaining("n2’s clock was set wrong at"),
   });
 });
 
@@ -82,8 +82,8 @@ test.each([
     for (let last = run.trace.last; run.time < 3 * SECOND; last = run.trace.last) {
       run.seek(run.time + SECOND / 50);
       for (const event of run.events(last + 1, run.trace.last)) {
-        if (event.kind !== "return" || event.data.outcome !== "ok") continue;
-        const about = event.data.about as { tag: Tag; strict: boolean; need: number };
+        if (event.type !== "return" || event.data.outcome !== "ok") continue;
+        const about = event.data.data as { tag: Tag; strict: boolean; need: number };
         expect(disksWith(run.world, about), `seed ${seed}`).toBeGreaterThanOrEqual(about.need);
       }
     }

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Each key is stored on N of the five nodes. A write waits for W of them, and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
   },
-  mainSetting: { knob: "r" },
+  mainSetting: { parameter: "r" },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 3 * SECOND,

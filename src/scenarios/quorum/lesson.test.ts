@@ -4,10 +4,10 @@ import { SECOND } from "../../kernel/time.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const TROUBLE = 4 * SECOND;
+const FAULT_DURATION = 4 * SECOND;
 
 /** N, R, W and whom coordinators ask; every second one promises that quorums meet. */
-const QUORUMS: readonly Settings["knobs"][] = [
+const QUORUMS: readonly Settings["parameters"][] = [
   { n: "3", r: "2", w: "2" },
   { n: "3", r: "1", w: "1" },
   { n: "5", r: "3", w: "3" },
@@ -19,8 +19,8 @@ const QUORUMS: readonly Settings["knobs"][] = [
 ];
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => QUORUMS[seed % QUORUMS.length]!,
   recovered(run, seed) {
     const asking = run.world.nodes.filter(({ calls }) => calls.length > 0);

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "quorum",
   title: "Quorums: N, R and W",
   chapter: "Replication and consistency",
-  promise:
+  summary:
     "How many must have written, and how many must be asked, so that nobody gets an old answer?",
   prerequisites: ["cap"],
   realWorld: ["Amazon Dynamo", "Cassandra", "Riak", "ScyllaDB", "Voldemort"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

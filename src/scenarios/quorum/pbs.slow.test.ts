@@ -22,19 +22,19 @@ interface Measured {
 }
 
 /** Several undisturbed runs, counted together. */
-function measure(knobs: Settings["knobs"], rules: Settings["rules"] = {}): Measured {
-  const index = scenario.meters.findIndex(({ id }) => id === staleness.id);
+function measure(parameters: Settings["parameters"], rules: Settings["rules"] = {}): Measured {
+  const index = scenario.metrics.findIndex(({ id }) => id === staleness.id);
   const add = (a: Staleness["delays"], b: Staleness["delays"]) =>
     a.map(({ hits, of }, i) => ({ hits: hits + b[i]!.hits, of: of + b[i]!.of }));
   let sum: Measured | null = null;
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const run = new Run(scenario, { ...emptyScript(scenario.id, seed), knobs, rules });
+    const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters, rules });
     run.seek(LENGTH);
-    const memory = run.world.meters[index] as Staleness;
+    const state = run.world.metrics[index] as Staleness;
     sum = {
-      delays: sum ? add(sum.delays, memory.delays) : memory.delays,
-      versions: sum ? add(sum.versions, memory.versions) : memory.versions,
-      plots: staleness.plots!(memory, run.world),
+      delays: sum ? add(sum.delays, state.delays) : state.delays,
+      versions: sum ? add(sum.versions, state.versions) : state.versions,
+      plots: staleness.plots!(state, run.world),
     };
   }
   return sum!;

@@ -5,15 +5,15 @@
 import { assuming, disksSurvive, timersRing } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { convergence } from "../../judge/convergence.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { availability, latencies } from "../../judge/service.ts";
 import { staleReads } from "../../judge/staleness.ts";
 import { dynamoClient, type DynamoClientConfig } from "../../protocols/dynamo/client.ts";
-import { dynamoPromises } from "../../protocols/dynamo/invariants.ts";
-import { dynamoPresenters, validateQuorums } from "../../protocols/dynamo/lesson.ts";
+import { dynamoInvariants } from "../../protocols/dynamo/invariants.ts";
+import { dynamoRenderers, validateQuorums } from "../../protocols/dynamo/lesson.ts";
 import { dynamoNode } from "../../protocols/dynamo/machine.ts";
 import { quorums } from "../../protocols/dynamo/figure.ts";
 import { staleness } from "../../protocols/dynamo/meters.ts";
@@ -23,12 +23,12 @@ import { homeIn, REPLICA, valuesPresent, versionsHeld } from "../../protocols/dy
 import { group, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
 import { dataOperations, readsAndWrites, serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { lab } from "./lab.ts";
 import { apart, apartAndRead, bothWrite, SPLIT, threeWrites } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 
 /** So long after the last fault and the last write copies are the same. */
 const CONVERGED_WITHIN = 6 * SECOND;
@@ -40,7 +40,7 @@ const KEYS = ["x", "y"];
 const config: DynamoConfig = {
   ring: RING,
   failover: 600 * MILLISECOND,
-  patience: 1_500 * MILLISECOND,
+  timeout: 1_500 * MILLISECOND,
   handoff: 1_500 * MILLISECOND,
 };
 
@@ -53,7 +53,7 @@ const client: DynamoClientConfig = {
   thinkHigh: 700 * MILLISECOND,
   // It never asks twice.
   attempt: 60 * SECOND,
-  patience: 2_200 * MILLISECOND,
+  timeout: 2_200 * MILLISECOND,
   retry: 200 * MILLISECOND,
 };
 
@@ -62,7 +62,7 @@ const nodes: NodeSpec[] = [
   ...group(["c1", "c2", "c3"], { kind: "client", behavior: dynamoClient, config: client }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.13 },
   n2: { x: 0.73, y: 0.36 },
   n3: { x: 0.65, y: 0.74 },
@@ -95,15 +95,15 @@ export const scenario = lesson({
   nodes,
   variant: () => ({}),
   links: serviceLinks([30 * MILLISECOND, 240 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
-  knobs,
+  parameters,
   validateSettings: validateQuorums,
   rules,
   monitors: [
-    ...dynamoPromises,
+    ...dynamoInvariants,
     assuming(
       convergence({
         kind: REPLICA,
-        promised: () => true,
+        guaranteed: () => true,
         within: CONVERGED_WITHIN,
         copies: versionsHeld,
         holders: (key, world) => homeIn(world, key),
@@ -113,11 +113,11 @@ export const scenario = lesson({
     ),
     linearizable({
       // Overlapping quorums alone do not give it: a read during a write may be newer than the next one.
-      promise: () => null,
+      invariant: () => null,
       present: valuesPresent,
     }),
   ],
-  meters: [
+  metrics: [
     staleness,
     availability("client", layout),
     latencies("latency", readsAndWrites),
@@ -127,12 +127,12 @@ export const scenario = lesson({
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: KEYS,
-  presenters: dynamoPresenters,
+  renderers: dynamoRenderers,
   layout,
   legend: dynamoLegend,
   presets,
   pace: 0.35,
   recovery: 9 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

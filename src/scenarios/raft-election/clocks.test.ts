@@ -2,21 +2,21 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { leaderOf } from "../../protocols/raft/world.ts";
 import { scenario } from "./scenario.ts";
 
 function played(...lines: readonly string[]): Run {
   const text = [`scenario ${scenario.id}`, "seed 1", ...lines].join("\n");
-  return new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  return new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
 }
 
 test("three followers' clocks are set back by a minute, and a crashed leader is replaced as ever", () => {
   const set = ["n1", "n2", "n4"].map((id) => `at 5s clock ${id} -60s`);
   const [right, wrong] = [played("at 5s crash n3"), played(...set, "at 5s crash n3")];
-  for (const run of [right, wrong]) expect(brokenPromise(run, 12 * SECOND)).toBe(null);
+  for (const run of [right, wrong]) expect(brokenInvariant(run, 12 * SECOND)).toBe(null);
   expect(leaderOf(right.world)).not.toBe(null);
   expect(leaderOf(wrong.world)).toBe(leaderOf(right.world));
 });
@@ -29,6 +29,6 @@ test("a follower whose clock is set forward still refuses to depose a leader tha
   );
   run.seek(5 * SECOND);
   const leader = leaderOf(run.world);
-  expect(brokenPromise(run, 12 * SECOND)).toBe(null);
+  expect(brokenInvariant(run, 12 * SECOND)).toBe(null);
   expect(leaderOf(run.world)).toBe(leader);
 });

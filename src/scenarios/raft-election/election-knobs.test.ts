@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { brokenPromise, TROUBLE, troubledRun } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant, FAULT_DURATION, runWithFaults } from "../../kernel/testing/troubled.ts";
 import { raftOf } from "../../protocols/raft/world.ts";
 import { play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
@@ -12,11 +12,11 @@ test("timeouts below the interval of heartbeats depose one leader after another"
 });
 
 test("no choice of timeouts breaks a promise", () => {
-  const timeouts = scenario.knobs.find(({ id }) => id === "election-timeout")!.values;
+  const timeouts = scenario.parameters.find(({ id }) => id === "election-timeout")!.values;
   for (const [i, { value }] of timeouts.entries())
     for (const [k, random] of ["on", "off"].entries()) {
-      const knobs = { "election-timeout": value, "random-timeouts": random };
-      const run = troubledRun(scenario, 1 + 2 * i + k, { knobs });
-      expect(brokenPromise(run, TROUBLE), JSON.stringify(knobs)).toBe(null);
+      const parameters = { "election-timeout": value, "random-timeouts": random };
+      const run = runWithFaults(scenario, 1 + 2 * i + k, { parameters });
+      expect(brokenInvariant(run, FAULT_DURATION), JSON.stringify(parameters)).toBe(null);
     }
 });

@@ -5,7 +5,7 @@
  */
 import { between, streamOf } from "../../kernel/chance.ts";
 import { Engine } from "../../kernel/engine.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { Plot, Series } from "../../sdk/view/plot.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { group, lesson, uniformMs } from "../../protocols/lesson.ts";
@@ -36,14 +36,14 @@ export function downtimes(high: number, latency = uniformMs(7, 8)): readonly num
     id: "figure-16",
     nodes: group(["n1", "n2", "n3", "n4", "n5"], { kind: SERVER, behavior: raftServer, config }),
     links: () => ({ latency }),
-    ...{ presenters: {}, monitors: [], layout: {}, legend: [] },
+    ...{ renderers: {}, monitors: [], layout: {}, legend: [] },
   });
   const trial = (seed: number): number => {
-    const engine = new Engine(cluster, seed, { knobs: {}, rules });
+    const engine = new Engine(cluster, seed, { parameters: {}, rules });
     engine.start();
-    engine.apply(0, { do: "fire", node: "n1", timer: null });
+    engine.apply(0, { type: "fire", node: "n1", timer: null });
     const crash = 2 * HEARTBEAT + between(streamOf(seed, "crash") >>> 0, 0, HEARTBEAT);
-    engine.apply(crash, { do: "crash", node: "n1" });
+    engine.apply(crash, { type: "crash", node: "n1" });
     while (engine.next(crash + WATCHED * MILLISECOND))
       if (leaderOf(engine.world) !== null) return (engine.world.time - crash) / MILLISECOND;
     return Infinity;
@@ -63,7 +63,7 @@ function curve(high: number): Series {
 let plot: Plot | undefined;
 
 /** It does not depend on the open run, and is measured when somebody first looks. */
-export const figure16: VisualMeter<null> = {
+export const figure16: VisualMetric<null> = {
   id: "elections",
   start: () => null,
   observe: () => null,

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Five servers elect a [leader](term:leader) to handle the client’s requests. The leader sends [heartbeats](term:heartbeat), and a follower that stops hearing them tries to get elected.",
   },
-  mainSetting: { knob: "random-timeouts" },
+  mainSetting: { parameter: "random-timeouts" },
   traffic: workloadTraffic,
   requests: writeThenRead("x"),
   window: 5 * SECOND,

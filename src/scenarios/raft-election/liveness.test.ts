@@ -6,10 +6,10 @@ import { describe, expect, test } from "vitest";
 import { testSize } from "../../../build/test-tiers.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import type { Trouble } from "../../sdk/teaching/preset.ts";
+import type { FaultPreset } from "../../sdk/teaching/preset.ts";
 import { parseActions } from "../../kernel/script.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import { leaderOf, raftOf, SERVER } from "../../protocols/raft/world.ts";
 import { partialPartition, strandedLeader } from "./partial-partitions.ts";
@@ -24,7 +24,7 @@ const WINDOW = 30 * SECOND;
 /** Messages that were under way at the beginning have arrived. */
 const CALM = 5 * SECOND;
 
-const vocabulary = vocabularyOf(scenario);
+const schema = scriptSchemaOf(scenario);
 
 /** The cluster at one moment after the network became what it is. */
 interface Moment {
@@ -48,12 +48,12 @@ interface Watched {
 }
 
 function act(run: Run, lines: readonly string[]): void {
-  for (const action of parseActions(lines.join("\n"), vocabulary, run.time)) run.act(action);
+  for (const action of parseActions(lines.join("\n"), schema, run.time)) run.intervene(action);
 }
 
 /** Ten minutes under a preset that was opened while somebody led; `rules` are turned `after` a while of it. */
 function watch(
-  preset: Trouble["script"],
+  preset: FaultPreset["script"],
   seed: number,
   { rules = [], after = 0 }: { readonly rules?: readonly string[]; readonly after?: Micros } = {},
 ): Watched {
@@ -66,13 +66,15 @@ function watch(
   if (rules.length > 0) act(run, rules);
   const began = run.time;
   const event = run.world.lastEvent;
-  const leading = run.world.nodes.flatMap(({ spec, mode }) => (mode === "leader" ? [spec.id] : []));
+  const leading = run.world.nodes.flatMap(({ spec, stateName }) =>
+    stateName === "leader" ? [spec.id] : [],
+  );
   const moments: Moment[] = [];
   for (let time = 0; time <= WATCHED; time += SECOND) {
     run.seek(began + time);
     moments.push(momentOf(run, time, moments.at(-1)?.committed ?? 0));
   }
-  const safety = run.world.findings[scenario.monitors.indexOf(electionSafety as never)];
+  const safety = run.world.results[scenario.monitors.indexOf(electionSafety as never)];
   expect(safety?.verdict, `seed ${seed}: Election Safety`).toBe("holds");
   return { seed, first, moments, longestReign: longestReign(run, leading, began, event) };
 }
@@ -97,8 +99,8 @@ function longestReign(run: Run, leading: readonly string[], began: Micros, event
     longest = Math.max(longest, time - since.get(node)!);
     since.delete(node);
   };
-  for (const { kind, node, time, data } of run.events(event + 1, run.world.lastEvent)) {
-    if (kind !== "mode" || node === null) continue;
+  for (const { type, node, time, data } of run.events(event + 1, run.world.lastEvent)) {
+    if (type !== "stateName" || node === null) continue;
     if (data.to === "leader") since.set(node, time);
     else if (data.from === "leader") end(node, time);
   }

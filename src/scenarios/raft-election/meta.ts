@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "raft-election",
   title: "Raft: leader election",
   chapter: "Consensus and commit",
-  promise: "Five servers choose one leader, and never two in the same term.",
+  summary: "Five servers choose one leader, and never two in the same term.",
   prerequisites: ["cap"],
   realWorld: ["etcd", "Consul", "CockroachDB", "Kafka (KRaft)"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,22 +1,22 @@
 /** What the lesson's promises are worth when a hand takes away what they stand on, and what they notice. */
 import { expect, test } from "vitest";
-import type { Finding } from "../../kernel/monitor.ts";
+import type { CheckResult } from "../../kernel/monitor.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
-function findingAt(until: Micros, promise: string, ...lines: readonly string[]): Finding {
+function resultAt(until: Micros, invariant: string, ...lines: readonly string[]): CheckResult {
   const text = [`scenario ${scenario.id}`, ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(until);
-  return run.world.findings[scenario.monitors.findIndex(({ id }) => id === promise)]!;
+  return run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
 }
 
 test("a leader whose timers are held by hand is not blamed for staying", () => {
-  const { verdict, expert } = findingAt(
+  const { verdict, expert } = resultAt(
     9 * SECOND,
     "leader-has-quorum",
     "at 5s hold all",
@@ -33,16 +33,16 @@ test("a leader that sleeps is not blamed for what it cannot know, even when a kn
     at 3s pause n5
     at 7s set workload off
     at 8s resume n5`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(2.9 * SECOND);
-  expect(run.world.node("n5").mode).toBe("leader");
-  expect(brokenPromise(run, 12 * SECOND)).toBe(null);
+  expect(run.world.node("n5").stateName).toBe("leader");
+  expect(brokenInvariant(run, 12 * SECOND)).toBe(null);
 });
 
 test("a slow leader is not blamed for what has not had its turn", () => {
   for (const by of ["1s", "3s"])
     expect(
-      findingAt(40 * SECOND, "leader-has-quorum", "seed 1", `at 5s slow n3 ${by}`).verdict,
+      resultAt(40 * SECOND, "leader-has-quorum", "seed 1", `at 5s slow n3 ${by}`).verdict,
       by,
     ).toBe("holds");
 });
@@ -60,18 +60,16 @@ const voteTwice = (restart: string) => [
 ];
 
 test("two leaders of one term after a disk was wiped: nothing was promised", () => {
-  const { verdict, expert } = findingAt(
+  const { verdict, expert } = resultAt(
     8 * SECOND,
     "election-safety",
     ...voteTwice("restart n4 wiped"),
   );
   expect(verdict).toBe("unknown");
   expect(expert).toContain("n4’s disk was wiped at 5.21 s");
-  expect(findingAt(8 * SECOND, "election-safety", ...voteTwice("restart n4")).verdict).toBe(
-    "holds",
-  );
+  expect(resultAt(8 * SECOND, "election-safety", ...voteTwice("restart n4")).verdict).toBe("holds");
   expect(
-    findingAt(8 * SECOND, "election-safety", "rule durable-vote off", ...voteTwice("restart n4"))
+    resultAt(8 * SECOND, "election-safety", "rule durable-vote off", ...voteTwice("restart n4"))
       .verdict,
   ).toBe("violated");
 });
@@ -87,7 +85,7 @@ test("a leader is deposed by a server that stood for election early and stands a
     "at 3.3s client c1 write x Oslo",
     "at 8s heal",
   ];
-  const { verdict, nodes } = findingAt(14 * SECOND, "healthy-leader-stays", ...back);
+  const { verdict, nodes } = resultAt(14 * SECOND, "healthy-leader-stays", ...back);
   expect(verdict).toBe("violated");
   expect(nodes).toEqual(["n2", "n3"]);
 });

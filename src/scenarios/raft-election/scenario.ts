@@ -5,22 +5,22 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { readMonotonic } from "../../kernel/clock.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
-import { MILLISECOND, printDuration, SECOND, type Micros } from "../../kernel/time.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
+import { MILLISECOND, formatDuration, SECOND, type Micros } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { group, lesson } from "../../protocols/lesson.ts";
 import { after, ifFound, isolate, presetsOf } from "../../protocols/presets.ts";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
-import { withElectionKnobs } from "../../protocols/raft/election-knobs.ts";
+import { withElectionParameters } from "../../protocols/raft/election-knobs.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
-import { raftFaults, raftPresenters, raftTimers } from "../../protocols/raft/lesson.ts";
+import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, logIn, raftOf, serversUp } from "../../protocols/raft/world.ts";
-import { dataOperations, serviceLinks, workloadKnob } from "../../protocols/workload.ts";
+import { dataOperations, serviceLinks, workloadParameter } from "../../protocols/workload.ts";
 import { lastIndex } from "../../structures/log.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { figure16 } from "./figure-16.ts";
 import { partialPartition, strandedLeader } from "./partial-partitions.ts";
@@ -36,11 +36,11 @@ const times: RaftConfig = {
 
 const clientConfig: RaftClientConfig = {
   servers: "server",
-  workload: { is: "data", keys: ["x", "y"], reads: 0.25 },
+  workload: { type: "data", keys: ["x", "y"], reads: 0.25 },
   thinkLow: 900 * MILLISECOND,
   thinkHigh: 1800 * MILLISECOND,
   attempt: 1_500 * MILLISECOND,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: 200 * MILLISECOND,
 };
 
@@ -51,7 +51,7 @@ const nodes: NodeSpec[] = [
   { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.3, y: 0.16 },
   n2: { x: 0.14, y: 0.6 },
   n3: { x: 0.62, y: 0.12 },
@@ -70,14 +70,14 @@ function leaseEnd(world: World, id: NodeId): Micros {
   const lastHeard = raftOf(node)?.lastHeard ?? null;
   const last =
     lastHeard === null ? 0 : world.time - (readMonotonic(node.clock, world.time) - lastHeard);
-  const coming = [...world.flights.values()]
+  const coming = [...world.packets.values()]
     .filter(
-      (flight) =>
-        flight.to === node.index &&
-        flight.message.type === "AppendEntries" &&
-        flight.fate === "arrives",
+      (packet) =>
+        packet.to === node.index &&
+        packet.message.type === "AppendEntries" &&
+        packet.fate === "arrives",
     )
-    .map((flight) => flight.arrives);
+    .map((packet) => packet.arrives);
   return Math.max(last, ...coming) + (node.spec.config as RaftConfig).electionLow;
 }
 
@@ -88,7 +88,7 @@ const presets = presetsOf(presetTexts, {
     if (others.length < 3) return [];
     // With pre-vote nobody is promised a vote while anybody has heard the crashed leader within an election timeout.
     const silent = Math.max(...others.map((id) => leaseEnd(world, id))) + MILLISECOND;
-    const when = world.settings.rules["pre-vote"] === false ? "" : `at ${printDuration(silent)} `;
+    const when = world.settings.rules["pre-vote"] === false ? "" : `at ${formatDuration(silent)} `;
     return [
       ...(leader ? [`crash ${leader}`] : []),
       ...others.map((id) => `${when}fire ${id} electionTimeout`),
@@ -133,20 +133,20 @@ const own = lesson({
   id: "raft-election",
   nodes,
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
-  knobs: [workloadKnob],
+  parameters: [workloadParameter],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
-  meters: [figure16],
+  metrics: [figure16],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
   timers: raftTimers,
-  presenters: raftPresenters,
+  renderers: raftRenderers,
   layout,
   legend: raftLegend,
   presets,
   lab,
-  convictions,
+  counterexamples,
 });
 
-export const scenario = withElectionKnobs(own);
+export const scenario = withElectionParameters(own);

@@ -5,13 +5,13 @@ import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND, type Micros } from "../../kernel/time.ts";
 import type { TraceEventOf } from "../../kernel/trace.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { raftOf } from "../../protocols/raft/world.ts";
 import { scenario } from "./scenario.ts";
 
 function played(until: Micros, ...lines: readonly string[]): Run {
   const text = [`scenario ${scenario.id}`, "set workload off", ...lines].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(until);
   return run;
 }
@@ -20,7 +20,7 @@ function played(until: Micros, ...lines: readonly string[]): Run {
 function answers(run: Run, client: string): readonly Outcome[] {
   return run
     .events(1, run.trace.last)
-    .filter((event): event is TraceEventOf<"return"> => event.kind === "return")
+    .filter((event): event is TraceEventOf<"return"> => event.type === "return")
     .filter(({ node }) => node === client)
     .map(({ data }) => data.outcome);
 }

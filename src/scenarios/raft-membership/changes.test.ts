@@ -2,18 +2,21 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: readonly string[]): string | null {
   const text = [`scenario ${scenario.id}`, ...lines].join("\n");
-  return brokenPromise(new Run(scenario, parseScript(text, vocabularyOf(scenario))), 20 * SECOND);
+  return brokenInvariant(
+    new Run(scenario, parseScript(text, scriptSchemaOf(scenario))),
+    20 * SECOND,
+  );
 }
 
 test("the set-up of 2015 loses a committed change, and with the rule on it does not", () => {
-  const preset = scenario.presets.find((each) => each.id === "bug-2015")!;
+  const preset = scenario.presets.find((candidate) => candidate.id === "bug-2015")!;
   const lines = "opens" in preset ? preset.opens : [];
   expect(played(lines)).toBe("leader-completeness");
   expect(played(lines.filter((line) => !line.startsWith("rule")))).toBe(null);

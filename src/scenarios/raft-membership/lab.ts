@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "An administrator, a1, adds and removes servers while c1 reads and writes. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log.",
   },
-  mainSetting: { knob: "method" },
+  mainSetting: { parameter: "method" },
   traffic: workloadTraffic,
   start: ["fire n1 electionTimeout"],
   requests: { ...writeThenRead("x"), a1: ["add n4", "add n5", "remove n4", "remove n5"] },

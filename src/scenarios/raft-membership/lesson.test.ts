@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { TROUBLE } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
@@ -9,9 +9,9 @@ const SETTINGS = [{}, { method: "joint" }, { voters: "4" }, { start: "half-told"
 testLesson(scenario, {
   settings: (seed) => SETTINGS[seed % SETTINGS.length]!,
   // A leader leads for good once nobody changes the members any more.
-  quietFrom: TROUBLE + 5 * SECOND,
+  quietFrom: FAULT_DURATION + 5 * SECOND,
   recovered(run, seed) {
-    const leaders = run.world.nodes.filter((node) => node.mode === "leader");
+    const leaders = run.world.nodes.filter((node) => node.stateName === "leader");
     expect(leaders, `seed ${seed}: leaders after recovery`).toHaveLength(1);
   },
 });

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "raft-membership",
   title: "Raft: membership changes",
   chapter: "Consensus and commit",
-  promise: "Servers come and go while the cluster works, and there are never two clusters.",
+  summary: "Servers come and go while the cluster works, and there are never two clusters.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "MongoDB"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -4,20 +4,20 @@
  */
 import type { Disk, NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { lesson } from "../../protocols/lesson.ts";
 import { after, ifFound, presetsOf } from "../../protocols/presets.ts";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
-import { withElectionKnobs } from "../../protocols/raft/election-knobs.ts";
+import { withElectionParameters } from "../../protocols/raft/election-knobs.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
 import {
   membershipOperations,
   raftFaults,
-  raftPresenters,
+  raftRenderers,
   raftTimers,
 } from "../../protocols/raft/lesson.ts";
 import { majorities, members } from "../../protocols/raft/members-figure.ts";
@@ -28,9 +28,9 @@ import { leaderOf, raftOf, valuesPresent } from "../../protocols/raft/world.ts";
 import { dataOperations, serviceLinks } from "../../protocols/workload.ts";
 import { presetTexts } from "./en/presets.ts";
 import { halfTold, VOTERS_BEFORE } from "./half-told.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
@@ -42,26 +42,26 @@ const config: RaftConfig = {
   snapshotEvery: 40,
 };
 
-const patience = {
+const timeout = {
   servers: "server",
   attempt: 700 * MILLISECOND,
-  patience: 1_500 * MILLISECOND,
+  timeout: 1_500 * MILLISECOND,
   retry: 150 * MILLISECOND,
 };
 
 const clientConfig: RaftClientConfig = {
-  ...patience,
-  workload: { is: "data", keys: ["x"], reads: 0.4 },
+  ...timeout,
+  workload: { type: "data", keys: ["x"], reads: 0.4 },
   thinkLow: 600 * MILLISECOND,
   thinkHigh: 1400 * MILLISECOND,
 };
 
 /** Waits for a redirect, new servers that catch up, and two commits; and longer than a leader waits for new servers. */
 const adminConfig: RaftClientConfig = {
-  ...patience,
+  ...timeout,
   attempt: 1_500 * MILLISECOND,
-  patience: 6 * SECOND,
-  workload: { is: "membership", least: 2 },
+  timeout: 6 * SECOND,
+  workload: { type: "membership", least: 2 },
   thinkLow: 1000 * MILLISECOND,
   thinkHigh: 3000 * MILLISECOND,
 };
@@ -87,7 +87,7 @@ function variant(choices: Readonly<Record<string, string>>): LessonVariant {
   return choices["voters"] === "4" ? { nodes: nodesOf(4) } : {};
 }
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.3, y: 0.16 },
   n2: { x: 0.66, y: 0.16 },
   n3: { x: 0.14, y: 0.56 },
@@ -130,25 +130,25 @@ const own = lesson({
   nodes: nodesOf(3),
   variant,
   links: serviceLinks([50_000, 80_000], [30_000, 50_000]),
-  knobs,
+  parameters,
   rules,
   monitors: [
     electionSafety,
     logSafety.leaderCompleteness,
     logSafety.stateMachineSafety,
-    linearizable({ promise: () => "raft", present: valuesPresent }),
+    linearizable({ invariant: () => "raft", present: valuesPresent }),
   ],
-  meters: [members, majorities],
+  metrics: [members, majorities],
   faults: raftFaults,
   operations: [...dataOperations, ...membershipOperations],
   keys: ["x"],
   timers: raftTimers,
-  presenters: raftPresenters,
+  renderers: raftRenderers,
   layout,
   legend: raftLegend,
   presets,
   lab,
-  convictions,
+  counterexamples,
 });
 
-export const scenario = withElectionKnobs(own);
+export const scenario = withElectionParameters(own);

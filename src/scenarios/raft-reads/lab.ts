@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "Three Raft servers store a value that two clients mostly read. A follower can lag behind and a leader can be replaced without knowing it, so a careless read can be [stale](term:stale-read).",
   },
-  mainSetting: { knob: "reads" },
+  mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
   start: ["fire n1 electionTimeout"],
   requests: writeThenRead("x"),

@@ -2,16 +2,16 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
-import { MILLISECOND, printDuration, SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
+import { MILLISECOND, formatDuration, SECOND } from "../../kernel/time.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { leaderOf, raftOf } from "../../protocols/raft/world.ts";
 import { leaseHolds } from "../../protocols/raft/reads.ts";
 import { scenario } from "./scenario.ts";
 
 function played(...lines: readonly string[]): Run {
   const text = [`scenario ${scenario.id}`, ...lines].join("\n");
-  return new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  return new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
 }
 
 test("answers from before the setting was turned are no lease", () => {
@@ -26,14 +26,14 @@ test("answers from before the setting was turned are no lease", () => {
 test("reads stay right when the setting is turned just as another server is elected", () => {
   for (let seed = 1; seed <= 10; seed++) {
     for (let ms = 0; ms < 4_000; ms += 200) {
-      const changedAt = printDuration(8 * SECOND + ms * MILLISECOND);
+      const changedAt = formatDuration(8 * SECOND + ms * MILLISECOND);
       const run = played(
         `seed ${seed}`,
         "at 300ms fire n1 electionTimeout",
         "at 5s partition n1 c1 | n2 n3 c2",
         `at ${changedAt} set reads lease`,
       );
-      expect(brokenPromise(run, 14 * SECOND), `seed ${seed}, ${changedAt}`).toBe(null);
+      expect(brokenInvariant(run, 14 * SECOND), `seed ${seed}, ${changedAt}`).toBe(null);
     }
   }
 });
@@ -46,5 +46,5 @@ test("a leader's lease does not grow when its wall clock is set back", () => {
     clock,
     "at 5s partition n1 c1 | n2 n3 c2",
   ];
-  expect(brokenPromise(played(...text("at 5s clock n1 -60s")), 14 * SECOND)).toBe(null);
+  expect(brokenInvariant(played(...text("at 5s clock n1 -60s")), 14 * SECOND)).toBe(null);
 });

@@ -7,7 +7,7 @@ const SETTINGS = [{}, { reads: "lease" }, { reads: "log" }] as const;
 testLesson(scenario, {
   settings: (seed) => SETTINGS[seed % SETTINGS.length]!,
   recovered(run, seed) {
-    const leaders = run.world.nodes.filter((node) => node.mode === "leader");
+    const leaders = run.world.nodes.filter((node) => node.stateName === "leader");
     expect(leaders, `seed ${seed}: leaders after recovery`).toHaveLength(1);
   },
 });

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "raft-reads",
   title: "Raft: linearizable reads",
   chapter: "Consensus and commit",
-  promise: "Three ways to read from a cluster, and what each of them trusts in.",
+  summary: "Three ways to read from a cluster, and what each of them trusts in.",
   prerequisites: ["raft-replication"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "YugabyteDB"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -5,7 +5,7 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { assuming, disksSurvive, driftWithin } from "../../kernel/assumptions.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import { linearizable } from "../../judge/linearizability.ts";
 import { latencies } from "../../judge/service.ts";
@@ -13,19 +13,19 @@ import { staleReads } from "../../judge/staleness.ts";
 import { group, lesson } from "../../protocols/lesson.ts";
 import { after, ifFound, isolate, presetsOf } from "../../protocols/presets.ts";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
-import { withElectionKnobs } from "../../protocols/raft/election-knobs.ts";
+import { withElectionParameters } from "../../protocols/raft/election-knobs.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
-import { raftFaults, raftPresenters, raftTimers } from "../../protocols/raft/lesson.ts";
+import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { leases } from "../../protocols/raft/lease-figure.ts";
-import { raftLegend, storePresenter } from "../../protocols/raft/view.ts";
+import { raftLegend, storeRenderer } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/world.ts";
 import { dataOperations, readsAndWrites, serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 /** Clocks run up to so much fast or slow. */
@@ -39,18 +39,18 @@ const config: RaftConfig = {
   driftBound: (1 + DRIFT) / (1 - DRIFT),
 };
 
-const patience = {
+const timeout = {
   servers: "server",
   thinkLow: 200 * MILLISECOND,
   thinkHigh: 500 * MILLISECOND,
   attempt: 250 * MILLISECOND,
-  patience: 700 * MILLISECOND,
+  timeout: 700 * MILLISECOND,
   retry: 100 * MILLISECOND,
 };
 
 /** c1 mostly looks, c2 also has things written down. */
 function clientConfig(reads: number): RaftClientConfig {
-  return { ...patience, workload: { is: "data", keys: ["x"], reads } };
+  return { ...timeout, workload: { type: "data", keys: ["x"], reads } };
 }
 
 const nodes: NodeSpec[] = [
@@ -59,7 +59,7 @@ const nodes: NodeSpec[] = [
   { id: "c2", kind: "client", behavior: raftClient, config: clientConfig(0.5) },
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.18 },
   n2: { x: 0.24, y: 0.54 },
   n3: { x: 0.76, y: 0.54 },
@@ -89,12 +89,12 @@ const own = lesson({
   id: "raft-reads",
   nodes,
   links: serviceLinks([30_000, 45_000], [20_000, 35_000]),
-  knobs,
+  parameters,
   rules,
   monitors: [
     assuming(
       linearizable({
-        promise: ({ knobs }) => (knobs["reads"] === "follower" ? null : "leader"),
+        invariant: ({ parameters }) => (parameters["reads"] === "follower" ? null : "leader"),
         present: valuesPresent,
       }),
       disksSurvive,
@@ -102,17 +102,17 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  meters: [latencies("latency", readsAndWrites), staleReads, leases],
+  metrics: [latencies("latency", readsAndWrites), staleReads, leases],
   faults: { ...raftFaults, drift: DRIFT, down: 1 },
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
-  presenters: { ...raftPresenters, server: storePresenter },
+  renderers: { ...raftRenderers, server: storeRenderer },
   layout,
   legend: raftLegend,
   presets,
   lab,
-  convictions,
+  counterexamples,
 });
 
-export const scenario = withElectionKnobs(own);
+export const scenario = withElectionParameters(own);

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 /** A slow leader and fast followers, as far as the lesson's fault model goes, and the leader cut off with a client. */
@@ -18,7 +18,10 @@ function slowLeader(seed: number, rule: "on" | "off"): string | null {
     at 0s drift n3 1.3
     at 300ms fire n1 electionTimeout
     at 2s partition n1 c1 | n2 n3 c2`;
-  return brokenPromise(new Run(scenario, parseScript(text, vocabularyOf(scenario))), 12 * SECOND);
+  return brokenInvariant(
+    new Run(scenario, parseScript(text, scriptSchemaOf(scenario))),
+    12 * SECOND,
+  );
 }
 
 test("lease-bounds-drift off: a slow leader's lease outlives its followers' promise", () => {

@@ -2,34 +2,34 @@
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { logIn } from "../../protocols/raft/world.ts";
 import { lastIndex } from "../../structures/log.ts";
 import { scenario } from "./scenario.ts";
 
 /** A set-up of the lesson, with some of its lines left out. */
 function opened(id: string, without: string | null = null): Run {
-  const preset = scenario.presets.find((each) => each.id === id);
+  const preset = scenario.presets.find((candidate) => candidate.id === id);
   if (!preset || !("opens" in preset)) throw new Error(`no set-up is called ${id}`);
   const lines = preset.opens.filter((line) => line !== without);
   return new Run(
     scenario,
-    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), vocabularyOf(scenario)),
+    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), scriptSchemaOf(scenario)),
   );
 }
 
 test("the set-up of Figure 8 loses a committed entry, and with the rule on it does not", () => {
-  expect(brokenPromise(opened("figure-8"), 10 * SECOND)).toBe("leader-completeness");
+  expect(brokenInvariant(opened("figure-8"), 10 * SECOND)).toBe("leader-completeness");
   const safe = opened("figure-8", "rule commit-own-term-only off");
-  expect(brokenPromise(safe, 30 * SECOND)).toBe(null);
+  expect(brokenInvariant(safe, 30 * SECOND)).toBe(null);
 });
 
 test("the set-up of Figure 7: the leader's log becomes that of all six followers", () => {
   const run = opened("figure-7");
   expect(run.world.nodes.filter((node) => node.spec.kind === "server")).toHaveLength(7);
-  expect(brokenPromise(run, 30 * SECOND)).toBe(null);
+  expect(brokenInvariant(run, 30 * SECOND)).toBe(null);
   const logs = run.world.nodes
     .filter((node) => node.spec.kind === "server")
     .map((node) => logIn(node));

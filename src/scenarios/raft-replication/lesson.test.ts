@@ -10,7 +10,7 @@ const SETTINGS = [{}, { batch: "16" }, { snapshots: "off" }, { servers: "3" }] a
 testLesson(scenario, {
   settings: (seed) => SETTINGS[seed % SETTINGS.length]!,
   recovered(run, seed) {
-    const leaders = run.world.nodes.filter((node) => node.mode === "leader");
+    const leaders = run.world.nodes.filter((node) => node.stateName === "leader");
     expect(leaders, `seed ${seed}: leaders after recovery`).toHaveLength(1);
     const servers = run.world.nodes.filter((node) => node.spec.kind === "server");
     const ends = servers.map((node) => lastTerm(logIn(node)));

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "raft-replication",
   title: "Raft: log replication",
   chapter: "Consensus and commit",
-  promise: "What a majority has written down stays, no matter who leads next.",
+  summary: "What a majority has written down stays, no matter who leads next.",
   prerequisites: ["raft-election"],
   realWorld: ["etcd", "Consul", "TiKV", "CockroachDB", "RabbitMQ quorum queues"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

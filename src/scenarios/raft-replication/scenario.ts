@@ -5,7 +5,7 @@
 import type { Disk, NodeId } from "../../kernel/behavior.ts";
 import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import type { LessonVariant } from "../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { linearizable } from "../../judge/linearizability.ts";
@@ -13,12 +13,12 @@ import { latencies } from "../../judge/service.ts";
 import { group, lesson } from "../../protocols/lesson.ts";
 import { after, ifFound, isolate, presetsOf } from "../../protocols/presets.ts";
 import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
-import { withElectionKnobs } from "../../protocols/raft/election-knobs.ts";
+import { withElectionParameters } from "../../protocols/raft/election-knobs.ts";
 import { storedIsCommitted } from "../../protocols/raft/invariants/commits.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
 import { effectOnce } from "../../protocols/raft/invariants/requests.ts";
-import { raftFaults, raftPresenters, raftTimers } from "../../protocols/raft/lesson.ts";
+import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
@@ -26,9 +26,9 @@ import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/world.t
 import { dataOperations, readsAndWrites, serviceLinks } from "../../protocols/workload.ts";
 import { presetTexts } from "./en/presets.ts";
 import { figure7, figure8 } from "./figures.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const config: RaftConfig = {
@@ -39,11 +39,11 @@ const config: RaftConfig = {
 
 const clientConfig: RaftClientConfig = {
   servers: "server",
-  workload: { is: "data", keys: ["x", "y"], reads: 0.3 },
+  workload: { type: "data", keys: ["x", "y"], reads: 0.3 },
   thinkLow: 700 * MILLISECOND,
   thinkHigh: 1600 * MILLISECOND,
   attempt: 900 * MILLISECOND,
-  patience: 4 * SECOND,
+  timeout: 4 * SECOND,
   retry: 200 * MILLISECOND,
 };
 
@@ -67,7 +67,7 @@ function nodesOf(servers: number, disks: Readonly<Record<NodeId, Disk>>): NodeSp
   ];
 }
 
-const five: Readonly<Record<NodeId, Place>> = {
+const five: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.14 },
   n2: { x: 0.16, y: 0.34 },
   n3: { x: 0.82, y: 0.34 },
@@ -77,7 +77,7 @@ const five: Readonly<Record<NodeId, Place>> = {
   c2: { x: 0.92, y: 0.88 },
 };
 
-const three: Readonly<Record<NodeId, Place>> = {
+const three: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.16 },
   n2: { x: 0.22, y: 0.58 },
   n3: { x: 0.78, y: 0.58 },
@@ -85,7 +85,7 @@ const three: Readonly<Record<NodeId, Place>> = {
   c2: { x: 0.92, y: 0.88 },
 };
 
-const seven: Readonly<Record<NodeId, Place>> = {
+const seven: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.12 },
   n2: { x: 0.16, y: 0.26 },
   n3: { x: 0.84, y: 0.26 },
@@ -158,7 +158,7 @@ const own = lesson({
   nodes: nodesOf(5, {}),
   variant,
   links: serviceLinks([100_000, 160_000], [50_000, 80_000]),
-  knobs,
+  parameters,
   rules,
   monitors: [
     electionSafety,
@@ -167,20 +167,20 @@ const own = lesson({
     logSafety.leaderCompleteness,
     logSafety.stateMachineSafety,
     effectOnce,
-    assuming(linearizable({ promise: () => "raft", present: valuesPresent }), disksSurvive),
+    assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
     storedIsCommitted,
   ],
-  meters: [latencies("latency", readsAndWrites)],
+  metrics: [latencies("latency", readsAndWrites)],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
   timers: raftTimers,
-  presenters: raftPresenters,
+  renderers: raftRenderers,
   layout: five,
   legend: raftLegend,
   presets,
   lab,
-  convictions,
+  counterexamples,
 });
 
-export const scenario = withElectionKnobs(own);
+export const scenario = withElectionParameters(own);

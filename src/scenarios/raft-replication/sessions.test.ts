@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { leaderOf, raftOf } from "../../protocols/raft/world.ts";
 import { scenario } from "./scenario.ts";
 
@@ -14,9 +14,9 @@ test("a client that has lost its disk is not taken for the one that it was", () 
     at 15s crash c1
     at 15.5s restart c1 wiped
     at 16s client c1 write x Rome`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(20 * SECOND);
-  const last = run.events(1, run.trace.last).findLast(({ kind }) => kind === "return");
+  const last = run.events(1, run.trace.last).findLast(({ type }) => type === "return");
   expect(last).toMatchObject({ node: "c1", data: { outcome: "ok" } });
   expect(raftOf(run.world.node(leaderOf(run.world)!))!.machine.store["x"]).toBe("Rome");
 });

@@ -3,11 +3,11 @@ import { SECOND } from "../../kernel/time.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const TROUBLE = 15 * SECOND;
+const FAULT_DURATION = 15 * SECOND;
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => ({
     steps: seed % 4 === 0 ? "5" : "3",
     seats: seed % 5 === 0 ? "1" : "plenty",
@@ -15,7 +15,7 @@ testLesson(scenario, {
   }),
   /** Every saga has ended, and every service holds the same number of places. */
   recovered({ world }, seed) {
-    expect([world.node("o1").mode, world.node("o2").mode], `seed ${seed}`).toEqual([
+    expect([world.node("o1").stateName, world.node("o2").stateName], `seed ${seed}`).toEqual([
       "idle",
       "idle",
     ]);

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "saga",
   title: "Sagas",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "Book a trip step by step, and cancel if a step fails. Nobody waits for a lock, but others see what is half done.",
   prerequisites: ["two-phase-commit", "exactly-once"],
   realWorld: ["Temporal", "Seata", "Apache Camel"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,15 +1,15 @@
 /** The latest trips step by step, as the paper writes them, and all trips counted beside the formula. */
 import type { TableCell } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, type Happened } from "../../protocols/judging.ts";
-import { reading } from "../../protocols/readings.ts";
+import { defineChecks, type Happened } from "../../protocols/judging.ts";
+import { metricValue } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { plural } from "../../text/plural.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { SERVICE } from "./messages.ts";
 import type { ServiceConfig } from "./service.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 const services = nodesOf(SERVICE);
 
 interface About {
@@ -30,29 +30,29 @@ const SHOWN = 4;
 const amend = (rows: Rows, { trip }: About, change: (row: Row) => Partial<Row>): Rows =>
   rows.map((row) => (row.label === trip ? { ...row, ...change(row) } : row));
 
-const stepOf = ({ node }: Happened<"note">, world: World): number =>
+const stepOf = ({ node }: Happened<"log">, world: World): number =>
   (world.node(node).spec.config as ServiceConfig).step;
 
 const adds =
   (letter: "T" | "C", look: Omit<TableCell, "text">) =>
-  (rows: Rows, about: About, event: Happened<"note">, world: World): Rows =>
+  (rows: Rows, about: About, event: Happened<"log">, world: World): Rows =>
     amend(rows, about, ({ cells }) => ({
       cells: [...cells, { text: `${letter}${stepOf(event, world)}`, ...look }],
     }));
 
 /** A compensation that finds nothing booked is shown dashed, unless it only repeats one that is shown already. */
-function addsEmpty(rows: Rows, about: About, event: Happened<"note">, world: World): Rows {
+function addsEmpty(rows: Rows, about: About, event: Happened<"log">, world: World): Rows {
   const text = `C${stepOf(event, world)}`;
   const row = rows.find(({ label }) => label === about.trip);
   if (row?.cells.some((cell) => cell.text === text)) return rows;
   return adds("C", { state: "open" })(rows, about, event, world);
 }
 
-export const sequence = meter<Rows>({
+export const sequence = defineMetric<Rows>({
   id: "sequence",
   start: () => [],
   on: {
-    note: {
+    log: {
       begun: (rows, { trip }) => [...rows.slice(1 - SHOWN), { label: trip, cells: [] }],
       booked: adds("T", { tone: "follower" }),
       refused: adds("T", { state: "gone" }),
@@ -64,7 +64,7 @@ export const sequence = meter<Rows>({
   },
   read: () => [],
   figure: (rows) =>
-    rows.length === 0 ? null : { is: "table", title: "Steps (T) and compensations (C)", rows },
+    rows.length === 0 ? null : { type: "table", title: "Steps (T) and compensations (C)", rows },
 });
 
 // ── All trips, counted ────────────────────────────────────────────────────────────────────────────────────────
@@ -91,13 +91,13 @@ export function oddsOf(p: number, n: number) {
 const percent = (share: number): number => Math.round(1_000 * share) / 10;
 const cell = (share: number): TableCell => ({ text: `${percent(share).toFixed(1)} %` });
 
-export const tally = meter<Tally>({
+export const tally = defineMetric<Tally>({
   id: "tally",
   start: () => ({ ...NONE, cancelling: [] }),
   on: {
     intervention: (count, { data: { what } }) =>
-      what.do === "set" && what.knob === "failures" ? { ...count, ...NONE } : count,
-    note: {
+      what.type === "set" && what.parameter === "failures" ? { ...count, ...NONE } : count,
+    log: {
       cancelled: (count, { trip }) => ({
         ...count,
         steps: count.steps + 1,
@@ -109,30 +109,30 @@ export const tally = meter<Tally>({
         trips: count.trips + 1,
         failed: count.failed + 1,
         compensated: count.compensated + Number(count.cancelling.includes(trip)),
-        cancelling: count.cancelling.filter((each) => each !== trip),
+        cancelling: count.cancelling.filter((item) => item !== trip),
       }),
     },
   },
   read({ trips, failed, compensated }) {
     const share = (part: number) => (trips === 0 ? null : percent(part / trips));
     return [
-      reading("trips", "trips", trips),
-      reading("failed", "failed", share(failed), { unit: "%" }),
-      reading("compensated", "compensated", share(compensated), { unit: "%" }),
+      metricValue("trips", "trips", trips),
+      metricValue("failed", "failed", share(failed), { unit: "%" }),
+      metricValue("compensated", "compensated", share(compensated), { unit: "%" }),
     ];
   },
   figure({ trips, failed, compensated }, world) {
     if (trips === 0) return null;
-    const p = 1 - Number(world.settings.knobs["failures"]) / 100;
+    const p = 1 - Number(world.settings.parameters["failures"]) / 100;
     const n = services.all(world).length;
     const odds = oddsOf(p, n);
     const counted = [failed, compensated].map((part) => cell(part / trips));
     return {
-      is: "table",
+      type: "table",
       title: plural(trips, "{n} trip", "{n} trips"),
       columns: ["failed", "compensated"],
       rows: [
-        { label: "counted", cells: counted.map((each) => ({ ...each, tone: "leader" })) },
+        { label: "counted", cells: counted.map((other) => ({ ...other, tone: "leader" })) },
         { label: "computed", cells: [cell(odds.failed), cell(odds.compensated)] },
       ],
       below: `Computed for ${n} steps at ${percent(p)} % each, and no other fault.`,

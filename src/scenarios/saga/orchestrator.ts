@@ -10,8 +10,8 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { ClientReply, ClientRequest } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import { nameOf, SERVICE, type Answer, type SagaMessage, type Trip } from "./messages.ts";
 
 /** The saga log: where the latest saga stands. */
@@ -33,7 +33,7 @@ export interface Orchestrator extends Pick<Settings, "rules"> {
 }
 
 /** How long it waits for an answer, in local µs. */
-const PATIENCE = 400 * MILLISECOND;
+const TIMEOUT = 400 * MILLISECOND;
 const ATTEMPTS = 3;
 
 function start({ members, config, settings, disk }: Boot): Orchestrator {
@@ -48,7 +48,7 @@ function start({ members, config, settings, disk }: Boot): Orchestrator {
 
 const serviceOf = ({ services, saga }: Orchestrator): NodeId => services[saga!.step]!;
 
-const kit = program<Orchestrator, typeof notes, SagaMessage, Answer | ClientRequest>()({
+const kit = listProtocol<Orchestrator, typeof logEvents, SagaMessage, Answer | ClientRequest>()({
   guards: {
     "was booking": ({ saga }) => saga?.phase === "booking",
     "was compensating": ({ saga }) => saga?.phase === "compensating",
@@ -59,9 +59,9 @@ const kit = program<Orchestrator, typeof notes, SagaMessage, Answer | ClientRequ
     "may try again": ({ attempts }) => attempts < ATTEMPTS,
     "nothing to compensate": (here) => here.saga!.step < 0 || !ruleOn(here, "compensate"),
   },
-  delays: { patience: () => PATIENCE },
+  delays: { patience: () => TIMEOUT },
 });
-const { change, note, restart, send } = kit;
+const { assign, log, restart, send } = kit;
 
 const write = kit.persist((here) => ({
   number: here.trip.number,
@@ -69,13 +69,13 @@ const write = kit.persist((here) => ({
 }));
 
 const move = (phase: Saga["phase"], by: number) =>
-  change(({ saga }) => ({ saga: { ...saga!, phase, step: saga!.step + by }, attempts: 0 }));
+  assign(({ saga }) => ({ saga: { ...saga!, phase, step: saga!.step + by }, attempts: 0 }));
 
 const about = ({ trip }: Orchestrator) => ({ trip: nameOf(trip) });
 const aboutStep = (here: Orchestrator) => ({ ...about(here), service: serviceOf(here) });
 
 const ask = (type: "Book" | "Cancel") => [
-  change(({ attempts }) => ({ attempts: attempts + 1 })),
+  assign(({ attempts }) => ({ attempts: attempts + 1 })),
   send((here) => ({ to: serviceOf(here), message: { type, trip: here.trip } })),
 ];
 
@@ -93,15 +93,15 @@ function answerTo({ op, phase }: Saga): ClientReply {
 const answer = send(({ saga }) => ({ to: saga!.client, message: answerTo(saga!) }));
 
 const end = (phase: "completed" | "failed") =>
-  ({ target: "idle", actions: [move(phase, 0), write, note(phase, about), answer] }) as const;
+  ({ target: "idle", actions: [move(phase, 0), write, log(phase, about), answer] }) as const;
 
 const begin = [
-  change(({ trip }, { from, op }: Received<ClientRequest>) => ({
+  assign(({ trip }, { from, op }: Received<ClientRequest>) => ({
     trip: { ...trip, number: trip.number + 1 },
     saga: { client: from, op, phase: "booking", step: 0 },
     attempts: 0,
   })),
-  note("begun", about),
+  log("begun", about),
 ];
 
 export const orchestrator = kit.machine({
@@ -111,8 +111,8 @@ export const orchestrator = kit.machine({
   states: {
     recovering: {
       always: [
-        { guard: "was booking", target: "booking", actions: note("resumed", aboutStep) },
-        { guard: "was compensating", target: "compensating", actions: note("resumed", aboutStep) },
+        { guard: "was booking", target: "booking", actions: log("resumed", aboutStep) },
+        { guard: "was compensating", target: "compensating", actions: log("resumed", aboutStep) },
         { target: "idle" },
       ],
     },
@@ -130,7 +130,7 @@ export const orchestrator = kit.machine({
       after: {
         patience: [
           { guard: "may try again", actions: [...ask("Book"), restart("patience")] },
-          { target: "backward", actions: [note("gave-up", aboutStep), move("compensating", 0)] },
+          { target: "backward", actions: [log("gave-up", aboutStep), move("compensating", 0)] },
         ],
       },
       on: {

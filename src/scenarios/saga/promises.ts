@@ -3,15 +3,15 @@ import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { causeOf, forget, judging, remember, violated } from "../../protocols/judging.ts";
+import { causeOf, forget, defineChecks, remember, violated } from "../../protocols/judging.ts";
 import type { Happened } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import { nameOf, ORCHESTRATOR, SERVICE } from "./messages.ts";
 import type { Orchestrator } from "./orchestrator.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 const orchestrators = nodesOf<Orchestrator>(ORCHESTRATOR);
 const services = nodesOf(SERVICE);
 
@@ -23,7 +23,7 @@ interface Booking {
 type Bookings = readonly Booking[];
 type About = Pick<Booking, "trip">;
 
-const plus = (all: Bookings, { trip }: About, { node, id }: Happened<"note">): Bookings => [
+const plus = (all: Bookings, { trip }: About, { node, id }: Happened<"log">): Bookings => [
   ...all,
   { trip, node, event: id },
 ];
@@ -32,26 +32,30 @@ const plus = (all: Bookings, { trip }: About, { node, id }: Happened<"note">): B
 function isOver(trip: string, world: World): boolean {
   const own = orchestrators.all(world).find(({ spec }) => trip.startsWith(spec.config as string))!;
   const here = orchestrators.memoryOf(own);
-  return here !== null && (own.mode === "idle" || nameOf(here.trip) !== trip);
+  return here !== null && (own.stateName === "idle" || nameOf(here.trip) !== trip);
 }
 
 /** It remembers the bookings of trips that have not completed. */
-const allOrCompensated = promise<Bookings>({
-  ...cards.allOrCompensated,
+const allOrCompensated = defineInvariant<Bookings>({
+  ...invariantInfo.allOrCompensated,
   assumes: [disksSurvive],
   start: () => [],
   on: {
-    note: {
+    log: {
       booked: plus,
       cancelled(open, { trip }, { node }) {
-        const booking = open.find((each) => each.trip === trip && each.node === node);
-        return open.filter((each) => each !== booking);
+        const booking = open.find(
+          (candidate) => candidate.trip === trip && candidate.node === node,
+        );
+        return open.filter((candidate) => candidate !== booking);
       },
       completed(open, { trip }, { id }, world) {
         const missing = services
           .names(world)
-          .filter((node) => !open.some((each) => each.trip === trip && each.node === node));
-        if (missing.length === 0) return open.filter((each) => each.trip !== trip);
+          .filter(
+            (node) => !open.some((booking) => booking.trip === trip && booking.node === node),
+          );
+        if (missing.length === 0) return open.filter((booking) => booking.trip !== trip);
         return violated({ ...verdicts.incomplete(trip, missing), nodes: missing, events: [id] });
       },
     },
@@ -69,15 +73,15 @@ const allOrCompensated = promise<Bookings>({
 /** More bookings than two orchestrators make while a message is on its way. */
 const REMEMBERED = 40;
 
-const atMostOnce = promise<Bookings>({
-  ...cards.atMostOnce,
+const atMostOnce = defineInvariant<Bookings>({
+  ...invariantInfo.atMostOnce,
   assumes: [disksSurvive],
   start: () => [],
   on: {
-    note: {
+    log: {
       booked(all, about, event) {
         const { node, id } = event;
-        const before = all.find((each) => each.trip === about.trip && each.node === node);
+        const before = all.find((booking) => booking.trip === about.trip && booking.node === node);
         if (!before) return plus(all.slice(-REMEMBERED), about, event);
         return violated({
           ...verdicts.twice(about.trip, node),
@@ -90,12 +94,12 @@ const atMostOnce = promise<Bookings>({
 });
 
 /** It remembers who was turned away, by the trip that held the last place. */
-const isolation = promise<ReadonlyMap<string, Booking>>({
-  ...cards.isolation,
-  promised: () => false,
+const isolation = defineInvariant<ReadonlyMap<string, Booking>>({
+  ...invariantInfo.isolation,
+  guaranteed: () => false,
   start: () => new Map(),
   on: {
-    note: {
+    log: {
       refused: (away, { trip, holder }, { node, id }) =>
         holder === null ? away : remember(away, holder, { trip, node, event: id }, REMEMBERED),
       completed: (away, { trip }) => (away.has(trip) ? forget(away, trip) : away),
@@ -112,4 +116,4 @@ const isolation = promise<ReadonlyMap<string, Booking>>({
   },
 });
 
-export const promises = [allOrCompensated, atMostOnce, isolation];
+export const invariants = [allOrCompensated, atMostOnce, isolation];

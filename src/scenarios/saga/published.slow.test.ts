@@ -7,9 +7,9 @@ import { scenario } from "./scenario.ts";
 
 /** So many trips of five steps, or a few more. */
 function counted(failures: number, trips: number): Tally {
-  const bare = { ...scenario, monitors: [], meters: [tally] };
+  const bare = { ...scenario, monitors: [], metrics: [tally] };
   const run = play(bare, `seed 1; set steps 5; set failures ${failures}`, 0);
-  const count = () => run.world.meters[0] as Tally;
+  const count = () => run.world.metrics[0] as Tally;
   while (count().trips < trips) run.seek(run.time + 10 * SECOND);
   return count();
 }

@@ -6,17 +6,17 @@ import type { Choices } from "../../kernel/variant.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "./messages.ts";
 import { sequence, tally } from "./meters.ts";
 import { orchestrator } from "./orchestrator.ts";
-import { promises } from "./promises.ts";
+import { invariants } from "./promises.ts";
 import { service, type ServiceConfig } from "./service.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const SERVICES = ["flight", "hotel", "car", "tour", "show"];
 
@@ -30,12 +30,12 @@ const traveller = defineClient<TravellerConfig, object>({
   thinks: () => ({ f: "book" }),
 });
 
-const travelling: ClientConfig = {
+const traveling: ClientConfig = {
   servers: ORCHESTRATOR,
   thinkLow: 300 * MILLISECOND,
   thinkHigh: 1_200 * MILLISECOND,
   attempt: 3 * SECOND,
-  patience: 8 * SECOND,
+  timeout: 8 * SECOND,
   retry: 200 * MILLISECOND,
 };
 
@@ -49,7 +49,7 @@ function variant({ steps = "3", seats = "plenty" }: Choices) {
     const own = `o${i + 1}`;
     return [
       { id: own, kind: ORCHESTRATOR, behavior: orchestrator, config: letter },
-      { id: `c${i + 1}`, kind: "client", behavior: traveller, config: { ...travelling, own } },
+      { id: `c${i + 1}`, kind: "client", behavior: traveller, config: { ...traveling, own } },
     ];
   });
   return {
@@ -76,15 +76,15 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
-  knobs,
+  parameters,
   lab,
   rules,
   faults: { ...USUAL_FAULTS, stall: true },
-  monitors: promises,
-  meters: [tally, sequence],
+  monitors: invariants,
+  metrics: [tally, sequence],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     "no-cars": () => ["set sold-out car"],
@@ -95,5 +95,5 @@ export const scenario = lesson({
     "five-steps": ["set steps 5", "set failures 1"],
   }),
   recovery: 6 * SECOND,
-  convictions,
+  counterexamples,
 });

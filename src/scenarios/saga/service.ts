@@ -7,8 +7,8 @@ import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { happens } from "../../kernel/chance.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import { nameOf, type Answer, type Book, type Cancel, type SagaMessage } from "./messages.ts";
 
 export interface ServiceConfig {
@@ -60,10 +60,14 @@ function doneFor({ trips }: Service, { trip }: Request): Done | null {
 }
 
 const isFull = ({ booked, places }: Service): boolean => places !== null && booked >= places;
-const isClosed = ({ knobs, id }: Service): boolean => knobs["sold-out"] === id;
+const isClosed = ({ parameters, id }: Service): boolean => parameters["sold-out"] === id;
 const isSoldOut = (here: Service): boolean => isFull(here) || isClosed(here);
 
-const { machine, change, note, persist, reply } = program<Service, typeof notes, SagaMessage>()({
+const { machine, assign, log, persist, reply } = listProtocol<
+  Service,
+  typeof logEvents,
+  SagaMessage
+>()({
   guards: {
     "of an earlier trip": ({ trips }, { trip }: Request) =>
       trip.number < (trips[trip.letter]?.number ?? 0),
@@ -72,8 +76,8 @@ const { machine, change, note, persist, reply } = program<Service, typeof notes,
     "answered before": (here, book: Book) =>
       ruleOn(here, "idempotent-steps") &&
       (doneFor(here, book)?.answer ?? "Cancelled") !== "Cancelled",
-    "cannot do it": (here, { luck }: Received<Book>) =>
-      isSoldOut(here) || happens(luck, Number(here.knobs["failures"]) / 100),
+    "cannot do it": (here, { random }: Received<Book>) =>
+      isSoldOut(here) || happens(random, Number(here.parameters["failures"]) / 100),
     "holds a place": (here, cancel: Cancel) => (doneFor(here, cancel)?.held ?? 0) > 0,
     "is sold out": isSoldOut,
     "has places": (here) => !isSoldOut(here),
@@ -89,7 +93,7 @@ const answer = reply((here, request: Request) => ({
 
 /** One local transaction: so many places are taken, and the answer is remembered. */
 const commit = (type: Answer["type"], places: -1 | 0 | 1) => [
-  change((here, request: Request) => {
+  assign((here, request: Request) => {
     const { letter, number } = request.trip;
     const held = (doneFor(here, request)?.held ?? 0) + places;
     return {
@@ -107,7 +111,7 @@ function holderAgainst(here: Service, { trip }: Book): string | null {
   return isFull(here) && !isClosed(here) && here.latest !== nameOf(trip) ? here.latest : null;
 }
 
-const refused = note("refused", (here, book: Book) => ({
+const refused = log("refused", (here, book: Book) => ({
   ...about(here, book),
   holder: holderAgainst(here, book),
 }));
@@ -119,15 +123,15 @@ export const service = machine({
   on: {
     Book: [
       { guard: "of an earlier trip" },
-      { guard: "was cancelled", actions: note("too-late", about) },
-      { guard: "answered before", actions: [note("repeated", about), answer] },
+      { guard: "was cancelled", actions: log("too-late", about) },
+      { guard: "answered before", actions: [log("repeated", about), answer] },
       { guard: "cannot do it", actions: [refused, ...commit("Refused", 0)] },
-      { actions: [...commit("Booked", 1), note("booked", about)] },
+      { actions: [...commit("Booked", 1), log("booked", about)] },
     ],
     Cancel: [
       { guard: "of an earlier trip" },
-      { guard: "holds a place", actions: [...commit("Cancelled", -1), note("cancelled", about)] },
-      { actions: [...commit("Cancelled", 0), note("nothing-to-cancel", about)] },
+      { guard: "holds a place", actions: [...commit("Cancelled", -1), log("cancelled", about)] },
+      { actions: [...commit("Cancelled", 0), log("nothing-to-cancel", about)] },
     ],
   },
   states: {

@@ -1,31 +1,31 @@
 /** How orchestrators, services and their messages show. */
-import type { Cell, Glyph, Presenter, Tone } from "../../sdk/view/view.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLook, MessageLooks, ModeLook } from "../../protocols/look.ts";
-import { notes } from "./en/notes.ts";
+import type { Cell, Glyph, NodeRenderer, Tone } from "../../sdk/view/view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyle, MessageStyles, StateStyle } from "../../protocols/look.ts";
+import { logEvents } from "./en/notes.ts";
 import { nameOf, ORCHESTRATOR, SERVICE, type SagaMessage, type Trip } from "./messages.ts";
 import type { Orchestrator, Saga } from "./orchestrator.ts";
 import type { Service, Stored } from "./service.ts";
 
-const look = (glyph: Glyph, tone: Tone, means: string): MessageLook<{ readonly trip: Trip }> => ({
+const style = (glyph: Glyph, tone: Tone, means: string): MessageStyle<{ readonly trip: Trip }> => ({
   glyph,
   tone,
-  means,
+  legend: means,
   label: ({ trip }) => `${nameOf(trip)}: ${means}`,
 });
 
-const messages: MessageLooks<SagaMessage> = {
-  Book: look("square", "leader", "book"),
-  Booked: look("circle", "follower", "booked"),
-  Refused: look("cross", "follower", "refused"),
-  Cancel: look("triangle", "candidate", "cancel"),
-  Cancelled: look("ring", "candidate", "cancelled"),
+const messages: MessageStyles<SagaMessage> = {
+  Book: style("square", "leader", "book"),
+  Booked: style("circle", "follower", "booked"),
+  Refused: style("cross", "follower", "refused"),
+  Cancel: style("triangle", "candidate", "cancel"),
+  Cancelled: style("ring", "candidate", "cancelled"),
 };
 const message = messageView(messages);
 
-const idle: ModeLook = { role: "idle", tone: "leader", shape: "square", means: "orchestrator" };
-const orchestratorModes = {
+const idle: StateStyle = { role: "idle", tone: "leader", shape: "square", legend: "orchestrator" };
+const orchestratorStyles = {
   recovering: idle,
   forward: idle,
   backward: idle,
@@ -36,17 +36,17 @@ const orchestratorModes = {
     tone: "candidate",
     shape: "square",
     ring: "patience",
-    means: "compensating",
+    legend: "compensating",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 const isOpen = ({ phase }: Saga): boolean => phase === "booking" || phase === "compensating";
 const tell = (saga: Saga): string =>
   isOpen(saga) ? `${saga.phase} step ${saga.step + 1}` : saga.phase;
 
-const orchestrator = presenterOf<Orchestrator, Pick<Orchestrator, "saga">>({
-  modes: orchestratorModes,
-  notes,
+const orchestrator = rendererOf<Orchestrator, Pick<Orchestrator, "saga">>({
+  stateStyles: orchestratorStyles,
+  logEvents,
   message,
   help: {
     "saga log": "Where the latest saga stands. After a crash it goes on from here.",
@@ -69,10 +69,10 @@ const orchestrator = presenterOf<Orchestrator, Pick<Orchestrator, "saga">>({
   }),
 });
 
-const serviceModes = {
-  open: { role: "service", tone: "follower", shape: "circle", means: "service" },
-  soldOut: { role: "sold out", tone: "follower", shape: "dashed", means: "sold out" },
-} satisfies Record<string, ModeLook>;
+const serviceStyles = {
+  open: { role: "service", tone: "follower", shape: "circle", legend: "service" },
+  soldOut: { role: "sold out", tone: "follower", shape: "dashed", legend: "sold out" },
+} satisfies Record<string, StateStyle>;
 
 /** A cell for each place that one of the latest trips holds. */
 function stored({ booked = 0, trips = {} }: Partial<Stored>) {
@@ -94,9 +94,9 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>) {
   };
 }
 
-const service = presenterOf<Service, Stored>({
-  modes: serviceModes,
-  notes,
+const service = rendererOf<Service, Stored>({
+  stateStyles: serviceStyles,
+  logEvents,
   message,
   help: {
     booked: "Places that all trips hold together.",
@@ -113,10 +113,13 @@ const service = presenterOf<Service, Stored>({
   down: stored,
 });
 
-export const presenters: Readonly<Record<string, Presenter>> = {
+export const renderers: Readonly<Record<string, NodeRenderer>> = {
   [ORCHESTRATOR]: orchestrator,
   [SERVICE]: service,
-  client: clientPresenter(message),
+  client: clientRenderer(message),
 };
 
-export const legend = legendOf([orchestratorModes, serviceModes, { clientLook }], messages);
+export const legend = legendOf(
+  [orchestratorStyles, serviceStyles, { clientLook: clientStyle }],
+  messages,
+);

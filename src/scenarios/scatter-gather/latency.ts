@@ -2,10 +2,17 @@
 import type { Plot } from "../../sdk/view/plot.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { MILLISECOND, type Micros } from "../../kernel/time.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, percentile, published, reading, span } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import {
+  axis,
+  measured,
+  percentile,
+  published,
+  metricValue,
+  span,
+} from "../../protocols/readings.ts";
 import { plural } from "../../text/plural.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { STALL } from "./leaf.ts";
 import { DEADLINE, HEDGE, timeTo, tuning } from "./settings.ts";
 import { shardsUpTo } from "./shards.ts";
@@ -24,8 +31,13 @@ interface Search {
 }
 type Searches = readonly Search[];
 
-const conditionsOf = ({ rules, knobs }: Settings): string =>
-  JSON.stringify([rules, knobs["slow"], knobs["hedge-after"], knobs["deadline-after"]]);
+const conditionsOf = ({ rules, parameters }: Settings): string =>
+  JSON.stringify([
+    rules,
+    parameters["slow"],
+    parameters["hedge-after"],
+    parameters["deadline-after"],
+  ]);
 
 function begin(settings: Settings): Search {
   return {
@@ -38,12 +50,12 @@ function begin(settings: Settings): Search {
 
 function under(settings: Settings, searches: Searches, fanOut = tuning(settings).fanOut): Searches {
   const conditions = conditionsOf(settings);
-  return searches.filter((each) => each.fanOut === fanOut && each.conditions === conditions);
+  return searches.filter((search) => search.fanOut === fanOut && search.conditions === conditions);
 }
 
 const percent = (share: number): number => Math.round(1_000 * share) / 10;
 const mean = (all: Searches, of: (search: Search) => number): number | null =>
-  all.length === 0 ? null : percent(all.reduce((sum, each) => sum + of(each), 0) / all.length);
+  all.length === 0 ? null : percent(all.reduce((sum, search) => sum + of(search), 0) / all.length);
 const slow = (all: Searches) => mean(all, ({ time }) => Number(time > STALL));
 const extra = (all: Searches) => mean(all, ({ hedges, fanOut }) => hedges / fanOut);
 const timeAt = (all: Searches, share: number) =>
@@ -99,12 +111,15 @@ const row = (label: string, ...values: readonly (number | null)[]) => ({
   cells: values.map((value) => (value === null ? null : { text: `${value} %` })),
 });
 
-export const latency = judging<typeof notes>().meter<{ open: Search; ended: Searches }>({
+export const latency = defineChecks<typeof logEvents>().defineMetric<{
+  open: Search;
+  ended: Searches;
+}>({
   id: "latency",
   start: ({ settings }) => ({ open: begin(settings), ended: [] }),
   on: {
     call: ({ ended }, _, { settings }) => ({ open: begin(settings), ended }),
-    note: {
+    log: {
       hedged: ({ open, ended }, { queries }) => ({ open: { ...open, hedges: queries }, ended }),
     },
     return: ({ open, ended }, { time, data }) => ({
@@ -117,14 +132,14 @@ export const latency = judging<typeof notes>().meter<{ open: Search; ended: Sear
     return [
       span("p50", "p50", timeAt(all, 0.5)),
       span("p99", "p99", timeAt(all, 0.99)),
-      reading("slow", "over 1 s", slow(all), { unit: "%" }),
-      reading("extra", "extra queries", extra(all), { unit: "%" }),
+      metricValue("slow", "over 1 s", slow(all), { unit: "%" }),
+      metricValue("extra", "extra queries", extra(all), { unit: "%" }),
     ];
   },
   figure({ ended }, { settings }) {
     const all = under(settings, ended);
     return {
-      is: "table",
+      type: "table",
       title: `${plural(all.length, "{n} search", "{n} searches")}, fan-out ${tuning(settings).fanOut}`,
       columns: ["measured", "computed"],
       rows: [

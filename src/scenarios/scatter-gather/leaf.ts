@@ -6,8 +6,8 @@ import { drawAgain, happens } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Answer, Query } from "./messages.ts";
 import { ROOT } from "./root.ts";
 import { tuning } from "./settings.ts";
@@ -35,25 +35,25 @@ function answerTo({ op, shard, word }: Query): Answer {
   return { type: "Answer", op, shard, hits: best(scored(shard, word)) };
 }
 
-const kit = program<Leaf, typeof notes, Answer>()({
+const kit = listProtocol<Leaf, typeof logEvents, Answer>()({
   guards: {
-    "slow by chance": ({ settings }, { luck, shard }: Received<Query>) =>
-      happens(drawAgain(luck, shard), tuning(settings).slow),
+    "slow by chance": ({ settings }, { random, shard }: Received<Query>) =>
+      happens(drawAgain(random, shard), tuning(settings).slow),
     "all answered": ({ pending }) => pending === 0,
   },
   delays: {},
 });
-const { change } = kit;
+const { assign } = kit;
 
 const answer = kit.send(({ last }) => ({ to: ROOT, message: last! }));
 
 const stall = [
-  change(({ stalls, pending }) => ({ stalls: stalls + 1, pending: pending + 1, last: null })),
+  assign(({ stalls, pending }) => ({ stalls: stalls + 1, pending: pending + 1, last: null })),
   kit.setTimer(({ stalls }, query: Query) => {
     const event: Done = { type: "done", query };
     return { id: `stall.${stalls}`, label: "stall", delay: STALL, event };
   }),
-  kit.note("stalled", (_, { shard }: Query) => ({ shard })),
+  kit.log("stalled", (_, { shard }: Query) => ({ shard })),
 ];
 
 export const leaf = kit.machine({
@@ -62,11 +62,11 @@ export const leaf = kit.machine({
   on: {
     Query: [
       { guard: "slow by chance", target: ".slow", actions: stall },
-      { actions: [change((_, query: Query) => ({ last: answerTo(query) })), answer] },
+      { actions: [assign((_, query: Query) => ({ last: answerTo(query) })), answer] },
     ],
     done: {
       actions: [
-        change(({ pending }, { query }: Done) => ({ pending: pending - 1, last: answerTo(query) })),
+        assign(({ pending }, { query }: Done) => ({ pending: pending - 1, last: answerTo(query) })),
         answer,
       ],
     },

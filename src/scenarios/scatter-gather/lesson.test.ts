@@ -13,7 +13,7 @@ testLesson(scenario, {
     "deadline-after": ["2s", "600ms"][seed % 2]!,
   }),
   recovered(run, seed) {
-    const last = run.events(1, run.trace.last).findLast(({ kind }) => kind === "return");
+    const last = run.events(1, run.trace.last).findLast(({ type }) => type === "return");
     expect(last?.data, `seed ${seed}`).toMatchObject({ outcome: "ok" });
   },
 });

@@ -1,19 +1,19 @@
 /** What the root promises. None of it depends on how long messages take, on clocks or on disks. */
-import { causeOf, judging, violated } from "../../protocols/judging.ts";
+import { causeOf, defineChecks, violated } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
 import { tuning } from "./settings.ts";
 import { best, scored, scoresOf, secondReplica, shardsUpTo } from "./shards.ts";
 
-const { promise } = judging<typeof notes, SearchMessage>();
+const { defineInvariant } = defineChecks<typeof logEvents, SearchMessage>();
 const roots = nodesOf<Root>(ROOT);
 
 /** Compares each reply with a search through all pages of the shards that have answered. */
-export const honestResult = promise<null>({
-  ...cards.honestResult,
+export const honestResult = defineInvariant<null>({
+  ...invariantInfo.honestResult,
   start: () => null,
   on: {
     send: {
@@ -31,20 +31,20 @@ export const honestResult = promise<null>({
 });
 
 /** Remembers the shards whose second replica has been asked in this search. */
-export const bothReplicasAsked = promise<readonly number[]>({
-  ...cards.bothReplicasAsked,
+export const bothReplicasAsked = defineInvariant<readonly number[]>({
+  ...invariantInfo.bothReplicasAsked,
   start: () => [],
   on: {
     send: {
       Query: (asked, { shard }, { peer }, { settings }) =>
         peer === secondReplica(shard, tuning(settings).servers) ? [...asked, shard] : asked,
     },
-    note: {
+    log: {
       scattered: () => [],
       replied(asked, { searched, shards }, { id }, world) {
         const shard = roots
           .memoryOf(world.node(ROOT))!
-          .missing.find((each) => !asked.includes(each));
+          .missing.find((value) => !asked.includes(value));
         if (searched === shards || shard === undefined) return asked;
         const replica = secondReplica(shard, tuning(world.settings).servers);
         return violated({ ...verdicts.notAsked(shard, replica), nodes: [ROOT], events: [id] });
@@ -54,14 +54,18 @@ export const bothReplicasAsked = promise<readonly number[]>({
 });
 
 /** Broken when the root waits, and no timer, no message and no slow leaf can end that. */
-export const everySearchEnds = promise<null>({
-  ...cards.everySearchEnds,
+export const everySearchEnds = defineInvariant<null>({
+  ...invariantInfo.everySearchEnds,
   start: () => null,
   step(_, step, world) {
-    const { status, mode, timers } = world.node(ROOT);
-    if (status !== "up" || mode === "idle" || timers.length > 0) return null;
+    const { status, stateName, timers } = world.node(ROOT);
+    if (status !== "up" || stateName === "idle" || timers.length > 0) return null;
     const search = roots.memoryOf(world.node(ROOT));
-    if (!search || world.arriving().length > 0 || world.nodes.some((node) => node.mode === "slow"))
+    if (
+      !search ||
+      world.arriving().length > 0 ||
+      world.nodes.some((node) => node.stateName === "slow")
+    )
       return null;
     return violated({
       ...verdicts.hangs(search.missing[0]!),

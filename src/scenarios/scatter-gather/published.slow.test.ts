@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { latency } from "./latency.ts";
 import { scenario } from "./scenario.ts";
 
@@ -15,15 +15,15 @@ const runs = import.meta.glob<string>("./runs/*.txt", {
 
 /** Measured, not judged: that is quicker. */
 const runOf = (text: string) =>
-  new Run({ ...scenario, monitors: [] }, parseScript(text, vocabularyOf(scenario)));
-const memoryOf = ({ world }: Run) => world.meters[0] as ReturnType<typeof latency.start>;
+  new Run({ ...scenario, monitors: [] }, parseScript(text, scriptSchemaOf(scenario)));
+const contextOf = ({ world }: Run) => world.metrics[0] as ReturnType<typeof latency.start>;
 
 /** The share of slow searches and the extra queries for each query, over a thousand searches for each seed. */
 function measure(seeds: number, lines: string) {
   const all = Array.from({ length: seeds }, (_, i) => {
     const run = runOf(`scenario scatter-gather\nseed ${i + 1}\nset servers 100\n${lines}`);
-    while (memoryOf(run).ended.length < 1_000) run.seek(run.time + 20 * SECOND);
-    return memoryOf(run).ended;
+    while (contextOf(run).ended.length < 1_000) run.seek(run.time + 20 * SECOND);
+    return contextOf(run).ended;
   }).flat();
   const slow = all.filter(({ time }) => time > SECOND).length / all.length;
   const extra = all.reduce((sum, { hedges, fanOut }) => sum + hedges / fanOut, 0) / all.length;
@@ -54,7 +54,7 @@ test.each([
 ])("the table of %s shows what its scene says", (name, seconds, cells) => {
   const run = runOf(runs[`./runs/${name}.txt`]!);
   run.seek(seconds * SECOND);
-  const table = JSON.stringify(latency.figure!(memoryOf(run), run.world));
+  const table = JSON.stringify(latency.figure!(contextOf(run), run.world));
   expect(table).toContain("200 searches");
   expect(table.match(/[\d.]+ %/g)).toEqual(cells);
 });

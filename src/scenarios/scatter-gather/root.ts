@@ -8,8 +8,8 @@ import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { ClientRequest } from "../../protocols/client.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Answer, Coverage, SearchMessage } from "./messages.ts";
 import { COUNT_ONCE, DEADLINE, HEDGE, timeTo, tuning } from "./settings.ts";
 import { best, firstReplica, scoresOf, secondReplica, shardsUpTo, type Hit } from "./shards.ts";
@@ -35,7 +35,7 @@ function search(settings: Settings, op: number, word: string, now: Micros): Root
   return { settings, op, word, due, shards, searched: 0, missing: shardsUpTo(shards), hits: [] };
 }
 
-const kit = program<Root, typeof notes, SearchMessage>()({
+const kit = listProtocol<Root, typeof logEvents, SearchMessage>()({
   guards: {
     "a newer search": ({ op }, request: ClientRequest) => request.op > op,
     "first answer of its shard": ({ op, missing, settings }, answer: Answer) =>
@@ -49,7 +49,7 @@ const kit = program<Root, typeof notes, SearchMessage>()({
     deadline: ({ due }, _, { monotonic }) => Math.max(1, due - monotonic),
   },
 });
-const { change, note } = kit;
+const { assign, log } = kit;
 
 const askMissing = (hedged: boolean) =>
   kit.sendEach(({ op, word, missing, settings }) =>
@@ -60,23 +60,23 @@ const askMissing = (hedged: boolean) =>
   );
 
 const scatter = [
-  change(({ settings }, { op, operation, monotonic }: Received<ClientRequest>) =>
+  assign(({ settings }, { op, operation, monotonic }: Received<ClientRequest>) =>
     search(settings, op, operation.key!, monotonic),
   ),
-  note("scattered", ({ word, shards }) => ({ word, shards })),
+  log("scattered", ({ word, shards }) => ({ word, shards })),
   askMissing(false),
 ];
 
-const hedge = [note("hedged", ({ missing }) => ({ queries: missing.length })), askMissing(true)];
+const hedge = [log("hedged", ({ missing }) => ({ queries: missing.length })), askMissing(true)];
 
-const merge = change(({ searched, missing, hits }, answer: Answer) => ({
+const merge = assign(({ searched, missing, hits }, answer: Answer) => ({
   searched: searched + 1,
   missing: missing.filter((shard) => shard !== answer.shard),
   hits: best([...hits, ...answer.hits]),
 }));
 
 const reply = [
-  note("replied", ({ searched, shards, hits }) => ({ searched, shards, scores: scoresOf(hits) })),
+  log("replied", ({ searched, shards, hits }) => ({ searched, shards, scores: scoresOf(hits) })),
   kit.send(({ op, hits, searched, shards }) => {
     const value = scoresOf(hits);
     const about: Coverage = { searched, shards };
@@ -89,7 +89,7 @@ export const root = kit.machine({
   context: ({ input }) => search(input.settings, 0, "", 0),
   on: {
     ClientRequest: { guard: "a newer search", target: ".gathering", actions: scatter },
-    Answer: { actions: note("discarded", (_, { shard }: Answer) => ({ shard })) },
+    Answer: { actions: log("discarded", (_, { shard }: Answer) => ({ shard })) },
   },
   initial: "idle",
   states: {

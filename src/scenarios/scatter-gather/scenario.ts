@@ -5,8 +5,8 @@ import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, presetsOf } from "../../protocols/presets.ts";
 import { clientTimers } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -15,13 +15,13 @@ import { LEAF, leaf } from "./leaf.ts";
 import { bothReplicasAsked, everySearchEnds, honestResult } from "./promises.ts";
 import { ROOT, root, USER } from "./root.ts";
 import { firstReplica, shardsUpTo } from "./shards.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 const WORDS = ["cats", "owls", "ships"];
 
 const client = defineClient({
   remembers: () => ({}),
-  thinks: (_, luck) => ({ f: "search", key: pick(luck, WORDS) }),
+  thinks: (_, random) => ({ f: "search", key: pick(random, WORDS) }),
 });
 
 /** The client asks once: its patience ends before its first attempt does. */
@@ -30,7 +30,7 @@ const config: ClientConfig = {
   thinkLow: SECOND / 2,
   thinkHigh: SECOND,
   attempt: MINUTE,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: SECOND,
 };
 
@@ -59,17 +59,17 @@ export const scenario = lesson({
   variant: ({ servers }) => withServers(Number(servers)),
   links: (from, to) =>
     from.id === ROOT || to.id === ROOT ? { latency: uniformMs(...HOP_MS) } : null,
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [honestResult, bothReplicasAsked, everySearchEnds],
-  meters: [latency],
+  metrics: [latency],
   dashboard: ["latency"],
   faults: { ...USUAL_FAULTS, stall: true, down: 2 },
   operations: [{ f: "search", label: "search", arguments: ["key"] }],
   keys: WORDS,
   timers: [...clientTimers, "hedgeDelay", "deadline", "stall"],
-  presenters,
+  renderers,
   legend,
   presets: presetsOf(presetTexts, {
     straggler: (world) => ["pause s2", after(world, 4_000, "resume s2")],
@@ -79,5 +79,5 @@ export const scenario = lesson({
   }),
   pace: 0.25,
   recovery: 10 * SECOND,
-  convictions,
+  counterexamples,
 });

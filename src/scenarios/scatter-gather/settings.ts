@@ -10,12 +10,12 @@ export const DEADLINE = "deadline";
 export const COUNT_ONCE = "count-once";
 
 /** `fanOut`: how many shards a search needs. `slow`: the probability of a slow answer. */
-export const tuning = ({ knobs }: Settings) => ({
-  servers: Number(knobs["servers"]),
-  fanOut: Math.min(Number(knobs["servers"]), Number(knobs["fan-out"]) || Infinity),
-  slow: Number.parseFloat(knobs["slow"]!) / 100,
+export const tuning = ({ parameters }: Settings) => ({
+  servers: Number(parameters["servers"]),
+  fanOut: Math.min(Number(parameters["servers"]), Number(parameters["fan-out"]) || Infinity),
+  slow: Number.parseFloat(parameters["slow"]!) / 100,
 });
 
 /** In local µs from the start of a search. */
-export const timeTo = (what: "hedge" | "deadline", { knobs }: Settings): Micros =>
-  parseDuration(knobs[`${what}-after`]!)!;
+export const timeTo = (what: "hedge" | "deadline", { parameters }: Settings): Micros =>
+  parseDuration(parameters[`${what}-after`]!)!;

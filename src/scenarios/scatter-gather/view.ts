@@ -1,12 +1,12 @@
 /** How the root, the leaves and their messages show. A hit has the colour of its shard. */
 import type { Settings } from "../../kernel/settings.ts";
 import type { Cell } from "../../sdk/view/view.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
 import type { ClientReply } from "../../protocols/client.ts";
-import { inMemory, legendOf, messageView, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { inMemory, legendOf, messageView, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { LEAF, type Leaf } from "./leaf.ts";
 import type { Coverage, SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
@@ -16,32 +16,32 @@ import type { Hit } from "./shards.ts";
 /** Among a hundred servers there is no room for single hits. */
 const showsDetails = (settings: Settings): boolean => tuning(settings).servers < 100;
 
-const hedge = { glyph: "star", tone: "leader", label: "hedge", means: "hedged query" } as const;
-const messages: MessageLooks<SearchMessage> = {
+const hedge = { glyph: "star", tone: "leader", label: "hedge", legend: "hedged query" } as const;
+const messages: MessageStyles<SearchMessage> = {
   Query: {
     glyph: "triangle",
     tone: "leader",
     label: ({ hedged }) => (hedged ? hedge.label : "query"),
-    means: "query",
+    legend: "query",
     varies: ({ hedged }) => (hedged ? { glyph: hedge.glyph } : {}),
   },
-  Answer: { glyph: "circle", tone: "follower", label: "hits", means: "best hits of a shard" },
+  Answer: { glyph: "circle", tone: "follower", label: "hits", legend: "best hits of a shard" },
 };
 
 function coverageOf({ about }: ClientReply): string {
   const { searched, shards } = about as Coverage;
   return `${searched} of ${shards} shards`;
 }
-const result = { glyph: "circle", tone: "client", label: coverageOf, means: "result" } as const;
-const looks = { ...messages, ClientReply: result };
-const message = messageView<SearchMessage>(looks);
+const result = { glyph: "circle", tone: "client", label: coverageOf, legend: "result" } as const;
+const styles = { ...messages, ClientReply: result };
+const message = messageView<SearchMessage>(styles);
 
-const rootLook = { role: "idle", tone: "leader", shape: "hexagon", means: "root" } as const;
-const rootModes = { idle: rootLook, gathering: { ...rootLook, role: "waits" } };
-const leafModes = {
-  ready: { role: "leaf", tone: "follower", shape: "circle", means: "leaf" },
-  slow: { role: "slow", tone: "candidate", shape: "dashed", ring: "stall", means: "slow leaf" },
-} satisfies Record<string, ModeLook>;
+const rootStyle = { role: "idle", tone: "leader", shape: "hexagon", legend: "root" } as const;
+const rootStyles = { idle: rootStyle, gathering: { ...rootStyle, role: "waits" } };
+const leafStyles = {
+  ready: { role: "leaf", tone: "follower", shape: "circle", legend: "leaf" },
+  slow: { role: "slow", tone: "candidate", shape: "dashed", ring: "stall", legend: "slow leaf" },
+} satisfies Record<string, StateStyle>;
 
 const cellsOf = (settings: Settings, hits: readonly Hit[] = []): Cell[] =>
   (showsDetails(settings) ? hits : []).map(({ shard, page, score }) => ({
@@ -51,11 +51,11 @@ const cellsOf = (settings: Settings, hits: readonly Hit[] = []): Cell[] =>
     title: `page ${page} of shard ${shard}, score ${score}`,
   }));
 
-export const presenters = {
-  client: clientPresenter(message),
-  [ROOT]: presenterOf<Root>({
-    modes: rootModes,
-    notes,
+export const renderers = {
+  client: clientRenderer(message),
+  [ROOT]: rendererOf<Root>({
+    stateStyles: rootStyles,
+    logEvents,
     help,
     message,
     view: ({ settings, op, word, searched, shards, missing, hits }) =>
@@ -67,9 +67,9 @@ export const presenters = {
             fields: inMemory({ word, missing: missing.join(", ") || "none" }),
           },
   }),
-  [LEAF]: presenterOf<Leaf>({
-    modes: leafModes,
-    notes,
+  [LEAF]: rendererOf<Leaf>({
+    stateStyles: leafStyles,
+    logEvents,
     help,
     message,
     view: ({ settings, last, stalls }) => ({
@@ -80,4 +80,7 @@ export const presenters = {
   }),
 };
 
-export const legend = legendOf([{ clientLook }, rootModes, leafModes], { ...looks, hedge });
+export const legend = legendOf([{ clientLook: clientStyle }, rootStyles, leafStyles], {
+  ...styles,
+  hedge,
+});

@@ -34,7 +34,7 @@ export interface Session extends Pick<Settings, "rules"> {
 
 /** What a server must have seen to do this for the session. */
 export function needs(session: Session, now: string): VersionVector {
-  return GUARANTEES.filter((each) => each.now === now && ruleOn(session, each.id))
+  return GUARANTEES.filter((guarantee) => guarantee.now === now && ruleOn(session, guarantee.id))
     .map(({ past }) => session[past])
     .reduce(join, {});
 }

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "session-guarantees",
   title: "Session guarantees",
   chapter: "Replication and consistency",
-  promise: "You save, reload, and your change is gone. See why, and how a few numbers prevent it.",
+  summary: "You save, reload, and your change is gone. See why, and how a few numbers prevent it.",
   prerequisites: ["quorum"],
   realWorld: ["Azure Cosmos DB", "MongoDB", "MediaWiki", "Bayou"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,11 +1,11 @@
 /** What a session meets: how often a read right after an own write misses it, and what sessions and servers have seen. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Figure, TableRow } from "../../sdk/view/figure.ts";
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { World } from "../../kernel/world.ts";
 import type { ClientContext } from "../../protocols/client.ts";
-import { judging } from "../../protocols/judging.ts";
-import { mishaps, reading, share } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { errorCount, metricValue, share } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { compareTags } from "../../structures/siblings.ts";
 import type { VersionVector } from "../../structures/version-vector.ts";
@@ -45,16 +45,16 @@ const misses = ({ seen }: Last, { stamp }: Last): boolean =>
 const goesBack = (now: Last, before: Last): boolean =>
   before.stamp !== null && (now.stamp === null || compareTags(now.stamp, before.stamp) < 0);
 
-export const own: VisualMeter<Count> = judging().meter<Count>({
+export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
   id: "own",
   start: () => ({ last: {}, reads: 0, missed: 0, backwards: 0 }),
   on: {
     // A session ends with its client.
     crash: (count, { node }) => ({ ...count, last: { ...count.last, [node]: undefined } }),
-    return(count, { node, data: { operation, outcome, about } }) {
+    return(count, { node, data: { operation, outcome, data } }) {
       if (outcome !== "ok") return count;
       const { f, key } = operation;
-      const { stamp, seen } = about as unknown as Told;
+      const { stamp, seen } = data as unknown as Told;
       const now: Last = { f, key, stamp, seen };
       const before = count.last[node];
       const next = { ...count, last: { ...count.last, [node]: now } };
@@ -66,16 +66,16 @@ export const own: VisualMeter<Count> = judging().meter<Count>({
   },
   read: ({ reads, missed, backwards: back }, world) => [
     share("missed", "reads miss one’s own write", missed, reads),
-    reading("expected", "without sessions", Math.round(100 * missing(serversIn(world))), {
+    metricValue("expected", "without sessions", Math.round(100 * missing(serversIn(world))), {
       unit: "%",
     }),
-    mishaps("backwards", "reads went back", back),
+    errorCount("backwards", "reads went back", back),
   ],
   figure: ({ reads, missed }, world) =>
     reads === 0
       ? null
       : {
-          is: "table",
+          type: "table",
           title: "Reads that miss one’s own write",
           rows: [
             { label: "measured", cells: [{ text: percent(missed / reads), tone: "client" }] },
@@ -89,7 +89,7 @@ const servers = nodesOf<Server>(SERVER);
 const clients = nodesOf<ClientContext & Session>("client");
 
 /** The version vectors of all servers, and of the sessions that have read or written. */
-export const vectors: VisualMeter<null> = {
+export const vectors: VisualMetric<null> = {
   id: "vectors",
   start: () => null,
   observe: () => null,
@@ -112,7 +112,7 @@ export const vectors: VisualMeter<null> = {
       .all(world)
       .map((node) => row(`${node.spec.id} has`, servers.knownTo(node).seen ?? {}));
     return {
-      is: "table",
+      type: "table",
       title: "Number of the latest write from …",
       columns,
       rows: [...seen, ...sessions],

@@ -8,7 +8,7 @@ import type { Monitor } from "../../kernel/monitor.ts";
 import type { EventId } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
 import {
-  judging,
+  defineChecks,
   remember,
   violated,
   type Happened,
@@ -17,7 +17,7 @@ import {
 import { nodesOf } from "../../protocols/world.ts";
 import { compareTags, type Tag } from "../../structures/siblings.ts";
 import { guaranteeTexts } from "./en/promises.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Guarantee } from "./guarantees.ts";
 import type { Server, Told } from "./state.ts";
 
@@ -40,23 +40,23 @@ interface Memory {
 }
 
 /** So many writes are looked after. */
-const MOST = 200;
+const MAX_WRITES = 200;
 
 const nameOf = ({ counter, by }: Tag): string => `${counter} ${by}`;
 const isOlder = (stamp: Tag | null | undefined, than: Met | undefined): boolean =>
   than !== undefined && (!stamp || compareTags(stamp, than.stamp) < 0);
 
 /** The promise of one guarantee. */
-export function promiseOf({ id, past, now }: Guarantee): Monitor {
-  const { title, simple, broken } = guaranteeTexts[id]!;
+export function invariantOf({ id, past, now }: Guarantee): Monitor {
+  const { title, eli5, broken } = guaranteeTexts[id]!;
 
-  function returned(memory: Memory, event: Happened<"return">): Memory | Violation {
+  function returned(state: Memory, event: Happened<"return">): Memory | Violation {
     const { node, id: here, data } = event;
-    const { operation, outcome, about } = data;
-    if (outcome !== "ok") return memory;
+    const { operation, outcome, data: about } = data;
+    if (outcome !== "ok") return state;
     const { f, key = "" } = operation;
     const { stamp, coordinator } = about as unknown as Told;
-    const all = memory.past[node] ?? {};
+    const all = state.past[node] ?? {};
     const met = all[key];
     if (now === "read" && f === "read" && isOlder(stamp, met))
       return violated({
@@ -64,16 +64,16 @@ export function promiseOf({ id, past, now }: Guarantee): Monitor {
         nodes: [node, coordinator],
         events: [met!.event, here],
       });
-    if (f !== past || stamp === null || isOlder(stamp, met)) return memory;
+    if (f !== past || stamp === null || isOlder(stamp, met)) return state;
     const next = { ...all, [key]: { stamp, event: here } };
-    return { ...memory, past: { ...memory.past, [node]: next } };
+    return { ...state, past: { ...state.past, [node]: next } };
   }
 
   /** Whether a server has a write without what its writer had met before. */
-  function look(memory: Memory, node: NodeId, event: EventId, world: World): Memory | Violation {
+  function look(state: Memory, node: NodeId, event: EventId, world: World): Memory | Violation {
     const copies = servers.knownTo(world.node(node)).copies ?? {};
     for (const { stamp } of Object.values(copies)) {
-      const writer = memory.before.get(nameOf(stamp));
+      const writer = state.before.get(nameOf(stamp));
       for (const [key, met] of Object.entries(writer?.past ?? {}))
         if (isOlder(copies[key]?.stamp, met))
           return violated({
@@ -82,35 +82,35 @@ export function promiseOf({ id, past, now }: Guarantee): Monitor {
             events: [met.event, event],
           });
     }
-    return memory;
+    return state;
   }
 
-  return judging<typeof notes>().promise<Memory>({
+  return defineChecks<typeof logEvents>().defineInvariant<Memory>({
     id,
     title,
-    simple,
+    eli5,
     source: "Terry and others 1994",
     assumes: [disksSurvive],
     start: () => ({ past: {}, asked: {}, before: new Map() }),
     on: {
       // A session ends with its client.
-      crash: (memory, { node }) => ({ ...memory, past: { ...memory.past, [node]: {} } }),
+      crash: (state, { node }) => ({ ...state, past: { ...state.past, [node]: {} } }),
       return: returned,
       ...(now === "write" && {
-        call: (memory: Memory, { node, data: { op } }: Happened<"call">) => ({
-          ...memory,
-          asked: { ...memory.asked, [node]: { op, past: memory.past[node] ?? {} } },
+        call: (state: Memory, { node, data: { op } }: Happened<"call">) => ({
+          ...state,
+          asked: { ...state.asked, [node]: { op, past: state.past[node] ?? {} } },
         }),
-        note: {
-          accepted(memory, { client, op, stamp }, { node, id: event }, world) {
-            const asked = memory.asked[client];
+        log: {
+          accepted(state, { client, op, stamp }, { node, id: event }, world) {
+            const asked = state.asked[client];
             // A write that its client has given up may still be done. Nobody promises when.
-            if (asked?.op !== op) return memory;
+            if (asked?.op !== op) return state;
             const writer = { client, past: asked.past };
-            const before = remember(memory.before, nameOf(stamp), writer, MOST);
-            return look({ ...memory, before }, node, event, world);
+            const before = remember(state.before, nameOf(stamp), writer, MAX_WRITES);
+            return look({ ...state, before }, node, event, world);
           },
-          learnt: (memory, _, { node, id: event }, world) => look(memory, node, event, world),
+          learnt: (state, _, { node, id: event }, world) => look(state, node, event, world),
         },
       }),
     },

@@ -10,14 +10,14 @@ import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { backwards, missing, own } from "./meters.ts";
 import { scenario } from "./scenario.ts";
 
 function played(text: string, until: Micros) {
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(until);
-  return run.world.meters[0] as ReturnType<typeof own.start>;
+  return run.world.metrics[0] as ReturnType<typeof own.start>;
 }
 
 const counted = (lines: readonly string[], until: Micros) =>
@@ -91,10 +91,10 @@ test("a judge of whole histories finds every guarantee kept", () => {
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
     run.seek(end);
     const { history } = readHistory(JSON.stringify(historyIn(run)));
-    for (const judge of SESSIONS)
+    for (const check of SESSIONS)
       expect(
-        judge.check(history, register, { states: 100_000 }).answer,
-        `${judge.consistency}, seed ${seed}`,
+        check.check(history, register, { states: 100_000 }).answer,
+        `${check.consistency}, seed ${seed}`,
       ).toBe("yes");
   }
 });

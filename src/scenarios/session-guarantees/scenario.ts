@@ -1,12 +1,12 @@
 /** Session guarantees: servers that get each other’s writes late, and clients that ask another one each time. */
 import type { NodeId } from "../../kernel/behavior.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
 import type { Choices } from "../../kernel/variant.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { presetsOf } from "../../protocols/presets.ts";
-import { dataOperations, serviceLinks, workloadKnob } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import { dataOperations, serviceLinks, workloadParameter } from "../../protocols/workload.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import {
@@ -17,10 +17,10 @@ import {
 } from "./guarantees.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "./meters.ts";
-import { promiseOf, SERVER } from "./promise.ts";
+import { invariantOf, SERVER } from "./promise.ts";
 import { server, SPREADING } from "./server.ts";
 import { sessionClient, type SessionClientConfig } from "./session.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 
 /** Which key each client writes. */
 const OWN: Readonly<Record<NodeId, string>> = { c1: "day", c2: "cake", c3: "music" };
@@ -30,7 +30,7 @@ function variantOf({ servers }: Choices) {
   const count = Number(servers);
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   // On an arch, so that no way between two leads through a third.
-  const place = (i: number): Place => {
+  const place = (i: number): Position => {
     const along = i / (count - 1);
     return {
       x: 0.14 + 0.72 * along,
@@ -48,7 +48,7 @@ function variantOf({ servers }: Choices) {
           thinkLow: 100 * MILLISECOND,
           thinkHigh: 500 * MILLISECOND,
           attempt: 900 * MILLISECOND,
-          patience: 2_500 * MILLISECOND,
+          timeout: 2_500 * MILLISECOND,
           retry: 300 * MILLISECOND,
         };
         return { id, kind: "client", behavior: sessionClient, config };
@@ -68,7 +68,7 @@ export const scenario = lesson({
   ...variantOf({ servers: "3" }),
   variant: variantOf,
   links: serviceLinks([40 * MILLISECOND, 60 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
-  knobs: [
+  parameters: [
     {
       id: "servers",
       label: "Servers",
@@ -86,13 +86,13 @@ export const scenario = lesson({
         { value: "60", label: "1 min" },
       ],
     },
-    workloadKnob,
+    workloadParameter,
   ],
   rules,
   monitors: [READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES].map(
-    promiseOf,
+    invariantOf,
   ),
-  meters: [own, vectors],
+  metrics: [own, vectors],
   operations: dataOperations,
   keys: KEYS,
   presets: presetsOf(presetTexts, {
@@ -106,8 +106,8 @@ export const scenario = lesson({
     ],
   }),
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
-  convictions,
+  counterexamples,
   lab,
 });

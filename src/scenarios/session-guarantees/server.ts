@@ -15,7 +15,7 @@ import type { Received } from "../../protocols/machine.ts";
 import type { Started } from "../../protocols/program.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
 import { advance, covers, join } from "../../structures/version-vector.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { SessionRequest } from "./session.ts";
 import { missing, newer, type Compare, type Missing, type Server, type Told } from "./state.ts";
 
@@ -29,15 +29,15 @@ type ServerMessage = ClientReply | Compare | Missing;
 
 const { machine, action, restartTimer, applySettings } = protocol<
   ServerMessage,
-  typeof notes,
+  typeof logEvents,
   Server
 >()({
-  initialContext: ({ id, peers, settings: { knobs } }) => ({
+  initialContext: ({ id, peers, settings: { parameters } }) => ({
     ...EMPTY,
     seen: {},
     id,
     peers,
-    knobs,
+    parameters,
     waiting: [],
   }),
   durable: ["copies", "seen", "answered"],
@@ -49,8 +49,8 @@ const { machine, action, restartTimer, applySettings } = protocol<
   },
   delays: {
     // Without memory: so the share of servers that lack a write falls as exp(−t / mean).
-    nextRound: ({ knobs }, luck) =>
-      Math.round(exponential(luck) * Number(knobs[SPREADING]) * SECOND) + MILLISECOND,
+    nextRound: ({ parameters }, random) =>
+      Math.round(exponential(random) * Number(parameters[SPREADING]) * SECOND) + MILLISECOND,
     askAgain: () => 500 * MILLISECOND,
   },
 });

@@ -25,12 +25,12 @@ export interface SessionRequest extends ClientRequest {
 /** `config` of its node is {@link SessionClientConfig}. After each write of its workload it looks whether it is there. */
 export const sessionClient = defineClient<SessionClientConfig, Session>({
   remembers: ({ settings: { rules } }) => ({ rules, read: {}, write: {} }),
-  thinks({ id, op, operation, config: { keys, own } }, luck) {
+  thinks({ id, op, operation, config: { keys, own } }, random) {
     if (operation?.f === "write") return { f: "read", key: operation.key! };
-    const next = nextDataOperation({ is: "data", keys, reads: 0.5 }, luck, op + 1, id);
+    const next = nextDataOperation({ type: "data", keys, reads: 0.5 }, random, op + 1, id);
     return next.f === "write" ? { ...next, key: own } : next;
   },
-  asks: ({ servers }, _, luck): NodeId => pick(drawAgain(luck, 5), servers),
+  asks: ({ servers }, _, random): NodeId => pick(drawAgain(random, 5), servers),
   insists: ({ operation, target }) => (operation!.f === "write" ? target : null),
   adds: (client) => ({ needs: needs(client, client.operation!.f) }),
   learns({ operation, read, write }, _, { about }) {

@@ -37,7 +37,7 @@ export interface ServerDisk extends StoreDisk {
   readonly seen: VersionVector;
 }
 
-export interface Server extends ServerDisk, Pick<Settings, "knobs"> {
+export interface Server extends ServerDisk, Pick<Settings, "parameters"> {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   /** Requests of sessions that have seen more. A crash forgets them; their clients ask again. */

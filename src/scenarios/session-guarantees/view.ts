@@ -1,47 +1,47 @@
 /** How servers, clients and their messages show. */
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { Cell } from "../../sdk/view/view.ts";
 import type { ClientReply } from "../../protocols/client.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
 import {
   inMemory,
   legendOf,
   messageView,
   onDisk,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
-import { printVector } from "../../structures/version-vector.ts";
-import { notes } from "./en/notes.ts";
+import { formatVector } from "../../structures/version-vector.ts";
+import { logEvents } from "./en/notes.ts";
 import { SERVER } from "./promise.ts";
 import type { Compare, Missing, Server, ServerDisk } from "./state.ts";
 
-const modes = {
-  serving: { role: "server", tone: "follower", shape: "circle", means: "server" },
+const stateStyles = {
+  serving: { role: "server", tone: "follower", shape: "circle", legend: "server" },
   catchingUp: {
     role: "behind",
     tone: "candidate",
     shape: "dashed",
-    means: "server that lets a session wait",
+    legend: "server that lets a session wait",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<ClientReply | Compare | Missing> = {
+const messages: MessageStyles<ClientReply | Compare | Missing> = {
   Compare: {
     glyph: "triangle",
     tone: "follower",
     label: "what is new?",
-    means: "asks what it lacks",
+    legend: "asks what it lacks",
   },
   Missing: {
     glyph: "square",
     tone: "leader",
     label: ({ copies }) =>
       Object.entries(copies)
-        .map(([key, { value }]) => `${key} ${printValue(value)}`)
+        .map(([key, { value }]) => `${key} ${formatValue(value)}`)
         .join(", ") || "nothing newer",
-    means: "what the other one lacked",
+    legend: "what the other one lacked",
   },
 };
 
@@ -51,28 +51,28 @@ function holdings({ copies = {}, seen = {} }: Partial<ServerDisk>) {
     cells: keys.map(([key, { value, stamp }]): Cell => ({
       // Several keys leave no room for the numbers, and the stage drops values that do not fit.
       ...(keys.length > 1
-        ? { text: key, value: printValue(value) }
-        : { text: `${key} ${printValue(value)} (${stamp.counter})` }),
+        ? { text: key, value: formatValue(value) }
+        : { text: `${key} ${formatValue(value)} (${stamp.counter})` }),
       column: key,
       epoch: stamp.counter,
       settled: true,
-      title: `${key} = ${printValue(value)}, write ${stamp.counter} of ${stamp.by}`,
+      title: `${key} = ${formatValue(value)}, write ${stamp.counter} of ${stamp.by}`,
     })),
     fields: onDisk(
-      { seen: printVector(seen) },
-      ...keys.map(([key, { value }]) => ({ [key]: printValue(value) })),
+      { seen: formatVector(seen) },
+      ...keys.map(([key, { value }]) => ({ [key]: formatValue(value) })),
     ),
   };
 }
 
 const message = messageView(messages);
 
-export const legend = legendOf([modes, { client: clientLook }], messages);
+export const legend = legendOf([stateStyles, { client: clientStyle }], messages);
 
-export const presenters = {
-  [SERVER]: presenterOf<Server, ServerDisk>({
-    modes,
-    notes,
+export const renderers = {
+  [SERVER]: rendererOf<Server, ServerDisk>({
+    stateStyles,
+    logEvents,
     help: {
       seen: "Its version vector: up to which number it has the writes of each server.",
       waiting: "Clients whose sessions have seen more than this server.",
@@ -88,5 +88,5 @@ export const presenters = {
     },
     down: holdings,
   }),
-  client: clientPresenter(message),
+  client: clientRenderer(message),
 };

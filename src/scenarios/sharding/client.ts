@@ -3,7 +3,7 @@ import type { Operation } from "../../kernel/behavior.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { defineClient, type ClientConfig, type ClientContext } from "../../protocols/client.ts";
 import { nextDataOperation } from "../../protocols/workload.ts";
-import { DIRECTORY, SHARD, type Got } from "./messages.ts";
+import { DIRECTORY, SHARD, type ReceivedMessage } from "./messages.ts";
 import { assign, rangeAt, slotOf, type RangeMap } from "./ranges.ts";
 
 export const keys = ["20", "80", "300", "420", "640", "900"];
@@ -15,7 +15,7 @@ export const clientConfig: ClientConfig = {
   thinkLow: SECOND / 5,
   thinkHigh: 1.5 * SECOND,
   attempt: 2 * SECOND,
-  patience: 6 * SECOND,
+  timeout: 6 * SECOND,
   retry: SECOND / 20,
 };
 
@@ -30,11 +30,11 @@ function asks(client: ClientContext & Cache, { f, key }: Operation) {
 
 export const clientNode = defineClient<ClientConfig, Cache>({
   remembers: () => ({ cache: [] }),
-  thinks: ({ op, id }, luck) =>
-    nextDataOperation({ is: "data", keys: ON_SALE, reads: 0.4 }, luck, op + 1, id),
+  thinks: ({ op, id }, random) =>
+    nextDataOperation({ type: "data", keys: ON_SALE, reads: 0.4 }, random, op + 1, id),
   asks,
   mayAsk: () => [],
   insists: (client) => (client.target === DIRECTORY ? asks(client, client.operation!) : DIRECTORY),
-  learns: ({ cache }, _, { range }: Got<"ClientReply">) =>
+  learns: ({ cache }, _, { range }: ReceivedMessage<"ClientReply">) =>
     range ? { cache: assign(cache, range) } : {},
 });

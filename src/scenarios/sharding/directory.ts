@@ -2,11 +2,11 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { hotSpot, type HotSpot } from "./balancer.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { answer, SHARD, SPLIT } from "./messages.ts";
-import type { Got, Hits, Move, ShardingMessage } from "./messages.ts";
+import type { ReceivedMessage, Hits, Move, ShardingMessage } from "./messages.ts";
 import { assign, evenMap, rangeAt, slotOf, type Range, type RangeMap } from "./ranges.ts";
 
 /** `map`, `version` and `move` are on disk. */
@@ -22,7 +22,7 @@ export interface Directory extends Settings {
   readonly hot: HotSpot | null;
 }
 
-type Request = Got<"ClientRequest">;
+type Request = ReceivedMessage<"ClientRequest">;
 
 const lookUp = (dir: Directory, { operation }: Request) =>
   rangeAt(dir.map, slotOf(operation.key!, dir))!;
@@ -31,7 +31,7 @@ function moveOf({ map, version }: Directory, range: Range): Move {
   return { version: version + 1, source: rangeAt(map, range.low)!.owner, range };
 }
 
-const kit = program<Directory, typeof notes, ShardingMessage>()({
+const kit = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
   guards: {
     lookup: (_, { operation }: Request) => operation.f !== "move",
     "no such shard": ({ shards }, { operation }: Request) =>
@@ -39,13 +39,14 @@ const kit = program<Directory, typeof notes, ShardingMessage>()({
     "already there": (dir, asked: Request) => lookUp(dir, asked).owner === asked.operation.value,
     "has no move": ({ move }) => move === null,
     "has a move": ({ move }) => move !== null,
-    "balancer on": ({ knobs }) => knobs["balancer"] === "on",
-    "this round": ({ round }, load: Got<"Load">) => load.round === round,
-    "this move": ({ move }, moved: Got<"Moved">) => moved.move.version === move?.version,
+    "balancer on": ({ parameters }) => parameters["balancer"] === "on",
+    "this round": ({ round }, load: ReceivedMessage<"Load">) => load.round === round,
+    "this move": ({ move }, moved: ReceivedMessage<"Moved">) =>
+      moved.move.version === move?.version,
   },
   delays: { nextPoll: () => 2.5 * SECOND, pollTimeout: () => SECOND / 2, resend: () => 2 * SECOND },
 });
-const { change, reply, note } = kit;
+const { assign: change, reply, log } = kit;
 
 const save = kit.persist(({ map, version, move }) => ({ map, version, move }));
 const order = kit.send(({ move }) => move && { to: move.source, message: { type: "Move", move } });
@@ -55,7 +56,7 @@ const direct = reply((dir, asked: Request) =>
 const refuse = reply((_, { op }: Request) => answer(op, { ok: false, reason: "no-such-shard" }));
 
 /** `move 420 s3` gives s3 the rest of a range, from that key on. */
-const moveByHand = change((dir, asked: Request) => {
+const moveManually = change((dir, asked: Request) => {
   const { key, value } = asked.operation;
   const range = { ...lookUp(dir, asked), low: slotOf(key!, dir), owner: value as NodeId };
   return { move: moveOf(dir, range), caller: { to: asked.from, op: asked.op } };
@@ -65,7 +66,7 @@ const poll = [
   change(({ round }) => ({ round: round + 1, reports: {} })),
   kit.broadcast(({ shards, round }) => ({ to: shards, message: { type: "Poll", round } })),
 ];
-const collect = change(({ reports }, { from, hits }: Got<"Load">) => ({
+const collect = change(({ reports }, { from, hits }: ReceivedMessage<"Load">) => ({
   reports: { [from]: hits, ...reports },
 }));
 const balance = [
@@ -73,12 +74,12 @@ const balance = [
     const hot = hotSpot(dir.map, dir.reports, ruleOn(dir, SPLIT));
     return { hot, reports: {}, move: hot?.relief ? moveOf(dir, hot.relief) : null };
   }),
-  note("hot", ({ hot }) => hot),
-  note("balanced", ({ hot }) => (hot ? null : {})),
+  log("hot", ({ hot }) => hot),
+  log("balanced", ({ hot }) => (hot ? null : {})),
 ];
 
 const finish = [
-  note("moved", ({ move }) => move),
+  log("moved", ({ move }) => move),
   change(({ map, move }) => ({ map: assign(map, move!.range), version: move!.version })),
   kit.send(({ caller }) => caller && { to: caller.to, message: answer(caller.op) }),
   change(() => ({ move: null, caller: null, hot: null })),
@@ -100,7 +101,7 @@ export const directoryNode = kit.machine({
       { guard: "lookup", actions: direct },
       { guard: "no such shard", actions: refuse },
       { guard: "already there", actions: reply((_, { op }: Request) => answer(op)) },
-      { guard: "has no move", actions: moveByHand },
+      { guard: "has no move", actions: moveManually },
     ],
     GetMap: { actions: reply(({ version, map }) => ({ type: "Map", version, map })) },
   },
@@ -122,7 +123,7 @@ export const directoryNode = kit.machine({
       after: { pollTimeout: { target: "idle", actions: balance } },
     },
     moving: {
-      entry: [save, note("ordered", ({ move }) => move), order],
+      entry: [save, log("ordered", ({ move }) => move), order],
       on: { Moved: { guard: "this move", target: "idle", actions: finish } },
       after: { resend: { actions: [order, kit.restart("resend")] } },
     },

@@ -8,7 +8,7 @@ export const lab: LabGuide = {
     student:
       "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. Its balancer can move ranges away from a [hot spot](term:hot-spot).",
   },
-  mainSetting: { knob: "placement" },
+  mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
   requests: { c1: ["write 20 {value}", "read 20"], c2: ["write 420 {value}", "read 420"] },
   window: 5 * SECOND,

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { parseActions } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { testLesson } from "../testing/lesson.ts";
 import type { Directory } from "./directory.ts";
@@ -20,7 +20,7 @@ const hands = parseActions(
    at 4.2s client c1 write 420 b
    at 10s set balancer off
    at 10s set traffic none`,
-  vocabularyOf(scenario),
+  scriptSchemaOf(scenario),
   0,
 );
 

@@ -49,7 +49,7 @@ export type ShardingMessage = Readonly<
 >;
 
 /** A message of this type, as its receiver sees it. */
-export type Got<T> = Received<Extract<ShardingMessage, { type: T }>>;
+export type ReceivedMessage<T> = Received<Extract<ShardingMessage, { type: T }>>;
 
 /** The answer to a client's operation: “done”, unless `more` says otherwise. */
 export function answer(op: number, more: Partial<Reply> = {}): ShardingMessage {

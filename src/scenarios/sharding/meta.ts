@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "sharding",
   title: "Sharding",
   chapter: "Scaling out",
-  promise:
+  summary:
     "Split a table over many machines, move a part while it is in use, and see how one popular key limits them all.",
   prerequisites: ["consistent-hashing"],
   realWorld: ["Spanner", "CockroachDB", "MongoDB", "DynamoDB", "Slicer"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -2,18 +2,18 @@
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { Table } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, picture } from "../../protocols/judging.ts";
+import { defineChecks, picture } from "../../protocols/judging.ts";
 import { axis, measured, published, share } from "../../protocols/readings.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { sum } from "./balancer.ts";
 import type { Directory } from "./directory.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { SHARD, type ShardingMessage } from "./messages.ts";
-import { evenMap, printRange, rangeAt, slotOf } from "./ranges.ts";
-import { colourOf } from "./view.ts";
+import { evenMap, formatRange, rangeAt, slotOf } from "./ranges.ts";
+import { colorOf } from "./view.ts";
 import { HOT_SHARE, SCANNED } from "./web.ts";
 
-const { meter } = judging<typeof notes, ShardingMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, ShardingMessage>();
 const shards = nodesOf(SHARD);
 const directories = nodesOf<Directory>("directory");
 const directoryIn = (world: World) => directories.knownTo(directories.one(world));
@@ -30,15 +30,15 @@ export interface Loads {
 const total = ({ reads }: Loads) => sum(Object.values(reads));
 const most = ({ reads }: Loads) => Math.max(0, ...Object.values(reads));
 
-export const capacity = meter<Loads>({
+export const capacity = defineMetric<Loads>({
   id: "capacity",
   start: () => ({ reads: {}, batch: 0, traffic: "", moved: false }),
   on: {
-    note: { moved: (loads) => ({ ...loads, moved: true }) },
+    log: { moved: (loads) => ({ ...loads, moved: true }) },
     send: {
       Read(loads, { batch }, _, { settings }) {
         if (batch === loads.batch) return loads;
-        const traffic = settings.knobs["traffic"]!;
+        const traffic = settings.parameters["traffic"]!;
         const reads = loads.moved || traffic !== loads.traffic ? {} : loads.reads;
         return { reads, batch, traffic, moved: false };
       },
@@ -59,7 +59,7 @@ export const capacity = meter<Loads>({
     const shares = [most(loads) / total(loads)];
     if (hasFormula) shares.push(HOT_SHARE + (1 - HOT_SHARE) / n);
     return {
-      is: "table",
+      type: "table",
       title: `${n} shards, ${total(loads)} reads`,
       columns: ["measured", "computed"].slice(0, shares.length),
       rows: [
@@ -87,28 +87,28 @@ export const capacity = meter<Loads>({
   },
 });
 
-const table = (id: string, draw: (world: World) => Omit<Table, "is">) =>
-  picture(id, (world) => ({ is: "table", ...draw(world) }));
+const table = (id: string, draw: (world: World) => Omit<Table, "type">) =>
+  picture(id, (world) => ({ type: "table", ...draw(world) }));
 
-const shardCell = (shard: NodeId) => ({ text: shard, epoch: colourOf(shard) });
+const shardCell = (shard: NodeId) => ({ text: shard, epoch: colorOf(shard) });
 
 const map = table("map", (world) => ({
   title: "The directory’s map",
   rows: mapIn(world).map((range) => ({
-    label: printRange(range),
+    label: formatRange(range),
     cells: [shardCell(range.owner)],
   })),
 }));
 
-const neighbours = table("neighbours", (world) => {
+const neighbors = table("neighbours", (world) => {
   const slots = SCANNED.map((key) => slotOf(key, world.settings));
   const hashes = { label: "hash", cells: slots.map((slot) => ({ text: String(slot) })) };
   const owners = {
     label: "at",
     cells: slots.map((slot) => shardCell(rangeAt(mapIn(world), slot)!.owner)),
   };
-  const rows = world.settings.knobs["placement"] === "hash" ? [hashes, owners] : [owners];
+  const rows = world.settings.parameters["placement"] === "hash" ? [hashes, owners] : [owners];
   return { title: "Six keys in a row", columns: SCANNED.map(String), rows };
 });
 
-export const meters = [capacity, map, neighbours];
+export const metrics = [capacity, map, neighbors];

@@ -1,26 +1,26 @@
 /** What must hold while ranges split and move. */
 import { disksSurvive } from "../../kernel/assumptions.ts";
-import { printValue } from "../../kernel/operation.ts";
+import { formatValue } from "../../kernel/operation.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, violated, type Happened } from "../../protocols/judging.ts";
+import { defineChecks, violated, type Happened } from "../../protocols/judging.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { HOT } from "./balancer.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, findings } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, results } from "./en/promises.ts";
 import { SHARD, type ShardingMessage } from "./messages.ts";
 import { contains, slotOf } from "./ranges.ts";
 import type { Shard, Stored } from "./shard.ts";
 
-const { promise } = judging<typeof notes, ShardingMessage>();
+const { defineInvariant } = defineChecks<typeof logEvents, ShardingMessage>();
 const shards = nodesOf<Shard, Partial<Stored>>(SHARD);
 
 /** A shard gains keys only by taking over. A shard that is down counts too: it would serve them after its restart. */
-const oneOwner = promise<null>({
-  ...cards.oneOwner,
+const oneOwner = defineInvariant<null>({
+  ...invariantInfo.oneOwner,
   assumes: [disksSurvive],
   start: () => null,
   on: {
-    note: {
+    log: {
       "took-over"(_, { range }, { id }, world) {
         const nodes = shards
           .all(world)
@@ -28,7 +28,7 @@ const oneOwner = promise<null>({
           .filter(({ low, high }) => low <= range.high && range.low <= high)
           .map(({ owner }) => owner);
         if (nodes.length === 1) return null;
-        return violated({ ...findings.twoOwners(nodes, range), nodes, events: [id] });
+        return violated({ ...results.twoOwners(nodes, range), nodes, events: [id] });
       },
     },
   },
@@ -41,17 +41,17 @@ function lost(
   writes: Writes,
   key: string,
   found: unknown,
-  { id, node }: Pick<Happened<"note">, "id" | "node">,
+  { id, node }: Pick<Happened<"log">, "id" | "node">,
 ) {
   const last = writes[key];
   if (!last || last.value === found) return null;
-  const sentences = findings.lost(node, key, printValue(last.value), printValue(found));
+  const sentences = results.lost(node, key, formatValue(last.value), formatValue(found));
   return violated({ ...sentences, nodes: [node], events: [last.event, id] });
 }
 
 /** Checked at each client's read, and for a whole range when its old owner deletes it. */
-const noWriteLost = promise<Writes>({
-  ...cards.noWriteLost,
+const noWriteLost = defineInvariant<Writes>({
+  ...invariantInfo.noWriteLost,
   assumes: [disksSurvive],
   start: () => ({}),
   on: {
@@ -59,7 +59,7 @@ const noWriteLost = promise<Writes>({
       ClientReply: (writes, { reads, value }, event) =>
         reads === undefined ? writes : (lost(writes, reads, value, event) ?? writes),
     },
-    note: {
+    log: {
       stored: (writes, { key, value }, { id }) => ({ ...writes, [key!]: { value, event: id } }),
       released(writes, { range }, { id }, world) {
         const { rows } = shards.knownTo(world.node(range.owner));
@@ -73,18 +73,18 @@ const noWriteLost = promise<Writes>({
 });
 
 /** Counts polls, not seconds, so it holds under any delay. One key cannot be split: the most popular one is left out. */
-const hotShardRelieved = promise<readonly EventId[]>({
-  ...cards.hotShardRelieved,
+const hotShardRelieved = defineInvariant<readonly EventId[]>({
+  ...invariantInfo.hotShardRelieved,
   start: () => [],
   on: {
-    note: {
+    log: {
       ordered: () => [],
       balanced: () => [],
       hot(polls, { shard, load, peak, mean, relief }, { id }) {
         if (relief || load - peak <= HOT * mean) return [];
         const events = [...polls, id];
         if (events.length < 3) return events;
-        return violated({ ...findings.staysHot(shard, load / mean), nodes: [shard], events });
+        return violated({ ...results.staysHot(shard, load / mean), nodes: [shard], events });
       },
     },
   },

@@ -4,17 +4,17 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { sum } from "./balancer.ts";
 import { capacity, type Loads } from "./meters.ts";
 import { scenario as whole } from "./scenario.ts";
 
-const scenario = { ...whole, monitors: [], meters: [capacity] };
+const scenario = { ...whole, monitors: [], metrics: [capacity] };
 
 function readsAfter(script: string, seconds: number): number[] {
-  const run = new Run(scenario, parseScript(script, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
   run.seek(Math.round(seconds * SECOND));
-  return Object.values((run.world.meters[0] as Loads).reads);
+  return Object.values((run.world.metrics[0] as Loads).reads);
 }
 
 function busiestOfAMillion(shards: number, traffic: string): number {

@@ -16,13 +16,13 @@ export interface Range {
 export type RangeMap = readonly Range[];
 
 /** The key itself, or its multiplicative hash. 617 and 1,000 are coprime, so each slot has exactly one key. */
-export function slotOf(key: number | string, { knobs }: Pick<Settings, "knobs">): number {
-  return knobs["placement"] === "hash" ? (Number(key) * 617) % SLOTS : Number(key);
+export function slotOf(key: number | string, { parameters }: Pick<Settings, "parameters">): number {
+  return parameters["placement"] === "hash" ? (Number(key) * 617) % SLOTS : Number(key);
 }
 
 export const contains = ({ low, high }: Range, slot: number) => slot <= high && low <= slot;
 export const rangeAt = (map: RangeMap, slot: number) => map.find((range) => contains(range, slot));
-export const printRange = ({ low, high }: Range) => (low === high ? `${low}` : `${low}–${high}`);
+export const formatRange = ({ low, high }: Range) => (low === high ? `${low}` : `${low}–${high}`);
 
 /** One range of equal width for each shard. Their number must divide {@link SLOTS}. */
 export function evenMap(shards: readonly NodeId[]): RangeMap {

@@ -4,18 +4,18 @@ import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { dataOperations } from "../../protocols/workload.ts";
 import { clientConfig, clientNode, keys } from "./client.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { directoryNode } from "./directory.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { presets } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 import { DIRECTORY, SHARD } from "./messages.ts";
-import { meters } from "./meters.ts";
+import { metrics } from "./meters.ts";
 import { monitors } from "./promises.ts";
 import { evenMap } from "./ranges.ts";
 import { shardNode } from "./shard.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 import { webNode } from "./web.ts";
 
 function cluster(size: number) {
@@ -46,25 +46,25 @@ function layoutOf(shards: readonly string[]) {
 }
 
 const serves = ({ id, kind }: NodeSpec) => kind === SHARD || id === DIRECTORY;
-const latency = { kind: "uniform", low: 60 * MILLISECOND, high: 120 * MILLISECOND } as const;
+const latency = { type: "uniform", low: 60 * MILLISECOND, high: 120 * MILLISECOND } as const;
 
 export const scenario = lesson({
   id: "sharding",
   ...cluster(4),
   variant: (choices) => cluster(Number(choices["shards"])),
   links: (from, to) => (serves(from) || serves(to) ? { latency } : null),
-  knobs,
+  parameters,
   rules,
   monitors,
-  meters,
+  metrics,
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
   keys,
   faults: { ...USUAL_FAULTS, stall: true },
-  presenters,
+  renderers,
   legend,
   presets,
   recovery: 6 * SECOND,
-  convictions,
+  counterexamples,
   lab,
 });

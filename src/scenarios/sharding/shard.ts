@@ -4,10 +4,10 @@
  * It has no timer: the directory repeats its order until the move is done.
  */
 import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import { answer, CATCH_UP, DIRECTORY, FENCE } from "./messages.ts";
-import type { Got, Hits, Move, Rows, ShardingMessage } from "./messages.ts";
+import type { ReceivedMessage, Hits, Move, Rows, ShardingMessage } from "./messages.ts";
 import { assign, contains, rangeAt, slotOf, without, type RangeMap } from "./ranges.ts";
 
 /** What a shard has on disk. */
@@ -32,19 +32,22 @@ const BATCHES_KEPT = 8;
 const NOT_MOVING = { outgoing: null, copied: false, changes: {} };
 export const EMPTY: Stored = { ranges: [], rows: {}, version: 0, incoming: null, ...NOT_MOVING };
 
-type Request = Got<"ClientRequest">;
-type OfMove = Pick<Got<"Move">, "move">;
+type Request = ReceivedMessage<"ClientRequest">;
+type OfMove = Pick<ReceivedMessage<"Move">, "move">;
 
 const rangeOf = (shard: Shard, key: number | string) => rangeAt(shard.ranges, slotOf(key, shard));
 const leaves = (shard: Shard, key: string) => contains(shard.outgoing!.range, slotOf(key, shard));
 const rowsWhere = (rows: Rows, wanted: (key: string) => boolean): Rows =>
   Object.fromEntries(Object.entries(rows).filter(([key]) => wanted(key)));
 
-const { machine, change, persist, reply, send, note } = program<
-  Shard,
-  typeof notes,
-  ShardingMessage
->()({
+const {
+  machine,
+  assign: change,
+  persist,
+  reply,
+  send,
+  log,
+} = listProtocol<Shard, typeof logEvents, ShardingMessage>()({
   guards: {
     "not its key": (shard, { operation }: Request) => !rangeOf(shard, operation.key!),
     "new write": ({ rows }, { from, op, operation: { f, key } }: Request) =>
@@ -77,11 +80,11 @@ const respond = reply((shard, { op, operation: { f, key } }: Request) => {
 });
 
 const readBatch = [
-  change((shard, { keys }: Got<"Read">) => {
+  change((shard, { keys }: ReceivedMessage<"Read">) => {
     const slots = keys.filter((key) => rangeOf(shard, key)).map((key) => slotOf(key, shard));
     return { hits: [...shard.hits, slots].slice(-BATCHES_KEPT) };
   }),
-  reply((shard, { batch, keys }: Got<"Read">) => {
+  reply((shard, { batch, keys }: ReceivedMessage<"Read">) => {
     const refused = keys.filter((key) => !rangeOf(shard, key));
     const rows = rowsWhere(shard.rows, (key) => keys.includes(+key) && !refused.includes(+key));
     return { type: "Values", batch, rows, served: keys.length - refused.length, refused };
@@ -102,7 +105,7 @@ const report = send((_, { move }: OfMove) => ({ to: DIRECTORY, message: { type: 
 const begin = store((_, { move }: OfMove) => ({ outgoing: move }));
 
 const keepCopy = [
-  ...store((_, { move, rows }: Got<"Copy">) => ({ incoming: { move, rows } })),
+  ...store((_, { move, rows }: ReceivedMessage<"Copy">) => ({ incoming: { move, rows } })),
   reply((_, { move }: OfMove) => ({ type: "Copied", move })),
 ];
 
@@ -111,17 +114,17 @@ const fence = [
     copied: true,
     ranges: ruleOn(shard, FENCE) ? without(shard.ranges, move.range) : shard.ranges,
   })),
-  note("fenced", (shard) => (ruleOn(shard, FENCE) ? shard.outgoing : null)),
+  log("fenced", (shard) => (ruleOn(shard, FENCE) ? shard.outgoing : null)),
 ];
 
 const takeOver = [
-  ...store((shard, { move, rows }: Got<"Handover">) => ({
+  ...store((shard, { move, rows }: ReceivedMessage<"Handover">) => ({
     ranges: assign(shard.ranges, move.range),
     rows: { ...shard.rows, ...shard.incoming!.rows, ...rows },
     version: move.version,
     incoming: null,
   })),
-  note("took-over", (_, { move }: OfMove) => move),
+  log("took-over", (_, { move }: OfMove) => move),
 ];
 
 const release = [
@@ -131,12 +134,16 @@ const release = [
     version: move.version,
     ...NOT_MOVING,
   })),
-  note("released", (_, { move }: OfMove) => move),
+  log("released", (_, { move }: OfMove) => move),
 ];
 
-const noteWrite = note("stored", (_, { operation }: Request) => operation);
+const logWrite = log("stored", (_, { operation }: Request) => operation);
 const refuse = reply((_, { op }: Request) => answer(op, { ok: false, leader: DIRECTORY }));
-const tellLoad = reply(({ hits }, { round }: Got<"Poll">) => ({ type: "Load", round, hits }));
+const sendLoad = reply(({ hits }, { round }: ReceivedMessage<"Poll">) => ({
+  type: "Load",
+  round,
+  hits,
+}));
 
 export const shardNode = machine({
   id: "shard",
@@ -144,11 +151,11 @@ export const shardNode = machine({
   on: {
     ClientRequest: [
       { guard: "not its key", actions: refuse },
-      { guard: "new write", actions: [...write, noteWrite, respond] },
+      { guard: "new write", actions: [...write, logWrite, respond] },
       { actions: respond },
     ],
     Read: { actions: readBatch },
-    Poll: { actions: [tellLoad, change(() => ({ hits: [] }))] },
+    Poll: { actions: [sendLoad, change(() => ({ hits: [] }))] },
     Copy: [{ guard: "done before" }, { actions: keepCopy }],
     Handover: [
       { guard: "done before", actions: accept },

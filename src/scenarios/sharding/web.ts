@@ -3,13 +3,13 @@
  * fetches the map and asks again. Reads that are still open after that second are given up.
  */
 import type { NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, happens, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, happens, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { StepInput } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
-import { DIRECTORY, SHARD, type Got, type ShardingMessage } from "./messages.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
+import { DIRECTORY, SHARD, type ReceivedMessage, type ShardingMessage } from "./messages.ts";
 import { evenMap, rangeAt, slotOf, SLOTS, type RangeMap } from "./ranges.ts";
 
 const READS_PER_SHARD = 100;
@@ -17,7 +17,7 @@ const HOT_KEY = 420;
 export const HOT_SHARE = 0.1;
 export const SCANNED = [420, 421, 422, 423, 424, 425];
 
-export interface Web extends Pick<Settings, "knobs"> {
+export interface Web extends Pick<Settings, "parameters"> {
   readonly map: RangeMap;
   readonly version: number;
   readonly batch: number;
@@ -26,15 +26,15 @@ export interface Web extends Pick<Settings, "knobs"> {
 }
 
 /** The keys that visitors read in this second. */
-function visits({ knobs, batch }: Web, luck: Luck): readonly number[] {
+function visits({ parameters, batch }: Web, random: RandomValue): readonly number[] {
   /** `share` of the reads go to `count` keys from `first` on, the rest to any key. */
   const skewed = (share: number, first: number, count: number) =>
-    Array<number>(READS_PER_SHARD * Number(knobs["shards"]))
+    Array<number>(READS_PER_SHARD * Number(parameters["shards"]))
       .fill(0)
       .map((_, i) =>
-        happens(drawAgain(luck, 2 * i), share)
-          ? between(drawAgain(luck, 2 * i + 1), first, first + count - 1) % SLOTS
-          : between(drawAgain(luck, 2 * i + 1), 0, SLOTS - 1),
+        happens(drawAgain(random, 2 * i), share)
+          ? between(drawAgain(random, 2 * i + 1), first, first + count - 1) % SLOTS
+          : between(drawAgain(random, 2 * i + 1), 0, SLOTS - 1),
       );
   const patterns: Record<string, () => readonly number[]> = {
     "hot-range": () => skewed(0.6, 0, 100),
@@ -44,7 +44,7 @@ function visits({ knobs, batch }: Web, luck: Luck): readonly number[] {
     salted: () => skewed(HOT_SHARE, HOT_KEY, 10),
     scan: () => SCANNED,
   };
-  return patterns[knobs["traffic"]!]?.() ?? [];
+  return patterns[parameters["traffic"]!]?.() ?? [];
 }
 
 function route(web: Web, keys: readonly number[]) {
@@ -56,37 +56,47 @@ function route(web: Web, keys: readonly number[]) {
   }));
 }
 
-const { machine, change, send, sendEach, restart } = program<Web, typeof notes, ShardingMessage>()({
+const { machine, assign, send, sendEach, restart } = listProtocol<
+  Web,
+  typeof logEvents,
+  ShardingMessage
+>()({
   guards: {
-    "keys refused": (web, { batch, refused }: Got<"Values">) =>
+    "keys refused": (web, { batch, refused }: ReceivedMessage<"Values">) =>
       batch === web.batch && refused.length > 0,
-    "not older": (web, { version }: Got<"Map">) => version >= web.version,
+    "not older": (web, { version }: ReceivedMessage<"Map">) => version >= web.version,
   },
   delays: { nextBatch: () => SECOND },
 });
 
 const sendBatch = [
-  change(({ batch }) => ({ batch: batch + 1, refused: {} })),
-  sendEach((web, { luck }: StepInput) => route(web, visits(web, luck))),
+  assign(({ batch }) => ({ batch: batch + 1, refused: {} })),
+  sendEach((web, { random }: StepInput) => route(web, visits(web, random))),
   restart("nextBatch"),
 ];
 const fetchMap = [
-  change((web, { from, refused }: Got<"Values">) => ({
+  assign((web, { from, refused }: ReceivedMessage<"Values">) => ({
     refused: { ...web.refused, [from]: refused },
   })),
   send(() => ({ to: DIRECTORY, message: { type: "GetMap" } })),
 ];
 const askAgain = [
-  change((_, { map, version }: Got<"Map">) => ({ map, version })),
+  assign((_, { map, version }: ReceivedMessage<"Map">) => ({ map, version })),
   sendEach((web) => route(web, Object.values(web.refused).flat())),
-  change(() => ({ refused: {} })),
+  assign(() => ({ refused: {} })),
 ];
 
 export const webNode = machine({
   id: "web",
   context: ({ input: { settings, members, monotonic } }) => {
     const batch = Math.floor(monotonic / SECOND);
-    return { knobs: settings.knobs, map: evenMap(members[SHARD]!), version: 0, batch, refused: {} };
+    return {
+      parameters: settings.parameters,
+      map: evenMap(members[SHARD]!),
+      version: 0,
+      batch,
+      refused: {},
+    };
   },
   after: { nextBatch: { actions: sendBatch } },
   on: {

@@ -14,7 +14,7 @@ export const lab: LabGuide = {
   window: 4 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [
-    { type: "gauge", reading: "believers", label: "acting primaries" },
+    { type: "gauge", metric: "believers", label: "acting primaries" },
     { type: "count", events: ["refused"], label: "fenced requests" },
   ],
   explanations: [

@@ -4,7 +4,7 @@ import { believers } from "../../protocols/fenced-failover/world.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const SILENCES = scenario.knobs[0]!.values.map(({ value }) => value);
+const SILENCES = scenario.parameters[0]!.values.map(({ value }) => value);
 
 testLesson(scenario, {
   // Shorter trouble than elsewhere: an epoch ends and another begins within a few seconds.
@@ -15,8 +15,8 @@ testLesson(scenario, {
     const late = run
       .events(1, run.trace.last)
       .filter(
-        ({ kind, time, data }) =>
-          kind === "return" && time > run.time - 3 * SECOND && data.outcome === "ok",
+        ({ type, time, data }) =>
+          type === "return" && time > run.time - 3 * SECOND && data.outcome === "ok",
       );
     expect(late.length, `seed ${seed}: answers after trouble`).toBeGreaterThan(0);
   },

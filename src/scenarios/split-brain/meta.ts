@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "split-brain",
   title: "Split brain and fencing",
   chapter: "Replication and consistency",
-  promise: "Two servers believe to be in charge. See what makes one of them powerless.",
+  summary: "Two servers believe to be in charge. See what makes one of them powerless.",
   prerequisites: ["primary-backup"],
   realWorld: [
     "Pacemaker (STONITH)",
@@ -14,4 +14,4 @@ export default {
     "Elasticsearch",
     "Chubby",
   ],
-} satisfies LessonCard;
+} satisfies LessonMeta;

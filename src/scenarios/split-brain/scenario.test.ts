@@ -6,37 +6,37 @@ import { Run } from "../../kernel/run.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { believers } from "../../protocols/fenced-failover/world.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => i + 1);
-const vocabulary = vocabularyOf(scenario);
+const schema = scriptSchemaOf(scenario);
 const BEGIN = 6 * SECOND;
 
 /** A run that has gone on for 6 s, then a preset, then so many seconds more. */
 function after(preset: string, seed: number, seconds: number, ...settings: string[]): Run {
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...settings].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabulary));
+  const run = new Run(scenario, parseScript(text, schema));
   run.seek(BEGIN);
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
   if ("opens" in chosen) throw new Error("a trouble, not a set-up");
   const lines = chosen.script(run.world).join("\n");
-  for (const action of parseActions(lines, vocabulary, run.time)) run.act(action);
+  for (const action of parseActions(lines, schema, run.time)) run.intervene(action);
   run.seek(BEGIN + seconds * SECOND);
   return run;
 }
 
 function broken(run: Run): readonly string[] {
   return scenario.monitors
-    .filter((_, i) => run.world.findings[i]?.verdict === "violated")
+    .filter((_, i) => run.world.results[i]?.verdict === "violated")
     .map(({ id }) => id);
 }
 
 function noted(run: Run, note: string): readonly TraceEvent[] {
   return run
     .events(1, run.trace.last)
-    .filter((event) => event.kind === "note" && event.data.note === note && event.time >= BEGIN);
+    .filter((event) => event.type === "log" && event.data.name === note && event.time >= BEGIN);
 }
 
 describe.each(SEEDS)("under seed %d", (seed) => {
@@ -112,11 +112,11 @@ test("who is hasty is back sooner", () => {
 });
 
 test("random trouble brings more than four primaries in some seed", () => {
-  const trouble = 10 * SECOND;
+  const faults = 10 * SECOND;
   const epochs = SEEDS.map((seed) => {
-    const steps = randomFaults(scenario, seed, trouble);
+    const steps = randomFaults(scenario, seed, faults);
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
-    run.seek(trouble + scenario.recovery);
+    run.seek(faults + scenario.recovery);
     return believers(run.world)[0]!.epoch;
   });
   expect(Math.max(...epochs)).toBeGreaterThan(4);

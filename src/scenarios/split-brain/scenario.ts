@@ -1,26 +1,26 @@
 /** Split brain and fencing: three servers, one disk that all of them are wired to, two clients. Who is primary is a belief; what the disk takes is a fact. */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { availability } from "../../judge/service.ts";
 import { failoverClient } from "../../protocols/fenced-failover/client.ts";
 import type { FailoverClientConfig } from "../../protocols/fenced-failover/client.ts";
 import { disk, type DiskConfig } from "../../protocols/fenced-failover/disk.ts";
-import { failoverPromises } from "../../protocols/fenced-failover/invariants.ts";
+import { failoverInvariants } from "../../protocols/fenced-failover/invariants.ts";
 import { crowns, refusals } from "../../protocols/fenced-failover/meters.ts";
 import { server } from "../../protocols/fenced-failover/server.ts";
 import { type ServerConfig } from "../../protocols/fenced-failover/state.ts";
-import { failoverLegend, failoverPresenters } from "../../protocols/fenced-failover/view.ts";
+import { failoverLegend, failoverRenderers } from "../../protocols/fenced-failover/view.ts";
 import { DISK, SERVER } from "../../protocols/fenced-failover/world.ts";
 import { group, lesson, uniformMs, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { ifFound, presetsOf } from "../../protocols/presets.ts";
 import { dataOperations } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { cutOff, eachAlone, nap, primaryIn, SERVERS } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -28,18 +28,18 @@ const serving: ServerConfig = {
   heartbeat: 400 * MILLISECOND,
   voteTimeout: 500 * MILLISECOND,
   resend: 500 * MILLISECOND,
-  patience: 2 * SECOND,
+  timeout: 2 * SECOND,
 };
 
 const holding: DiskConfig = { access: 30 * MILLISECOND };
 
 const client: FailoverClientConfig = {
   servers: SERVER,
-  workload: { is: "data", keys: ["x", "y"], reads: 0.25 },
+  workload: { type: "data", keys: ["x", "y"], reads: 0.25 },
   thinkLow: 400 * MILLISECOND,
   thinkHigh: 900 * MILLISECOND,
   attempt: 1_000 * MILLISECOND,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: 250 * MILLISECOND,
 };
 
@@ -49,7 +49,7 @@ const nodes: NodeSpec[] = [
   ...group(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.5, y: 0.14 },
   n2: { x: 0.2, y: 0.5 },
   n3: { x: 0.8, y: 0.5 },
@@ -85,19 +85,19 @@ export const scenario = lesson({
       order: kinds.includes(DISK) ? "fifo" : "any",
     };
   },
-  knobs,
+  parameters,
   rules,
-  monitors: failoverPromises,
-  meters: [crowns, refusals, availability("client", layout)],
+  monitors: failoverInvariants,
+  metrics: [crowns, refusals, availability("client", layout)],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: dataOperations,
   keys: ["x", "y"],
-  presenters: failoverPresenters,
+  renderers: failoverRenderers,
   layout,
   legend: failoverLegend,
   presets,
   pace: 0.4,
   recovery: 8 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import { brokenPromise } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
 import { standingOf } from "../../protocols/swim/world.ts";
 import { scenario } from "./scenario.ts";
@@ -11,10 +11,10 @@ test("a crash is confirmed by everybody, whichever member crashes and whenever",
     const node = `n${(seed % 8) + 1}`;
     const crash: TimedIntervention = {
       at: 2 * SECOND + 137_000 * seed,
-      what: { do: "crash", node },
+      what: { type: "crash", node },
     };
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps: [crash] });
-    expect(brokenPromise(run, 26 * SECOND), `seed ${seed}`).toBe(null);
+    expect(brokenInvariant(run, 26 * SECOND), `seed ${seed}`).toBe(null);
     for (const { spec, status } of run.world.nodes)
       if (status === "up")
         expect(standingOf(run.world, spec.id, node), `seed ${seed}`).toBe("confirm");

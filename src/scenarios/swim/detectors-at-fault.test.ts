@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: readonly string[], seconds: number): Run {
@@ -12,7 +12,7 @@ function played(lines: readonly string[], seconds: number): Run {
     ...(lines[0]?.startsWith("seed") ? [] : ["seed 1"]),
     ...lines,
   ].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
@@ -20,36 +20,36 @@ function played(lines: readonly string[], seconds: number): Run {
 /** Who has done this to whom. */
 function noted(run: Run, note: string): string[] {
   return [...run.events(1, run.trace.last)].flatMap((event) =>
-    event.kind === "note" && event.data.note === note
-      ? [`${event.node} ${String(event.data.about!["member"])}`]
+    event.type === "log" && event.data.name === note
+      ? [`${event.node} ${String(event.data.data!["member"])}`]
       : [],
   );
 }
 
 function accuracyOf({ world }: Run) {
-  return world.findings[scenario.monitors.findIndex(({ id }) => id === "accuracy")]!;
+  return world.results[scenario.monitors.findIndex(({ id }) => id === "accuracy")]!;
 }
 
 test("a member that reads acks too late accuses others (Lifeguard)", () => {
   const suspicions = noted(played(["at 2s slow n5 100ms"], 12), "suspects");
-  expect(suspicions.filter((each) => each.startsWith("n5 ")).length).toBeGreaterThan(1);
+  expect(suspicions.filter((suspicion) => suspicion.startsWith("n5 ")).length).toBeGreaterThan(1);
 });
 
 const HASTY = ["set multiplier 1", "rule incarnation off", "at 2s pause n4", "at 3s resume n4"];
 
 test("a healthy member that is struck off after a short time-out is told, though nothing is promised then", () => {
   const run = played(HASTY, 12);
-  expect(noted(run, "confirms").some((each) => each.endsWith(" n4"))).toBe(true);
+  expect(noted(run, "confirms").some((item) => item.endsWith(" n4"))).toBe(true);
   expect(accuracyOf(run).verdict).toBe("violated");
   const accuracy = scenario.monitors.find(({ id }) => id === "accuracy")!;
-  expect(accuracy.promised!(run.world.settings)).toBe(false);
+  expect(accuracy.guaranteed!(run.world.settings)).toBe(false);
 });
 
 test("a deaf member has a healthy one struck off: nothing was promised, and why", () => {
   const deaf = ["n1", "n2", "n3", "n4", "n6", "n7", "n8"].map((id) => `at 2s cut ${id}>n5`);
-  const { verdict, simple } = accuracyOf(played(deaf, 25));
+  const { verdict, eli5 } = accuracyOf(played(deaf, 25));
   expect(verdict).toBe("unknown");
-  expect(simple).toContain("Nothing was promised");
+  expect(eli5).toContain("Nothing was promised");
 });
 
 test("no timer of a suspicion runs on when nobody is suspected", () => {
@@ -76,7 +76,7 @@ test("a wall clock that is set back delays no verdict", () => {
 test("a suspicion that began under a short time-out is not judged by a long one", () => {
   const short = ["set multiplier 1", "set period 1s", "at 2s pause n8"];
   const run = played([...short, "at 5.5s set multiplier 8", "at 14s resume n8"], 13);
-  expect(noted(run, "confirms").some((each) => each.endsWith(" n8"))).toBe(true);
+  expect(noted(run, "confirms").some((item) => item.endsWith(" n8"))).toBe(true);
   expect(accuracyOf(run).verdict).toBe("unknown");
 });
 
@@ -84,7 +84,7 @@ test("a member that still works off what came while it was slow is not well yet"
   const lines = ["seed 8486", "set order random", "at 5s slow n8 264ms", "at 7s slow n8 0s"];
   const { world } = played(lines, 9.6);
   const place = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
-  expect(world.findings[place]!.verdict).not.toBe("violated");
+  expect(world.results[place]!.verdict).not.toBe("violated");
 });
 
 /** A probe of two seconds, most of which n2 was cut off; the period is shortened meanwhile. */
@@ -99,9 +99,9 @@ const SHORTENED = [
 
 test("a probe that began under a longer period is judged by all that disturbed it", () => {
   const text = ["scenario swim", "seed 132", ...SHORTENED].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(6.7 * SECOND);
   expect(noted(run, "suspects")).toContain("n6 n2");
   const i = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
-  expect(run.world.findings[i]!.verdict).toBe("holds");
+  expect(run.world.results[i]!.verdict).toBe("holds");
 });

@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "swim",
   title: "SWIM membership",
   chapter: "Membership and failure detection",
-  promise:
+  summary:
     "Nobody watches everybody, and yet all learn who has failed. What if somebody was only away for a moment?",
   prerequisites: ["failure-detection"],
   realWorld: [
@@ -15,4 +15,4 @@ export default {
     "Apple’s Swift Cluster Membership",
     "DAOS",
   ],
-} satisfies LessonCard;
+} satisfies LessonMeta;

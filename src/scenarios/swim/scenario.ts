@@ -3,11 +3,11 @@ import { inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/meters.ts";
-import { knobs } from "../../protocols/swim/en/knobs.ts";
+import { parameters } from "../../protocols/swim/en/knobs.ts";
 import { groupOf, swimLatency, swimTimers } from "../../protocols/swim/nodes.ts";
-import { memberPresenter, swimLegend } from "../../protocols/swim/view.ts";
+import { memberRenderer, swimLegend } from "../../protocols/swim/view.ts";
 import { MEMBER } from "../../protocols/swim/world.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presets } from "./troubles.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
@@ -23,15 +23,15 @@ export const scenario = lesson({
   ...variantFor(8),
   variant: ({ members }) => variantFor(Number(members)),
   links: () => ({ latency: swimLatency }),
-  knobs,
+  parameters,
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
-  meters: [firstPings, failures, opinions],
+  metrics: [firstPings, failures, opinions],
   faults: { ...USUAL_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,
-  presenters: { [MEMBER]: memberPresenter },
+  renderers: { [MEMBER]: memberRenderer },
   legend: swimLegend,
   presets,
-  convictions,
+  counterexamples,
 });

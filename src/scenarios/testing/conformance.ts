@@ -2,19 +2,19 @@
 import { expect, test } from "vitest";
 import { IS_SLOW_TIER, testSize } from "../../../build/test-tiers.ts";
 import { lessons } from "../../catalog/lessons.ts";
-import { isCrowd } from "../../kernel/crowd.ts";
+import { isLargeCluster } from "../../kernel/crowd.ts";
 import { emptyScript } from "../../kernel/intervention.ts";
 import { randomFaults } from "../../kernel/random-faults.ts";
 import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { printScript, printStep } from "../../kernel/script-text.ts";
+import { formatScript, formatStep } from "../../kernel/script-text.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
 import { startingSettings } from "../../kernel/settings.ts";
 import { stateHash } from "../../kernel/testing/state-hash.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
 import { choicesAt, scenarioAt, type Choices } from "../../kernel/variant.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import type { MachineBehavior } from "../../protocols/machine.ts";
 import { checkedByXState } from "../../statechart/testing/oracle.ts";
 
@@ -28,32 +28,32 @@ const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(e
 const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
 
 /** Why these choices cannot work; null when they can. */
-function refused(scenario: LessonScenario, knobs: Choices): string | null {
-  return scenario.validateSettings?.(startingSettings(scenario, { knobs })) ?? null;
+function refused(scenario: LessonScenario, parameters: Choices): string | null {
+  return scenario.validateSettings?.(startingSettings(scenario, { parameters })) ?? null;
 }
 
 /** The lesson as it opens, and each knob at each of its values, as far as they can work. */
 function settingsOf(scenario: LessonScenario): Choices[] {
-  const single = scenario.knobs.flatMap(({ id, values }) =>
+  const single = scenario.parameters.flatMap(({ id, values }) =>
     values.slice(1).map(({ value }) => ({ [id]: value })),
   );
-  return [{}, ...single.filter((knobs) => refused(scenario, knobs) === null)];
+  return [{}, ...single.filter((parameters) => refused(scenario, parameters) === null)];
 }
 
 /** Returns runs with random faults: one in the fast tier, and at least one per setting in the slow tier. */
-function troubled(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
+function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
   const settings = testSize([{}], settingsOf(scenario));
-  return settings.flatMap((knobs, i) => {
-    const crowd = isCrowd(scenarioAt(scenario, knobs).nodes);
-    const costly = scenario.knobs.some(({ id, values }) =>
-      values.some((each) => each.costly && each.value === knobs[id]),
+  return settings.flatMap((parameters, i) => {
+    const crowd = isLargeCluster(scenarioAt(scenario, parameters).nodes);
+    const costly = scenario.parameters.some(({ id, values }) =>
+      values.some((value) => value.costly && value.value === parameters[id]),
     );
     const until = (crowd || costly ? 3 : seconds) * SECOND;
     return (i === 0 ? testSize([1], [1, 2, 3]) : [1]).map((seed) => {
       const run = new Run(scenario, {
         ...emptyScript(scenario.id, seed + i),
-        knobs,
-        steps: randomFaults(scenarioAt(scenario, knobs, seed + i), seed + i, until),
+        parameters,
+        steps: randomFaults(scenarioAt(scenario, parameters, seed + i), seed + i, until),
       });
       run.seek(until);
       return run;
@@ -64,11 +64,13 @@ function troubled(scenario: LessonScenario, seconds: number): Run<LessonScenario
 /** Checks a lesson against all that the page, scripts and readers expect of one. */
 export function testConformance(scenario: LessonScenario): void {
   const folder = scenario.id;
-  const vocabulary = vocabularyOf(scenario);
-  const variants = [...new Set(settingsOf(scenario).map((knobs) => scenarioAt(scenario, knobs)))];
+  const schema = scriptSchemaOf(scenario);
+  const variants = [
+    ...new Set(settingsOf(scenario).map((parameters) => scenarioAt(scenario, parameters))),
+  ];
   let runs: Run<LessonScenario>[] | null = null;
   const events = (): [TraceEvent, LessonScenario][] =>
-    (runs ??= troubled(scenario, 30)).flatMap((run) =>
+    (runs ??= faulty(scenario, 30)).flatMap((run) =>
       run
         .events(1, run.trace.last)
         .map((event): [TraceEvent, LessonScenario] => [event, run.scenario]),
@@ -78,20 +80,20 @@ export function testConformance(scenario: LessonScenario): void {
     const card = lessons.find((lesson) => lesson.id === folder);
     expect(scenario.id).toBe(folder);
     expect(card, "meta.ts").toBeDefined();
-    for (const text of [card!.title, card!.chapter, card!.promise]) expect(text).not.toBe("");
+    for (const text of [card!.title, card!.chapter, card!.summary]) expect(text).not.toBe("");
     for (const prerequisite of card!.prerequisites)
       expect(lessons.map((lesson) => lesson.id)).toContain(prerequisite);
   });
 
   test("every node has its place on the stage and somebody who presents it", () => {
-    for (const { layout, nodes, presenters } of variants) {
+    for (const { layout, nodes, renderers } of variants) {
       const ids = nodes.map((node) => node.id);
       expect(Object.keys(layout).toSorted()).toEqual(ids.toSorted());
       for (const [id, { x, y }] of Object.entries(layout)) {
         for (const share of [x, y]) expect(share >= 0.04 && share <= 0.96, id).toBe(true);
       }
       for (const { id, kind, behavior } of nodes) {
-        expect(presenters[kind], kind).toBeDefined();
+        expect(renderers[kind], kind).toBeDefined();
         expect(behavior.chart?.(), `${id} has a statechart`).toBeDefined();
       }
     }
@@ -109,17 +111,16 @@ export function testConformance(scenario: LessonScenario): void {
   });
 
   test("knobs, rules and monitors say what they are for", () => {
-    for (const knob of scenario.knobs) {
-      expect(knob.help, knob.id).toMatch(/\.$/);
-      expect(knob.values.length, knob.id).toBeGreaterThan(1);
+    for (const parameter of scenario.parameters) {
+      expect(parameter.help, parameter.id).toMatch(/\.$/);
+      expect(parameter.values.length, parameter.id).toBeGreaterThan(1);
     }
     for (const rule of scenario.rules)
-      for (const text of [rule.simple, rule.expert, rule.source])
-        expect(text, rule.id).not.toBe("");
+      for (const text of [rule.eli5, rule.expert, rule.source]) expect(text, rule.id).not.toBe("");
     // Why somebody should care: where it was forgotten, or who keeps it. With a year or a name, to be looked up.
-    for (const rule of scenario.rules) expect(rule.known ?? "", rule.id).toMatch(NAME_OR_YEAR);
+    for (const rule of scenario.rules) expect(rule.realWorld ?? "", rule.id).toMatch(NAME_OR_YEAR);
     for (const monitor of scenario.monitors)
-      for (const text of [monitor.title, monitor.simple, monitor.source])
+      for (const text of [monitor.title, monitor.eli5, monitor.source])
         expect(text, monitor.id).not.toBe("");
     expect(new Set(scenario.monitors.map((monitor) => monitor.id)).size).toBe(
       scenario.monitors.length,
@@ -129,8 +130,8 @@ export function testConformance(scenario: LessonScenario): void {
   test("settings that cannot work are refused in one sentence, and all others run", () => {
     expect(refused(scenario, {})).toBeNull();
     const pairs = scenario.validateSettings
-      ? scenario.knobs.flatMap((one, i) =>
-          scenario.knobs
+      ? scenario.parameters.flatMap((one, i) =>
+          scenario.parameters
             .slice(i + 1)
             .flatMap((other) =>
               one.values.flatMap((a) =>
@@ -139,26 +140,26 @@ export function testConformance(scenario: LessonScenario): void {
             ),
         )
       : [];
-    for (const knobs of [...settingsOf(scenario), ...pairs]) {
-      const why = refused(scenario, knobs);
+    for (const parameters of [...settingsOf(scenario), ...pairs]) {
+      const why = refused(scenario, parameters);
       const lines = [
         `scenario ${folder}`,
-        ...Object.entries(knobs).map(([id, value]) => `set ${id} ${value}`),
+        ...Object.entries(parameters).map(([id, value]) => `set ${id} ${value}`),
       ];
       if (why === null) {
-        const run = new Run(scenario, parseScript(lines.join("\n"), vocabulary));
+        const run = new Run(scenario, parseScript(lines.join("\n"), schema));
         run.seek(0.1 * SECOND);
-        expect(run.events(1, run.trace.last).some((event) => event.kind === "fault")).toBe(false);
+        expect(run.events(1, run.trace.last).some((event) => event.type === "error")).toBe(false);
       } else {
         expect(why).toMatch(/^\S.{12,}[^.\s]$/);
-        expect(() => parseScript(lines.join("\n"), vocabulary)).toThrow(why);
+        expect(() => parseScript(lines.join("\n"), schema)).toThrow(why);
       }
     }
   });
 
   test("in a crowd everyone is linked with everyone", () => {
     const missing = variants
-      .filter(({ nodes }) => isCrowd(nodes))
+      .filter(({ nodes }) => isLargeCluster(nodes))
       .flatMap((crowd) =>
         crowd.nodes.flatMap((a, i) => {
           const b = crowd.nodes[(i * 7 + 1) % crowd.nodes.length]!;
@@ -179,33 +180,33 @@ export function testConformance(scenario: LessonScenario): void {
     for (const preset of scenario.presets) {
       if ("opens" in preset) {
         const text = [`scenario ${scenario.id}`, ...preset.opens].join("\n");
-        const opened = new Run(scenario, parseScript(text, vocabulary));
+        const opened = new Run(scenario, parseScript(text, schema));
         opened.seek(12 * SECOND);
-        expect(opened.events(1, opened.trace.last).map(({ kind }) => kind)).not.toContain("fault");
+        expect(opened.events(1, opened.trace.last).map(({ type }) => type)).not.toContain("error");
         continue;
       }
       const lines = preset.script(run.world);
       expect(lines.length, preset.id).toBeGreaterThan(0);
       expect(
-        () => parseActions(lines.join("\n"), vocabularyOf(run.scenario), run.time),
+        () => parseActions(lines.join("\n"), scriptSchemaOf(run.scenario), run.time),
         preset.id,
       ).not.toThrow();
     }
   });
 
   test("a client that is told whom to ask asks there first", () => {
-    for (const client of vocabulary.clients)
+    for (const client of schema.clients)
       for (const { f, arguments: wanted } of scenario.operations) {
         const given = wanted.map((name) => (name === "key" ? (scenario.keys[0] ?? "x") : "1"));
-        for (const server of vocabulary.servers(client, f)) {
+        for (const server of schema.servers(client, f)) {
           const line = ["client", client, f, ...given, "via", server].join(" ");
-          const steps = parseActions(`at 50ms ${line}`, vocabulary, 0);
-          expect(`at 50ms ${line}`).toBe(printStep(steps[0]!));
+          const steps = parseActions(`at 50ms ${line}`, schema, 0);
+          expect(`at 50ms ${line}`).toBe(formatStep(steps[0]!));
           const run = new Run(scenario, { ...emptyScript(folder, 1), steps });
           run.seek(50 * MILLISECOND);
           const sent = run
             .events(1, run.trace.last)
-            .filter(({ kind, node }) => kind === "send" && node === client);
+            .filter(({ type, node }) => type === "send" && node === client);
           expect(sent[0]?.peer, line).toBe(server);
         }
       }
@@ -213,7 +214,7 @@ export function testConformance(scenario: LessonScenario): void {
 
   test("every timer that rings has a name that scripts know, and every name a timer", () => {
     const rung = new Set(
-      events().flatMap(([event]) => (event.kind === "timer" ? [event.data.label] : [])),
+      events().flatMap(([event]) => (event.type === "timer" ? [event.data.label] : [])),
     );
     const timers = new Set(variants.flatMap((variant) => variant.timers));
     for (const label of rung) expect(timers).toContain(label);
@@ -228,32 +229,32 @@ export function testConformance(scenario: LessonScenario): void {
 
   test("every note has its sentence at both levels, and every message its look", () => {
     const notes = new Set<string>();
-    for (const [event, { nodes, presenters }] of events()) {
-      const presenter = presenters[nodes.find((node) => node.id === event.node)?.kind ?? ""];
-      if (event.kind === "note") {
-        notes.add(event.data.note);
-        const told = presenter?.narrate(event.data.note, event.data.about ?? {}, event.node!);
-        expect(told, `${event.node}: ${event.data.note}`).toBeTruthy();
-        for (const sentence of [told!.simple, told!.expert]) {
-          expect(sentence, event.data.note).toMatch(/^[A-Za-z“].*[.?!”]$/s);
-          expect(sentence, event.data.note).not.toMatch(/undefined|null|\[object|NaN/);
+    for (const [event, { nodes, renderers }] of events()) {
+      const renderer = renderers[nodes.find((node) => node.id === event.node)?.kind ?? ""];
+      if (event.type === "log") {
+        notes.add(event.data.name);
+        const told = renderer?.narrate(event.data.name, event.data.data ?? {}, event.node!);
+        expect(told, `${event.node}: ${event.data.name}`).toBeTruthy();
+        for (const sentence of [told!.eli5, told!.expert]) {
+          expect(sentence, event.data.name).toMatch(/^[A-Za-z“].*[.?!”]$/s);
+          expect(sentence, event.data.name).not.toMatch(/undefined|null|\[object|NaN/);
         }
-        if (told!.weight !== "detail") expect(told!.source, event.data.note).toBeTruthy();
+        if (told!.weight !== "detail") expect(told!.source, event.data.name).toBeTruthy();
       }
-      if (event.kind === "send")
-        expect(presenter?.message(event.data.message).label, event.data.message.type).toMatch(/\S/);
+      if (event.type === "send")
+        expect(renderer?.message(event.data.message).label, event.data.message.type).toMatch(/\S/);
     }
     if (IS_SLOW_TIER) expect(notes.size).toBeGreaterThan(3);
   });
 
   test("every node shows itself, up and down, without holes", () => {
-    for (const run of (runs ??= troubled(scenario, 30))) {
+    for (const run of (runs ??= faulty(scenario, 30))) {
       for (const node of run.world.nodes) {
-        const presenter = run.scenario.presenters[node.spec.kind]!;
+        const renderer = run.scenario.renderers[node.spec.kind]!;
         const view =
           node.status === "crashed"
-            ? presenter.down(node.disk)
-            : presenter.view(node.state, { id: node.spec.id });
+            ? renderer.down(node.disk)
+            : renderer.view(node.state, { id: node.spec.id });
         expect(JSON.stringify(view)).not.toMatch(/undefined|\[object|NaN/);
         expect(structuredClone(view)).toEqual(view);
       }
@@ -261,23 +262,23 @@ export function testConformance(scenario: LessonScenario): void {
   });
 
   test("at every step the compiled statecharts do what XState does", () => {
-    for (const run of (runs ??= troubled(scenario, 30))) {
+    for (const run of (runs ??= faulty(scenario, 30))) {
       const played = { ...run.scenario };
       delete played.variant;
       const nodes = played.nodes.map((node) => {
         const own = node.behavior as MachineBehavior;
         return { ...node, behavior: { ...own, ...checkedByXState(own, own.machine) } };
       });
-      const checked = new Run({ ...played, nodes, monitors: [], meters: [] }, run.script);
+      const checked = new Run({ ...played, nodes, monitors: [], metrics: [] }, run.script);
       const alarm = checked.advance(run.time, () => checked.world.steps > ORACLE_STEPS);
       expect(alarm && checked.event(alarm.event)?.data).toBeNull();
     }
   });
 
   test("the same seed twice gives the same hash, and its script survives being written down", () => {
-    for (const run of (runs ??= troubled(scenario, 30))) {
+    for (const run of (runs ??= faulty(scenario, 30))) {
       const recording = run.record();
-      const again = new Run(scenario, parseScript(printScript(recording), vocabulary));
+      const again = new Run(scenario, parseScript(formatScript(recording), schema));
       again.seek(recording.until ?? run.time);
       expect(again.hash()).toBe(recording.hash);
       expect(stateHash(again.world)).toBe(stateHash(run.world));

@@ -6,16 +6,16 @@ import { testConformance } from "./conformance.ts";
 import { testRecords } from "./records.ts";
 import { testReference } from "./reference.ts";
 import { testRuns } from "./runs.ts";
-import { testRules, testSeeds, type Trouble } from "./seeds.ts";
+import { testRules, testSeeds, type FaultOptions } from "./seeds.ts";
 import { testScenes } from "./scenes.ts";
 
 /** @param trouble what is particular to its random faults. */
-export function testLesson(scenario: LessonScenario, trouble?: Trouble): void {
+export function testLesson(scenario: LessonScenario, faults?: FaultOptions): void {
   describe("is whole", () => {
     testConformance(scenario);
   });
   describe("survives its faults", () => {
-    testSeeds(scenario, trouble);
+    testSeeds(scenario, faults);
   });
   // The remaining tests have only one size, so the slow tier doesn't repeat them.
   if (IS_SLOW_TIER) return;

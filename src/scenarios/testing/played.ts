@@ -5,7 +5,7 @@ import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 
 /** Plays a script for so many simulated seconds: a file of the lesson’s `runs` (`2-slow.txt`), or lines parted by “; ”. */
 export function play(
@@ -16,16 +16,16 @@ export function play(
   const text = script.endsWith(".txt")
     ? readFileSync(new URL(`../${scenario.id}/runs/${script}`, import.meta.url), "utf8")
     : `scenario ${scenario.id}; ${script}`.replaceAll("; ", "\n");
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(Math.round(seconds * SECOND));
   return run;
 }
 
 /** What the meter with this id draws at the playhead. */
 export function figureOf(
-  { scenario: { meters }, world }: Run<LessonScenario>,
+  { scenario: { metrics }, world }: Run<LessonScenario>,
   id: string,
 ): Figure | null {
-  const at = meters.findIndex((meter) => meter.id === id);
-  return meters[at]!.figure!(world.meters[at], world);
+  const at = metrics.findIndex((metric) => metric.id === id);
+  return metrics[at]!.figure!(world.metrics[at], world);
 }

@@ -6,10 +6,10 @@ import { parseScript } from "../../kernel/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { recordsOf } from "../../sdk/teaching/record.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 
 /** The promise is broken within so long. */
-const PATIENCE = 60 * SECOND;
+const TIMEOUT = 60 * SECOND;
 
 export function testRecords(scenario: LessonScenario): void {
   const records = recordsOf(scenario).map((record) => [record.rule, record] as const);
@@ -18,16 +18,16 @@ export function testRecords(scenario: LessonScenario): void {
     "without %s, the search’s run is the record, and an attempt by hand is judged against it",
     (rule, { opens, actions, breaks }) => {
       const script = [`scenario ${scenario.id}`, ...opens, ...actions].join("\n");
-      const run = new Run(scenario, parseScript(script, vocabularyOf(scenario)));
-      const attempt = new Attempt(run, { is: "record", rule });
-      while (attempt.look().met === null && run.time < PATIENCE) run.seek(run.time + SECOND);
+      const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
+      const attempt = new Attempt(run, { type: "record", rule });
+      while (attempt.look().met === null && run.time < TIMEOUT) run.seek(run.time + SECOND);
       const met = { actions: actions.length };
       expect(attempt.look()).toMatchObject({ unfit: null, forbidden: null, met });
       expect(scenario.monitors.map(({ id }) => id)).toContain(breaks);
       // Judged again from what a link carries.
       const linked = new Run(scenario, run.record());
       linked.seek(run.time);
-      expect(new Attempt(linked, { is: "record", rule }).look()).toEqual(attempt.look());
+      expect(new Attempt(linked, { type: "record", rule }).look()).toEqual(attempt.look());
     },
   );
 }

@@ -7,14 +7,14 @@ import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { recordsOf } from "../../sdk/teaching/record.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 
 /** The places in a lesson's scenes, as links write them: `2.3`. */
 function placesIn(scenario: string): readonly string[] {
   const file = new URL(`../${scenario}/lesson.md`, import.meta.url);
   const { scenes } = readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
   return scenes.flatMap(({ parts }, scene) =>
-    parts.filter(({ is }) => is === "beat").map((_, beat) => `${scene + 1}.${beat + 1}`),
+    parts.filter(({ type }) => type === "beat").map((_, beat) => `${scene + 1}.${beat + 1}`),
   );
 }
 
@@ -33,12 +33,12 @@ export function testReference(scenario: LessonScenario): void {
       else {
         const script = parseScript(
           scriptOfMoment(scenario.id, moment, scenario.presets),
-          vocabularyOf(scenario),
+          scriptSchemaOf(scenario),
         );
         expect(script.until, moment).toBeDefined();
         const run = new Run(scenario, script);
         run.seek(script.until!);
-        expect(run.events(1, run.trace.last).map(({ kind }) => kind)).not.toContain("fault");
+        expect(run.events(1, run.trace.last).map(({ type }) => type)).not.toContain("error");
       }
     }
   });

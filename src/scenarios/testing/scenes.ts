@@ -9,14 +9,14 @@ import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { FIGURES, type SceneLesson, type Task } from "../../sdk/teaching/scenes.ts";
 import { stopsOf, stretchesOf, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenarioNamedIn } from "./named.ts";
 import type { Intervention } from "../../kernel/intervention.ts";
 
 /** A caption fits under the stage in two lines. */
 const CAPTION = 110;
 /** A turn is over within so long. */
-const PATIENCE = 60 * SECOND;
+const TIMEOUT = 60 * SECOND;
 
 function lessonOf(scenario: LessonScenario): SceneLesson {
   const file = new URL(`../${scenario.id}/lesson.md`, import.meta.url);
@@ -24,26 +24,26 @@ function lessonOf(scenario: LessonScenario): SceneLesson {
 }
 
 function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {
-  const { presenters, nodes } = run.scenario;
+  const { renderers, nodes } = run.scenario;
   return run.events(1, run.world.lastEvent).map((event) => {
-    const { time, kind, node, peer, message } = event;
+    const { time, type, node, peer, message } = event;
     const sender = nodes.find(({ id }) => id === node)?.kind ?? "";
     return {
       time,
-      kind,
+      type,
       node,
       peer,
       message,
-      label: event.kind === "send" ? presenters[sender]!.message(event.data.message).label : "",
-      ...(event.kind === "mode" ? { mode: event.data } : {}),
+      label: event.type === "send" ? renderers[sender]!.message(event.data.message).label : "",
+      ...(event.type === "stateName" ? { stateName: event.data } : {}),
     };
   });
 }
 
 async function play(script: string): Promise<Run<LessonScenario>> {
   const scenario = await scenarioNamedIn(script);
-  const run = new Run(scenario, parseScript(script, vocabularyOf(scenario)));
-  run.seek(run.script.until ?? PATIENCE);
+  const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
+  run.seek(run.script.until ?? TIMEOUT);
   return run;
 }
 
@@ -71,12 +71,12 @@ export function testScenes(scenario: LessonScenario): void {
         const cast = (stage ?? run.scenario.nodes).map(({ id }) => id);
         expect(nodes).toEqual(expect.arrayContaining([...cast]));
         if (rings !== "all") expect(cast).toEqual(expect.arrayContaining([...rings]));
-        const meters = run.scenario.meters.flatMap((meter, i) => [
-          ...(meter.figure ? [meter.id] : []),
-          ...(meter.plots?.(run.world.meters[i], run.world) ?? []).map(({ id }) => id),
+        const metrics = run.scenario.metrics.flatMap((metric, i) => [
+          ...(metric.figure ? [metric.id] : []),
+          ...(metric.plots?.(run.world.metrics[i], run.world) ?? []).map(({ id }) => id),
         ]);
         for (const part of parts) {
-          if (part.is === "question") continue;
+          if (part.type === "question") continue;
           expect(part.caption.length, part.caption).toBeLessThanOrEqual(CAPTION);
           expect(part.caption).toMatch(/[.?!”]$/);
           const { nodes: lit = [], ways = [] } = part.light ?? {};
@@ -84,7 +84,7 @@ export function testScenes(scenario: LessonScenario): void {
             expect.arrayContaining([...lit, ...ways.flatMap((way) => way.split(">"))]),
           );
           const shown = (part.shows === undefined ? shows : part.shows) ?? [];
-          expect([...FIGURES, ...meters]).toEqual(
+          expect([...FIGURES, ...metrics]).toEqual(
             expect.arrayContaining([...(part.figures ?? figures)].concat(shown)),
           );
         }
@@ -95,25 +95,25 @@ export function testScenes(scenario: LessonScenario): void {
     if (turn === null) return;
     const attempt = async (task: Task, lines: readonly string[]) => {
       const run = await play(task.script);
-      const attempted = new Attempt(run, { is: "task", task });
-      const actions = lines.flatMap((line) => parseActions(line, vocabularyOf(run.scenario), 0));
+      const attempted = new Attempt(run, { type: "task", task });
+      const actions = lines.flatMap((line) => parseActions(line, scriptSchemaOf(run.scenario), 0));
       for (const action of actions) {
         run.seek(action.at);
-        run.act(action);
+        run.intervene(action);
       }
-      run.seek(PATIENCE);
+      run.seek(TIMEOUT);
       return attempted.look();
     };
     test("its turn offers the tools that its solution takes", async () => {
-      const vocabulary = vocabularyOf((await play(turn.script)).scenario);
-      const steps = parseActions(turn.solution.join("\n"), vocabulary, 0);
+      const schema = scriptSchemaOf((await play(turn.script)).scenario);
+      const steps = parseActions(turn.solution.join("\n"), schema, 0);
       const isOffered = (what: Intervention): boolean =>
         turn.tools.some((tool) => {
-          if (what.do === "set") return tool === `set ${what.knob}`;
-          if (what.do === "rule") return tool === `rule ${what.rule}`;
-          if (what.do === "client")
+          if (what.type === "set") return tool === `set ${what.parameter}`;
+          if (what.type === "rule") return tool === `rule ${what.rule}`;
+          if (what.type === "client")
             return tool === "client" || tool === `client ${what.operation.f}`;
-          return tool.split(" ")[0] === what.do;
+          return tool.split(" ")[0] === what.type;
         });
       expect(steps.filter(({ what }) => !isOffered(what))).toEqual([]);
     });

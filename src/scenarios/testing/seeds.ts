@@ -10,22 +10,22 @@ import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { brokenPromise, overTcp, TROUBLE } from "../../kernel/testing/troubled.ts";
+import { brokenInvariant, overTcp, FAULT_DURATION } from "../../kernel/testing/troubled.ts";
 import type { Micros } from "../../kernel/time.ts";
 import { scenarioAt } from "../../kernel/variant.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { causesOf } from "../../search/causes.ts";
-import { convictAgain } from "../../search/found.ts";
+import { reproduceAgain } from "../../search/found.ts";
 
 const SEEDS = seedCount(200);
 const STALLED_SEEDS = Math.ceil(SEEDS / 10);
 
 /** What is particular to a lesson's random trouble. */
-export interface Trouble {
+export interface FaultOptions {
   /** How long it lasts, in simulated µs; 30 s by default. */
   readonly lasts?: Micros;
   /** Another setting for each seed, so that each knob is tried at each of its values; the lesson's own by default. */
-  settings?(seed: number): Settings["knobs"];
+  settings?(seed: number): Settings["parameters"];
   /** What hands do beside the faults. */
   hands?(seed: number): readonly TimedIntervention[];
   /** When the clients stop asking, if they must for the system to come to rest. */
@@ -34,26 +34,26 @@ export interface Trouble {
   recovered?(run: Run, seed: number): void;
 }
 
-export function testSeeds(scenario: LessonScenario, trouble: Trouble = {}): void {
-  const { lasts = TROUBLE, quietFrom } = trouble;
+export function testSeeds(scenario: LessonScenario, faults: FaultOptions = {}): void {
+  const { lasts = FAULT_DURATION, quietFrom } = faults;
 
   const scriptOf = (seed: number): Script => {
-    const knobs = trouble.settings?.(seed) ?? {};
+    const parameters = faults.settings?.(seed) ?? {};
     const steps = [
-      ...randomFaults(scenarioAt(scenario, knobs, seed), seed, lasts),
-      ...(trouble.hands?.(seed) ?? []),
+      ...randomFaults(scenarioAt(scenario, parameters, seed), seed, lasts),
+      ...(faults.hands?.(seed) ?? []),
     ];
     if (quietFrom !== undefined)
-      steps.push({ at: quietFrom, what: { do: "set", knob: "workload", value: "off" } });
+      steps.push({ at: quietFrom, what: { type: "set", parameter: "workload", value: "off" } });
     steps.sort((a, b) => a.at - b.at);
-    return { ...emptyScript(scenario.id, seed), knobs, steps };
+    return { ...emptyScript(scenario.id, seed), parameters, steps };
   };
 
   test(`${SEEDS} seeds of random faults break no promise, and the system recovers`, () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const run = new Run(scenario, scriptOf(seed));
-      expect(brokenPromise(run, lasts + scenario.recovery), `seed ${seed}`).toBe(null);
-      trouble.recovered?.(run, seed);
+      expect(brokenInvariant(run, lasts + scenario.recovery), `seed ${seed}`).toBe(null);
+      faults.recovered?.(run, seed);
     }
   });
 
@@ -63,47 +63,47 @@ export function testSeeds(scenario: LessonScenario, trouble: Trouble = {}): void
     for (let seed = 1; seed <= STALLED_SEEDS; seed++) {
       const script = scriptOf(seed);
       const run = new Run(scenario, { ...script, steps: overTcp(script.steps) });
-      expect(brokenPromise(run, lasts), `seed ${seed}`).toBe(null);
+      expect(brokenInvariant(run, lasts), `seed ${seed}`).toBe(null);
       // The trouble ends with the last retransmission, not with the heal.
       const ends = Math.max(lasts, ...[...run.world.connections.values()].map(({ time }) => time));
-      expect(brokenPromise(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
-      trouble.recovered?.(run, seed);
+      expect(brokenInvariant(run, ends + scenario.recovery), `seed ${seed}`).toBe(null);
+      faults.recovered?.(run, seed);
     }
   });
 }
 
 /** Every rule matters: its recorded run breaks a promise without it, and none with it. */
 export function testRules(scenario: LessonScenario): void {
-  const { convictions = [] } = scenario;
+  const { counterexamples = [] } = scenario;
 
   test("for each rule there is a bad run without it", () => {
-    expect(convictions.map(({ off }) => off)).toEqual(
+    expect(counterexamples.map(({ off }) => off)).toEqual(
       expect.arrayContaining(scenario.rules.map(({ id }) => id)),
     );
   });
 
-  test.each(convictions)("$off: its recorded run breaks $breaks", ({ off, breaks, script }) => {
+  test.each(counterexamples)("$off: its recorded run breaks $breaks", ({ off, breaks, script }) => {
     const text = script.join("\n");
-    expect(`hash ${convictAgain(scenario, text, breaks)?.hash()}`).toBe(script.at(-1));
-    const { steps, rules } = parseScript(text, vocabularyOf(scenario));
+    expect(`hash ${reproduceAgain(scenario, text, breaks)?.hash()}`).toBe(script.at(-1));
+    const { steps, rules } = parseScript(text, scriptSchemaOf(scenario));
     expect(steps.length).toBeLessThanOrEqual(12);
     expect(rules).toEqual(scenario.rules.some(({ id }) => id === off) ? { [off]: false } : {});
   });
 
-  const ofRules = convictions.filter(({ off }) => scenario.rules.some(({ id }) => id === off));
-  describe.each(ofRules.map((each) => [each.off, each] as const))(
+  const ofRules = counterexamples.filter(({ off }) => scenario.rules.some(({ id }) => id === off));
+  describe.each(ofRules.map((ofRule) => [ofRule.off, ofRule] as const))(
     "%s",
     (rule, { breaks, script }) => {
       test("asked why, the page names the rule first", () => {
-        const convicted = parseScript(script.join("\n"), vocabularyOf(scenario));
-        const [first] = causesOf(scenario, { ...convicted, until: convicted.until! }, breaks);
-        expect(first?.suspect).toEqual({ is: "rule", rule });
+        const reproduced = parseScript(script.join("\n"), scriptSchemaOf(scenario));
+        const [first] = causesOf(scenario, { ...reproduced, until: reproduced.until! }, breaks);
+        expect(first?.suspect).toEqual({ type: "rule", rule });
       });
 
       test("on: the same run breaks no promise", () => {
         const lines = script.filter((line) => line !== `rule ${rule} off`);
-        const safe = parseScript(lines.join("\n"), vocabularyOf(scenario));
-        expect(brokenPromise(new Run(scenario, safe), safe.until!)).toBe(null);
+        const safe = parseScript(lines.join("\n"), scriptSchemaOf(scenario));
+        expect(brokenInvariant(new Run(scenario, safe), safe.until!)).toBe(null);
       });
     },
   );

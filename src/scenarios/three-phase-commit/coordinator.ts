@@ -9,15 +9,15 @@
 import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Received, StepInput } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import * as state from "../../protocols/two-phase-commit/coordinator-state.ts";
 import * as twoPhase from "../../protocols/two-phase-commit/coordinator.ts";
 import type { Abort, Commit, Decision, Tx } from "../../protocols/two-phase-commit/messages.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Message, PreAck } from "./messages.ts";
 import { isEnough } from "./termination.ts";
 
-export interface Coordinator extends state.CoordinatorContext, Pick<Settings, "knobs"> {
+export interface Coordinator extends state.CoordinatorContext, Pick<Settings, "parameters"> {
   /** On disk: the last transaction for which it has sent a pre-commit; 0 before the first. */
   readonly preCommitted: Tx;
   /** Who has acknowledged that. */
@@ -31,17 +31,19 @@ function start(boot: Boot): Coordinator {
     tx === preCommitted && started.abortedAtStart.includes(tx);
   return {
     ...started,
-    transactions: started.transactions.map((each) =>
-      inDoubt(each) ? { ...each, decision: null, why: null, yes: started.participants } : each,
+    transactions: started.transactions.map((transaction) =>
+      inDoubt(transaction)
+        ? { ...transaction, decision: null, why: null, yes: started.participants }
+        : transaction,
     ),
     abortedAtStart: started.abortedAtStart.filter((tx) => tx !== preCommitted),
-    knobs: boot.settings.knobs,
+    parameters: boot.settings.parameters,
     preCommitted,
     acks: [],
   };
 }
 
-const kit = program<Coordinator, typeof notes, Message>()({
+const kit = listProtocol<Coordinator, typeof logEvents, Message>()({
   guards: {
     ...twoPhase.parts.guards,
     "has sent a pre-commit": ({ transactions }) => transactions.some(state.isCollecting),
@@ -57,20 +59,20 @@ const kit = program<Coordinator, typeof notes, Message>()({
     askInterval: ({ config }) => config.resend,
   },
 });
-const { broadcast, change, note, restart, sendEach } = kit;
+const { broadcast, assign, log, restart, sendEach } = kit;
 
 const preCommit = [
-  change(({ last }) => ({ preCommitted: last, acks: [] })),
+  assign(({ last }) => ({ preCommitted: last, acks: [] })),
   kit.persist(({ preCommitted }) => ({ preCommitted })),
   broadcast(({ participants, last }) => ({
     to: participants,
     message: { type: "PreCommit", tx: last, attempt: 0 },
   })),
-  note("pre-commit-sent", ({ last }) => ({ tx: last })),
+  log("pre-commit-sent", ({ last }) => ({ tx: last })),
 ];
 
 const decide = (decision: Decision) => [
-  change((here, { monotonic }: StepInput) =>
+  assign((here, { monotonic }: StepInput) =>
     state.decide(here, here.preCommitted, decision, null, null, monotonic),
   ),
   twoPhase.persist,
@@ -80,9 +82,9 @@ const decide = (decision: Decision) => [
 const commit = {
   target: "announcing",
   actions: [
-    note("commit-sent", ({ preCommitted, acks, participants }) => ({
+    log("commit-sent", ({ preCommitted, acks, participants }) => ({
       tx: preCommitted,
-      silent: participants.filter((each) => !acks.includes(each)),
+      silent: participants.filter((participant) => !acks.includes(participant)),
     })),
     ...decide("commit"),
   ],
@@ -93,7 +95,7 @@ const adopt = (decision: Decision) =>
     guard: "is about it",
     target: "announcing",
     actions: [
-      note("adopted", (_, { tx, from }: Received<Commit | Abort>) => ({ tx, from, decision })),
+      log("adopted", (_, { tx, from }: Received<Commit | Abort>) => ({ tx, from, decision })),
       ...decide(decision),
     ],
   }) as const;
@@ -127,8 +129,8 @@ export const coordinator = kit.machine({
           on: {
             No: collecting.on.No,
             Yes: [
-              { guard: "all said yes", target: "preCommitting", actions: change(state.countYes) },
-              { guard: "still collecting", actions: change(state.countYes) },
+              { guard: "all said yes", target: "preCommitting", actions: assign(state.countYes) },
+              { guard: "still collecting", actions: assign(state.countYes) },
             ],
           },
         },
@@ -142,12 +144,12 @@ export const coordinator = kit.machine({
             ...adopts,
             PreAck: {
               guard: "a new acknowledgement",
-              actions: change(({ acks }, { from }) => ({ acks: [...acks, from] })),
+              actions: assign(({ acks }, { from }) => ({ acks: [...acks, from] })),
             },
           },
         },
         asking: {
-          entry: [ask, note("coordinator-asks", ({ preCommitted }) => ({ tx: preCommitted }))],
+          entry: [ask, log("coordinator-asks", ({ preCommitted }) => ({ tx: preCommitted }))],
           after: { askInterval: { actions: [ask, restart("askInterval")] } },
           on: adopts,
         },

@@ -8,14 +8,14 @@ export const lab: LabGuide = {
     student:
       "A booking has to commit in every database or in none. [Three-phase commit](term:three-phase-commit) adds a [pre-commit](term:pre-commit) step to two-phase commit so that the participants can finish without the coordinator, tm.",
   },
-  mainSetting: { knob: "protocol" },
+  mainSetting: { parameter: "protocol" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },
   validRefusals: ["nothing booked", "sold out"],
   window: 5 * SECOND,
   stuckAfter: 1.5 * SECOND,
   metrics: [
-    { type: "gauge", reading: "waiting", label: "participants waiting" },
+    { type: "gauge", metric: "waiting", label: "participants waiting" },
     { type: "latency" },
   ],
   explanations: [

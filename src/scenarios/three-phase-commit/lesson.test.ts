@@ -4,11 +4,11 @@ import { participantIn, preparedOf } from "../../protocols/two-phase-commit/worl
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-const TROUBLE = 12 * SECOND;
+const FAULT_DURATION = 12 * SECOND;
 
 testLesson(scenario, {
-  lasts: TROUBLE,
-  quietFrom: TROUBLE,
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
   settings: (seed) => ({
     protocol: ["3PC", "E3PC", "3PC", "E3PC", "2PC"][seed % 5]!,
     participants: seed % 4 === 0 ? "5" : "3",
@@ -17,7 +17,7 @@ testLesson(scenario, {
   recovered({ world }, seed) {
     const all = world.nodes.flatMap((node) => participantIn(node) ?? []);
     expect(all.flatMap(preparedOf), `seed ${seed}: in doubt`).toEqual([]);
-    if (world.settings.knobs["protocol"] === "3PC") return;
+    if (world.settings.parameters["protocol"] === "3PC") return;
     expect(new Set(all.map(({ free }) => free["mon"])).size, `seed ${seed}`).toBe(1);
   },
 });

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "three-phase-commit",
   title: "Three-phase commit",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "One more phase, and a crashed coordinator blocks nobody. But a partition can commit here and abort there.",
   prerequisites: ["two-phase-commit"],
   realWorld: [],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,8 +1,8 @@
 /** What has become of the latest transaction, and what it has cost in messages. */
-import type { VisualMeter } from "../../sdk/view/visual-meter.ts";
+import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging } from "../../protocols/judging.ts";
-import { reading } from "../../protocols/readings.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { metricValue } from "../../protocols/readings.ts";
 import type { Tx } from "../../protocols/two-phase-commit/messages.ts";
 import type { ParticipantRecord } from "../../protocols/two-phase-commit/participant-state.ts";
 import { PARTICIPANT } from "../../protocols/two-phase-commit/world.ts";
@@ -10,7 +10,7 @@ import { nodesOf } from "../../protocols/world.ts";
 import type { Message } from "./messages.ts";
 import { PROTOCOLS } from "./termination.ts";
 
-const { meter } = judging();
+const { defineMetric } = defineChecks();
 const participants = nodesOf<never>(PARTICIPANT);
 
 /** Where each participant that has heard of the latest transaction stands in it, by its disk. */
@@ -23,18 +23,18 @@ function standings(world: World): readonly ParticipantRecord["standing"][] {
 }
 
 /** It remembers the last write to a disk, because readings are taken anew only when a memory has changed. */
-export const outcome: VisualMeter<number> = meter<number>({
+export const outcome: VisualMetric<number> = defineMetric<number>({
   id: "outcome",
   start: () => 0,
   on: { persist: (_, { id }) => id },
   read(_, world) {
     const all = standings(world);
-    const count = (standing: string): number => all.filter((each) => each === standing).length;
+    const count = (standing: string): number => all.filter((status) => status === standing).length;
     const tone = count("commit") > 0 && count("abort") > 0 ? "bad" : "plain";
     return [
-      reading("committed", "committed", count("commit"), { tone }),
-      reading("aborted", "aborted", count("abort"), { tone }),
-      reading("waiting", "waiting", count("yes")),
+      metricValue("committed", "committed", count("commit"), { tone }),
+      metricValue("aborted", "aborted", count("abort"), { tone }),
+      metricValue("waiting", "waiting", count("yes")),
     ];
   },
 });
@@ -51,7 +51,7 @@ const PHASES = [
 ] as const satisfies readonly (readonly [string, Message["type"], Message["type"]])[];
 
 /** The messages of the latest transaction by phase, beside 2 × phases × participants. */
-export const cost = meter<Sent>({
+export const cost = defineMetric<Sent>({
   id: "cost",
   start: () => ({ tx: 0, counts: {} }),
   on: {
@@ -65,12 +65,12 @@ export const cost = meter<Sent>({
   read: () => [],
   figure({ tx, counts }, world) {
     if (tx === 0) return null;
-    const two = world.settings.knobs["protocol"] === PROTOCOLS.two;
+    const two = world.settings.parameters["protocol"] === PROTOCOLS.two;
     const phases = PHASES.filter(([name]) => !two || name !== "pre-commit");
     const [each, n] = [2 * phases.length, participants.all(world).length];
     const total = Object.values(counts).reduce((sum: number, count = 0) => sum + count, 0);
     return {
-      is: "table",
+      type: "table",
       title: `Messages of T${tx}`,
       columns: ["out", "back"],
       rows: phases.map(([label, out, back]) => ({

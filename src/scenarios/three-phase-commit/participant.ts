@@ -12,13 +12,13 @@ import type { Boot, NodeId } from "../../kernel/behavior.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Received } from "../../protocols/machine.ts";
-import { program } from "../../protocols/program.ts";
+import { listProtocol } from "../../protocols/program.ts";
 import { decisionMessage } from "../../protocols/two-phase-commit/messages.ts";
 import type { Abort, Commit, Decision, Tx } from "../../protocols/two-phase-commit/messages.ts";
 import * as state from "../../protocols/two-phase-commit/participant-state.ts";
 import * as twoPhase from "../../protocols/two-phase-commit/participant.ts";
 import { preparedOf } from "../../protocols/two-phase-commit/world.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import type { Attempt, Message, PreAck, Report, Stance, State } from "./messages.ts";
 import { isEnough, nextStep } from "./termination.ts";
 
@@ -70,7 +70,7 @@ function reportOf({ progress: { tx, stance, accepted }, recovered }: Participant
 const isCurrent = ({ progress }: Participant, { tx, attempt }: Attempt): boolean =>
   tx === progress.tx && attempt === progress.attempt;
 
-const kit = program<Participant, typeof notes, Message>()({
+const kit = listProtocol<Participant, typeof logEvents, Message>()({
   guards: {
     ...twoPhase.parts.guards,
     "has a pre-commit": ({ progress }) => progress.stance === "committable",
@@ -84,7 +84,7 @@ const kit = program<Participant, typeof notes, Message>()({
     "too few have answered": (here) => stepOf(here) === "wait",
     "all are uncertain": (here) => stepOf(here) === "abort",
     "all have acknowledged": ({ reports, acks }) =>
-      Object.keys(reports).every((each) => acks.includes(each)),
+      Object.keys(reports).every((key) => acks.includes(key)),
     "enough have acknowledged": (here) => isEnough(here, here.acks.length, sizeOf(here)),
     "need not ask the others": (here) => !ruleOn(here, "ask-the-others"),
     "need not ask after a restart": (here) => !ruleOn(here, "ask-after-restart"),
@@ -94,11 +94,11 @@ const kit = program<Participant, typeof notes, Message>()({
     answerTimeout: ({ config }) => config.answerTimeout,
   },
 });
-const { broadcast, change, note, reply } = kit;
+const { broadcast, assign, log, reply } = kit;
 
 /** Changes its progress, and writes that to disk. */
 const advance = <E>(how: (here: Participant, cause: E) => Partial<Progress>) => [
-  change((here, cause: E) => ({ progress: { ...here.progress, ...how(here, cause) } })),
+  assign((here, cause: E) => ({ progress: { ...here.progress, ...how(here, cause) } })),
   kit.persist(({ progress }) => ({ progress })),
 ];
 
@@ -111,7 +111,7 @@ const accept = (stance: Stance) =>
     actions: [
       ...advance((_, { attempt }: Attempt) => ({ attempt, accepted: attempt, stance })),
       reply((_, { tx, attempt }: Attempt) => ({ type: "PreAck", tx, attempt })),
-      note("accepted", (_, { tx, from }: Received<Attempt>) => ({ tx, from, stance })),
+      log("accepted", (_, { tx, from }: Received<Attempt>) => ({ tx, from, stance })),
     ],
   }) as const;
 
@@ -127,7 +127,7 @@ const decisionOf = ({ progress }: Participant): Decision =>
   progress.stance === "committable" ? "commit" : "abort";
 
 const decide = (which: (here: Participant) => Decision) => [
-  change((here) => state.conclude(here, here.progress.tx, which(here))),
+  assign((here) => state.conclude(here, here.progress.tx, which(here))),
   twoPhase.persist,
 ];
 
@@ -135,7 +135,7 @@ const decideAlone = {
   target: "#participant.working",
   actions: [
     ...decide(decisionOf),
-    note("decided-alone", (here) => ({ tx: here.progress.tx, decision: decisionOf(here) })),
+    log("decided-alone", (here) => ({ tx: here.progress.tx, decision: decisionOf(here) })),
   ],
 } as const;
 
@@ -151,7 +151,7 @@ const terminate = (which: (here: Participant) => Decision) =>
     actions: [
       ...decide(which),
       announce(which),
-      note("terminated", (here) => ({
+      log("terminated", (here) => ({
         tx: here.progress.tx,
         decision: which(here),
         among: Object.keys(here.reports),
@@ -166,7 +166,7 @@ const passOn = (decision: Decision, noted: "committed" | "aborted") =>
     actions: [
       ...twoPhase.conclude(decision, noted),
       broadcast(({ peers }, { tx, from }: Received<Commit | Abort>) => ({
-        to: peers.filter((each) => each !== from),
+        to: peers.filter((peer) => peer !== from),
         message: decisionMessage(tx, decision),
       })),
     ],
@@ -179,15 +179,15 @@ const takeOver = [
     const all = sizeOf(here);
     return { attempt: all * (Math.floor(here.progress.attempt / all) + 1) + here.rank };
   }),
-  change((here) => ({ reports: { [here.id]: reportOf(here) } })),
+  assign((here) => ({ reports: { [here.id]: reportOf(here) } })),
   broadcast(({ peers, progress: { tx, attempt } }) => ({
     to: peers,
     message: { type: "StateReq", tx, attempt },
   })),
-  note("took-over", ({ progress }) => ({ tx: progress.tx })),
+  log("took-over", ({ progress }) => ({ tx: progress.tx })),
 ];
 
-const collect = change(({ reports }, { from, stance, accepted, restarted }: Received<State>) => ({
+const collect = assign(({ reports }, { from, stance, accepted, restarted }: Received<State>) => ({
   reports: { ...reports, [from]: { stance, accepted, restarted } },
 }));
 
@@ -196,21 +196,21 @@ const propose = [
     accepted: here.progress.attempt,
     stance: stepOf(here) === "pre-commit" ? "committable" : "abortable",
   })),
-  change(({ id }) => ({ acks: [id] })),
+  assign(({ id }) => ({ acks: [id] })),
   broadcast(({ peers, progress: { tx, attempt, stance } }) => ({
     to: peers,
     message: { type: stance === "committable" ? "PreCommit" : "PreAbort", tx, attempt },
   })),
-  note("proposed", ({ progress: { tx, stance } }) => ({ tx, stance })),
+  log("proposed", ({ progress: { tx, stance } }) => ({ tx, stance })),
 ];
 
-const countAck = change(({ acks }, { from }: Received<PreAck>) => ({
+const countAck = assign(({ acks }, { from }: Received<PreAck>) => ({
   acks: acks.includes(from) ? acks : [...acks, from],
 }));
 
 const giveUp = {
   target: "#participant.prepared.blocked",
-  actions: note("too-few", ({ progress }) => ({ tx: progress.tx })),
+  actions: log("too-few", ({ progress }) => ({ tx: progress.tx })),
 } as const;
 
 // ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -233,7 +233,7 @@ export const participant = kit.machine({
     working: {},
     prepared: {
       initial: "waiting",
-      entry: change((here) => {
+      entry: assign((here) => {
         const tx = preparedOf(here)[0]!;
         return tx === here.progress.tx ? {} : { progress: uncertain(tx) };
       }),

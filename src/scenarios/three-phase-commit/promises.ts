@@ -3,7 +3,7 @@ import { assuming, clocksAgree, disksSurvive, type Assumption } from "../../kern
 import { longestOf } from "../../kernel/conditions.ts";
 import type { Intervention } from "../../kernel/intervention.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
-import { MILLISECOND, tellTime } from "../../kernel/time.ts";
+import { MILLISECOND, formatSeconds } from "../../kernel/time.ts";
 import { atomicCommitment, sameDecision } from "../../protocols/two-phase-commit/invariants.ts";
 import { breaches, onlyCrashes, SYNCHRONY } from "./en/promises.ts";
 import { PROTOCOLS } from "./termination.ts";
@@ -12,24 +12,24 @@ import { PROTOCOLS } from "./termination.ts";
 export const SLOWEST = 120 * MILLISECOND;
 
 /** How an intervention lets a running node seem silent; undefined when it does not. */
-function breachBy(what: Intervention): string | undefined {
-  if (what.do === "latency" && longestOf(what.latency) <= SLOWEST) return undefined;
-  if ((what.do === "loss" && what.share === 0) || (what.do === "slow" && what.by === 0))
+function violationBy(what: Intervention): string | undefined {
+  if (what.type === "latency" && longestOf(what.latency) <= SLOWEST) return undefined;
+  if ((what.type === "loss" && what.share === 0) || (what.type === "slow" && what.by === 0))
     return undefined;
-  return breaches[what.do];
+  return breaches[what.type];
 }
 
 /** The synchronous model: a node that does not answer in time has crashed. */
 const silenceMeansCrash: Assumption = (known, event) => {
-  const told = event.kind === "intervention" ? breachBy(event.data.what) : undefined;
+  const told = event.type === "intervention" ? violationBy(event.data.what) : undefined;
   if (told === undefined || known.some(({ what }) => what.startsWith(told))) return known;
   return [
     ...known,
     {
-      what: `${told} at ${tellTime(event.time)}`,
+      what: `${told} at ${formatSeconds(event.time)}`,
       needs: SYNCHRONY,
       until: Infinity,
-      amend: (what) => (breachBy(what) === told ? null : what),
+      amend: (what) => (violationBy(what) === told ? null : what),
     },
   ];
 };
@@ -37,8 +37,8 @@ const silenceMeansCrash: Assumption = (known, event) => {
 const [oneDecision, ...others] = atomicCommitment;
 const underCrashes: Monitor = { ...sameDecision, ...onlyCrashes };
 
-export const promises: readonly Monitor[] = [
-  { ...oneDecision!, promised: ({ knobs }) => knobs["protocol"] !== PROTOCOLS.three },
+export const invariants: readonly Monitor[] = [
+  { ...oneDecision!, guaranteed: ({ parameters }) => parameters["protocol"] !== PROTOCOLS.three },
   assuming(underCrashes, disksSurvive, clocksAgree, silenceMeansCrash),
   ...others,
 ];

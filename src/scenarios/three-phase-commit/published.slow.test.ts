@@ -31,7 +31,7 @@ test.each([
   const run = booking(`set protocol ${row.protocol}; set participants ${row.participants}`, "", 5);
   const sent = run
     .events(1, run.trace.last)
-    .flatMap(({ kind, data }) => (kind === "send" && "tx" in data.message ? [data.message] : []));
+    .flatMap(({ type, data }) => (type === "send" && "tx" in data.message ? [data.message] : []));
   expect(sent.filter(({ type }) => row.acknowledged || type !== "Ack")).toHaveLength(row.messages);
   expect(figureOf(run, "cost")).toMatchObject({
     below: expect.stringMatching(`^Counted: ${sent.length}\\. .* = ${sent.length}\\.$`),
@@ -57,7 +57,7 @@ test("a stall splits the decision, but breaks no promise: silence did not mean a
   const run = booking("seed 1", "at 1.32s stall tm p1 c1 | p2 p3", 3.5);
   expect(counted(run)).toEqual([1, 2, 0]);
   const underCrashes = scenario.monitors.findIndex(({ id }) => id === "ac1-under-crashes");
-  expect(run.world.findings[underCrashes]).toMatchObject({
+  expect(run.world.results[underCrashes]).toMatchObject({
     verdict: "unknown",
     expert: expect.stringContaining("a link was stalled"),
   });
@@ -77,7 +77,7 @@ test("if nodes only crash, all decide the same, however many are down", () => {
     const steps = randomFaults(crashing, seed, 12 * SECOND);
     const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
     run.seek(16 * SECOND);
-    expect(run.world.findings.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
+    expect(run.world.results.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
   }
 });
 

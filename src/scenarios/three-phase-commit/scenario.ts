@@ -10,20 +10,20 @@ import type { BookingClientConfig } from "../../protocols/two-phase-commit/clien
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { locks } from "../../protocols/two-phase-commit/figure.ts";
-import { bookingOperations, commitPresenters } from "../../protocols/two-phase-commit/lesson.ts";
+import { bookingOperations, commitRenderers } from "../../protocols/two-phase-commit/lesson.ts";
 import { messagesPerCommit } from "../../protocols/two-phase-commit/meters.ts";
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
 import { serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { coordinator } from "./coordinator.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { cost, outcome } from "./meters.ts";
 import { participant, type ParticipantConfig } from "./participant.ts";
-import { promises, SLOWEST } from "./promises.ts";
+import { invariants, SLOWEST } from "./promises.ts";
 import { PROTOCOLS } from "./termination.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 import { lab } from "./lab.ts";
 
 const DAY = "mon";
@@ -54,7 +54,7 @@ const client: BookingClientConfig = {
   thinkLow: 500 * MILLISECOND,
   thinkHigh: 1_300 * MILLISECOND,
   attempt: 3 * SECOND,
-  patience: 6 * SECOND,
+  timeout: 6 * SECOND,
   retry: 200 * MILLISECOND,
 };
 
@@ -79,7 +79,7 @@ function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
       c1: { x: 0.12, y: 0.2 },
       ...Object.fromEntries(spots.map(([x, y], i) => [`p${i + 1}`, { x, y }])),
     },
-    presenters: two ? commitPresenters : presenters,
+    renderers: two ? commitRenderers : renderers,
   } satisfies LessonVariant;
 }
 
@@ -105,10 +105,10 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   links: serviceLinks([80 * MILLISECOND, SLOWEST], [80 * MILLISECOND, SLOWEST]),
-  knobs,
+  parameters,
   rules,
-  monitors: promises,
-  meters: [outcome, messagesPerCommit, cost, locks],
+  monitors: invariants,
+  metrics: [outcome, messagesPerCommit, cost, locks],
   // All may be down at once.
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,
@@ -125,5 +125,5 @@ export const scenario = lesson({
   }),
   recovery: 8 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -8,11 +8,15 @@ import type { Report } from "./messages.ts";
 /** The values of the knob `protocol`. */
 export const PROTOCOLS = { three: "3PC", two: "2PC", quorums: "E3PC" } as const;
 
-export const needsQuorum = ({ knobs }: Pick<Settings, "knobs">): boolean =>
-  knobs["protocol"] === PROTOCOLS.quorums;
+export const needsQuorum = ({ parameters }: Pick<Settings, "parameters">): boolean =>
+  parameters["protocol"] === PROTOCOLS.quorums;
 
 /** Whether so many of all participants may go on alone. Without quorums one is enough: a silent node counts as crashed. */
-export function isEnough(settings: Pick<Settings, "knobs">, some: number, all: number): boolean {
+export function isEnough(
+  settings: Pick<Settings, "parameters">,
+  some: number,
+  all: number,
+): boolean {
   return needsQuorum(settings) ? 2 * some > all : some > 0;
 }
 
@@ -20,7 +24,7 @@ export type Step = "wait" | "abort" | "pre-commit" | "pre-abort";
 
 /** @param reports of the participants that have answered, its own among them. None of them has decided. */
 export function nextStep(
-  settings: Pick<Settings, "knobs">,
+  settings: Pick<Settings, "parameters">,
   reports: readonly Report[],
   all: number,
 ): Step {

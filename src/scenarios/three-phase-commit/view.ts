@@ -1,24 +1,24 @@
 /** The nodes of two-phase commit, with the states and messages that the third phase adds. */
-import type { Cell, Presenter } from "../../sdk/view/view.ts";
-import { clientPresenter } from "../../protocols/client-view.ts";
-import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import type { Cell, NodeRenderer } from "../../sdk/view/view.ts";
+import { clientRenderer } from "../../protocols/client-view.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import * as twoPhase from "../../protocols/two-phase-commit/view.ts";
 import type { Coordinator } from "./coordinator.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { Message } from "./messages.ts";
 import type { Participant, Progress } from "./participant.ts";
 
-const { look, coordinatorLook, participantLook } = twoPhase;
+const { style, coordinatorStyle, participantStyle } = twoPhase;
 
-const messages: MessageLooks<Message> = {
+const messages: MessageStyles<Message> = {
   ...twoPhase.messages,
-  PreCommit: look("triangle", "leader", "pre-commit"),
-  PreAbort: look("triangle", "candidate", "pre-abort"),
-  PreAck: look("triangle", "follower", "ack"),
-  StateReq: look("square", "candidate", "your state?"),
+  PreCommit: style("triangle", "leader", "pre-commit"),
+  PreAbort: style("triangle", "candidate", "pre-abort"),
+  PreAck: style("triangle", "follower", "ack"),
+  StateReq: style("square", "candidate", "your state?"),
   State: {
-    ...look("circle", "candidate", "its state"),
+    ...style("circle", "candidate", "its state"),
     label: ({ tx, stance }) => `T${tx}: ${stance}`,
   },
 };
@@ -30,11 +30,11 @@ const MARKS: Partial<Record<string, string>> = {
   Commit: "3",
   Ack: "noted",
 };
-const labelled = messageView(messages);
+const labeled = messageView(messages);
 
 /** A space–time diagram numbers a phase once, where it is sent: labels on all its arrows would overlap. */
-const message: typeof labelled = (sent) => {
-  const view = labelled(sent);
+const message: typeof labeled = (sent) => {
+  const view = labeled(sent);
   return { ...view, mark: MARKS[sent.type] ?? "" };
 };
 
@@ -50,50 +50,50 @@ function marked(
   );
 }
 
-const busy = coordinatorLook.modes["busy.collecting"]!;
-const coordinatorModes = {
-  ...coordinatorLook.modes,
+const busy = coordinatorStyle.stateStyles["busy.collecting"]!;
+const coordinatorStyles = {
+  ...coordinatorStyle.stateStyles,
   "busy.preCommitting": { ...busy, ring: "ackTimeout" },
   "busy.asking": { ...busy, ring: "askInterval" },
 };
 
-const coordinator = presenterOf<Coordinator, Pick<Coordinator, "preCommitted">>({
-  modes: coordinatorModes,
-  notes,
+const coordinator = rendererOf<Coordinator, Pick<Coordinator, "preCommitted">>({
+  stateStyles: coordinatorStyles,
+  logEvents,
   message,
   help: {
-    ...coordinatorLook.help,
+    ...coordinatorStyle.help,
     log: "The decisions that it has written down.",
     "last pre-commit": "If it finds this transaction undecided after a crash, it has to ask.",
   },
-  view(here, mode) {
+  view(here, stateName) {
     const { preCommitted: tx, acks, participants } = here;
-    const view = coordinatorLook.view(here, mode);
+    const view = coordinatorStyle.view(here, stateName);
     return {
       ...view,
       cells: marked(view.cells, { tx, stance: "committable" }),
       fields: [...onDisk({ "last pre-commit": tx === 0 ? null : `T${tx}` }), ...view.fields!],
-      ...(mode === "busy.preCommitting" && {
+      ...(stateName === "busy.preCommitting" && {
         caption: `T${tx}: ${acks.length} of ${participants.length} acks`,
       }),
-      ...(mode === "busy.asking" && { caption: `T${tx}: asks for the decision` }),
+      ...(stateName === "busy.asking" && { caption: `T${tx}: asks for the decision` }),
     };
   },
   down({ preCommitted: tx = 0, ...disk }) {
-    const view = coordinatorLook.down!(disk);
+    const view = coordinatorStyle.down!(disk);
     return { ...view, cells: marked(view.cells, { tx, stance: "committable" }) };
   },
 });
 
-const waits = (role: string, shape: ModeLook["shape"]): ModeLook => ({
+const waits = (role: string, shape: StateStyle["shape"]): StateStyle => ({
   role,
   tone: "candidate",
   shape,
   ring: "decisionTimeout",
-  means: role,
+  legend: role,
 });
-const participantModes: Readonly<Record<string, ModeLook>> = {
-  ...participantLook.modes,
+const participantStyles: Readonly<Record<string, StateStyle>> = {
+  ...participantStyle.stateStyles,
   "prepared.waiting": waits("uncertain", "dashed"),
   "prepared.waiting.committable": waits("committable", "circle"),
   "prepared.waiting.abortable": waits("abortable", "square"),
@@ -103,39 +103,39 @@ const participantModes: Readonly<Record<string, ModeLook>> = {
     tone: "leader",
     shape: "dashed",
     ring: "answerTimeout",
-    means: "backup coordinator",
+    legend: "backup coordinator",
   },
 };
 
-const participant = presenterOf<Participant, Pick<Participant, "progress">>({
-  modes: participantModes,
-  notes,
+const participant = rendererOf<Participant, Pick<Participant, "progress">>({
+  stateStyles: participantStyles,
+  logEvents,
   message,
   help: {
-    ...participantLook.help,
+    ...participantStyle.help,
     state: "What it answers when a backup coordinator asks.",
     attempt:
       "The latest attempt to finish the transaction that it has answered. 0 is the coordinator’s.",
   },
-  view(here, mode) {
+  view(here, stateName) {
     const { stance, attempt } = here.progress;
-    const view = participantLook.view(here, mode);
-    const own = mode.startsWith("prepared") ? onDisk({ state: stance, attempt }) : [];
+    const view = participantStyle.view(here, stateName);
+    const own = stateName.startsWith("prepared") ? onDisk({ state: stance, attempt }) : [];
     return { ...view, cells: marked(view.cells, here.progress), fields: [...own, ...view.fields!] };
   },
   down({ progress, ...disk }) {
-    const view = participantLook.down!(disk);
+    const view = participantStyle.down!(disk);
     return { ...view, cells: marked(view.cells, progress) };
   },
 });
 
-export const presenters: Readonly<Record<string, Presenter>> = {
+export const renderers: Readonly<Record<string, NodeRenderer>> = {
   coordinator,
   participant,
-  client: clientPresenter(message),
+  client: clientRenderer(message),
 };
 
-export const legend = legendOf([coordinatorModes, participantModes], {
+export const legend = legendOf([coordinatorStyles, participantStyles], {
   ...messages,
-  ClientRequest: { glyph: "diamond", tone: "client", label: "", means: "client" },
+  ClientRequest: { glyph: "diamond", tone: "client", label: "", legend: "client" },
 });

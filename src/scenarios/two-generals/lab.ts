@@ -7,7 +7,7 @@ export const lab: LabGuide = {
     student:
       "Two generals must attack together at dawn or not at all. Each night, g1 sends a plan over a link that can lose messages. This is the [two generals problem](term:two-generals-problem).",
   },
-  mainSetting: { knob: "confirmations" },
+  mainSetting: { parameter: "confirmations" },
   window: 4 * SECOND,
   metrics: [
     { type: "count", events: ["attacked"], label: "generals attacked" },

@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "two-generals",
   title: "Two generals",
   chapter: "Communication",
-  promise:
+  summary:
     "Two must act together, and messages get lost. Why no number of confirmations is enough.",
   prerequisites: [],
   realWorld: ["TCP", "SMTP"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

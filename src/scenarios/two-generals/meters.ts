@@ -2,14 +2,14 @@
 import type { TableRow } from "../../sdk/view/figure.ts";
 import type { World } from "../../kernel/world.ts";
 import { plural } from "../../text/plural.ts";
-import { judging } from "../../protocols/judging.ts";
-import { axis, measured, published, reading } from "../../protocols/readings.ts";
-import type { notes } from "./en/notes.ts";
+import { defineChecks } from "../../protocols/judging.ts";
+import { axis, measured, published, metricValue } from "../../protocols/readings.ts";
+import type { logEvents } from "./en/notes.ts";
 import { oddsOf, type Odds } from "./odds.ts";
 import { atDawn, BEFORE_DAWN, type Dawn, type Outcome } from "./outcome.ts";
 import type { Letter } from "./protocol.ts";
 
-const { meter } = judging<typeof notes>();
+const { defineMetric } = defineChecks<typeof logEvents>();
 
 const ENDS = { both: "both", alone: "one alone", nobody: "nobody" } as const;
 const endOf = ({ attackers }: Outcome): keyof Odds =>
@@ -30,15 +30,15 @@ interface Nights extends Dawn {
 const SHOWN = 4;
 
 /** Changes what is remembered of one night. */
-const amend = (memory: Nights, night: number, change: Partial<Night>): Nights => ({
-  ...memory,
-  nights: memory.nights.map((each) => (each.night === night ? { ...each, ...change } : each)),
+const amend = (state: Nights, night: number, change: Partial<Night>): Nights => ({
+  ...state,
+  nights: state.nights.map((other) => (other.night === night ? { ...other, ...change } : other)),
 });
 
 /** In each row who has received which message; struck through: it was lost. */
-function rowOf({ night, last, received, end }: Night, { flights, nodes }: World): TableRow {
+function rowOf({ night, last, received, end }: Night, { packets, nodes }: World): TableRow {
   const isUnderWay = (number: number): boolean =>
-    [...flights.values()].some(({ message }) => {
+    [...packets.values()].some(({ message }) => {
       const letter = message as Letter;
       return letter.night === night && letter.number === number;
     });
@@ -53,24 +53,24 @@ function rowOf({ night, last, received, end }: Night, { flights, nodes }: World)
   return { label: `night ${night}`, cells, note: end };
 }
 
-export const lastNights = meter<Nights>({
+export const lastNights = defineMetric<Nights>({
   id: "nights",
   start: () => ({ ...BEFORE_DAWN, nights: [] }),
   on: {
-    note: {
-      planned: (memory, { night, last }) => ({
-        ...memory,
-        nights: [...memory.nights.slice(1 - SHOWN), { night, last, received: -1, end: "" }],
+    log: {
+      planned: (state, { night, last }) => ({
+        ...state,
+        nights: [...state.nights.slice(1 - SHOWN), { night, last, received: -1, end: "" }],
       }),
-      received: (memory, { night, number }) => amend(memory, night, { received: number }),
-      ...atDawn<Nights, never>((memory, outcome) => {
+      received: (state, { night, number }) => amend(state, night, { received: number }),
+      ...atDawn<Nights, never>((state, outcome) => {
         const end = endOf(outcome);
         const told = {
           both: "both attack",
           alone: `only ${outcome.attackers[0]} attacks`,
           nobody: "nobody attacks",
         }[end];
-        return amend(memory, outcome.night, { end: told });
+        return amend(state, outcome.night, { end: told });
       }),
     },
   },
@@ -79,7 +79,7 @@ export const lastNights = meter<Nights>({
     if (nights.length === 0) return null;
     const most = Math.max(...nights.map(({ last }) => last));
     return {
-      is: "table",
+      type: "table",
       title: "Who has received what",
       columns: Array.from({ length: most + 1 }, (_, i) => (i === 0 ? "plan" : String(i))),
       rows: nights.map((night) => rowOf(night, world)),
@@ -103,7 +103,7 @@ interface Tally extends Dawn {
 function settingOf({ network, nodes, settings }: World, confirmations: number) {
   const [first, second] = nodes;
   const { loss } = network.link(first!.index, second!.index)!.conditions;
-  return { loss, confirmations, copies: Number(settings.knobs["copies"]) };
+  return { loss, confirmations, copies: Number(settings.parameters["copies"]) };
 }
 type Setting = ReturnType<typeof settingOf>;
 
@@ -121,33 +121,33 @@ const shareOf = (tried: Tried, end: keyof Odds): number => percent(tried[end] / 
 const expected = ({ loss, confirmations, copies }: Setting): Odds =>
   oddsOf(loss, confirmations, copies);
 
-export const tally = meter<Tally>({
+export const tally = defineMetric<Tally>({
   id: "tally",
   start: () => ({ ...BEFORE_DAWN, tried: [] }),
   on: {
-    note: atDawn<Tally, never>((memory, outcome, world) => {
-      if (outcome.last < 0) return memory;
+    log: atDawn<Tally, never>((state, outcome, world) => {
+      if (outcome.last < 0) return state;
       const setting = settingOf(world, outcome.last);
-      const before = memory.tried.find((each) => isSame(each, setting));
+      const before = state.tried.find((tried) => isSame(tried, setting));
       const counted = { ...setting, both: 0, alone: 0, nobody: 0, ...before };
       const now = { ...counted, [endOf(outcome)]: counted[endOf(outcome)] + 1 };
-      return { ...memory, tried: [...memory.tried.filter((each) => each !== before), now] };
+      return { ...state, tried: [...state.tried.filter((tried) => tried !== before), now] };
     }),
   },
   read({ tried }) {
     const now = tried.at(-1);
     if (!now) return [];
     return [
-      reading("nights", "nights", nightsOf(now)),
-      reading("alone", "one attacks alone", shareOf(now, "alone"), { unit: "%" }),
-      reading("formula", "computed", percent(expected(now).alone), { unit: "%" }),
+      metricValue("nights", "nights", nightsOf(now)),
+      metricValue("alone", "one attacks alone", shareOf(now, "alone"), { unit: "%" }),
+      metricValue("formula", "computed", percent(expected(now).alone), { unit: "%" }),
     ];
   },
   plots({ tried }) {
     const now = tried.at(-1);
     if (!now) return [];
     const alike = tried
-      .filter((each) => isSame({ ...now, confirmations: each.confirmations }, each))
+      .filter((candidate) => isSame({ ...now, confirmations: candidate.confirmations }, candidate))
       .toSorted((a, b) => a.confirmations - b.confirmations);
     const all = Array.from({ length: 11 }, (_, k) => k);
     return [
@@ -161,7 +161,7 @@ export const tally = meter<Tally>({
             "run",
             "counted",
             "points",
-            alike.map((each) => [each.confirmations, shareOf(each, "alone")]),
+            alike.map((other) => [other.confirmations, shareOf(other, "alone")]),
           ),
           published(
             "formula",
@@ -179,7 +179,7 @@ export const tally = meter<Tally>({
     const ends = ["both", "alone", "nobody"] as const;
     const odds = expected(now);
     return {
-      is: "table",
+      type: "table",
       title: plural(nightsOf(now), "{n} night", "{n} nights"),
       columns: ends.map((end) => ENDS[end]),
       rows: [

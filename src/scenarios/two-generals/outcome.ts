@@ -34,25 +34,24 @@ export const BEFORE_DAWN: Dawn = { first: null };
  * `done`: what becomes of a memory once they have.
  */
 export function atDawn<M extends Dawn, R>(
-  done: (memory: M, outcome: Outcome, world: World) => M | R,
+  done: (state: M, outcome: Outcome, world: World) => M | R,
 ) {
   const decides =
     (attacks: boolean) =>
-    (memory: M, known: Known, { node, id }: Happened<"note">, world: World): M | R => {
+    (state: M, known: Known, { node, id }: Happened<"log">, world: World): M | R => {
       const decision: Decision = { ...known, node, attacks, event: id };
-      const { first } = memory;
-      if (first?.night !== known.night || first.node === node)
-        return { ...memory, first: decision };
+      const { first } = state;
+      if (first?.night !== known.night || first.node === node) return { ...state, first: decision };
       const both = [first, decision];
       const outcome: Outcome = {
         night: known.night,
-        attackers: both.filter((each) => each.attacks).map((each) => each.node),
-        nodes: both.map((each) => each.node),
+        attackers: both.filter((candidate) => candidate.attacks).map((other) => other.node),
+        nodes: both.map((other) => other.node),
         last: Math.max(...both.map(({ last }) => last ?? -1)),
         received: Math.max(...both.map(({ received }) => received)),
         events: both.map(({ event }) => event),
       };
-      return done({ ...memory, first: null }, outcome, world);
+      return done({ ...state, first: null }, outcome, world);
     };
   return { attacked: decides(true), stayed: decides(false) };
 }

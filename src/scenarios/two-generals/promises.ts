@@ -4,26 +4,33 @@
  */
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { Monitor } from "../../kernel/monitor.ts";
-import { judging, violated, type Card, type Violation } from "../../protocols/judging.ts";
-import type { notes } from "./en/notes.ts";
+import {
+  defineChecks,
+  violated,
+  type InvariantInfo,
+  type Violation,
+} from "../../protocols/judging.ts";
+import type { logEvents } from "./en/notes.ts";
 import { atDawn, BEFORE_DAWN, type Dawn, type Outcome } from "./outcome.ts";
 
 const GRAY = "Gray 1978";
 
 /** `accuse`: what is wrong with a night, in a sentence for each reader; null: nothing. */
-function promise({
+function invariant({
   accuse,
   ...card
-}: Card & { readonly accuse: (outcome: Outcome) => readonly [string, string] | null }): Monitor {
-  return judging<typeof notes>().promise<Dawn>({
+}: InvariantInfo & {
+  readonly accuse: (outcome: Outcome) => readonly [string, string] | null;
+}): Monitor {
+  return defineChecks<typeof logEvents>().defineInvariant<Dawn>({
     ...card,
     start: () => BEFORE_DAWN,
     on: {
-      note: atDawn<Dawn, Violation>((memory, outcome) => {
+      log: atDawn<Dawn, Violation>((state, outcome) => {
         const sentences = accuse(outcome);
-        if (!sentences) return memory;
-        const [simple, expert] = sentences;
-        return violated({ simple, expert, nodes: outcome.nodes, events: outcome.events });
+        if (!sentences) return state;
+        const [eli5, expert] = sentences;
+        return violated({ eli5, expert, nodes: outcome.nodes, events: outcome.events });
       }),
     },
   });
@@ -33,22 +40,22 @@ const alone = ({ attackers: [one], nodes }: Outcome): string =>
   `${one} stands at the seesaw, and ${nodes.find((node) => node !== one)} does not come.`;
 
 /** Nobody can promise it while messages may be lost; the page says so, and counts. */
-export const coordinatedAttack = promise({
+export const coordinatedAttack = invariant({
   id: "coordinated-attack",
   title: "Coordinated attack: both attack, or neither",
-  simple: "Both friends come to the seesaw, or both stay at home.",
+  eli5: "Both friends come to the seesaw, or both stay at home.",
   source: GRAY,
-  promised: () => false,
+  guaranteed: () => false,
   accuse: (outcome) =>
     outcome.attackers.length === 1
       ? [alone(outcome), `After night ${outcome.night} ${outcome.attackers[0]} attacks alone.`]
       : null,
 });
 
-export const onlyTheLast = promise({
+export const onlyTheLast = invariant({
   id: "only-the-last",
   title: "One attacks alone only if the last message was lost",
-  simple: "If an earlier paper plane is lost, both friends stay at home.",
+  eli5: "If an earlier paper plane is lost, both friends stay at home.",
   source: GRAY,
   assumes: [disksSurvive],
   accuse: (outcome) =>
@@ -61,10 +68,10 @@ export const onlyTheLast = promise({
 });
 
 /** Without it, staying in camp for ever would keep every other promise. */
-export const allArrive = promise({
+export const allArrive = invariant({
   id: "all-arrive",
   title: "If all messages arrive, both attack",
-  simple: "If every paper plane lands, both friends come.",
+  eli5: "If every paper plane lands, both friends come.",
   source: GRAY,
   assumes: [disksSurvive],
   accuse: ({ night, attackers, received, last }) =>

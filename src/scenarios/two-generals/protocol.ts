@@ -3,10 +3,10 @@
  * the confirmation, and so on, as often as the plan asks for. At dawn a general attacks if it has received every message that it
  * expects. The general that sends the last message expects none after it, and never learns whether it has arrived.
  */
-import type { Boot, NodeId, Stimulus } from "../../kernel/behavior.ts";
+import type { Boot, NodeId, NodeEvent } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { program } from "../../protocols/program.ts";
-import { notes, type Known } from "./en/notes.ts";
+import { listProtocol } from "../../protocols/program.ts";
+import { logEvents, type Known } from "./en/notes.ts";
 import { dawnOf, duskOf, nightAt } from "./schedule.ts";
 
 /** “Attack at dawn.” It has the number 0. */
@@ -64,10 +64,14 @@ function isSure(general: General): boolean {
   return rules[WAIT_FOR_CONFIRMATION] === false || received >= awaited(general);
 }
 
-const { machine, change, persist, sendEach, note } = program<General, typeof notes, Letter>()({
+const { machine, assign, persist, sendEach, log } = listProtocol<
+  General,
+  typeof logEvents,
+  Letter
+>()({
   guards: {
     // A plan on disk shows that the night has begun, whatever the clock says. A second plan could contradict the first.
-    "it is night": ({ night, last }, { monotonic }: Stimulus) =>
+    "it is night": ({ night, last }, { monotonic }: NodeEvent) =>
       last !== null || (monotonic >= duskOf(night) && monotonic < dawnOf(night)),
     "makes the plan": ({ plans }) => plans,
     "has all it waits for": isSure,
@@ -90,26 +94,26 @@ const known = ({ night, last, received }: General): Known => ({ night, last, rec
 /** Sends the same message as often as the knob says: each copy takes its own way. */
 const inCopies = (letter: (general: General) => Letter) =>
   sendEach((general) =>
-    Array.from({ length: Number(general.knobs["copies"]) }, () => ({
+    Array.from({ length: Number(general.parameters["copies"]) }, () => ({
       to: general.other,
       message: letter(general),
     })),
   );
 
 const receive = [
-  change((_, { number, last }: Letter) => ({ received: number, last })),
+  assign((_, { number, last }: Letter) => ({ received: number, last })),
   write,
-  note("received", about),
+  log("received", about),
 ];
 
 const atNight = [
-  { guard: "is of another night", actions: note("outdated", about) },
+  { guard: "is of another night", actions: log("outdated", about) },
   { guard: "has come before" },
   { guard: "is the last", actions: receive },
   {
     actions: [
       ...receive,
-      note("confirmed", ({ night, received }) => ({ night, number: received + 1 })),
+      log("confirmed", ({ night, received }) => ({ night, number: received + 1 })),
       inCopies(({ night, last, received }) => ({
         type: "Confirmation",
         number: received + 1,
@@ -122,7 +126,7 @@ const atNight = [
 
 /** At dawn the night is over, and nothing that was said in it counts any more. */
 const forget = [
-  change(({ night }, { monotonic }: Stimulus) => ({
+  assign(({ night }, { monotonic }: NodeEvent) => ({
     night: Math.max(night + 1, nightAt(monotonic)),
     last: null,
     received: -1,
@@ -130,7 +134,7 @@ const forget = [
   write,
 ];
 
-const tooLate = { actions: note("late", about) };
+const tooLate = { actions: log("late", about) };
 const byDay = {
   after: {
     dusk: [
@@ -138,9 +142,9 @@ const byDay = {
         guard: "makes the plan",
         target: "waiting",
         actions: [
-          change(({ knobs }) => ({ last: Number(knobs["confirmations"]) })),
+          assign(({ parameters }) => ({ last: Number(parameters["confirmations"]) })),
           write,
-          note("planned", ({ night, last }) => ({ night, last: last! })),
+          log("planned", ({ night, last }) => ({ night, last: last! })),
           inCopies(({ night, last }) => ({ type: "Plan", number: 0, night, last: last! })),
         ],
       },
@@ -160,12 +164,12 @@ export const general = machine({
     attacking: byDay,
     waiting: {
       always: { guard: "has all it waits for", target: "ready" },
-      after: { dawn: { target: "camp", actions: [note("stayed", known), ...forget] } },
+      after: { dawn: { target: "camp", actions: [log("stayed", known), ...forget] } },
       on: { Plan: atNight, Confirmation: atNight },
     },
     ready: {
       always: { guard: "lacks a message", target: "waiting" },
-      after: { dawn: { target: "attacking", actions: [note("attacked", known), ...forget] } },
+      after: { dawn: { target: "attacking", actions: [log("attacked", known), ...forget] } },
       on: { Plan: atNight, Confirmation: atNight },
     },
   },

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { tally, type Tried } from "./meters.ts";
 import { oddsOf } from "./odds.ts";
 import { scenario } from "./scenario.ts";
@@ -11,10 +11,10 @@ import { dawnOf } from "./schedule.ts";
 
 /** So many nights of a run, counted. */
 function countedIn(text: string, nights: number): Tried {
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(dawnOf(nights));
-  const memory = run.world.meters[scenario.meters.indexOf(tally as never)];
-  return (memory as { readonly tried: readonly Tried[] }).tried[0]!;
+  const state = run.world.metrics[scenario.metrics.indexOf(tally as never)];
+  return (state as { readonly tried: readonly Tried[] }).tried[0]!;
 }
 
 const counted = (nights: number, ...lines: readonly string[]): Tried =>
@@ -38,7 +38,7 @@ test.each([
   expect(Math.abs(run.nobody / NIGHTS - nobody)).toBeLessThan(tolerance(nobody));
 });
 
-const numbers = scenario.knobs.find(({ id }) => id === "confirmations")!.values;
+const numbers = scenario.parameters.find(({ id }) => id === "confirmations")!.values;
 test.each(numbers)("$value confirmations: if only the last message is lost, one is alone", (k) => {
   const number = Number(k.value);
   const night = counted(

@@ -1,25 +1,25 @@
 /** Two generals, a valley full of enemies between them, and messengers of whom some do not arrive. */
 import { MILLISECOND } from "../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { rules } from "./en/rules.ts";
 import { lastNights, tally } from "./meters.ts";
 import { allArrive, coordinatedAttack, onlyTheLast } from "./promises.ts";
 import { general, GENERAL } from "./protocol.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 import { lab } from "./lab.ts";
 
 export const scenario = lesson({
   id: "two-generals",
   nodes: ["g1", "g2"].map((id) => ({ id, kind: GENERAL, behavior: general })),
   links: () => ({
-    latency: { kind: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND },
+    latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND },
   }),
-  knobs,
+  parameters,
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
-  meters: [lastNights, tally],
+  metrics: [lastNights, tally],
   faults: { ...USUAL_FAULTS, drift: 0 },
   presets: [
     {
@@ -37,9 +37,9 @@ export const scenario = lesson({
       opens: ["set confirmations 10", "loss all 10%"],
     },
   ],
-  presenters: { [GENERAL]: presenter },
+  renderers: { [GENERAL]: renderer },
   layout: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
   legend,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -3,21 +3,21 @@ import {
   legendOf,
   messageView,
   onDisk,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { awaited, type General, type Letter } from "./protocol.ts";
 import { NIGHT } from "./schedule.ts";
 
-const camp: ModeLook = {
+const camp: StateStyle = {
   role: "in camp",
   tone: "follower",
   shape: "circle",
-  means: "stays in camp",
+  legend: "stays in camp",
 };
-const modes = {
+const stateStyles = {
   starting: { ...camp },
   camp,
   waiting: {
@@ -25,47 +25,47 @@ const modes = {
     tone: "candidate",
     shape: "dashed",
     ring: "dawn",
-    means: "night: lacks a message",
+    legend: "night: lacks a message",
   },
   ready: {
     role: "will attack",
     tone: "leader",
     shape: "circle",
     ring: "dawn",
-    means: "night: has all it waits for",
+    legend: "night: has all it waits for",
   },
-  attacking: { role: "attacks", tone: "leader", shape: "hexagon", means: "attacks" },
-} satisfies Record<string, ModeLook>;
+  attacking: { role: "attacks", tone: "leader", shape: "hexagon", legend: "attacks" },
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<Letter> = {
-  Plan: { glyph: "star", tone: "leader", label: "attack at dawn", means: "the plan" },
+const messages: MessageStyles<Letter> = {
+  Plan: { glyph: "star", tone: "leader", label: "attack at dawn", legend: "the plan" },
   Confirmation: {
     glyph: "circle",
     tone: "follower",
     label: ({ number }) => `confirmation ${number}`,
-    means: "confirmation, with its number",
+    legend: "confirmation, with its number",
   },
 };
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);
 
 const nameOf = (number: number): string => (number === 0 ? "the plan" : `confirmation ${number}`);
 
-export const presenter = presenterOf<General>({
-  modes,
-  notes,
+export const renderer = rendererOf<General>({
+  stateStyles,
+  logEvents,
   help: {
     night: "Messages of other nights do not count.",
     "has received": "The latest message of this night.",
     "waits for": "The last message that it expects. If that comes, it attacks at dawn.",
   },
   message: messageView(messages),
-  view: (general, mode) => {
+  view: (general, stateName) => {
     const { night, last, received } = general;
     const missing = last === null ? 0 : received + 2;
     return {
       ringSpan: NIGHT,
-      ...(mode === "waiting" &&
+      ...(stateName === "waiting" &&
         (last !== null || !general.plans) && {
           caption: `lacks ${nameOf(missing)}`,
         }),

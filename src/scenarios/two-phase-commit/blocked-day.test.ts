@@ -3,13 +3,13 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([0, 1, 4])("everybody is blocked after %i bookings, and Monday is locked", (bookings) => {
   const before = Array.from({ length: bookings }, (_, i) => `at ${1 + i}s client c1 book mon`);
   const text = ["scenario two-phase-commit", "seed 1", "set workload off", ...before].join("\n");
-  const words = vocabularyOf(scenario);
+  const words = scriptSchemaOf(scenario);
   const first = new Run(scenario, parseScript(text, words));
   first.seek(6 * SECOND);
   const block = scenario.presets.find(({ id }) => id === "block-everyone")!;
@@ -22,6 +22,6 @@ test.each([0, 1, 4])("everybody is blocked after %i bookings, and Monday is lock
   run.seek(12 * SECOND);
   const answer = run
     .events(1, run.world.lastEvent)
-    .findLast((event) => event.kind === "return" && event.node === "c2");
-  expect(answer?.data).toMatchObject({ outcome: "fail", about: { reason: /^locked by T/ } });
+    .findLast((event) => event.type === "return" && event.node === "c2");
+  expect(answer?.data).toMatchObject({ outcome: "fail", data: { reason: /^locked by T/ } });
 });

@@ -3,19 +3,19 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { coordinatorIn } from "../../protocols/two-phase-commit/world.ts";
 import { scenario } from "./scenario.ts";
 
 function played(lines: string, seconds: number): Run {
   const text = `scenario two-phase-commit\nseed 1\nset workload off\n${lines}`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
   return run;
 }
 
-function finding(run: Run, id: string) {
-  return run.world.findings[scenario.monitors.findIndex((monitor) => monitor.id === id)]!;
+function result(run: Run, id: string) {
+  return run.world.results[scenario.monitors.findIndex((monitor) => monitor.id === id)]!;
 }
 
 test("half a transaction after a disk was lost breaks no promise, and the judge says why", () => {
@@ -25,7 +25,7 @@ test("half a transaction after a disk was lost breaks no promise, and the judge 
     at 1.335s restart p2 wiped`,
     6,
   );
-  const { verdict, expert } = finding(run, "ac1");
+  const { verdict, expert } = result(run, "ac1");
   expect(verdict).toBe("unknown");
   expect(expert).toMatch(/T1 was committed at .* and aborted at p2/);
   expect(expert).toMatch(/nothing was promised/i);
@@ -40,7 +40,7 @@ test("the lost disk of one who had no part in it excuses nothing", () => {
     at 1s client c1 book mon`,
     6,
   );
-  expect(finding(run, "ac1").verdict).toBe("violated");
+  expect(result(run, "ac1").verdict).toBe("violated");
 });
 
 test("what was broken before a disk was lost stays broken", () => {
@@ -52,7 +52,7 @@ test("what was broken before a disk was lost stays broken", () => {
     at 3.1s restart p3 wiped`,
     6,
   );
-  expect(finding(run, "ac1").verdict).toBe("violated");
+  expect(result(run, "ac1").verdict).toBe("violated");
 });
 
 test("a rule is known by its earlier id, too: old links keep working", () => {

@@ -15,7 +15,7 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
-    { type: "gauge", reading: "locks-held", label: "locks held" },
+    { type: "gauge", metric: "locks-held", label: "locks held" },
     { type: "count", events: ["decided-abort"], label: "aborts" },
   ],
   explanations: [

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { TROUBLE } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION } from "../../kernel/testing/troubled.ts";
 import {
   coordinatorIn,
   participantIn,
@@ -10,7 +10,7 @@ import { scenario } from "./scenario.ts";
 
 testLesson(scenario, {
   settings: (seed) => ({ termination: seed % 2 === 0 ? "coordinator" : "cooperative" }),
-  quietFrom: TROUBLE,
+  quietFrom: FAULT_DURATION,
   /** Nobody is in doubt, and everything has happened everywhere or nowhere. */
   recovered(run, seed) {
     const free = run.world.nodes.flatMap((node) => {
@@ -19,7 +19,7 @@ testLesson(scenario, {
       expect(preparedOf(participant), `seed ${seed}: ${participant.id} is in doubt`).toEqual([]);
       return [participant.free];
     });
-    for (const each of free) expect(each, `seed ${seed}: everything or nothing`).toEqual(free[0]);
+    for (const item of free) expect(item, `seed ${seed}: everything or nothing`).toEqual(free[0]);
     const { transactions } = coordinatorIn(run.world.node("tm"))!;
     expect(
       transactions.filter(({ ended }) => !ended),

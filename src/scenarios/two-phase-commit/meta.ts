@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "two-phase-commit",
   title: "Two-phase commit",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "All of them do it or none does, and you see who pays for that while the coordinator is down.",
   prerequisites: [],
   realWorld: [
@@ -14,4 +14,4 @@ export default {
     "Jakarta Transactions",
     "Spanner",
   ],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -1,5 +1,5 @@
 /** The moments of a booking that set-ups strike at. */
-import { MILLISECOND, printDuration, SECOND } from "../../kernel/time.ts";
+import { MILLISECOND, formatDuration, SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { coordinatorIn, participantIn } from "../../protocols/two-phase-commit/world.ts";
 
@@ -23,17 +23,18 @@ export interface Booking {
 export function bookingFrom(world: World): Booking | null {
   if (world.network.partition !== null || world.nodes.some(({ status }) => status !== "up"))
     return null;
-  const { knobs } = world.settings;
+  const { parameters } = world.settings;
   const idle = world.nodes.every(({ calls }) => calls.length === 0);
   const settled = world.nodes.every(
     (node) => coordinatorIn(node)?.transactions.every(({ ended }) => ended) ?? true,
   );
-  const start = knobs["workload"] === "off" && idle && settled ? world.time : world.time + PAUSE;
-  const at = (ms: number): string => `at ${printDuration(start + ms * MILLISECOND)}`;
+  const start =
+    parameters["workload"] === "off" && idle && settled ? world.time : world.time + PAUSE;
+  const at = (ms: number): string => `at ${formatDuration(start + ms * MILLISECOND)}`;
   return {
     lines: [
-      ...(knobs["workload"] === "off" ? [] : ["set workload off"]),
-      ...((knobs["unwilling"] ?? "nobody") === "nobody" ? [] : ["set unwilling nobody"]),
+      ...(parameters["workload"] === "off" ? [] : ["set workload off"]),
+      ...((parameters["unwilling"] ?? "nobody") === "nobody" ? [] : ["set unwilling nobody"]),
       `${at(0)} client c1 ${possible(world)}`,
     ],
     at,

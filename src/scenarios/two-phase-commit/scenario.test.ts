@@ -3,35 +3,35 @@ import { describe, expect, test } from "vitest";
 import { testSize } from "../../../build/test-tiers.ts";
 import { Run } from "../../kernel/run.ts";
 import { parseActions, parseScript } from "../../kernel/script.ts";
-import { TROUBLE, troubledRun } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION, runWithFaults } from "../../kernel/testing/troubled.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { coordinatorIn, participantIn } from "../../protocols/two-phase-commit/world.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = Array.from({ length: testSize(3, 20) }, (_, i) => i + 1);
-const vocabulary = vocabularyOf(scenario);
+const schema = scriptSchemaOf(scenario);
 
 /** A run that has gone on for 12 s, then a preset, then 9 s more. */
 function after(preset: string, seed: number, ...settings: readonly string[]): Run {
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...settings].join("\n");
-  const run = new Run(scenario, parseScript(text, vocabulary));
+  const run = new Run(scenario, parseScript(text, schema));
   run.seek(12 * SECOND);
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
   if ("opens" in chosen) throw new Error("a trouble, not a set-up");
   const lines = chosen.script(run.world).join("\n");
-  for (const action of parseActions(lines, vocabulary, run.time)) run.act(action);
+  for (const action of parseActions(lines, schema, run.time)) run.intervene(action);
   run.seek(21 * SECOND);
   return run;
 }
 
 function modes(run: Run): readonly string[] {
-  return run.world.nodes.filter((node) => participantIn(node)).map(({ mode }) => mode);
+  return run.world.nodes.filter((node) => participantIn(node)).map(({ stateName }) => stateName);
 }
 
 function broken(run: Run): readonly string[] {
   return scenario.monitors
-    .filter((_, i) => run.world.findings[i]?.verdict === "violated")
+    .filter((_, i) => run.world.results[i]?.verdict === "violated")
     .map(({ id }) => id);
 }
 
@@ -88,8 +88,8 @@ describe.each(SEEDS)("under seed %d", (seed) => {
 test("trouble does not keep parties from being booked", () => {
   let commits = 0;
   for (let seed = 1; seed <= 10; seed++) {
-    const run = troubledRun(scenario, seed);
-    run.seek(TROUBLE);
+    const run = runWithFaults(scenario, seed);
+    run.seek(FAULT_DURATION);
     const transactions = coordinatorIn(run.world.node("tm"))?.transactions ?? [];
     commits += transactions.filter(({ decision }) => decision === "commit").length;
   }

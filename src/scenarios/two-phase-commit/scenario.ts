@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
-import type { Place } from "../../sdk/view/scenario-view.ts";
+import type { Position } from "../../sdk/view/scenario-view.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
 import { availability } from "../../judge/service.ts";
@@ -18,17 +18,17 @@ import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordin
 import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { locks } from "../../protocols/two-phase-commit/figure.ts";
 import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
-import { bookingOperations, commitPresenters } from "../../protocols/two-phase-commit/lesson.ts";
+import { bookingOperations, commitRenderers } from "../../protocols/two-phase-commit/lesson.ts";
 import { blocking, messagesPerCommit } from "../../protocols/two-phase-commit/meters.ts";
 import type { ParticipantConfig } from "../../protocols/two-phase-commit/participant-state.ts";
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { commitLegend } from "../../protocols/two-phase-commit/view.ts";
 import { serviceLinks } from "../../protocols/workload.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { presetTexts } from "./en/presets.ts";
 import { bookingFrom, PREPARED, type Booking } from "./moments.ts";
 import { rules } from "./en/rules.ts";
-import { knobs } from "./en/knobs.ts";
+import { parameters } from "./en/knobs.ts";
 import { lab } from "./lab.ts";
 
 const DAYS = ["mon", "tue", "wed"];
@@ -56,7 +56,7 @@ const client: BookingClientConfig = {
   thinkLow: 500 * MILLISECOND,
   thinkHigh: 1_300 * MILLISECOND,
   attempt: 1_800 * MILLISECOND,
-  patience: 4 * SECOND,
+  timeout: 4 * SECOND,
   retry: 200 * MILLISECOND,
 };
 
@@ -68,7 +68,7 @@ const nodes: NodeSpec[] = [
   ...group(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
 ];
 
-const layout: Readonly<Record<NodeId, Place>> = {
+const layout: Readonly<Record<NodeId, Position>> = {
   tm: { x: 0.5, y: 0.17 },
   p1: { x: 0.2, y: 0.48 },
   p2: { x: 0.5, y: 0.65 },
@@ -113,18 +113,18 @@ export const scenario = lesson({
   id: "two-phase-commit",
   nodes,
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
-  knobs,
+  parameters,
   rules,
   monitors: atomicCommitment,
-  meters: [blocking, availability("client", layout), messagesPerCommit, locks],
+  metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
   faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   operations: bookingOperations,
   keys: DAYS,
-  presenters: commitPresenters,
+  renderers: commitRenderers,
   layout,
   legend: commitLegend,
   presets,
   recovery: 8 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

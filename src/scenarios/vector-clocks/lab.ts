@@ -8,7 +8,7 @@ export const lab: LabGuide = {
       "Three processes each keep a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
   },
   mainSetting: { rule: "merge-on-receive" },
-  traffic: { knob: "workload", values: ["off", "on", "busy"] },
+  traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire p nextLetter to q"],
   window: 4 * SECOND,
   metrics: [{ type: "count", events: ["received"], label: "messages received" }],

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { TROUBLE } from "../../kernel/testing/troubled.ts";
+import { FAULT_DURATION } from "../../kernel/testing/troubled.ts";
 import { nodesOf } from "../../protocols/world.ts";
 import { testLesson } from "../testing/lesson.ts";
 import type { Process } from "./protocol.ts";
@@ -13,7 +13,7 @@ testLesson(scenario, {
     const running = () => all(run.world).flatMap((node) => memoryOf(node) ?? []);
     const processes = running();
     expect(processes).toHaveLength(scenario.nodes.length);
-    run.seek(TROUBLE);
+    run.seek(FAULT_DURATION);
     for (const { id, vector } of running())
       for (const reader of processes)
         expect(

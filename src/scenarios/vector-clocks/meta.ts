@@ -1,10 +1,10 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "vector-clocks",
   title: "Vector clocks",
   chapter: "Time and order",
-  promise: "Two events and their numbers: before, after, or neither? The numbers know.",
+  summary: "Two events and their numbers: before, after, or neither? The numbers know.",
   prerequisites: ["lamport-clocks"],
   realWorld: ["Riak", "Voldemort", "ShiViz", "race detectors"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import { Run } from "../../kernel/run.ts";
 import { parseScript } from "../../kernel/script.ts";
 import { SECOND } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { scenario } from "./scenario.ts";
 
-function findings(lines: string) {
+function results(lines: string) {
   const text = `scenario vector-clocks\nseed 1\nset workload off\n${lines}`;
-  const run = new Run(scenario, parseScript(text, vocabularyOf(scenario)));
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(5 * SECOND);
-  return run.world.findings;
+  return run.world.results;
 }
 
 test("two events of one name are told apart by their times", () => {
-  const [clockCondition] = findings(
+  const [clockCondition] = results(
     `rule durable-clock off
     at 1s fire q nextEvent
     at 1.5s crash q
@@ -23,11 +23,11 @@ test("two events of one name are told apart by their times", () => {
   );
   expect(clockCondition!.verdict).toBe("violated");
   expect(clockCondition!.expert).toContain("q1 at 1.00 s → q1 at 2.00 s");
-  expect(clockCondition!.simple).toContain("q1 at 1.00 s came before q1 at 2.00 s");
+  expect(clockCondition!.eli5).toContain("q1 at 1.00 s came before q1 at 2.00 s");
 });
 
 test("a process whose disk was wiped is not blamed: nothing was promised", () => {
-  for (const { verdict, expert = "Nothing was promised." } of findings(
+  for (const { verdict, expert = "Nothing was promised." } of results(
     `at 1s fire q nextEvent
     at 1.5s crash q
     at 1.6s restart q wiped

@@ -5,15 +5,15 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { MessageId } from "../../kernel/intervention.ts";
-import { tellTime } from "../../kernel/time.ts";
+import { formatSeconds } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
 import type { World } from "../../kernel/world.ts";
-import { judging, violated } from "../../protocols/judging.ts";
+import { defineChecks, violated } from "../../protocols/judging.ts";
 import { join } from "../../structures/version-vector.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 import type { Dated, Letter } from "./protocol.ts";
-import { isLess, printVector } from "./vector.ts";
+import { isLess, formatVector } from "./vector.ts";
 
 /** Of each process the last event that happened before another one, or is it. Those before that one did, too. */
 type Past = Readonly<Record<NodeId, EventId>>;
@@ -34,7 +34,7 @@ function happen(
   order: Order,
   { event, vector }: Dated,
   { id, node, time, message }: Happened,
-  { flights }: World,
+  { packets }: World,
   sending: Past = {},
 ) {
   const past = { ...join(order.last[node] ?? {}, sending), [node]: id };
@@ -42,15 +42,15 @@ function happen(
   for (const before of order.recent) {
     const led = (past[before.node] ?? 0) >= before.id;
     if (isLess(before.vector, vector) === led && !isLess(vector, before.vector)) continue;
-    const [e, f] = [before, now].map((one) => `${one.event} at ${tellTime(one.time)}`);
-    const [u, v] = [before, now].map((one) => printVector(one.vector));
+    const [e, f] = [before, now].map((one) => `${one.event} at ${formatSeconds(one.time)}`);
+    const [u, v] = [before, now].map((one) => formatVector(one.vector));
     return violated({
       ...verdicts.wrongOrder(led, e!, f!, u!, v!),
       nodes: [...new Set([before.node, node])],
       events: [before.id, id],
     });
   }
-  const sent = new Map([...order.sent].filter(([letter]) => flights.has(letter)));
+  const sent = new Map([...order.sent].filter(([letter]) => packets.has(letter)));
   return {
     ...order,
     recent: [...order.recent, now].slice(-40),
@@ -59,23 +59,25 @@ function happen(
   };
 }
 
-export const strongClockCondition = judging<typeof notes, Letter>().promise<Order>({
-  ...cards.strongClockCondition,
-  assumes: [disksSurvive],
-  start: () => ({ recent: [], last: {}, sent: new Map(), delivered: { id: 0, message: 0 } }),
-  on: {
-    send: { Letter: happen },
-    duplicate: (order, { message, data }) => ({
-      ...order,
-      sent: new Map(order.sent).set(message, order.sent.get(data.of)!),
-    }),
-    deliver: (order, delivered) => ({ ...order, delivered }),
-    note: {
-      local: happen,
-      received(order, about, event, world) {
-        const { id, message } = order.delivered;
-        return happen(order, about, { ...event, id }, world, order.sent.get(message));
+export const strongClockCondition = defineChecks<typeof logEvents, Letter>().defineInvariant<Order>(
+  {
+    ...invariantInfo.strongClockCondition,
+    assumes: [disksSurvive],
+    start: () => ({ recent: [], last: {}, sent: new Map(), delivered: { id: 0, message: 0 } }),
+    on: {
+      send: { Letter: happen },
+      duplicate: (order, { message, data }) => ({
+        ...order,
+        sent: new Map(order.sent).set(message, order.sent.get(data.of)!),
+      }),
+      deliver: (order, delivered) => ({ ...order, delivered }),
+      log: {
+        local: happen,
+        received(order, about, event, world) {
+          const { id, message } = order.delivered;
+          return happen(order, about, { ...event, id }, world, order.sent.get(message));
+        },
       },
     },
   },
-});
+);

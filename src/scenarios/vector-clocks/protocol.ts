@@ -6,12 +6,12 @@
  * Letters may get lost, and nothing is sent again. The clock is on disk before a letter carries it.
  */
 import type { Disk, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, type Luck } from "../../kernel/chance.ts";
+import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
-import type { Received, Rung } from "../../protocols/machine.ts";
-import { program, type Started } from "../../protocols/program.ts";
-import type { notes } from "./en/notes.ts";
+import type { Received, TimerEvent } from "../../protocols/machine.ts";
+import { listProtocol, type Started } from "../../protocols/program.ts";
+import type { logEvents } from "./en/notes.ts";
 import { next, zero, type Vector } from "./vector.ts";
 
 /** An event with its clock. The third event of p is called `p3`. */
@@ -57,16 +57,19 @@ export const MERGE_ON_RECEIVE = "merge-on-receive";
 export const DURABLE_CLOCK = "durable-clock";
 
 /** Two timers of one step draw twice. */
-const pause = (timer: Timer, draw: number) => (process: Process, luck: Luck) =>
-  between(drawAgain(luck, draw), ...process.config.pauses[process.knobs["workload"]!]![timer]);
+const pause = (timer: Timer, draw: number) => (process: Process, random: RandomValue) =>
+  between(
+    drawAgain(random, draw),
+    ...process.config.pauses[process.parameters["workload"]!]![timer],
+  );
 
-const kit = program<Process, typeof notes, Letter>()({
+const kit = listProtocol<Process, typeof logEvents, Letter>()({
   guards: {
     "knows of everybody": ({ vector }) => Object.values(vector).every((count) => count > 0),
   },
   delays: { nextEvent: pause("nextEvent", 1), nextLetter: pause("nextLetter", 2) },
 });
-const { change, note, restart, send } = kit;
+const { assign, log, restart, send } = kit;
 
 const nameOf = (process: NodeId, vector: Vector): string => `${process}${vector[process]}`;
 const dated = ({ id, vector }: Process): Dated => ({ event: nameOf(id, vector), vector });
@@ -76,7 +79,7 @@ const nextClock = ({ id, vector, rules }: Process, { vector: stamp }: Partial<Le
   next(id, vector, rules[MERGE_ON_RECEIVE] === false ? undefined : stamp);
 
 const happens = (kind: "local" | "sent" | "received") =>
-  change((process, cause: Partial<Letter>) => {
+  assign((process, cause: Partial<Letter>) => {
     const vector = nextClock(process, cause);
     const event = { event: nameOf(process.id, vector), kind, vector };
     const letters = process.letters + Number(kind === "sent");
@@ -91,7 +94,7 @@ const persist = kit.persist(({ id, peers, rules, vector, letters, recent }): Dis
 /** To whom a letter goes: to the others in turn. The first one has the number 0. */
 export const readerOf = ({ peers }: Process, letter: number) => peers[letter % peers.length]!;
 /** What it has just written. A hand that rings the timer may say to whom. */
-const written = (by: Process, { to }: Rung) => ({
+const written = (by: Process, { to }: TimerEvent) => ({
   to: to ?? readerOf(by, by.letters - 1),
   ...dated(by),
 });
@@ -99,10 +102,16 @@ const written = (by: Process, { to }: Rung) => ({
 export const processNode = kit.machine({
   id: "process",
   context: ({ input: { id, peers, config, settings, disk } }) => ({
-    ...{ id, peers, config: config as ProcessConfig, rules: settings.rules, knobs: settings.knobs },
+    ...{
+      id,
+      peers,
+      config: config as ProcessConfig,
+      rules: settings.rules,
+      parameters: settings.parameters,
+    },
     ...{ vector: zero([id, ...peers]), letters: 0, recent: [], ...disk },
   }),
-  entry: note("woke", ({ vector }, { input }: Started) =>
+  entry: log("woke", ({ vector }, { input }: Started) =>
     "vector" in input.disk ? { vector } : null,
   ),
   initial: "partial",
@@ -111,7 +120,7 @@ export const processNode = kit.machine({
     settings: { actions: kit.learnSettings({ workload: ["nextEvent", "nextLetter"] }) },
     Letter: {
       actions: [
-        note("received", (process, letter: Received<Letter>) => {
+        log("received", (process, letter: Received<Letter>) => {
           const vector = nextClock(process, letter);
           const { from, vector: stamp } = letter;
           return { from, stamp, own: process.vector, vector, event: nameOf(process.id, vector) };
@@ -122,7 +131,7 @@ export const processNode = kit.machine({
     },
   },
   after: {
-    nextEvent: { actions: [happens("local"), persist, note("local", dated), restart("nextEvent")] },
+    nextEvent: { actions: [happens("local"), persist, log("local", dated), restart("nextEvent")] },
     nextLetter: {
       actions: [
         happens("sent"),
@@ -131,7 +140,7 @@ export const processNode = kit.machine({
           const { to, ...letter } = written(process, timer);
           return { to, message: { type: "Letter", ...letter } };
         }),
-        note("sent", written),
+        log("sent", written),
         restart("nextLetter"),
       ],
     },

@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import { printIntervention } from "../../kernel/script-text.ts";
+import { formatIntervention } from "../../kernel/script-text.ts";
 import { parseActions } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { play } from "../testing/played.ts";
 import { scenario } from "./scenario.ts";
 
-const read = (line: string) => parseActions(line, vocabularyOf(scenario), 0)[0]!.what;
+const read = (line: string) => parseActions(line, scriptSchemaOf(scenario), 0)[0]!.what;
 
 test("a hand says to whom one letter goes, and the next ones go in turn again", () => {
-  expect(printIntervention(read("fire p nextLetter to r"))).toBe("fire p nextLetter to r");
+  expect(formatIntervention(read("fire p nextLetter to r"))).toBe("fire p nextLetter to r");
   const run = play(scenario, "at 1ms fire p nextLetter to r", 10);
   const sent = run
     .events(1, run.trace.last)
-    .filter(({ kind, node }) => kind === "send" && node === "p");
+    .filter(({ type, node }) => type === "send" && node === "p");
   expect(sent.slice(0, 3).map(({ peer }) => peer)).toEqual(["r", "r", "q"]);
 });
 

@@ -6,23 +6,23 @@ import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { scenario } from "./scenario.ts";
 
-const BY_HAND = "set workload off";
+const MANUAL = "set workload off";
 
 test.each<[string, readonly string[], number]>([
   [
     "a letter",
-    [BY_HAND, "at 1s fire p nextEvent", "at 1s fire p nextLetter", "at 2s fire q nextEvent"],
+    [MANUAL, "at 1s fire p nextEvent", "at 1s fire p nextLetter", "at 2s fire q nextEvent"],
     3,
   ],
   [
     "letters cross",
-    [BY_HAND, "at 1s fire p nextLetter", "at 1s fire q nextLetter", "at 1s fire q nextLetter"],
+    [MANUAL, "at 1s fire p nextLetter", "at 1s fire q nextLetter", "at 1s fire q nextLetter"],
     3,
   ],
   [
     "from hand to hand, a crash between",
     [
-      BY_HAND,
+      MANUAL,
       "at 1s fire p nextLetter",
       "at 2s crash q",
       "at 2.2s restart q",
@@ -31,7 +31,7 @@ test.each<[string, readonly string[], number]>([
     ],
     4,
   ],
-  ["no merge", ["rule merge-on-receive off", BY_HAND, "at 1s fire p nextLetter"], 3],
+  ["no merge", ["rule merge-on-receive off", MANUAL, "at 1s fire p nextLetter"], 3],
 ])("%s", async (name, lines, seconds) => {
   await expect(transcriptOf(scenario, lines, seconds)).toMatchFileSnapshot(
     `./golden/${name.replaceAll(",", "").replaceAll(" ", "-")}.golden.txt`,

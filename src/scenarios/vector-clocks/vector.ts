@@ -18,4 +18,4 @@ export function next(process: NodeId, own: Vector, stamp: Vector = own): Vector 
 export const isLess = (u: Vector, v: Vector): boolean => covers(v, u) && !covers(u, v);
 
 /** `2,0,1`: the entries in the order of the processes' names, as every vector has them. */
-export const printVector = (vector: Vector): string => Object.values(vector).join(",");
+export const formatVector = (vector: Vector): string => Object.values(vector).join(",");

@@ -1,28 +1,28 @@
 /** How processes and their letters show. */
-import { legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
+import { legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import { readerOf, type Letter, type Process, type ProcessDisk } from "./protocol.ts";
-import { printVector } from "./vector.ts";
+import { formatVector } from "./vector.ts";
 
-const modes = {
-  informed: { role: "informed", tone: "follower", shape: "circle", means: "knows of everybody" },
-  partial: { role: "partial", tone: "candidate", shape: "dashed", means: "has not heard of all" },
+const stateStyles = {
+  informed: { role: "informed", tone: "follower", shape: "circle", legend: "knows of everybody" },
+  partial: { role: "partial", tone: "candidate", shape: "dashed", legend: "has not heard of all" },
 } as const;
 
 const messages = {
   Letter: {
     glyph: "square",
     tone: "leader",
-    label: ({ event, vector }: Letter) => `${event}: ${printVector(vector)}`,
-    means: "letter, with the clock of its sending",
+    label: ({ event, vector }: Letter) => `${event}: ${formatVector(vector)}`,
+    legend: "letter, with the clock of its sending",
   },
 } as const;
 
 /** What its disk tells, whether it is up or down. */
 function known({ vector = {}, recent = [] }: Partial<ProcessDisk>) {
-  const clock = printVector(vector);
-  const events = recent.map(({ event, vector: at }) => `${event} (${printVector(at)})`);
+  const clock = formatVector(vector);
+  const events = recent.map(({ event, vector: at }) => `${event} (${formatVector(at)})`);
   return {
     badge: { text: clock, title: `vector clock: (${clock})` },
     cells: events.slice(-4).map((title) => {
@@ -33,9 +33,9 @@ function known({ vector = {}, recent = [] }: Partial<ProcessDisk>) {
   };
 }
 
-export const presenter = presenterOf<Process, ProcessDisk>({
-  modes,
-  notes,
+export const renderer = rendererOf<Process, ProcessDisk>({
+  stateStyles,
+  logEvents,
   help,
   message: messageView<Letter>(messages),
   view(process) {
@@ -47,4 +47,4 @@ export const presenter = presenterOf<Process, ProcessDisk>({
   down: known,
 });
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);

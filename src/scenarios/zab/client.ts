@@ -3,22 +3,22 @@ import { drawAgain, happens, pick } from "../../kernel/chance.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { defineClient, type ClientConfig } from "../../protocols/client.ts";
 import { NO_ZXID, type Zxid } from "./history.ts";
-import type { Got } from "./messages.ts";
+import type { ReceivedMessage } from "./messages.ts";
 
 export const clientConfig: ClientConfig = {
   servers: "server",
   thinkLow: 300 * MILLISECOND,
   thinkHigh: 1.2 * SECOND,
   attempt: 3.5 * SECOND,
-  patience: 8 * SECOND,
+  timeout: 8 * SECOND,
   retry: 200 * MILLISECOND,
 };
 
 export const clientNode = defineClient<ClientConfig, { readonly seen: Zxid }>({
   remembers: () => ({ seen: NO_ZXID }),
-  thinks: (_, luck) => ({ f: happens(drawAgain(luck, 1), 0.2) ? "read" : "increment" }),
-  asks: ({ servers, target }, { f }, luck) =>
-    f === "read" ? pick(drawAgain(luck, 2), servers) : target,
+  thinks: (_, random) => ({ f: happens(drawAgain(random, 1), 0.2) ? "read" : "increment" }),
+  asks: ({ servers, target }, { f }, random) =>
+    f === "read" ? pick(drawAgain(random, 2), servers) : target,
   adds: ({ seen }) => ({ seen }),
-  learns: ({ seen }, _, { zxid = seen }: Got<"ClientReply">) => ({ seen: zxid }),
+  learns: ({ seen }, _, { zxid = seen }: ReceivedMessage<"ClientReply">) => ({ seen: zxid }),
 });

@@ -1,14 +1,14 @@
 /** What discovery compares, for each server. */
 import { picture } from "../../protocols/judging.ts";
-import { lastZxid, printZxid, type Zxid } from "./history.ts";
+import { lastZxid, formatZxid, type Zxid } from "./history.ts";
 import { EMPTY, servers } from "./state.ts";
 
 const ofEpoch = (epoch: number) => (epoch === 0 ? null : { text: String(epoch), epoch });
 const ofZxid = (zxid: Zxid) =>
-  zxid.epoch === 0 ? null : { text: printZxid(zxid), epoch: zxid.epoch };
+  zxid.epoch === 0 ? null : { text: formatZxid(zxid), epoch: zxid.epoch };
 
 export const epochs = picture("epochs", (world) => ({
-  is: "table",
+  type: "table",
   title: "Each server’s epochs and last transactions",
   columns: ["promised", "synchronised", "stored", "delivered"],
   rows: servers.all(world).map((node) => {

@@ -1,14 +1,14 @@
 /** What a server does for its leader. */
 import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import { after, appended, applied, compacted, compare, isSame, lastZxid } from "./history.ts";
 import type { History, Zxid } from "./history.ts";
-import type { Got, ZabMessage } from "./messages.ts";
+import type { ReceivedMessage, ZabMessage } from "./messages.ts";
 import { UNATTACHED, type Server } from "./state.ts";
 
-export type ZabNode = ProtocolNode<ZabMessage, typeof notes, Server>;
+export type ZabNode = ProtocolNode<ZabMessage, typeof logEvents, Server>;
 
-export function promise(node: ZabNode, { from, epoch }: Got<"NewEpoch">): void {
+export function promise(node: ZabNode, { from, epoch }: ReceivedMessage<"NewEpoch">): void {
   const { acceptedEpoch, currentEpoch, history } = node.context;
   if (epoch > acceptedEpoch) node.log("promised", { epoch, leader: from });
   node.assign({ ...UNATTACHED, leader: from, acceptedEpoch: epoch });
@@ -20,7 +20,8 @@ export function adopt(node: ZabNode, history: History): void {
   const { state, history: own } = node.context;
   if (isSame(own, history)) return;
   const dropped = after(own, history.snapshot.zxid).filter(
-    ({ zxid }) => !history.transactions.some((each) => compare(each.zxid, zxid) === 0),
+    ({ zxid }) =>
+      !history.transactions.some((transaction) => compare(transaction.zxid, zxid) === 0),
   );
   for (const { zxid } of dropped) node.log("discarded", zxid);
   const behind = compare(state.zxid, history.snapshot.zxid) < 0;
@@ -28,7 +29,10 @@ export function adopt(node: ZabNode, history: History): void {
 }
 
 /** Epoch and history reach the disk together. A late copy of a NEWLEADER does not shorten the history. */
-export function synchronise(node: ZabNode, { from, epoch, history }: Got<"NewLeader">): void {
+export function synchronize(
+  node: ZabNode,
+  { from, epoch, history }: ReceivedMessage<"NewLeader">,
+): void {
   const { currentEpoch, history: own } = node.context;
   if (history && (epoch > currentEpoch || compare(lastZxid(history), lastZxid(own)) > 0)) {
     adopt(node, history);
@@ -38,30 +42,30 @@ export function synchronise(node: ZabNode, { from, epoch, history }: Got<"NewLea
   node.reply({ type: "AckLeader", epoch, zxid: lastZxid(node.context.history) });
 }
 
-function acknowledge(node: ZabNode, { epoch }: Got<"Propose" | "Ping">): void {
+function acknowledge(node: ZabNode, { epoch }: ReceivedMessage<"Propose" | "Ping">): void {
   node.reply({ type: "Ack", epoch, zxid: lastZxid(node.context.history) });
 }
 
-export function append(node: ZabNode, proposal: Got<"Propose">): void {
+export function append(node: ZabNode, proposal: ReceivedMessage<"Propose">): void {
   node.assign({ history: appended(node.context.history, proposal.transaction) });
   acknowledge(node, proposal);
 }
 
 /** Follows the sender of a ping, and delivers everything that the ping says is committed. */
-export function answerPing(node: ZabNode, ping: Got<"Ping">): void {
+export function answerPing(node: ZabNode, ping: ReceivedMessage<"Ping">): void {
   node.assign({ ...UNATTACHED, leader: ping.from });
   deliver(node, ping);
   acknowledge(node, ping);
 }
 
 /** Rejects a proposal that would leave a gap in the history, and asks to be synchronized again. */
-export function rejectGap(node: ZabNode, proposal: Got<"Propose">): void {
+export function rejectGap(node: ZabNode, proposal: ReceivedMessage<"Propose">): void {
   node.log("gap", { ...proposal.transaction.zxid, previous: lastZxid(node.context.history) });
   rejoin(node, proposal);
 }
 
 /** Like a follower whose connection has broken, it asks to be synchronised anew. */
-export function rejoin(node: ZabNode, { from }: Got<"Propose" | "Ping">): void {
+export function rejoin(node: ZabNode, { from }: ReceivedMessage<"Propose" | "Ping">): void {
   node.assign({ ...UNATTACHED, leader: from });
   node.reply({ type: "CEpoch", epoch: node.context.acceptedEpoch });
 }
@@ -86,6 +90,6 @@ export function answer(node: ZabNode, client: string, op: number, value: number)
 }
 
 /** From its own copy, without asking anybody. */
-export function read(node: ZabNode, { from, op }: Got<"ClientRequest">): void {
+export function read(node: ZabNode, { from, op }: ReceivedMessage<"ClientRequest">): void {
   answer(node, from, op, node.context.state.value);
 }

@@ -13,7 +13,7 @@ export const NO_ZXID: Zxid = { epoch: 0, counter: 0 };
 /** Below 0 when `a` is earlier than `b`, 0 when they are the same. */
 export const compare = (a: Zxid, b: Zxid): number => a.epoch - b.epoch || a.counter - b.counter;
 
-export const printZxid = ({ epoch, counter }: Zxid): string => `${epoch}:${counter}`;
+export const formatZxid = ({ epoch, counter }: Zxid): string => `${epoch}:${counter}`;
 
 /** Whether `next` may stand right after `last`: it continues the epoch, or begins a later one. */
 export function follows(next: Zxid, last: Zxid): boolean {
@@ -74,7 +74,7 @@ export const appended = ({ snapshot, transactions }: History, next: Transaction)
 
 /** The transactions after this one. */
 export const after = ({ transactions }: History, zxid: Zxid): readonly Transaction[] =>
-  transactions.filter((each) => compare(each.zxid, zxid) > 0);
+  transactions.filter((transaction) => compare(transaction.zxid, zxid) > 0);
 
 /** The same history, with older delivered transactions moved into its snapshot. */
 export function compacted(history: History, delivered: Zxid): History {

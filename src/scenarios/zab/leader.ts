@@ -3,7 +3,7 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import { ruleOn } from "../../kernel/settings.ts";
 import { adopt, answer, deliver, type ZabNode } from "./follower.ts";
 import { after, appended, compare, lastZxid, NO_ZXID, tipOf, type Transaction } from "./history.ts";
-import type { Got } from "./messages.ts";
+import type { ReceivedMessage } from "./messages.ts";
 import { LATEST, quorumOf, SYNC, UNATTACHED, type Report } from "./state.ts";
 
 const silent = ({ context: { peers, heard } }: ZabNode) =>
@@ -19,7 +19,7 @@ export function nominate(node: ZabNode): void {
   node.send(silent(node), { type: "Nominate" });
 }
 
-export function countEpoch(node: ZabNode, { from, epoch }: Got<"CEpoch">): void {
+export function countEpoch(node: ZabNode, { from, epoch }: ReceivedMessage<"CEpoch">): void {
   hear(node, from);
   node.assign({ highestEpoch: Math.max(node.context.highestEpoch, epoch) });
 }
@@ -42,7 +42,7 @@ function isLater(a: Report, b: Report): boolean {
 
 export function compareHistory(
   node: ZabNode,
-  { from, currentEpoch, history }: Got<"AckEpoch">,
+  { from, currentEpoch, history }: ReceivedMessage<"AckEpoch">,
 ): void {
   hear(node, from);
   const report = { from, currentEpoch, history };
@@ -52,7 +52,7 @@ export function compareHistory(
 
 // ── Synchronisation ─────────────────────────────────────────────────────────────────────────────────────────────
 
-export function beginSynchronisation(node: ZabNode): void {
+export function beginSynchronization(node: ZabNode): void {
   const { latest, acceptedEpoch: epoch } = node.context;
   node.log("discovered", { epoch, source: latest!.from, last: lastZxid(latest!.history) });
   adopt(node, latest!.history);
@@ -65,7 +65,10 @@ export function offerHistory(node: ZabNode): void {
   node.send(silent(node), { type: "NewLeader", epoch: node.context.currentEpoch, history });
 }
 
-export function countAck(node: ZabNode, { from, zxid }: Got<"Ack" | "AckLeader">): void {
+export function countAck(
+  node: ZabNode,
+  { from, zxid }: ReceivedMessage<"Ack" | "AckLeader">,
+): void {
   hear(node, from);
   const { acks } = node.context;
   if (compare(zxid, acks[from] ?? NO_ZXID) >= 0) node.assign({ acks: { ...acks, [from]: zxid } });
@@ -92,19 +95,24 @@ function propose(node: ZabNode, origin: Pick<Transaction, "request" | "drill">):
 }
 
 /** A repeated request is not carried out again. It is answered now, or when its transaction is delivered. */
-export function increment(node: ZabNode, { from: client, op }: Got<"ClientRequest">): void {
+export function increment(
+  node: ZabNode,
+  { from: client, op }: ReceivedMessage<"ClientRequest">,
+): void {
   const done = node.context.state.sessions[client];
   if (done?.op === op) answer(node, client, op, done.value);
   else if (op > (tipOf(node.context.history).sessions[client]?.op ?? 0))
     propose(node, { request: { client, op } });
 }
 
-export function commit(node: ZabNode, ack: Got<"Ack" | "AckLeader">): void {
+export function commit(node: ZabNode, ack: ReceivedMessage<"Ack" | "AckLeader">): void {
   countAck(node, ack);
   const { currentEpoch: epoch, history, state, acks, peers } = node.context;
   const held = ({ zxid }: Transaction) =>
-    1 + Object.values(acks).filter((each) => compare(each, zxid) >= 0).length;
-  const last = after(history, state.zxid).findLast((each) => held(each) >= quorumOf(node.context));
+    1 + Object.values(acks).filter((candidate) => compare(candidate, zxid) >= 0).length;
+  const last = after(history, state.zxid).findLast(
+    (transaction) => held(transaction) >= quorumOf(node.context),
+  );
   if (!last) return;
   node.log("committed", last.zxid);
   deliver(node, last, true);
@@ -123,7 +131,7 @@ export function admitFollower(node: ZabNode): void {
 }
 
 /** Finishes synchronizing a late follower. Its acknowledgment may also complete a quorum. */
-export function confirmFollower(node: ZabNode, ack: Got<"AckLeader">): void {
+export function confirmFollower(node: ZabNode, ack: ReceivedMessage<"AckLeader">): void {
   commit(node, ack);
   const { currentEpoch: epoch, state } = node.context;
   node.reply({ type: "CommitLeader", epoch, zxid: state.zxid });

@@ -10,7 +10,7 @@ testLesson(scenario, {
   settings: (seed) => ({ servers: seed % 4 === 0 ? "5" : "3" }),
   recovered(run, seed) {
     const all = servers.all(run.world);
-    const modes = all.map(({ mode }) => mode).toSorted();
+    const modes = all.map(({ stateName }) => stateName).toSorted();
     expect(modes, `seed ${seed}`).toEqual(["broadcast", ...all.slice(1).map(() => "following")]);
     const [state, ...others] = all.map((node) => servers.memoryOf(node)!.state);
     for (const other of others) expect(other, `seed ${seed}`).toEqual(state);
@@ -18,8 +18,8 @@ testLesson(scenario, {
     expect(state!.value, `seed ${seed}`).toBe(state!.length);
     const numbers = run
       .history()
-      .flatMap(({ kind, data }) =>
-        kind === "return" && data.outcome === "ok" && data.operation.f === "increment"
+      .flatMap(({ type, data }) =>
+        type === "return" && data.outcome === "ok" && data.operation.f === "increment"
           ? [data.value]
           : [],
       );

@@ -29,4 +29,6 @@ export type ZabMessage =
   /** `zxid`: the last committed transaction; `last`: the last proposed one. */
   | OfEpoch<"Ping", { zxid: Zxid; last: Zxid }>;
 
-export type Got<T extends ZabMessage["type"]> = Received<Extract<ZabMessage, { readonly type: T }>>;
+export type ReceivedMessage<T extends ZabMessage["type"]> = Received<
+  Extract<ZabMessage, { readonly type: T }>
+>;

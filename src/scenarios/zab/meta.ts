@@ -1,11 +1,11 @@
-import type { LessonCard } from "../../sdk/teaching/lesson-meta.ts";
+import type { LessonMeta } from "../../sdk/teaching/lesson-meta.ts";
 
 export default {
   id: "zab",
   title: "Zab: ZooKeeper’s atomic broadcast",
   chapter: "Consensus and commit",
-  promise:
+  summary:
     "Crash a leader with two changes under way, and see why ZooKeeper never keeps the second without the first.",
   prerequisites: ["multi-paxos"],
   realWorld: ["ZooKeeper"],
-} satisfies LessonCard;
+} satisfies LessonMeta;

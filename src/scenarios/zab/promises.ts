@@ -2,12 +2,12 @@
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
 import type { EventId } from "../../kernel/trace.ts";
-import { judging, remember, violated } from "../../protocols/judging.ts";
-import type { Change, notes } from "./en/notes.ts";
-import { cards, findings } from "./en/promises.ts";
+import { defineChecks, remember, violated } from "../../protocols/judging.ts";
+import type { Change, logEvents } from "./en/notes.ts";
+import { invariantInfo, results } from "./en/promises.ts";
 import { compare, follows } from "./history.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** So many positions and epochs are remembered. */
 const REMEMBERED = 64;
@@ -21,32 +21,32 @@ const evidence = (...seen: readonly Seen[]) => ({
 });
 
 /** Local and global at once: a server delivers each epoch's transactions from the first on, and epochs in rising order. */
-const primaryOrder = promise<null>({
-  ...cards.primaryOrder,
+const primaryOrder = defineInvariant<null>({
+  ...invariantInfo.primaryOrder,
   assumes: [disksSurvive],
   start: () => null,
   on: {
-    note: {
+    log: {
       delivered: (_, change, { node, id }) =>
         follows(change, change.previous)
           ? null
-          : violated({ ...findings.skipped(node, change), nodes: [node], events: [id] }),
+          : violated({ ...results.skipped(node, change), nodes: [node], events: [id] }),
     },
   },
 });
 
 /** All servers deliver the same transaction at the same position. That is agreement, too. */
-const totalOrder = promise<ReadonlyMap<number, Seen>>({
-  ...cards.totalOrder,
+const totalOrder = defineInvariant<ReadonlyMap<number, Seen>>({
+  ...invariantInfo.totalOrder,
   assumes: [disksSurvive],
   start: () => new Map(),
   on: {
-    note: {
+    log: {
       delivered(firsts, { position, ...change }, { node, id }) {
         const [first, now] = [firsts.get(position), { ...change, node, event: id }];
         if (!first) return remember(firsts, position, now, REMEMBERED);
         if (compare(first, now) === 0) return firsts;
-        return violated({ ...findings.differ(position, first, now), ...evidence(first, now) });
+        return violated({ ...results.differ(position, first, now), ...evidence(first, now) });
       },
     },
   },
@@ -63,14 +63,14 @@ const misses = (opening: Seen, delivered: Seen) =>
   delivered.epoch < opening.epoch && compare(delivered, opening.previous) > 0;
 
 const missed = (opening: Seen, delivered: Seen) =>
-  violated({ ...findings.missed(opening, delivered), ...evidence(delivered, opening) });
+  violated({ ...results.missed(opening, delivered), ...evidence(delivered, opening) });
 
-const primaryIntegrity = promise<Epochs>({
-  ...cards.primaryIntegrity,
+const primaryIntegrity = defineInvariant<Epochs>({
+  ...invariantInfo.primaryIntegrity,
   assumes: [disksSurvive],
   start: () => ({ openings: [], latestDelivered: null }),
   on: {
-    note: {
+    log: {
       proposed(epochs, change, { node, id }) {
         if (change.counter > 1) return epochs;
         const [opening, { latestDelivered }] = [{ ...change, node, event: id }, epochs];
@@ -80,7 +80,7 @@ const primaryIntegrity = promise<Epochs>({
       },
       delivered(epochs, change, { node, id }) {
         const [delivered, { openings, latestDelivered }] = [{ ...change, node, event: id }, epochs];
-        const opening = openings.find((each) => misses(each, delivered));
+        const opening = openings.find((candidate) => misses(candidate, delivered));
         if (opening) return missed(opening, delivered);
         const isLatest = !latestDelivered || compare(delivered, latestDelivered) > 0;
         return isLatest ? { openings, latestDelivered: delivered } : epochs;

@@ -14,9 +14,9 @@ const CRASHES = Number(process.env["NETSPLIT_SAMPLE"] ?? 400);
 
 function drill(lines: string, crashes: number) {
   const run = play(scenario, `seed 1; set workload off; set drill on; loss all 30%${lines}`, 0);
-  const counted = () => tally(run.world.meters[0] as Trials);
+  const counted = () => tally(run.world.metrics[0] as Trials);
   while (counted().crashes < crashes) run.seek(run.time + 100 * SECOND);
-  return { ...counted(), verdicts: run.world.findings.map(({ verdict }) => verdict) };
+  return { ...counted(), verdicts: run.world.results.map(({ verdict }) => verdict) };
 }
 
 test("at 30 % loss, the second transaction never survives without the first", () => {
@@ -40,7 +40,7 @@ test.each([
     const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
     const named = await scenarioNamedIn(text);
     const { world } = play(named, `../../zab/runs/${name}.txt`, seconds);
-    const trials = world.meters[named.meters.findIndex(({ id }) => id === "drill")] as Trials;
+    const trials = world.metrics[named.metrics.findIndex(({ id }) => id === "drill")] as Trials;
     expect(tally(trials)).toEqual({ crashes, secondOnly });
   },
 );

@@ -1,20 +1,20 @@
 /** Three or five servers keep a counter by Zab, and two clients increment and read it. */
 import { SECOND } from "../../kernel/time.ts";
 import type { World } from "../../kernel/world.ts";
-import { drillMeter } from "../../protocols/crash-drill.ts";
+import { drillMetric } from "../../protocols/crash-drill.ts";
 import { group, inCircle, lesson, USUAL_FAULTS } from "../../protocols/lesson.ts";
 import { after, ifFound, isolate, presetsOf } from "../../protocols/presets.ts";
 import { serviceLinks } from "../../protocols/workload.ts";
 import { clientConfig, clientNode } from "./client.ts";
-import convictions from "./convictions.json" with { type: "json" };
-import { knobs } from "./en/knobs.ts";
+import counterexamples from "./convictions.json" with { type: "json" };
+import { parameters } from "./en/knobs.ts";
 import { presetTexts } from "./en/presets.ts";
 import { rules } from "./en/rules.ts";
 import { epochs } from "./figures.ts";
 import { monitors } from "./promises.ts";
 import { serverNode } from "./server.ts";
 import { servers } from "./state.ts";
-import { legend, presenters } from "./view.ts";
+import { legend, renderers } from "./view.ts";
 import { lab } from "./lab.ts";
 
 function ensemble(size: number) {
@@ -30,8 +30,8 @@ function ensemble(size: number) {
 }
 
 const leaderOf = (world: World) =>
-  servers.all(world).find(({ status, mode }) => status === "up" && mode === "broadcast")?.spec.id ??
-  null;
+  servers.all(world).find(({ status, stateName }) => status === "up" && stateName === "broadcast")
+    ?.spec.id ?? null;
 
 const presets = presetsOf(presetTexts, {
   "crash-leader": ifFound(leaderOf, (leader, world) => [
@@ -55,16 +55,16 @@ export const scenario = lesson({
     const link = latencies(from, to);
     return link && { ...link, order: "fifo" };
   },
-  knobs,
+  parameters,
   rules,
   monitors,
-  meters: [drillMeter("Zab", () => 0), epochs],
+  metrics: [drillMetric("Zab", () => 0), epochs],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),
-  presenters,
+  renderers,
   legend,
   presets,
   recovery: 15 * SECOND,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -8,23 +8,23 @@ import { ruleOn } from "../../kernel/settings.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { inDrill, RESTART_DELAY } from "../../protocols/crash-drill.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 import * as follower from "./follower.ts";
 import { compare, follows, lastZxid } from "./history.ts";
 import * as leader from "./leader.ts";
-import type { Got, ZabMessage } from "./messages.ts";
+import type { ReceivedMessage, ZabMessage } from "./messages.ts";
 import { EMPTY, NO_GAPS, quorumOf, SYNC, UNATTACHED, type Server } from "./state.ts";
 
-type OfEpoch = Pick<Got<"CEpoch">, "epoch" | "from">;
-type Request = Got<"ClientRequest">;
+type OfEpoch = Pick<ReceivedMessage<"CEpoch">, "epoch" | "from">;
+type Request = ReceivedMessage<"ClientRequest">;
 
 const isCurrent = (server: Server, { epoch }: OfEpoch) =>
   epoch === server.currentEpoch && epoch === server.acceptedEpoch;
 const hasQuorum = (server: Server) => server.heard.length + 1 >= quorumOf(server);
-const isNew = (server: Server, proposal: Got<"Propose">) =>
+const isNew = (server: Server, proposal: ReceivedMessage<"Propose">) =>
   isCurrent(server, proposal) && compare(proposal.transaction.zxid, lastZxid(server.history)) > 0;
 
-const { machine, action, restartTimer } = protocol<ZabMessage, typeof notes, Server>()({
+const { machine, action, restartTimer } = protocol<ZabMessage, typeof logEvents, Server>()({
   initialContext: ({ id, peers, settings }) => ({
     ...EMPTY,
     ...settings,
@@ -40,14 +40,14 @@ const { machine, action, restartTimer } = protocol<ZabMessage, typeof notes, Ser
     "current epoch": isCurrent,
     "same offer": (server, { epoch, from }: OfEpoch) =>
       epoch === server.acceptedEpoch && from === server.leader,
-    "misses nothing": (server, ping: Got<"Ping">) =>
+    "misses nothing": (server, ping: ReceivedMessage<"Ping">) =>
       isCurrent(server, ping) && compare(lastZxid(server.history), ping.last) >= 0,
-    "leaves a gap": (server, proposal: Got<"Propose">) =>
+    "leaves a gap": (server, proposal: ReceivedMessage<"Propose">) =>
       ruleOn(server, NO_GAPS) &&
       isNew(server, proposal) &&
       !follows(proposal.transaction.zxid, lastZxid(server.history)),
     "new proposal": isNew,
-    "higher id": ({ id }, { from }: Got<"Nominate">) => from > id,
+    "higher id": ({ id }, { from }: ReceivedMessage<"Nominate">) => from > id,
     quorum: hasQuorum,
     "quorum is synchronised": (server) => hasQuorum(server) || !ruleOn(server, SYNC),
     increment: (_, { operation }: Request) => operation.f !== "read",
@@ -61,7 +61,7 @@ const { machine, action, restartTimer } = protocol<ZabMessage, typeof notes, Ser
       }),
   },
   delays: {
-    electionTimeout: (_, luck) => between(luck, 300 * MILLISECOND, 1.2 * SECOND),
+    electionTimeout: (_, random) => between(random, 300 * MILLISECOND, 1.2 * SECOND),
     leaderTimeout: () => 2 * SECOND,
     retryInterval: () => 500 * MILLISECOND,
     pingInterval: () => 600 * MILLISECOND,
@@ -79,7 +79,7 @@ const detach = action((node) => node.assign(UNATTACHED));
 const replyWithEpoch = action((node) =>
   node.reply({ type: "CEpoch", epoch: node.context.acceptedEpoch }),
 );
-const deliver = action<Got<"Commit" | "CommitLeader">>(follower.deliver);
+const deliver = action<ReceivedMessage<"Commit" | "CommitLeader">>(follower.deliver);
 const read = { guard: "read, and not behind the client", actions: action(follower.read) } as const;
 
 const redirect = action((node, { op }: Request) =>
@@ -98,7 +98,7 @@ export const serverNode = machine({
     // Only the one server that a majority has promised an epoch sends NEWLEADER for it.
     NewLeader: [
       { guard: "older epoch" },
-      { target: ".joining", actions: action(follower.synchronise) },
+      { target: ".joining", actions: action(follower.synchronize) },
     ],
     Propose: [
       { guard: "leaves a gap", target: ".joining", actions: action(follower.rejectGap) },
@@ -150,7 +150,7 @@ export const serverNode = machine({
       after: { retryInterval: retry(leader.offerEpoch), quorumTimeout: "looking" },
     },
     synchronisation: {
-      entry: action(leader.beginSynchronisation),
+      entry: action(leader.beginSynchronization),
       always: { guard: "quorum is synchronised", target: "broadcast" },
       on: { AckLeader: { guard: "current epoch", actions: action(leader.countAck) } },
       after: { retryInterval: retry(leader.offerHistory), quorumTimeout: "looking" },

@@ -1,27 +1,27 @@
 /** How servers, clients and their messages show. */
-import type { Presenter } from "../../sdk/view/view.ts";
-import { clientLook, clientPresenter } from "../../protocols/client-view.ts";
+import type { NodeRenderer } from "../../sdk/view/view.ts";
+import { clientStyle, clientRenderer } from "../../protocols/client-view.ts";
 import type { ClientContext } from "../../protocols/client.ts";
 import { stoppedLook } from "../../protocols/crash-drill.ts";
-import { inMemory, legendOf, messageView, onDisk, presenterOf } from "../../protocols/look.ts";
-import type { MessageLooks, ModeLook } from "../../protocols/look.ts";
+import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../../protocols/look.ts";
+import type { MessageStyles, StateStyle } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
-import { compare, lastZxid, printZxid, type History } from "./history.ts";
+import { logEvents } from "./en/notes.ts";
+import { compare, lastZxid, formatZxid, type History } from "./history.ts";
 import type { ZabMessage } from "./messages.ts";
 import { EMPTY, type Server, type Stored } from "./state.ts";
 
 function upTo(history: History | null): string {
   if (!history) return "no history";
   const last = lastZxid(history);
-  return last.epoch === 0 ? "empty" : `up to ${printZxid(last)}`;
+  return last.epoch === 0 ? "empty" : `up to ${formatZxid(last)}`;
 }
 
-const opening = { glyph: "triangle", tone: "candidate", means: "new leader" } as const;
-const answer = { glyph: "circle", tone: "follower", means: "answer" } as const;
-const commit = { glyph: "star", tone: "leader", means: "commit" } as const;
+const opening = { glyph: "triangle", tone: "candidate", legend: "new leader" } as const;
+const answer = { glyph: "circle", tone: "follower", legend: "answer" } as const;
+const commit = { glyph: "star", tone: "leader", legend: "commit" } as const;
 
-const messages: MessageLooks<ZabMessage> = {
+const messages: MessageStyles<ZabMessage> = {
   Nominate: { ...opening, label: "follow me?" },
   CEpoch: { ...answer, label: ({ epoch }) => `CEPOCH ${epoch}` },
   NewEpoch: { ...opening, label: ({ epoch }) => `NEWEPOCH ${epoch}` },
@@ -32,27 +32,27 @@ const messages: MessageLooks<ZabMessage> = {
   Propose: {
     glyph: "square",
     tone: "leader",
-    label: ({ transaction }) => `PROPOSE ${printZxid(transaction.zxid)} x=${transaction.value}`,
-    means: "proposal",
+    label: ({ transaction }) => `PROPOSE ${formatZxid(transaction.zxid)} x=${transaction.value}`,
+    legend: "proposal",
   },
-  Ack: { ...answer, label: ({ zxid }) => `ACK ${printZxid(zxid)}` },
-  Commit: { ...commit, label: ({ zxid }) => `COMMIT ${printZxid(zxid)}` },
-  Ping: { glyph: "ring", tone: "leader", label: "ping", means: "ping" },
+  Ack: { ...answer, label: ({ zxid }) => `ACK ${formatZxid(zxid)}` },
+  Commit: { ...commit, label: ({ zxid }) => `COMMIT ${formatZxid(zxid)}` },
+  Ping: { glyph: "ring", tone: "leader", label: "ping", legend: "ping" },
 };
 
-const rising = { tone: "candidate", shape: "dashed", means: "wants to lead" } as const;
+const rising = { tone: "candidate", shape: "dashed", legend: "wants to lead" } as const;
 const follower = { tone: "follower", shape: "circle", ring: "leaderTimeout" } as const;
 
-const modes = {
-  broadcast: { role: "leader", tone: "leader", shape: "hexagon", crown: true, means: "leader" },
-  following: { ...follower, role: "follower", means: "follower" },
-  joining: { ...follower, role: "joining", shape: "dashed", means: "joins a leader" },
+const stateStyles = {
+  broadcast: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
+  following: { ...follower, role: "follower", legend: "follower" },
+  joining: { ...follower, role: "joining", shape: "dashed", legend: "joins a leader" },
   looking: { role: "looking", tone: "plain", shape: "circle", ring: "electionTimeout" },
   election: { ...rising, role: "election" },
   discovery: { ...rising, role: "discovery" },
   synchronisation: { ...rising, role: "sync" },
   stopped: stoppedLook,
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
 function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
   const title = `has promised epoch ${acceptedEpoch}`;
@@ -61,19 +61,19 @@ function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
     cells: history.transactions.map(({ zxid, value }, i) => {
       const settled = compare(zxid, state.zxid) <= 0;
       return {
-        text: printZxid(zxid),
+        text: formatZxid(zxid),
         value: `x=${value}`,
         column: String(history.snapshot.length + i + 1),
         epoch: zxid.epoch,
         settled,
-        title: `${printZxid(zxid)} sets x to ${value}${settled ? ", delivered" : ""}`,
+        title: `${formatZxid(zxid)} sets x to ${value}${settled ? ", delivered" : ""}`,
       };
     }),
     fields: onDisk({
       acceptedEpoch,
       currentEpoch,
       history: upTo(history),
-      delivered: printZxid(state.zxid),
+      delivered: formatZxid(state.zxid),
       x: state.value,
     }),
   };
@@ -82,16 +82,16 @@ function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
 const plainMessage = messageView(messages);
 
 /** In a space–time diagram, the messages of the three phases bear their names. */
-const message: Presenter["message"] = (sent) => {
+const message: NodeRenderer["message"] = (sent) => {
   const view = plainMessage(sent);
   const mark = /^[A-Z-]+/.exec(view.label)?.[0];
   return mark ? { ...view, mark } : view;
 };
 
-const plainClient = clientPresenter(message);
+const plainClient = clientRenderer(message);
 
 /** Also says which number an increment has brought. */
-const client: Presenter = {
+const client: NodeRenderer = {
   ...plainClient,
   view(state, node) {
     const view = plainClient.view(state, node);
@@ -103,11 +103,11 @@ const client: Presenter = {
   },
 };
 
-export const presenters = {
+export const renderers = {
   client,
-  server: presenterOf<Server, Stored>({
-    modes,
-    notes,
+  server: rendererOf<Server, Stored>({
+    stateStyles,
+    logEvents,
     help,
     message,
     view(server) {
@@ -119,4 +119,4 @@ export const presenters = {
   }),
 };
 
-export const legend = legendOf([modes, { clientLook }], messages);
+export const legend = legendOf([stateStyles, { clientLook: clientStyle }], messages);

@@ -2,7 +2,7 @@
 import { expect, expectTypeOf, test } from "vitest";
 import type { Boot } from "../../kernel/behavior.ts";
 import type { MachineBehavior } from "../../protocols/machine.ts";
-import type { Note } from "../../protocols/notes.ts";
+import type { LogEvent } from "../../protocols/notes.ts";
 import { compile } from "../../statechart/compile.ts";
 import { checkedByXState } from "../../statechart/testing/oracle.ts";
 import type { ProtocolNode } from "./node.ts";
@@ -10,7 +10,7 @@ import { protocol } from "./protocol.ts";
 
 type Ping = { readonly type: "Ping" };
 type Vote = { readonly type: "Vote"; readonly term: number };
-type Logs = { readonly voted: Note<{ term: number }>; readonly idle: Note<unknown> };
+type Logs = { readonly voted: LogEvent<{ term: number }>; readonly idle: LogEvent<unknown> };
 
 interface Context {
   readonly term: number;
@@ -20,13 +20,13 @@ interface Context {
 
 type Body = (node: ProtocolNode<Ping | Vote, Logs, Context>) => void;
 
-const clocks = { now: 5_000, monotonic: 20, luck: 3 };
+const clocks = { now: 5_000, monotonic: 20, random: 3 };
 const boot: Boot = {
   id: "n1",
   peers: [],
   members: {},
   disk: {},
-  settings: { knobs: {}, rules: {} },
+  settings: { parameters: {}, rules: {} },
   config: null,
   ...clocks,
 };
@@ -83,7 +83,7 @@ test("persist writes where it is called, with the values at the end of the actio
     node.reply(PING);
     node.assign({ term: 1 });
   });
-  const logged = { type: "note", params: { note: "idle" } };
+  const logged = { type: "log", params: { name: "idle" } };
   expect(effects).toEqual([logged, written({ term: 1, vote: null }), sent]);
 });
 
@@ -144,7 +144,7 @@ test("timers, logs, and client operations become effects in the order of the cal
     ["cancelTimer", { id: "timeout 0" }],
     ["restartTimer", { label: "tick", delay: 203 }],
     ["restartTimer", { label: "tick", delay: 9 }],
-    ["note", { note: "voted", about: { term: 1 } }],
+    ["log", { name: "voted", data: { term: 1 } }],
     ["return", { op: 1, outcome: "ok" }],
   ]);
 });

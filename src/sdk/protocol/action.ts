@@ -1,11 +1,11 @@
 /** Turns a sequential function into a statechart action, and writes durable fields to disk ahead of its messages. */
 import { enqueueActions } from "xstate";
 import type { Effect, Message, NodeId, Operation, ReturnParams } from "../../kernel/behavior.ts";
-import type { Luck } from "../../kernel/chance.ts";
+import type { RandomValue } from "../../kernel/chance.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Action } from "../../protocols/chart.ts";
-import { luckOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
-import type { Notes } from "../../protocols/notes.ts";
+import { randomOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
+import type { LogEvents } from "../../protocols/notes.ts";
 import { Draft } from "../../statechart/draft.ts";
 import type { ActionFrame } from "../../statechart/stepper.ts";
 import type { ProtocolNode, TimerOptions } from "./node.ts";
@@ -28,7 +28,7 @@ interface Write<C> {
 }
 
 /** The `node` of one action. It applies each call directly to the statechart's frame. */
-class RunningNode<C extends object> implements ProtocolNode<Message, Notes, C> {
+class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, C> {
   readonly #frame: ActionFrame<C>;
   readonly #config: ActionConfig<C>;
   readonly #firstEffect: number;
@@ -58,8 +58,8 @@ class RunningNode<C extends object> implements ProtocolNode<Message, Notes, C> {
     return monotonicOf(this.#frame.event);
   }
 
-  get random(): Luck {
-    return luckOf(this.#frame.event);
+  get random(): RandomValue {
+    return randomOf(this.#frame.event);
   }
 
   assign(changes: Partial<C>, options?: { readonly persist: boolean }): void {
@@ -92,9 +92,9 @@ class RunningNode<C extends object> implements ProtocolNode<Message, Notes, C> {
     this.send(from, message);
   }
 
-  log(note: string, data?: unknown): void {
+  log(name: string, data?: unknown): void {
     const about = data as Readonly<Record<string, unknown>> | undefined;
-    this.#frame.effects.push({ type: "note", params: about ? { note, about } : { note } });
+    this.#frame.effects.push({ type: "log", params: about ? { name, data: about } : { name } });
   }
 
   setTimer(label: string, delay: Micros, { id = label, data }: TimerOptions = {}): void {
@@ -164,7 +164,7 @@ class RunningNode<C extends object> implements ProtocolNode<Message, Notes, C> {
 /** Creates an action that runs `body` under both the statechart compiler and XState's interpreter. */
 export function createAction<C extends object, E>(
   config: ActionConfig<C>,
-  body: (node: ProtocolNode<Message, Notes, C>, event: E) => void,
+  body: (node: ProtocolNode<Message, LogEvents, C>, event: E) => void,
 ): Action<E> {
   function run(frame: ActionFrame<C>): void {
     const node = new RunningNode(frame, config);

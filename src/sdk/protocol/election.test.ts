@@ -8,13 +8,13 @@ import { ruleOn } from "../../kernel/settings.ts";
 import { bareRule, bareScenario } from "../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { contextOf, type MachineBehavior, type Received } from "../../protocols/machine.ts";
-import { noteIn, type Note } from "../../protocols/notes.ts";
+import { logEventIn, type LogEvent } from "../../protocols/notes.ts";
 import { checkedByXState } from "../../statechart/testing/oracle.ts";
 import { protocol } from "./protocol.ts";
 
 type RequestVote = { readonly type: "RequestVote"; readonly term: number };
 type Vote = { readonly type: "Vote"; readonly term: number };
-type Logs = { readonly elected: Note<{ term: number }> };
+type Logs = { readonly elected: LogEvent<{ term: number }> };
 
 const { machine, action } = protocol<RequestVote | Vote, Logs>()({
   durable: { term: 0 },
@@ -72,7 +72,7 @@ function start(seed: number, { rules = {}, steps = [], behavior = server }: Opti
     id: "election",
     nodes: IDS.map((id) => ({ id, kind: "server", behavior })),
     links: () => ({
-      latency: { kind: "uniform", low: 10 * MILLISECOND, high: 80 * MILLISECOND },
+      latency: { type: "uniform", low: 10 * MILLISECOND, high: 80 * MILLISECOND },
       loss: 0.3,
     }),
     rules: [bareRule("one-vote-per-term")],
@@ -84,7 +84,7 @@ function start(seed: number, { rules = {}, steps = [], behavior = server }: Opti
 function electedTerms(run: Run): number[] {
   expect(run.advance(3 * SECOND)).toBeNull();
   const events = Array.from({ length: run.world.lastEvent }, (_, i) => run.event(i + 1)!);
-  return events.flatMap((event) => noteIn<Logs>()(event, "elected")?.about.term ?? []);
+  return events.flatMap((event) => logEventIn<Logs>()(event, "elected")?.data.term ?? []);
 }
 
 const hasDuplicates = (terms: readonly number[]) => new Set(terms).size < terms.length;
@@ -93,8 +93,8 @@ const hasDuplicates = (terms: readonly number[]) => new Set(terms).size < terms.
 const restarts = Array.from({ length: 60 }, (_, i): TimedIntervention[] => {
   const [at, node] = [(i + 1) * 40 * MILLISECOND, IDS[i % IDS.length]!];
   return [
-    { at, what: { do: "crash", node } },
-    { at: at + MILLISECOND, what: { do: "restart", node, wiped: false } },
+    { at, what: { type: "crash", node } },
+    { at: at + MILLISECOND, what: { type: "restart", node, wiped: false } },
   ];
 }).flat();
 
@@ -116,13 +116,13 @@ test("a term can have two leaders when nodes may vote twice", () => {
 
 test("a restart keeps durable fields and resets volatile ones, and a wiped disk resets both", () => {
   const run = start(1);
-  const findLeader = () => run.world.nodes.find(({ mode }) => mode === "leader");
+  const findLeader = () => run.world.nodes.find(({ stateName }) => stateName === "leader");
   while (!findLeader() && run.time < 3 * SECOND) run.seek(run.time + 10 * MILLISECOND);
   const leader = findLeader()!.spec.id;
   const context = () => contextOf<{ term: number; votes: NodeId[] }>(run.world.node(leader))!;
   const restart = (wiped: boolean) => {
-    run.act({ at: run.time, what: { do: "crash", node: leader } });
-    run.act({ at: run.time, what: { do: "restart", node: leader, wiped } });
+    run.intervene({ at: run.time, what: { type: "crash", node: leader } });
+    run.intervene({ at: run.time, what: { type: "restart", node: leader, wiped } });
   };
   const { term, votes } = context();
   expect(term).toBeGreaterThan(0);

@@ -1,11 +1,11 @@
 /** The `node` that every action receives: everything a protocol can read or do while it handles one event. */
 import type { Message, NodeId, Operation, ReturnParams } from "../../kernel/behavior.ts";
-import type { Luck } from "../../kernel/chance.ts";
+import type { RandomValue } from "../../kernel/chance.ts";
 import type { Micros } from "../../kernel/time.ts";
-import type { AboutOf, Notes } from "../../protocols/notes.ts";
+import type { LogDataOf, LogEvents } from "../../protocols/notes.ts";
 
 /** The arguments of `log` after the event's name. An event whose text takes no data needs none. */
-export type LogData<T> = unknown extends AboutOf<T> ? [data?: object] : [data: AboutOf<T>];
+export type LogData<T> = unknown extends LogDataOf<T> ? [data?: object] : [data: LogDataOf<T>];
 
 /** Optional settings for {@link ProtocolNode.setTimer}. */
 export interface TimerOptions {
@@ -35,7 +35,7 @@ export interface TimerOptions {
  */
 export interface ProtocolNode<
   M extends Message,
-  L extends Notes,
+  L extends LogEvents,
   C,
   Delay extends string = string,
 > {
@@ -55,7 +55,7 @@ export interface ProtocolNode<
    * A random 32-bit value, determined by the run's seed. It stays the same for the whole event.
    * Pass it to a function such as `pick`, and derive independent values with `drawAgain`.
    */
-  readonly random: Luck;
+  readonly random: RandomValue;
 
   /**
    * Replaces the given fields of the context. Pass new arrays and objects instead of mutating the

@@ -2,7 +2,7 @@
 import type { Behavior, Boot, Message, NodeId } from "../../kernel/behavior.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Action, Chart } from "../../protocols/chart.ts";
-import type { Notes } from "../../protocols/notes.ts";
+import type { LogEvents } from "../../protocols/notes.ts";
 import { createAction } from "./action.ts";
 import type { ProtocolNode } from "./node.ts";
 import { setupMachine, type Delays, type Guards } from "./setup.ts";
@@ -53,7 +53,7 @@ interface DeclaredContext<C> {
 }
 
 /** The functions that {@link protocol} returns. Destructure the ones you need. */
-export interface Protocol<M extends Message, L extends Notes, C, G, D, In extends Message> {
+export interface Protocol<M extends Message, L extends LogEvents, C, G, D, In extends Message> {
   /**
    * Builds the node's behavior from an XState chart. The keys of `on` are message types, the names of
    * timers started with `node.setTimer`, `command` (the user gave a client an operation), and
@@ -123,7 +123,7 @@ type None = Record<never, never>;
  * @typeParam M - The union of the protocol's messages.
  * @typeParam L - The table of events that the node can log.
  */
-export function protocol<M extends Message, L extends Notes>(): <
+export function protocol<M extends Message, L extends LogEvents>(): <
   Durable extends object = None,
   Volatile extends object = None,
   G extends Guards<Inferred<Durable, Volatile>> = None,
@@ -149,7 +149,7 @@ export function protocol<M extends Message, L extends Notes>(): <
  */
 export function protocol<
   M extends Message,
-  L extends Notes,
+  L extends LogEvents,
   C extends object,
   In extends Message = M,
 >(): <G extends Guards<C> = None, D extends Delays<C> = None>(
@@ -165,7 +165,7 @@ type AnyContext = Readonly<Record<string, unknown>>;
 function define(
   options: (DeclaredContext<AnyContext> | InferredContext<object, object>) &
     CommonOptions<AnyContext, None, None>,
-): Protocol<Message, Notes, AnyContext, Guards<AnyContext>, Delays<AnyContext>, Message> {
+): Protocol<Message, LogEvents, AnyContext, Guards<AnyContext>, Delays<AnyContext>, Message> {
   const { guards = {}, delays = {}, writeUnchanged = false } = options;
   const { initialContext, durable = [] } =
     "initialContext" in options ? options : normalize(options);

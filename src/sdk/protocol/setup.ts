@@ -1,11 +1,11 @@
 /** Connects guards, delays, and settings to XState. Both `protocol()` and the older `program()` build on this. */
 import { assign, setup, type AnyEventObject } from "xstate";
-import type { Behavior, Boot, Message, Stimulus } from "../../kernel/behavior.ts";
-import type { Luck } from "../../kernel/chance.ts";
+import type { Behavior, Boot, Message, NodeEvent } from "../../kernel/behavior.ts";
+import type { RandomValue } from "../../kernel/chance.ts";
 import type { Settings } from "../../kernel/settings.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { Action, Chart } from "../../protocols/chart.ts";
-import { defineNode, luckOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
+import { defineNode, randomOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
 import { effects } from "../../statechart/stepper.ts";
 
 /** Conditions for transitions, keyed by the names that learners see in the statechart. */
@@ -13,7 +13,10 @@ export type Guards<C> = Readonly<Record<string, (context: C, event: never) => bo
 
 /** Timer durations, keyed by timer name. Each function returns simulated µs on the node's own clock. */
 export type Delays<C> = Readonly<
-  Record<string, (context: C, random: Luck, clocks: Pick<Stimulus, "monotonic" | "now">) => Micros>
+  Record<
+    string,
+    (context: C, random: RandomValue, clocks: Pick<NodeEvent, "monotonic" | "now">) => Micros
+  >
 >;
 
 /** What XState passes to a guard, a delay, or an action's parameters. */
@@ -25,8 +28,8 @@ interface Args<C> {
 /** Returns the event that protocol code sees. XState's initial event lacks the clocks and the random value, so this adds them. */
 export function currentEvent(event: AnyEventObject): AnyEventObject {
   if (event.type !== "xstate.init") return event;
-  const { now, monotonic, luck }: Boot = event["input"];
-  return { ...event, now, monotonic, luck };
+  const { now, monotonic, random }: Boot = event["input"];
+  return { ...event, now, monotonic, random };
 }
 
 /** Adapts a function of `(context, event)` to XState's calling convention. */
@@ -46,7 +49,7 @@ export function evaluateDelay<C>(
   const delay = delays[name];
   if (!delay)
     throw new Error(`Unknown delay "${name}". The delays are: ${Object.keys(delays).join(", ")}.`);
-  return delay(context, luckOf(event), { monotonic: monotonicOf(event), now: nowOf(event) });
+  return delay(context, randomOf(event), { monotonic: monotonicOf(event), now: nowOf(event) });
 }
 
 /** The context fields that hold settings. A context can have any of them. */
@@ -57,16 +60,16 @@ interface SettingsFields extends Partial<Settings> {
 /** Returns the new value of each settings field that the context has. */
 function updatedSettings({ context, event }: Args<SettingsFields>): SettingsFields {
   const settings: Settings = event["settings"];
-  const { rules, knobs } = settings;
+  const { rules, parameters } = settings;
   return {
     ...(context.rules && { rules }),
-    ...(context.knobs && { knobs }),
+    ...(context.parameters && { parameters }),
     ...(context.settings && { settings }),
   };
 }
 
-function parameterValue({ knobs, settings }: SettingsFields, id: string): string | undefined {
-  return (knobs ?? settings?.knobs)?.[id];
+function parameterValue({ parameters, settings }: SettingsFields, id: string): string | undefined {
+  return (parameters ?? settings?.parameters)?.[id];
 }
 
 function mapValues<T, R>(record: Readonly<Record<string, T>>, f: (value: T, key: string) => R) {

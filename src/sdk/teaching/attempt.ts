@@ -3,15 +3,15 @@
  * Judged is the trace alone, so that a run that was shared is told what the run that was played was told.
  */
 import type { Script } from "../../kernel/intervention.ts";
-import { ActionError, type Lane, type Run } from "../../kernel/run.ts";
+import { ActionError, type Branch, type Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { printIntervention } from "../../kernel/script-text.ts";
+import { formatIntervention } from "../../kernel/script-text.ts";
 import { parseScript } from "../../kernel/script.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { unknownWord } from "../../kernel/words.ts";
-import { breaksPromise, type Goal, type Watch } from "./goal.ts";
+import { breaksInvariant, type Goal, type Watch } from "./goal.ts";
 import { recordsOf } from "./record.ts";
 import type { Task } from "./scenes.ts";
 import { goalOf } from "./task.ts";
@@ -19,13 +19,13 @@ import { goalOf } from "./task.ts";
 /** What may be attempted. */
 export type Follow =
   /** A task of a lesson's scenes, which comes with all that decides it. */
-  | { readonly is: "task"; readonly task: Task }
+  | { readonly type: "task"; readonly task: Task }
   /** To break a promise without this rule, as the search has done. */
-  | { readonly is: "record"; readonly rule: string };
+  | { readonly type: "record"; readonly rule: string };
 
 /** How an attempt stands. */
-export interface Standing {
-  readonly is: Follow["is"];
+export interface AttemptStatus {
+  readonly type: Follow["type"];
   /** In a sentence why this run is no such attempt; null where it is one. */
   readonly unfit: string | null;
   /** How much hands have done, line by line. */
@@ -47,7 +47,7 @@ interface Wanted {
 export class Attempt {
   readonly #setUp: Script;
   readonly #wanted: Wanted;
-  #lane: Lane | null = null;
+  #branch: Branch | null = null;
   /** The last event that was read. */
   #read: EventId = 0;
   /** The lines of the set-up that have not happened yet. */
@@ -55,8 +55,8 @@ export class Attempt {
   #watch: Watch;
   #actions = 0;
   #forbidden: string | null = null;
-  #met: Standing["met"] = null;
-  #standing: Standing | null = null;
+  #met: AttemptStatus["met"] = null;
+  #standing: AttemptStatus | null = null;
 
   /** @throws ActionError when the run's lesson has no record without that rule */
   constructor(
@@ -65,14 +65,14 @@ export class Attempt {
   ) {
     this.#wanted = wantedOf(run, what);
     this.#watch = this.#wanted.goal();
-    this.#setUp = parseScript(this.#wanted.script, vocabularyOf(run.scenario));
+    this.#setUp = parseScript(this.#wanted.script, scriptSchemaOf(run.scenario));
   }
 
   /** How it stands at the playhead, wherever that has gone; the very same object while nothing has changed. */
-  look(): Standing {
+  look(): AttemptStatus {
     this.#catchUp();
-    const next: Standing = {
-      is: this.what.is,
+    const next: AttemptStatus = {
+      type: this.what.type,
       unfit: this.#unfit(),
       actions: this.#actions,
       forbidden: this.#forbidden,
@@ -86,8 +86,8 @@ export class Attempt {
   #catchUp(): void {
     const { run } = this;
     const { lastEvent } = run.world;
-    if (this.#lane !== run.lane || lastEvent < this.#read) {
-      this.#lane = run.lane;
+    if (this.#branch !== run.branch || lastEvent < this.#read) {
+      this.#branch = run.branch;
       this.#read = 0;
       this.#left = counted(this.#setUp);
       this.#watch = this.#wanted.goal();
@@ -100,14 +100,14 @@ export class Attempt {
         // What came true by the passing of time alone did so before this.
         this.#meet(event.time);
         // What the run began with nobody did.
-        if (event.kind !== "intervention" || !event.data.initially) this.#take(event);
+        if (event.type !== "intervention" || !event.data.initially) this.#take(event);
       }
     this.#read = lastEvent;
     this.#meet(run.time);
   }
 
   #take(event: TraceEvent): void {
-    if (event.kind === "intervention") this.#count(event.time, printIntervention(event.data.what));
+    if (event.type === "intervention") this.#count(event.time, formatIntervention(event.data.what));
     this.#watch.observe(event);
     this.#meet(event.time);
   }
@@ -131,12 +131,15 @@ export class Attempt {
 
   /** A link may carry any run: it must have begun as the attempt does. */
   #unfit(): string | null {
-    const { script, lane } = this.run;
+    const { script, branch } = this.run;
     const setUp = this.#setUp;
     if (script.seed !== setUp.seed) return `it uses seed ${script.seed} instead of ${setUp.seed}`;
-    if (!sameSettings(script.knobs, setUp.knobs) || !sameSettings(script.rules, setUp.rules))
+    if (
+      !sameSettings(script.parameters, setUp.parameters) ||
+      !sameSettings(script.rules, setUp.rules)
+    )
       return "it starts with different settings";
-    const lines = counted({ ...script, steps: lane.steps });
+    const lines = counted({ ...script, steps: branch.steps });
     for (const [key, count] of counted(setUp))
       if ((lines.get(key) ?? 0) < count) return "it’s missing the challenge’s setup";
     return null;
@@ -144,7 +147,7 @@ export class Attempt {
 }
 
 function wantedOf({ scenario }: Run<LessonScenario>, what: Follow): Wanted {
-  if (what.is === "task") {
+  if (what.type === "task") {
     const { script, tools } = what.task;
     return { script, tools, goal: goalOf(what.task, scenario) };
   }
@@ -155,7 +158,7 @@ function wantedOf({ scenario }: Run<LessonScenario>, what: Follow): Wanted {
     throw new ActionError(unknownWord("rule with a record", what.rule, rules));
   }
   const script = [`scenario ${scenario.id}`, ...record.opens].join("\n");
-  return { script, tools: null, goal: breaksPromise };
+  return { script, tools: null, goal: breaksInvariant };
 }
 
 /** Whether a line of script uses a tool: `client c2 read x` uses `client read`, `lie g0>g1 order attack` uses `lie g0`. */
@@ -169,8 +172,8 @@ function isDoneWith(line: string, tool: string): boolean {
 function counted({ initially = [], steps }: Pick<Script, "initially" | "steps">) {
   const found = new Map<string, number>();
   const count = (key: string) => found.set(key, (found.get(key) ?? 0) + 1);
-  for (const what of initially) count(printIntervention(what));
-  for (const { at, what } of steps) count(`${at} ${printIntervention(what)}`);
+  for (const what of initially) count(formatIntervention(what));
+  for (const { at, what } of steps) count(`${at} ${formatIntervention(what)}`);
   return found;
 }
 

@@ -15,12 +15,12 @@
  */
 import type { Script, TimedIntervention } from "../../kernel/intervention.ts";
 import { Run } from "../../kernel/run.ts";
-import { printEvent, printTime, standingIn } from "../view/run-text.ts";
+import { formatEvent, formatTime, standingIn } from "../view/run-text.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { printIntervention, printScript } from "../../kernel/script-text.ts";
+import { formatIntervention, formatScript } from "../../kernel/script-text.ts";
 import { parseActions, parseScript, ScriptError } from "../../kernel/script.ts";
 import { parseDuration, SECOND, type Micros } from "../../kernel/time.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { unknownWord } from "../../kernel/words.ts";
 
 /** A claim and what the run says of it. */
@@ -55,7 +55,7 @@ type Verdict = Pick<CheckedClaim, "holds" | "instead">;
  * @throws ScriptError when the script or a claim cannot be read; it names the line.
  */
 export function checkClaims(scenario: LessonScenario, text: string): CheckedClaim[] {
-  const script = parseScript(text, vocabularyOf(scenario));
+  const script = parseScript(text, scriptSchemaOf(scenario));
   let player = new Player(scenario, script);
   const checked: CheckedClaim[] = [];
   text.split(/\r?\n/).forEach((claim, i) => {
@@ -94,9 +94,9 @@ function readKind(line: string): [kind: Kind, rest: string] | null {
 
 /** The same script with another setting at its start. */
 function besideOf(script: Script, setting: string): Script {
-  const [knob, value, ...more] = setting.split(/\s+/);
-  if (!knob || value === undefined || more.length > 0) throw malformed("beside");
-  return { ...script, knobs: { ...script.knobs, [knob]: value } };
+  const [parameter, value, ...more] = setting.split(/\s+/);
+  if (!parameter || value === undefined || more.length > 0) throw malformed("beside");
+  return { ...script, parameters: { ...script.parameters, [parameter]: value } };
 }
 
 function malformed(kind: Kind): Wrong {
@@ -126,7 +126,7 @@ class Player {
     readonly script: Script,
   ) {
     const { hash: _, ...unrecorded } = script;
-    this.run = new Run(scenario, parseScript(printScript(unrecorded), vocabularyOf(scenario)));
+    this.run = new Run(scenario, parseScript(formatScript(unrecorded), scriptSchemaOf(scenario)));
     this.until = script.until ?? USUAL;
   }
 
@@ -141,12 +141,12 @@ class Player {
     const { run, script } = this;
     const { hash: _, ...changed } = { ...script, steps };
     // Each action must make sense among the others, as in any script.
-    parseScript(printScript(changed), vocabularyOf(run.scenario));
+    parseScript(formatScript(changed), scriptSchemaOf(run.scenario));
     run.adopt(steps, this.until, "");
     return run.events(1, run.world.lastEvent).map((event) => ({
       time: event.time,
-      text: printEvent(event, run.scenario),
-      receiver: event.kind === "deliver" ? event.node : null,
+      text: formatEvent(event, run.scenario),
+      receiver: event.type === "deliver" ? event.node : null,
     }));
   }
 
@@ -192,7 +192,7 @@ const CHECKS: Readonly<
       .find(({ length }) => length > 0);
     return {
       holds: found.length > 0 === (never === undefined),
-      instead: printLines(never ? found : (like ?? [])),
+      instead: formatLines(never ? found : (like ?? [])),
     };
   },
 
@@ -203,14 +203,14 @@ const CHECKS: Readonly<
     player.node(who);
     const [begin, end] = [timeOf(from!, "alike"), timeOf(to!, "alike")];
     const { steps } = player.script;
-    const done = steps.map(({ what }) => printIntervention(what));
+    const done = steps.map(({ what }) => formatIntervention(what));
     const rest = steps.filter((_, i) => !`${done[i]} `.startsWith(`${action} `));
     if (rest.length === steps.length)
       throw new Wrong(unknownWord("action in this script", action, done));
-    const [here, there] = [steps, rest].map((each) =>
-      printLines(
+    const [here, there] = [steps, rest].map((item) =>
+      formatLines(
         player
-          .lines(each)
+          .lines(item)
           .filter(({ time, receiver }) => receiver === who && time >= begin && time <= end),
       ),
     );
@@ -222,17 +222,17 @@ function actionsOf({ run }: Player, text: string): readonly TimedIntervention[] 
   if (text === "") return [];
   if (!text.split(";").every((action) => action.trim().startsWith("at ")))
     throw new Wrong(`each action says when it is done, like “at 1s crash n1”`);
-  return parseActions(text, vocabularyOf(run.scenario), 0);
+  return parseActions(text, scriptSchemaOf(run.scenario), 0);
 }
 
-function printLines(lines: readonly Line[]): string {
-  return lines.map(({ time, text }) => `${printTime(time)} ${text}`).join(" | ") || "nothing";
+function formatLines(lines: readonly Line[]): string {
+  return lines.map(({ time, text }) => `${formatTime(time)} ${text}`).join(" | ") || "nothing";
 }
 
 /** Whether the line has the claim's words: whole words, each part by itself, however wide the spaces. */
 export function tells(line: string, claim: string): boolean {
-  const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((each) =>
-    each.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
+  const [text, ...parts] = [line, ...claim.split(/, |: (?=\w+=)/)].map((item) =>
+    item.replace(/\s+/g, " ").replaceAll(" :", ":").trim(),
   ) as [string, ...string[]];
   return parts.every((part) => {
     let at = text.indexOf(part);

@@ -12,11 +12,12 @@ export interface Watch {
 export type Goal = () => Watch;
 
 /** A promise that was given is broken, whichever it is. */
-export const breaksPromise: Goal = () => {
+export const breaksInvariant: Goal = () => {
   let broken = false;
   return {
-    observe({ kind, data }) {
-      if (kind === "verdict" && data.promised && data.finding.verdict === "violated") broken = true;
+    observe({ type, data }) {
+      if (type === "verdict" && data.guaranteed && data.result.verdict === "violated")
+        broken = true;
     },
     met: () => broken,
   };

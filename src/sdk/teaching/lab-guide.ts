@@ -44,11 +44,11 @@ export interface LabGuide {
 
 /** The most prominent control: a setting, with an optional word beside each value, or a protocol rule. */
 export type MainSetting =
-  | { readonly knob: string; readonly captions?: Readonly<Record<string, string>> }
+  | { readonly parameter: string; readonly captions?: Readonly<Record<string, string>> }
   | { readonly rule: string };
 
 export interface Traffic {
-  readonly knob: string;
+  readonly parameter: string;
   /** The setting's values from least traffic to most. */
   readonly values: readonly string[];
   /** Follows the value on the slider, where the value is a bare number: `per second`. */
@@ -69,7 +69,7 @@ export type HeadlineMetric =
       readonly bad?: true;
     }
   /** One of the lesson's readings. It must describe the present moment (a queue's length), not the whole run. */
-  | { readonly type: "gauge"; readonly reading: string; readonly label: string };
+  | { readonly type: "gauge"; readonly metric: string; readonly label: string };
 
 /**
  * The mechanism behind what the learner sees. It appears next to the measured outcome, so it states a rule of the protocol that

@@ -5,7 +5,7 @@
 import type { Scenario } from "../../kernel/scenario.ts";
 
 /** What the search has found with something switched off, as a lesson's `convictions.json` keeps it. */
-export interface Conviction {
+export interface Counterexample {
   /** The rule that was off, or `mode AP`: a setting. */
   readonly off: string;
   /** The monitor whose promise broke. */
@@ -27,13 +27,13 @@ export interface SearchRecord {
 
 /** The records of a lesson, one for each rule that is convicted. */
 export function recordsOf({
-  convictions = [],
+  counterexamples = [],
   rules,
 }: Pick<Scenario, "rules"> & {
-  readonly convictions?: readonly Conviction[];
+  readonly counterexamples?: readonly Counterexample[];
 }): readonly SearchRecord[] {
   return rules.flatMap(({ id: rule }) => {
-    const found = convictions.find(({ off }) => off === rule);
+    const found = counterexamples.find(({ off }) => off === rule);
     if (!found) return [];
     return {
       rule,

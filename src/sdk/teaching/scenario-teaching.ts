@@ -1,6 +1,6 @@
 import type { LabGuide } from "./lab-guide.ts";
 import type { Preset } from "./preset.ts";
-import type { Conviction } from "./record.ts";
+import type { Counterexample } from "./record.ts";
 
 /** The part of a scenario that guides a learner through its lab. */
 export interface ScenarioTeaching {
@@ -8,5 +8,5 @@ export interface ScenarioTeaching {
   /** The lab's first screen and explanations. Every lesson has one; recordings don't. */
   readonly lab?: LabGuide;
   /** The counterexample that the search found with each rule off. Learners try to find shorter ones. */
-  readonly convictions?: readonly Conviction[];
+  readonly counterexamples?: readonly Counterexample[];
 }

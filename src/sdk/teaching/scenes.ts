@@ -65,7 +65,7 @@ export interface LessonScene extends SceneRun {
   readonly shows: string | null;
   /** What happens, one after the other. */
   readonly parts: readonly ScenePart[];
-  readonly turn: Turn | null;
+  readonly turn: Exercise | null;
 }
 
 export interface ScenePlace {
@@ -78,7 +78,7 @@ export type ScenePart = Beat | Question;
 
 /** Plays a stretch of the run, and stops. */
 export interface Beat {
-  readonly is: "beat";
+  readonly type: "beat";
   /** What has happened, in one or two short sentences. */
   readonly caption: string;
   /** From here on the scene plays this run; null: it goes on with the one it has. */
@@ -122,7 +122,7 @@ export interface Light {
 
 /** Asks what comes next, while the stage stands still. The answer follows from what can be seen. */
 export interface Question {
-  readonly is: "question";
+  readonly type: "question";
   readonly ask: string;
   /** What one needs to know, where the beat before has not said it. */
   readonly text: Html;
@@ -168,7 +168,7 @@ export interface TaskEvent {
 }
 
 /** A small task for the reader's own hands, with the tools that it takes. */
-export interface Turn extends Task {
+export interface Exercise extends Task {
   readonly title: string;
   readonly task: Html;
   /** What it shows, once it is done. */

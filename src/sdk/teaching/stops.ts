@@ -4,27 +4,27 @@ import type { LessonScene, ScenePart, SceneRun, Stop } from "./scenes.ts";
 /** As much of a trace event as a scene can wait for; the page's rows have it, too. */
 export interface StopEvent {
   readonly time: number;
-  readonly kind: string;
+  readonly type: string;
   readonly node: string | null;
   readonly peer: string | null;
   readonly message: number;
   /** Of a message: what the stage writes beside it. */
   readonly label: string;
-  readonly mode?: { readonly to: string };
+  readonly stateName?: { readonly to: string };
 }
 
 /** Parts of a scene that play one after the other in the same run. */
-export interface Stretch extends SceneRun {
+export interface SceneSegment extends SceneRun {
   /** Which of the scene's parts is its first. */
   readonly first: number;
   readonly parts: readonly ScenePart[];
 }
 
 /** A scene's runs: its own, and those that beats bring along. */
-export function stretchesOf({ script, opens, parts }: LessonScene): readonly Stretch[] {
+export function stretchesOf({ script, opens, parts }: LessonScene): readonly SceneSegment[] {
   const found: { script: string; opens: number; first: number; parts: ScenePart[] }[] = [];
   for (const [first, part] of parts.entries()) {
-    const run = part.is === "beat" ? part.run : null;
+    const run = part.type === "beat" ? part.run : null;
     if (run || first === 0) found.push({ ...(run ?? { script, opens }), first, parts: [] });
     found.at(-1)!.parts.push(part);
   }
@@ -36,7 +36,7 @@ export function stretchesOf({ script, opens, parts }: LessonScene): readonly Str
  * @throws Error when something that a scene waits for does not happen
  */
 export function stopsOf(
-  { opens, parts }: Pick<Stretch, "opens" | "parts">,
+  { opens, parts }: Pick<SceneSegment, "opens" | "parts">,
   rows: readonly StopEvent[],
 ): readonly (readonly number[])[] {
   let time = opens;
@@ -50,7 +50,7 @@ export function stopsOf(
 }
 
 function movesOf(part: ScenePart) {
-  return part.is === "beat" ? part.moves : [];
+  return part.type === "beat" ? part.moves : [];
 }
 
 function timeOf(stop: Stop, from: number, rows: readonly StopEvent[]): number {
@@ -63,8 +63,8 @@ function timeOf(stop: Stop, from: number, rows: readonly StopEvent[]): number {
 }
 
 function matches(stop: Exclude<Stop, { at: number } | { way: string }>, row: StopEvent): boolean {
-  if ("returns" in stop) return row.kind === "return" && row.node === stop.returns;
-  return row.kind === "mode" && row.node === stop.node && row.mode?.to === stop.becomes;
+  if ("returns" in stop) return row.type === "return" && row.node === stop.returns;
+  return row.type === "stateName" && row.node === stop.node && row.stateName?.to === stop.becomes;
 }
 
 /** When the next message of this way leaves, is half-way, or arrives. */
@@ -74,10 +74,10 @@ function onWay(
   rows: readonly StopEvent[],
 ): number | undefined {
   for (const sent of rows) {
-    if (sent.kind !== "send" || sent.node !== from || sent.peer !== to) continue;
+    if (sent.type !== "send" || sent.node !== from || sent.peer !== to) continue;
     if (label !== null && !sent.label.startsWith(label)) continue;
     const end = rows.find(
-      ({ kind, message }) => message === sent.message && (kind === "deliver" || kind === "drop"),
+      ({ type, message }) => message === sent.message && (type === "deliver" || type === "drop"),
     );
     const arrives = end?.time ?? Infinity;
     const time = { leaves: sent.time, "half-way": (sent.time + arrives) / 2, arrives }[way];

@@ -1,9 +1,9 @@
 /** Judges a task of a lesson's scenes: what has to happen is told in the words in which the terminal prints events. */
-import { printEvent } from "../view/run-text.ts";
+import { formatEvent } from "../view/run-text.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
 import type { Settings } from "../../kernel/settings.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
 import { tells } from "./claims.ts";
 import type { Goal } from "./goal.ts";
 import type { Task } from "./scenes.ts";
@@ -13,20 +13,20 @@ export function goalOf(
   scenario: LessonScenario,
 ): Goal {
   const begun = {
-    ...Object.fromEntries(scenario.knobs.map(({ id, values }) => [id, values[0]!.value])),
-    ...parseScript(script, vocabularyOf(scenario)).knobs,
+    ...Object.fromEntries(scenario.parameters.map(({ id, values }) => [id, values[0]!.value])),
+    ...parseScript(script, scriptSchemaOf(scenario)).parameters,
   };
   return () => {
     /** How many events of each goal have happened. */
     let reached = goals.map(() => 0);
-    let knobs: Settings["knobs"] = begun;
+    let parameters: Settings["parameters"] = begun;
     let failed = false;
     return {
       observe(event) {
         if (failed || (until !== null && event.time > until)) return;
-        if (event.kind === "intervention" && event.data.what.do === "set")
-          knobs = { ...knobs, [event.data.what.knob]: event.data.what.value };
-        const text = printEvent(event, scenario);
+        if (event.type === "intervention" && event.data.what.type === "set")
+          parameters = { ...parameters, [event.data.what.parameter]: event.data.what.value };
+        const text = formatEvent(event, scenario);
         failed = never.some(({ after, events }) => event.time >= after && tells(text, events[0]!));
         reached = goals.map(({ after, events }, i) => {
           const next = events[reached[i]!];
@@ -37,25 +37,25 @@ export function goalOf(
       met: (time) =>
         !failed &&
         goals.every(({ events }, i) => reached[i] === events.length) &&
-        where.every((each) => holds(each, knobs)) &&
+        where.every((item) => holds(item, parameters)) &&
         (until === null || time >= until),
     };
   };
 }
 
 /** Whether `r + w > n` holds for these settings. */
-export function holds(text: string, knobs: Settings["knobs"]): boolean {
+export function holds(text: string, parameters: Settings["parameters"]): boolean {
   const [, left, sign, right] = /^([\w\s+-]+?)\s*([<>=])\s*([\w\s+-]+)$/.exec(text) ?? [];
   if (left === undefined || right === undefined)
     throw new Error(`“${text}” compares nothing; write it like r + w > n`);
   const sum = (terms: string): number =>
-    terms.split("+").reduce((total, term) => total + valueOf(term.trim(), knobs), 0);
+    terms.split("+").reduce((total, term) => total + valueOf(term.trim(), parameters), 0);
   const by = sum(left) - sum(right);
   return sign === ">" ? by > 0 : sign === "<" ? by < 0 : by === 0;
 }
 
-function valueOf(term: string, knobs: Settings["knobs"]): number {
-  const value = Number(knobs[term] ?? term);
+function valueOf(term: string, parameters: Settings["parameters"]): number {
+  const value = Number(parameters[term] ?? term);
   if (Number.isNaN(value)) throw new Error(`“${term}” is neither a number nor a setting with one`);
   return value;
 }

@@ -8,7 +8,7 @@ export interface Term {
   /** The group in which it stands. */
   readonly about: string;
   /** In the everyday language of the lessons. */
-  readonly simple: string;
+  readonly eli5: string;
   /** In the literature's. */
   readonly expert: string;
   /** Ids of terms that are close; each of them leads back. */

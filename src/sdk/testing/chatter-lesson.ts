@@ -3,11 +3,11 @@ import type { NodeId } from "../../kernel/behavior.ts";
 import type { NodeSpec } from "../../kernel/scenario.ts";
 import { chatterScenario, chosenScenario } from "../../kernel/testing/chatter.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import type { NodeView, Presenter } from "../view/view.ts";
+import type { NodeView, NodeRenderer } from "../view/view.ts";
 import { bareLesson } from "./bare-lesson.ts";
 
 const view: NodeView = { role: "talker", tone: "plain", shape: "circle", fields: [], cells: [] };
-const presenter: Presenter = {
+const renderer: NodeRenderer = {
   view: () => view,
   down: () => ({ fields: [], cells: [] }),
   message: () => ({ glyph: "circle", tone: "plain", label: "Talk", fields: [] }),
@@ -16,7 +16,7 @@ const presenter: Presenter = {
 
 /** Returns {@link chatterScenario} with a presenter. */
 export function chatterLesson(count?: number, last?: NodeId): LessonScenario {
-  return bareLesson({ ...chatterScenario(count, last), presenters: { talker: presenter } });
+  return bareLesson({ ...chatterScenario(count, last), renderers: { talker: renderer } });
 }
 
 /** Returns {@link chosenScenario} with a presenter. Each variant places its nodes in a row. */
@@ -24,7 +24,7 @@ export function chosenLesson(): LessonScenario {
   const scenario = chosenScenario();
   return bareLesson({
     ...scenario,
-    presenters: { talker: presenter },
+    renderers: { talker: renderer },
     layout: inRow(scenario.nodes),
     variant(choices, seed) {
       const variant = scenario.variant?.(choices, seed);

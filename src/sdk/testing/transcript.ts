@@ -2,8 +2,8 @@
 import { Run } from "../../kernel/run.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 import { parseScript } from "../../kernel/script.ts";
-import { vocabularyOf } from "../../kernel/vocabulary.ts";
-import { printIntervention } from "../../kernel/script-text.ts";
+import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
+import { formatIntervention } from "../../kernel/script-text.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { TraceEvent } from "../../kernel/trace.ts";
 
@@ -14,16 +14,16 @@ export function transcriptOf(
   seconds: number,
 ): string {
   // A scenario that names its operations has words of its own; a bare one takes any.
-  const words = scenario.operations.length > 0 ? vocabularyOf(scenario) : undefined;
+  const words = scenario.operations.length > 0 ? scriptSchemaOf(scenario) : undefined;
   const run = new Run(
     scenario,
     parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), words),
   );
   run.seek(seconds * SECOND);
-  const kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.presenters[node.kind]!]));
+  const kinds = new Map(scenario.nodes.map((node) => [node.id, scenario.renderers[node.kind]!]));
   const tell = (event: TraceEvent): string[] => {
     const at = (event.time / SECOND).toFixed(3).padStart(7);
-    switch (event.kind) {
+    switch (event.type) {
       case "deliver": {
         const { type, ...fields } = event.data.message;
         const shown = Object.entries(fields).map(
@@ -35,34 +35,33 @@ export function transcriptOf(
         return [
           `${at}  ${event.node} ✕ ${event.peer}  ${event.data.message.type} (${event.data.reason})`,
         ];
-      case "mode":
+      case "stateName":
         return [`${at}  ${event.node}: ${event.data.from || "start"} → ${event.data.to}`];
-      case "note":
+      case "log":
         return [
-          `${at}  ${event.node}: ${kinds.get(event.node!)?.narrate(event.data.note, event.data.about ?? {}, event.node!)?.expert ?? event.data.note}`,
+          `${at}  ${event.node}: ${kinds.get(event.node!)?.narrate(event.data.name, event.data.data ?? {}, event.node!)?.expert ?? event.data.name}`,
         ];
       case "return":
         return [
           `${at}  ${event.node}: ${event.data.operation.f} ${event.data.operation.key ?? ""} is ${event.data.outcome} ${JSON.stringify(event.data.value ?? null)}`,
         ];
       case "intervention":
-        return [`${at}  » ${printIntervention(event.data.what)}`];
+        return [`${at}  » ${formatIntervention(event.data.what)}`];
       case "verdict":
         return [
-          `${at}  ⚖ ${event.data.monitor}: ${event.data.finding.verdict}${event.data.finding.expert ? `: ${event.data.finding.expert}` : ""}`,
+          `${at}  ⚖ ${event.data.monitor}: ${event.data.result.verdict}${event.data.result.expert ? `: ${event.data.result.expert}` : ""}`,
         ];
       case "crash":
       case "restart":
-        return [`${at}  ${event.node}: ${event.kind}`];
+        return [`${at}  ${event.node}: ${event.type}`];
       default:
         return [];
     }
   };
   const ends = run.world.nodes.map((node) => {
-    const presenter = kinds.get(node.spec.id)!;
-    const view =
-      node.status === "crashed" ? null : presenter.view(node.state, { id: node.spec.id });
-    const fields = (view ?? presenter.down(node.disk)).fields.map(
+    const renderer = kinds.get(node.spec.id)!;
+    const view = node.status === "crashed" ? null : renderer.view(node.state, { id: node.spec.id });
+    const fields = (view ?? renderer.down(node.disk)).fields.map(
       ({ name, value }) => `${name}=${value}`,
     );
     return `${node.spec.id} ${view?.role ?? "down"}: ${fields.join(", ")}`;

@@ -20,7 +20,7 @@ export type Figure =
 
 /** Groups of nodes, drawn around them on the stage itself. */
 export interface Outlines {
-  readonly is: "outlines";
+  readonly type: "outlines";
   readonly outlines: readonly Outline[];
 }
 
@@ -35,7 +35,7 @@ export interface Outline {
 
 /** Arrows between nodes that stay on the stage: who told whom. */
 export interface Arrows {
-  readonly is: "arrows";
+  readonly type: "arrows";
   readonly arrows: readonly Arrow[];
 }
 
@@ -47,7 +47,7 @@ export interface Arrow {
 
 /** Rows of cells under each other, so that they can be compared: logs, votes, copies. */
 export interface Table {
-  readonly is: "table";
+  readonly type: "table";
   readonly title: string;
   /** Over the cells; none where they need no name. */
   readonly columns?: readonly string[];
@@ -64,21 +64,21 @@ export interface TableRow {
   readonly note?: string;
 }
 
-export interface TableCell extends Colour {
+export interface TableCell extends Color {
   readonly text: string;
   /** `open`: not settled yet. `gone`: struck through. */
   readonly state?: "open" | "gone";
 }
 
 /** As a role, or as a term, epoch or version; neither for plain ink. */
-export interface Colour {
+export interface Color {
   readonly tone?: Tone;
   readonly epoch?: number;
 }
 
 /** What lasted how long, in one line for each node or thing, over the same time. */
 export interface TimeLines {
-  readonly is: "times";
+  readonly type: "times";
   readonly title: string;
   readonly from: Micros;
   readonly to: Micros;
@@ -88,19 +88,19 @@ export interface TimeLines {
 
 export interface TimeLine {
   readonly label: string;
-  readonly spans: readonly (Colour & {
+  readonly spans: readonly (Color & {
     readonly from: Micros;
     /** Null: it lasts still. */
     readonly to: Micros | null;
     readonly text?: string;
     readonly state?: "open" | "gone";
   })[];
-  readonly marks?: readonly (Colour & { readonly at: Micros; readonly text: string })[];
+  readonly marks?: readonly (Color & { readonly at: Micros; readonly text: string })[];
 }
 
 /** The spans of one trace, each below its parent. Times are µs from the trace's start. */
 export interface Waterfall {
-  readonly is: "waterfall";
+  readonly type: "waterfall";
   readonly title: string;
   /** What the whole width stands for. */
   readonly length: Micros;
@@ -117,7 +117,7 @@ export interface Waterfall {
 
 /** Lines that nodes have written, the oldest first. */
 export interface Log {
-  readonly is: "log";
+  readonly type: "log";
   readonly title: string;
   readonly lines: readonly {
     readonly node: NodeId;
@@ -131,7 +131,7 @@ export interface Log {
 
 /** A space–time diagram: a line for each process, a dot for each event, a slanted line for each message. Time runs to the right. */
 export interface Spacetime {
-  readonly is: "spacetime";
+  readonly type: "spacetime";
   readonly title: string;
   readonly from: Micros;
   readonly to: Micros;
@@ -175,7 +175,7 @@ export interface SpacetimeMessage {
 
 /** What stands on what, with all branches: the blocks of a chain. */
 export interface Tree {
-  readonly is: "tree";
+  readonly type: "tree";
   readonly title: string;
   /** Of several on the same one, the first goes straight on. */
   readonly blocks: readonly TreeBlock[];
@@ -184,7 +184,7 @@ export interface Tree {
   readonly below?: string;
 }
 
-export interface TreeBlock extends Colour {
+export interface TreeBlock extends Color {
   readonly id: string;
   /** The one that it stands on; it need not be among the blocks. */
   readonly parent: string | null;
@@ -201,7 +201,7 @@ export interface TreeBlock extends Colour {
 
 /** The Merkle trees of several replicas, laid over each other. */
 export interface HashTree {
-  readonly is: "hashes";
+  readonly type: "hashes";
   readonly title: string;
   readonly owners: readonly NodeId[];
   /** The root's level first; each has twice the nodes of the one above. */
@@ -218,7 +218,7 @@ export interface HashTree {
 
 /** A hash ring: nodes at their places on a circle, and keys that belong to the first node clockwise. */
 export interface Ring {
-  readonly is: "ring";
+  readonly type: "ring";
   readonly title: string;
   readonly nodes: readonly RingNode[];
   /** The places of the nodes, clockwise, with the arc that ends at each; none where nodes have no places. */

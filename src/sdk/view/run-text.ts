@@ -1,22 +1,22 @@
 /** A run as text: each event in a line, and what stands at each node at a moment. For the terminal and for claims about prepared runs. */
 import type { Message, NodeId } from "../../kernel/behavior.ts";
-import { describeOperation, printValue } from "../../kernel/operation.ts";
+import { describeOperation, formatValue } from "../../kernel/operation.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { printIntervention } from "../../kernel/script-text.ts";
+import { formatIntervention } from "../../kernel/script-text.ts";
 import type { Micros } from "../../kernel/time.ts";
 import type { TraceEvent, TraceEventOf } from "../../kernel/trace.ts";
 import { progressAt, type NodeState, type World } from "../../kernel/world.ts";
 
 /** The event in one line without its time: `n2 gets “write x Oslo” from n1`, `c1 RETURNS write Oslo: ok (by n1)`. */
-export function printEvent(event: TraceEvent, scenario: LessonScenario): string {
+export function formatEvent(event: TraceEvent, scenario: LessonScenario): string {
   const { node, peer } = event;
-  switch (event.kind) {
+  switch (event.type) {
     case "boot":
       return `${node} starts`;
     case "send":
     case "duplicate": {
       const { message, arrives } = event.data;
-      return printMessage(scenario, node!, peer!, message, event.message, arrives);
+      return formatMessage(scenario, node!, peer!, message, event.message, arrives);
     }
     case "deliver":
       return `${node} gets “${labelOf(scenario, peer!, event.data.message)}” from ${peer}`;
@@ -29,10 +29,10 @@ export function printEvent(event: TraceEvent, scenario: LessonScenario): string 
     case "retransmit":
       return `${node} → ${peer}  retransmits in vain (${event.data.waiting} waiting)`;
     case "resent":
-      return `${node} → ${peer}  “${labelOf(scenario, node!, event.data.message)}” is resent (m${event.message}, arrives ${printTime(event.data.arrives)})`;
+      return `${node} → ${peer}  “${labelOf(scenario, node!, event.data.message)}” is resent (m${event.message}, arrives ${formatTime(event.data.arrives)})`;
     case "timer":
       return `${node} timer ${event.data.label}`;
-    case "mode":
+    case "stateName":
       return `${node} BECOMES ${event.data.to}`;
     case "persist":
       return `${node} writes to disk: ${event.data.keys.join(", ")}`;
@@ -47,50 +47,50 @@ export function printEvent(event: TraceEvent, scenario: LessonScenario): string 
     case "call":
       return `${node} CALLS ${describeOperation(event.data.operation)}`;
     case "return":
-      return printReturn(event);
-    case "note": {
-      const about = Object.entries(event.data.about ?? {}).map(
-        ([name, value]) => `${name}=${printList(value)}`,
+      return formatReturn(event);
+    case "log": {
+      const about = Object.entries(event.data.data ?? {}).map(
+        ([name, value]) => `${name}=${formatList(value)}`,
       );
-      return `${node} note ${event.data.note}${about.length > 0 ? `: ${about.join(", ")}` : ""}`;
+      return `${node} note ${event.data.name}${about.length > 0 ? `: ${about.join(", ")}` : ""}`;
     }
     case "intervention":
-      return `${event.data.initially ? "FROM THE START" : "SCRIPT"} ${printIntervention(event.data.what)}`;
+      return `${event.data.initially ? "FROM THE START" : "SCRIPT"} ${formatIntervention(event.data.what)}`;
     case "verdict": {
-      const { monitor, finding, promised } = event.data;
-      const why = finding.expert === undefined ? "" : `: ${finding.expert}`;
-      return `VERDICT ${monitor} ${finding.verdict}${promised ? "" : " (not promised)"}${why}`;
+      const { monitor, result, guaranteed } = event.data;
+      const why = result.expert === undefined ? "" : `: ${result.expert}`;
+      return `VERDICT ${monitor} ${result.verdict}${guaranteed ? "" : " (not promised)"}${why}`;
     }
     case "remark":
       return `${node} REMARK ${event.data.word}: ${event.data.expert}`;
-    case "fault":
+    case "error":
       return `${node} FAULT ${event.data.error}`;
   }
 }
 
-function printReturn({ node, data }: TraceEventOf<"return">): string {
-  const { operation, outcome, value, about = {} } = data;
+function formatReturn({ node, data }: TraceEventOf<"return">): string {
+  const { operation, outcome, value, data: about = {} } = data;
   const { key: _, ...asked } = operation;
-  const answer = operation.f === "read" && outcome === "ok" ? `, value ${printPlain(value)}` : "";
+  const answer = operation.f === "read" && outcome === "ok" ? `, value ${formatPlain(value)}` : "";
   const { coordinator, answered, siblings, reason } = about;
   const more = [
-    ...(coordinator === undefined ? [] : [`by ${printPlain(coordinator)}`]),
-    ...(Array.isArray(answered) ? [`answered: ${printList(answered)}`] : []),
-    ...(siblings === undefined ? [] : [`both: ${printList(siblings)}`]),
-    ...(reason === undefined ? [] : [printPlain(reason)]),
+    ...(coordinator === undefined ? [] : [`by ${formatPlain(coordinator)}`]),
+    ...(Array.isArray(answered) ? [`answered: ${formatList(answered)}`] : []),
+    ...(siblings === undefined ? [] : [`both: ${formatList(siblings)}`]),
+    ...(reason === undefined ? [] : [formatPlain(reason)]),
   ];
   return `${node} RETURNS ${describeOperation(asked)}: ${outcome}${answer}${more.length > 0 ? ` (${more.join("; ")})` : ""}`;
 }
 
-function printPlain(value: unknown): string {
-  return Array.isArray(value) ? value.map(printValue).join(",") : printValue(value);
+function formatPlain(value: unknown): string {
+  return Array.isArray(value) ? value.map(formatValue).join(",") : formatValue(value);
 }
 
-function printList(value: unknown): string {
-  return [value].flat().map(printValue).join(" ");
+function formatList(value: unknown): string {
+  return [value].flat().map(formatValue).join(" ");
 }
 
-function printMessage(
+function formatMessage(
   scenario: LessonScenario,
   from: NodeId,
   to: NodeId,
@@ -98,17 +98,17 @@ function printMessage(
   id: number,
   arrives: Micros,
 ): string {
-  return `${from} → ${to}  “${labelOf(scenario, from, message)}” (m${id}, arrives ${printTime(arrives)})`;
+  return `${from} → ${to}  “${labelOf(scenario, from, message)}” (m${id}, arrives ${formatTime(arrives)})`;
 }
 
 /** What the stage writes beside the message. */
 function labelOf(scenario: LessonScenario, from: NodeId, message: Message): string {
   const kind = scenario.nodes.find(({ id }) => id === from)!.kind;
-  return scenario.presenters[kind]?.message(message).label ?? message.type;
+  return scenario.renderers[kind]?.message(message).label ?? message.type;
 }
 
 /** To the millisecond: `1.400 s`. */
-export function printTime(time: Micros): string {
+export function formatTime(time: Micros): string {
   return `${(time / 1_000_000).toFixed(3)} s`;
 }
 
@@ -126,7 +126,7 @@ export interface StandingNode {
 }
 
 /** What stands on the stage at a moment. */
-export interface Standing {
+export interface WorldSummary {
   readonly time: Micros;
   readonly nodes: readonly StandingNode[];
   /** What is on its way, and how far: `n1 → n2  “write x Oslo” (m5, arrives 1.200 s), 50 %`. */
@@ -134,25 +134,25 @@ export interface Standing {
 }
 
 /** The world in words, as it stands. */
-export function standingIn(world: World, scenario: LessonScenario): Standing {
+export function standingIn(world: World, scenario: LessonScenario): WorldSummary {
   return {
     time: world.time,
     nodes: world.nodes.map((node) => standingNode(node, world.time, scenario)),
-    messages: [...world.flights.values()].map((flight) => {
-      const [from, to] = [world.nodes[flight.from]!.spec.id, world.nodes[flight.to]!.spec.id];
-      if (flight.waits === "retransmission")
-        return `${from} → ${to}  “${labelOf(scenario, from, flight.message)}” (m${flight.id}), stalled`;
-      const sent = printMessage(scenario, from, to, flight.message, flight.id, flight.arrives);
-      return `${sent}, ${Math.round(100 * progressAt(flight, world.time))} %`;
+    messages: [...world.packets.values()].map((packet) => {
+      const [from, to] = [world.nodes[packet.from]!.spec.id, world.nodes[packet.to]!.spec.id];
+      if (packet.waits === "retransmission")
+        return `${from} → ${to}  “${labelOf(scenario, from, packet.message)}” (m${packet.id}), stalled`;
+      const sent = formatMessage(scenario, from, to, packet.message, packet.id, packet.arrives);
+      return `${sent}, ${Math.round(100 * progressAt(packet, world.time))} %`;
     }),
   };
 }
 
 function standingNode(node: NodeState, now: Micros, scenario: LessonScenario): StandingNode {
   const { id, kind } = node.spec;
-  const presenter = scenario.presenters[kind]!;
-  const up = node.status === "crashed" ? null : presenter.view(node.state, { id });
-  const { cells, badge, fields } = up ?? presenter.down(node.disk);
+  const renderer = scenario.renderers[kind]!;
+  const up = node.status === "crashed" ? null : renderer.view(node.state, { id });
+  const { cells, badge, fields } = up ?? renderer.down(node.disk);
   const shown = [
     cells.map(({ text }) => `[${text}]`).join(" "),
     up?.caption,
@@ -164,6 +164,6 @@ function standingNode(node: NodeState, now: Micros, scenario: LessonScenario): S
     role: up?.role ?? "",
     shown: shown.filter(Boolean).join("  "),
     fields: fields.map(({ name, value }) => `${name}: ${value}`),
-    timers: up ? node.timers.map(({ label, time }) => `${label} in ${printTime(time - now)}`) : [],
+    timers: up ? node.timers.map(({ label, time }) => `${label} in ${formatTime(time - now)}`) : [],
   };
 }

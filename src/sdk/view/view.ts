@@ -57,7 +57,7 @@ export interface NodeView {
   readonly role: string;
   readonly tone: Tone;
   readonly shape: Shape;
-  readonly crown?: boolean;
+  readonly isLeader?: boolean;
   readonly badge?: Badge;
   /** One short line under the node: `2 votes, needs 3`. */
   readonly caption?: string;
@@ -91,7 +91,7 @@ export interface Narration {
   readonly mark?: string;
   /** The node records its state here: the cut of a space–time diagram passes through the event. */
   readonly cut?: true;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
   readonly source?: string;
   /** How loudly: `turn` changes the story (an election won), `event` is worth the caption, `detail` only the log. */
@@ -103,13 +103,13 @@ export interface LegendEntry {
   readonly tone: Tone;
   readonly shape?: Shape;
   readonly glyph?: Glyph;
-  readonly crown?: boolean;
+  readonly isLeader?: boolean;
 }
 
 /** The presentation of one kind of node. */
-export interface Presenter {
+export interface NodeRenderer {
   /** The colour family of a node in a mode (a path such as `up.leader`), for bands of state over time. */
-  tone?(mode: string): Tone;
+  tone?(stateName: string): Tone;
   /**
    * Timers that stand for chance, with what happens when they ring: `{ mining: "find a block" }`. Nobody can know when, so they are not
    * shown while they run.
@@ -122,7 +122,7 @@ export interface Presenter {
   down(disk: Readonly<Record<string, unknown>>): Pick<NodeView, "cells" | "fields" | "badge">;
   message(message: Message): MessageView;
   /** Null when this kind has no such note. */
-  narrate(note: string, about: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;
+  narrate(name: string, data: Readonly<Record<string, unknown>>, node: NodeId): Narration | null;
 }
 
 /** A statechart whose states carry the colors that the node's presenter gives them. */

@@ -1,10 +1,10 @@
-import type { Meter } from "../../kernel/monitor.ts";
+import type { Metric } from "../../kernel/monitor.ts";
 import type { World } from "../../kernel/world.ts";
 import type { Figure } from "./figure.ts";
 import type { Plot } from "./plot.ts";
 
 /** A metric that can also draw what it has measured. The simulator never calls these methods. */
-export interface VisualMeter<M = unknown> extends Meter<M> {
+export interface VisualMetric<M = unknown> extends Metric<M> {
   /**
    * Returns the measurements as plots, next to any published values. Called only while a plot is on screen. A scene selects
    * a plot by the plot's ID.

@@ -2,16 +2,16 @@
  * A lesson for the search's own tests, without a protocol: a sender counts aloud, three receivers write down what they hear.
  * Each rule switched off plants one bug, and it is known how many interventions that one takes.
  */
-import type { Behavior, Boot, Effect, NodeId, Stimulus } from "../../kernel/behavior.ts";
-import { HOLDS, type Finding, type Monitor } from "../../kernel/monitor.ts";
+import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../../kernel/behavior.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
 import { MILLISECOND } from "../../kernel/time.ts";
-import type { Presenter } from "../../sdk/view/view.ts";
+import type { NodeRenderer } from "../../sdk/view/view.ts";
 
 const NUMBERS = 4;
 
-interface Add extends Stimulus {
+interface Add extends NodeEvent {
   readonly type: "Add";
   readonly number: number;
 }
@@ -36,8 +36,8 @@ const sender: Behavior<Counting> = {
     state: { next: 1, receivers: members["receiver"] ?? [] },
     effects: [count(1)],
   }),
-  react(state, stimulus) {
-    if (!stimulus.type.startsWith("count")) return { state, effects: [] };
+  react(state, event) {
+    if (!event.type.startsWith("count")) return { state, effects: [] };
     const next = state.next + 1;
     const message = { type: "Add", number: state.next };
     return {
@@ -48,7 +48,7 @@ const sender: Behavior<Counting> = {
       ],
     };
   },
-  mode: () => "counting",
+  stateName: () => "counting",
   data: (state) => state,
 };
 
@@ -62,9 +62,9 @@ const receiver: Behavior<Receiving> = {
     state: { taken: (disk["taken"] as readonly number[] | undefined) ?? [], rules: settings.rules },
     effects: [],
   }),
-  react(state, stimulus) {
-    if (stimulus.type !== "Add") return { state, effects: [] };
-    const { number } = stimulus as Add;
+  react(state, event) {
+    if (event.type !== "Add") return { state, effects: [] };
+    const { number } = event as Add;
     const { taken, rules } = state;
     if (rules["no-repeats"] && taken.includes(number)) return { state, effects: [] };
     // What comes late is left out, and so is what a repeat brings in the wrong order.
@@ -76,11 +76,11 @@ const receiver: Behavior<Receiving> = {
       effects: rules["on-disk"] ? [{ type: "persist", params: { taken: next } }] : [],
     };
   },
-  mode: () => "receiving",
+  stateName: () => "receiving",
   data: (state) => state,
 };
 
-const presenter: Presenter = {
+const renderer: NodeRenderer = {
   view: (state) => ({
     role: "node",
     tone: "plain",
@@ -98,40 +98,40 @@ const presenter: Presenter = {
 };
 
 /** A promise about what one receiver has taken, before and after a step. */
-function promise(
+function invariant(
   id: string,
   broken: (taken: readonly number[], before: readonly number[]) => boolean,
 ): Monitor<{
   readonly taken: Readonly<Record<NodeId, readonly number[]>>;
-  readonly finding: Finding;
+  readonly result: CheckResult;
 }> {
   return {
     id,
     title: id,
-    simple: id,
+    eli5: id,
     source: "",
-    start: () => ({ taken: {}, finding: HOLDS }),
+    start: () => ({ taken: {}, result: HOLDS }),
     observe(memory, { node, events }) {
       if (node?.spec.kind !== "receiver" || node.state === undefined) return memory;
       const { taken } = node.state as Receiving;
       const before = memory.taken[node.spec.id] ?? [];
-      if (taken === before || memory.finding.verdict === "violated") return memory;
-      const finding: Finding = broken(taken, before)
+      if (taken === before || memory.result.verdict === "violated") return memory;
+      const result: CheckResult = broken(taken, before)
         ? {
             verdict: "violated",
-            simple: `${node.spec.id} breaks ${id}.`,
+            eli5: `${node.spec.id} breaks ${id}.`,
             expert: `${node.spec.id} has ${taken.join(" ")} after ${before.join(" ")}.`,
             nodes: [node.spec.id],
             events: events.map((event) => event.id).slice(0, 1),
           }
         : HOLDS;
-      return { taken: { ...memory.taken, [node.spec.id]: taken }, finding };
+      return { taken: { ...memory.taken, [node.spec.id]: taken }, result };
     },
-    judge: (memory) => memory.finding,
+    check: (memory) => memory.result,
   };
 }
 
-const rule = (id: string) => ({ id, label: id, simple: "", expert: "", source: "" });
+const rule = (id: string) => ({ id, label: id, eli5: "", expert: "", source: "" });
 
 /** One direction's latency is fixed, so that without a hand nothing overtakes. */
 export const planted: LessonScenario = bareLesson({
@@ -145,16 +145,16 @@ export const planted: LessonScenario = bareLesson({
     })),
   ],
   links: (from) =>
-    from.kind === "sender" ? { latency: { kind: "fixed", value: 30 * MILLISECOND } } : null,
-  presenters: { sender: presenter, receiver: presenter },
+    from.kind === "sender" ? { latency: { type: "fixed", value: 30 * MILLISECOND } } : null,
+  renderers: { sender: renderer, receiver: renderer },
   rules: [rule("on-disk"), rule("no-repeats"), rule("no-laggards")],
   monitors: [
     // A crash and a restart after something was taken.
-    promise("nothing-forgotten", (taken, before) => taken.length < before.length),
+    invariant("nothing-forgotten", (taken, before) => taken.length < before.length),
     // One doubled message.
-    promise("nothing-twice", (taken) => new Set(taken).size < taken.length),
+    invariant("nothing-twice", (taken) => new Set(taken).size < taken.length),
     // One message that another overtakes.
-    promise("in-order", (taken) => taken.some((number, i) => i > 0 && number < taken[i - 1]!)),
+    invariant("in-order", (taken) => taken.some((number, i) => i > 0 && number < taken[i - 1]!)),
   ],
   faults: {
     crash: true,

@@ -63,7 +63,7 @@ export function changRoberts(ids: readonly number[]): TransitionSystem<Ring> {
     },
     fingerprint: (ring) => fingerprint53(JSON.stringify(ring)),
     violation: ({ state }) =>
-      state.filter((each) => each === "won").length > 1 ? "two nodes have won" : null,
+      state.filter((item) => item === "won").length > 1 ? "two nodes have won" : null,
   };
 }
 

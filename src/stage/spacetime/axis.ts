@@ -1,5 +1,5 @@
 /** The time axis under the nodes' lines, and the playhead across them. */
-import type { Brush } from "../brush.ts";
+import type { DrawContext } from "../brush.ts";
 import { ticks } from "d3";
 import { xOf } from "./layout.ts";
 import type { View } from "./view.ts";
@@ -15,7 +15,7 @@ export function axisTime(time: number, step: number): string {
   return `${(time / 1_000_000).toFixed(digits)} s`;
 }
 
-export function drawAxis(ctx: Brush, view: View): void {
+export function drawAxis(ctx: DrawContext, view: View): void {
   const { layout, stretch, palette } = view;
   const count = Math.max(2, Math.floor((layout.right - layout.left) / APART));
   const marks = ticks(stretch.from, stretch.from + stretch.span, count);
@@ -46,7 +46,7 @@ export function drawAxis(ctx: Brush, view: View): void {
 }
 
 /** What lies beyond the playhead is faded, whatever it is. */
-export function drawVeil(ctx: Brush, view: View): void {
+export function drawVeil(ctx: DrawContext, view: View): void {
   const { layout, stretch, palette, scene } = view;
   const x = Math.max(layout.left, xOf(layout, stretch, scene.time));
   if (x >= layout.right) return;
@@ -58,7 +58,7 @@ export function drawVeil(ctx: Brush, view: View): void {
   ctx.globalAlpha = 1;
 }
 
-export function drawPlayhead(ctx: Brush, view: View): void {
+export function drawPlayhead(ctx: DrawContext, view: View): void {
   const { layout, stretch, palette, scene } = view;
   const x = xOf(layout, stretch, scene.time);
   if (x < layout.left - 1 || x > layout.right + 1) return;

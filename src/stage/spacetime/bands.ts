@@ -1,5 +1,5 @@
 /** Each node's line as bands of the states that it was in. */
-import type { Brush } from "../brush.ts";
+import type { DrawContext } from "../brush.ts";
 import { interpolateRgb } from "d3";
 import { FUTURE, PAST } from "../../wire/happened-before.ts";
 import type { Palette, Tone } from "../colours.ts";
@@ -26,8 +26,8 @@ export interface BandLabel {
 }
 
 /** Draws the bands in sight; answers how many, and the names that there is room for. */
-export function drawBands(ctx: Brush, view: View): { count: number; labels: BandLabel[] } {
-  const { chronicle, layout, palette, cone } = view;
+export function drawBands(ctx: DrawContext, view: View): { count: number; labels: BandLabel[] } {
+  const { traceIndex, layout, palette, cone } = view;
   const groups = new Map<string, Bar[]>();
   const labels: BandLabel[] = [];
   let count = 0;
@@ -40,7 +40,7 @@ export function drawBands(ctx: Brush, view: View): { count: number; labels: Band
   ctx.strokeStyle = palette.lineSoft;
   ctx.lineWidth = 1;
   ctx.stroke();
-  chronicle.tracks.forEach((track, i) => {
+  traceIndex.tracks.forEach((track, i) => {
     const y = layout.tracks[i]!;
     let worded = -Infinity;
     for (const { band, x, width } of bandsInSight(track, view)) {
@@ -78,7 +78,7 @@ export function labelY(layout: Layout, y: number): number {
 }
 
 /** Names stand over the lines of messages, with a rim of the ground around them. */
-export function drawLabels(ctx: Brush, palette: Palette, labels: readonly BandLabel[]): void {
+export function drawLabels(ctx: DrawContext, palette: Palette, labels: readonly BandLabel[]): void {
   ctx.font = labelFont(palette);
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";
@@ -119,24 +119,24 @@ function* bandsInSight(
 }
 
 function drawBars(
-  ctx: Brush,
+  ctx: DrawContext,
   palette: Palette,
   status: Band["status"],
   tone: Tone,
   bars: readonly Bar[],
   thick: number,
 ): void {
-  const colour = status === "crashed" ? palette.tone.crashed : palette.tone[tone];
+  const color = status === "crashed" ? palette.tone.crashed : palette.tone[tone];
   ctx.beginPath();
   for (const { x, y, width } of bars) {
     // A hair's breadth between two states, where there is room for it.
     const wide = width > 3 ? width - 1 : width;
     ctx.roundRect(x, y - thick / 2, wide, thick, wide > thick ? thick / 2 : 0);
   }
-  ctx.fillStyle = interpolateRgb(palette.surface, colour)(SHADES[status]);
+  ctx.fillStyle = interpolateRgb(palette.surface, color)(SHADES[status]);
   ctx.fill();
   if (status === "up") return;
-  ctx.strokeStyle = interpolateRgb(palette.surface, colour)(0.8);
+  ctx.strokeStyle = interpolateRgb(palette.surface, color)(0.8);
   ctx.lineWidth = 1;
   if (status === "paused") {
     ctx.setLineDash([3, 3]);
@@ -157,14 +157,14 @@ function drawBars(
 const SHADES: Readonly<Record<Band["status"], number>> = { up: 0.62, paused: 0.16, crashed: 0.2 };
 
 /** How far the selected event's past and future reach on each line: whole up to here, broken from there. */
-function drawReach(ctx: Brush, view: View): void {
-  const { chronicle, layout, stretch, cone, palette, scene } = view;
+function drawReach(ctx: DrawContext, view: View): void {
+  const { traceIndex, layout, stretch, cone, palette, scene } = view;
   if (!cone) return;
-  const timeOf = (place: number): number => chronicle.rows[place]!.time;
+  const timeOf = (place: number): number => traceIndex.rows[place]!.time;
   const clip = (x: number): number => Math.min(layout.right, Math.max(layout.left, x));
   const past: [number, number, number][] = [];
   const future: [number, number, number][] = [];
-  chronicle.tracks.forEach(({ events }, i) => {
+  traceIndex.tracks.forEach(({ events }, i) => {
     const y = layout.tracks[i]!;
     const side = (at: number): number => cone.sides[events[at]!]!;
     const itself = events[firstFrom(events.length, (at) => events[at]! >= cone.at)] === cone.at;

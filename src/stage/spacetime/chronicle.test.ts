@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { TraceRow } from "../../wire/frame.ts";
 import type { Manifest } from "../../wire/manifest.ts";
-import { Chronicle } from "./chronicle.ts";
+import { TraceIndex } from "./chronicle.ts";
 
 const MANIFEST = {
   nodes: [
@@ -25,12 +25,12 @@ const BLANK = {
   peer: null,
   message: 0,
   cause: 0,
-  simple: "",
+  eli5: "",
   expert: "",
   weight: "detail",
 } as const;
-const row = (id: number, kind: TraceRow["kind"], more: Partial<TraceRow> = {}): TraceRow => ({
-  ...{ id, kind, time: id * 100_000, node: "n1", label: "", ...BLANK },
+const row = (id: number, kind: TraceRow["type"], more: Partial<TraceRow> = {}): TraceRow => ({
+  ...{ id, type: kind, time: id * 100_000, node: "n1", label: "", ...BLANK },
   ...more,
 });
 
@@ -40,7 +40,7 @@ const runs: fc.Arbitrary<TraceRow[]> = fc
     fc.record({
       kind: fc.constantFrom(
         ...(["send", "send", "send", "deliver", "deliver", "drop", "held", "duplicate"] as const),
-        ...(["mode", "crash", "restart", "pause", "resume", "timer", "note"] as const),
+        ...(["stateName", "crash", "restart", "pause", "resume", "timer", "log"] as const),
         ...(["call", "return", "intervention", "verdict"] as const),
       ),
       node: fc.constantFrom("n1", "n2", "c1"),
@@ -74,21 +74,21 @@ const runs: fc.Arbitrary<TraceRow[]> = fc
         const ends = kind === "deliver" ? { node: one.peer, peer: one.node } : one;
         next({ node: ends.node, peer: ends.peer, message: one.message, at: 0.5 });
       } else if (kind === "intervention" || kind === "verdict") next({ node: null });
-      else if (kind === "mode")
-        next({ mode: { from: "up.idle", to: pick % 2 === 0 ? "up.leader" : "up.idle" } });
+      else if (kind === "stateName")
+        next({ stateName: { from: "up.idle", to: pick % 2 === 0 ? "up.leader" : "up.idle" } });
       else next({ weight: pick % 2 === 0 ? "turn" : "detail" });
     }
     return rows;
   });
 
-function told(rows: readonly TraceRow[]): Chronicle {
-  const chronicle = new Chronicle(MANIFEST);
-  chronicle.follow(rows, 1);
-  return chronicle;
+function told(rows: readonly TraceRow[]): TraceIndex {
+  const traceIndex = new TraceIndex(MANIFEST);
+  traceIndex.follow(rows, 1);
+  return traceIndex;
 }
 
 /** All that it knows, as plain data. */
-function plain({ rows, tracks, lines, hands, verdicts, order }: Chronicle) {
+function plain({ rows, tracks, lines, hands, verdicts, order }: TraceIndex) {
   return { rows, tracks, lines, hands, verdicts, length: order.length };
 }
 
@@ -96,23 +96,28 @@ describe("a chronicle", () => {
   test("that follows a run through forks knows what one knows that begins anew", () => {
     fc.assert(
       fc.property(runs, runs, fc.nat(), fc.nat(), (first, second, cut, step) => {
-        const chronicle = new Chronicle(MANIFEST);
+        const traceIndex = new TraceIndex(MANIFEST);
         const rows: TraceRow[] = [];
         let revision = 0;
         for (let at = 0; at < first.length; at += 1 + (step % 7)) {
           rows.push(...first.slice(at, at + 1 + (step % 7)));
-          chronicle.follow(rows, ++revision);
+          traceIndex.follow(rows, ++revision);
         }
         // The other future is the beginning of this one, told anew from somewhere on, and then rows of its own.
         rows.length = first.length === 0 ? 0 : cut % first.length;
         const from = rows.at(-1);
         rows.push(
           ...second
-            .filter((each) => each.id > (from?.id ?? 0) && each.time >= (from?.time ?? 0))
-            .map((each) => ({ ...each, message: each.message === 0 ? 0 : each.message + 1_000 })),
+            .filter(
+              (candidate) => candidate.id > (from?.id ?? 0) && candidate.time >= (from?.time ?? 0),
+            )
+            .map((other) => ({
+              ...other,
+              message: other.message === 0 ? 0 : other.message + 1_000,
+            })),
         );
-        chronicle.follow(rows, ++revision);
-        expect(plain(chronicle)).toEqual(plain(told(rows)));
+        traceIndex.follow(rows, ++revision);
+        expect(plain(traceIndex)).toEqual(plain(told(rows)));
       }),
     );
   });
@@ -124,12 +129,12 @@ describe("a chronicle", () => {
         fc.nat({ max: 20_000_000 }),
         fc.nat({ max: 4_000_000 }),
         (rows, from, by) => {
-          const chronicle = told(rows);
+          const traceIndex = told(rows);
           const to = from + by;
-          const expected = chronicle.lines.filter(
+          const expected = traceIndex.lines.filter(
             (line) => line.sent <= to && (line.end === null || line.end >= from),
           );
-          const found = [...chronicle.between(from, to)];
+          const found = [...traceIndex.between(from, to)];
           expect(new Set(found)).toEqual(new Set(expected));
           expect(found.length).toBe(expected.length);
         },
@@ -139,13 +144,13 @@ describe("a chronicle", () => {
 
   test("begins anew where the oldest rows are gone, and still knows the state that came before", () => {
     const rows = [
-      row(1, "mode", { mode: { from: "", to: "up.idle" } }),
+      row(1, "stateName", { stateName: { from: "", to: "up.idle" } }),
       row(2, "timer"),
-      row(3, "mode", { mode: { from: "up.idle", to: "up.leader" } }),
+      row(3, "stateName", { stateName: { from: "up.idle", to: "up.leader" } }),
     ];
-    const chronicle = told(rows);
-    chronicle.follow(rows.slice(2), 2);
-    expect(chronicle.tracks[0]!.bands).toMatchObject([
+    const traceIndex = told(rows);
+    traceIndex.follow(rows.slice(2), 2);
+    expect(traceIndex.tracks[0]!.bands).toMatchObject([
       { time: 0, name: "idle", tone: "follower" },
       { time: 300_000, name: "leader", tone: "leader" },
     ]);
@@ -153,8 +158,10 @@ describe("a chronicle", () => {
 
   test("of regions side by side the first gives the colour, and all give the name", () => {
     const rows = [
-      row(1, "mode", { mode: { from: "", to: "up.idle+hints.none" } }),
-      row(2, "mode", { mode: { from: "up.idle+hints.none", to: "up.leader+hints.kept" } }),
+      row(1, "stateName", { stateName: { from: "", to: "up.idle+hints.none" } }),
+      row(2, "stateName", {
+        stateName: { from: "up.idle+hints.none", to: "up.leader+hints.kept" },
+      }),
     ];
     expect(told(rows).tracks[0]!.bands).toMatchObject([
       { name: "idle+none", tone: "follower" },
@@ -164,9 +171,9 @@ describe("a chronicle", () => {
 
   test("says whether anything is new", () => {
     const rows = [row(1, "timer")];
-    const chronicle = new Chronicle(MANIFEST);
-    expect(chronicle.follow(rows, 1)).toBe(true);
-    expect(chronicle.follow(rows, 1)).toBe(false);
+    const traceIndex = new TraceIndex(MANIFEST);
+    expect(traceIndex.follow(rows, 1)).toBe(true);
+    expect(traceIndex.follow(rows, 1)).toBe(false);
   });
 
   test("pairs calls and returns, and tells how they came out", () => {
@@ -185,12 +192,12 @@ describe("a chronicle", () => {
 
   test("a crashed node is down until it restarts, a paused one keeps its state", () => {
     const { tracks } = told([
-      row(1, "mode", { mode: { from: "", to: "up.leader" } }),
+      row(1, "stateName", { stateName: { from: "", to: "up.leader" } }),
       row(2, "pause"),
       row(3, "resume"),
       row(4, "crash"),
       row(5, "restart"),
-      row(6, "mode", { mode: { from: "", to: "up.idle" } }),
+      row(6, "stateName", { stateName: { from: "", to: "up.idle" } }),
     ]);
     expect(tracks[0]!.bands.map(({ status, name }) => `${status} ${name}`)).toEqual([
       "up leader",

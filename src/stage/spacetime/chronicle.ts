@@ -3,7 +3,7 @@
  * lines, what hands and judges did. It follows the rows as they grow or are left behind by a fork, and never begins anew for
  * a frame.
  */
-import type { FlightFrame, TraceRow } from "../../wire/frame.ts";
+import type { PacketFrame, TraceRow } from "../../wire/frame.ts";
 import { HappenedBefore, processOf } from "../../wire/happened-before.ts";
 import type { Manifest } from "../../wire/manifest.ts";
 import type { Glyph, Tone } from "../colours.ts";
@@ -14,7 +14,7 @@ export interface Band {
   /** Simulated µs. */
   readonly time: number;
   readonly status: "up" | "paused" | "crashed";
-  readonly mode: string;
+  readonly stateName: string;
   /** The state's own name, without those around it. */
   readonly name: string;
   readonly tone: Tone;
@@ -78,7 +78,7 @@ const NOWHERE = -1;
 /** Lines that last longer than this are kept apart, so that the others are found by where they begin. In simulated µs. */
 const LONG = 1_500_000;
 
-export class Chronicle {
+export class TraceIndex {
   readonly rows: TraceRow[] = [];
   readonly tracks: readonly Track[];
   readonly lines: Line[] = [];
@@ -119,8 +119,8 @@ export class Chronicle {
   }
 
   /** Learns from messages on their way where their lines lead. */
-  expect(flights: Iterable<FlightFrame>): void {
-    for (const { id, arrives } of flights) {
+  expect(packets: Iterable<PacketFrame>): void {
+    for (const { id, arrives } of packets) {
       const line = this.#open.get(id);
       if (line) line.arrives = arrives;
     }
@@ -174,7 +174,8 @@ export class Chronicle {
         this.#messages.delete(line.id);
         this.#open.delete(line.id);
       } else {
-        if (line.stalls.length > 0) line.stalls = line.stalls.filter((each) => !beyond(each.place));
+        if (line.stalls.length > 0)
+          line.stalls = line.stalls.filter((stall) => !beyond(stall.place));
         if (beyond(line.heldPlace)) Object.assign(line, { held: null, heldPlace: NOWHERE });
         if (beyond(line.endPlace)) {
           Object.assign(line, { end: null, endPlace: NOWHERE, share: 1, lost: false });
@@ -190,7 +191,7 @@ export class Chronicle {
     this.rows.push(row);
     this.order.push(row);
     const track = this.tracks[this.trackOf(row.node)];
-    switch (row.kind) {
+    switch (row.type) {
       case "intervention":
         this.hands.push(place);
         return;
@@ -212,7 +213,7 @@ export class Chronicle {
         if (line) line.stalls = [...line.stalls, { place, time: row.time }];
         break;
       }
-      case "mode":
+      case "stateName":
       case "crash":
       case "restart":
       case "pause":
@@ -229,8 +230,8 @@ export class Chronicle {
         break;
     }
     // What happens to a message on its way belongs to its line, not to its sender's.
-    if (track && (processOf(row) !== null || row.kind === "retransmit")) track.events.push(place);
-    if (track && (MARKED.has(row.kind) || (row.kind === "note" && row.weight === "turn")))
+    if (track && (processOf(row) !== null || row.type === "retransmit")) track.events.push(place);
+    if (track && (MARKED.has(row.type) || (row.type === "log" && row.weight === "turn")))
       track.marks.push(place);
   }
 
@@ -254,15 +255,15 @@ export class Chronicle {
   #arrive(row: TraceRow, place: number): void {
     const line = this.#messages.get(row.message);
     if (!line) return;
-    if (row.kind === "held") {
+    if (row.type === "held") {
       line.held = row.time;
       line.heldPlace = place;
       return;
     }
     line.end = row.time;
     line.endPlace = place;
-    line.lost = row.kind === "drop";
-    line.share = row.kind === "drop" ? (row.at ?? 1) : 1;
+    line.lost = row.type === "drop";
+    line.share = row.type === "drop" ? (row.at ?? 1) : 1;
     this.#open.delete(line.id);
     if (line.end - line.sent > LONG) this.#long.push(line);
   }
@@ -271,26 +272,40 @@ export class Chronicle {
     const { bands } = track;
     const last = bands.at(-1);
     const { time } = row;
-    if (row.kind === "mode") {
-      const { from, to } = row.mode ?? { from: "", to: "" };
+    if (row.type === "stateName") {
+      const { from, to } = row.stateName ?? { from: "", to: "" };
       // The rows before it are gone, but not what they led to.
       if (!last && from !== "") bands.push(this.#band(track, place, 0, "up", from));
       bands.push(this.#band(track, place, time, last?.status === "paused" ? "paused" : "up", to));
     } else {
-      const status = STATUS[row.kind as keyof typeof STATUS];
-      const mode = row.kind === "crash" || row.kind === "restart" ? "" : (last?.mode ?? "");
-      bands.push(this.#band(track, place, time, status, mode));
+      const status = STATUS[row.type as keyof typeof STATUS];
+      const stateName =
+        row.type === "crash" || row.type === "restart" ? "" : (last?.stateName ?? "");
+      bands.push(this.#band(track, place, time, status, stateName));
     }
   }
 
-  #band(track: Track, place: number, time: number, status: Band["status"], mode: string): Band {
-    return { place, time, status, mode, name: nameOf(mode), tone: this.#toneOf(track.kind, mode) };
+  #band(
+    track: Track,
+    place: number,
+    time: number,
+    status: Band["status"],
+    stateName: string,
+  ): Band {
+    return {
+      place,
+      time,
+      status,
+      stateName,
+      name: nameOf(stateName),
+      tone: this.#toneOf(track.kind, stateName),
+    };
   }
 
   /** A state's colour family, or else that of the state around it; of regions side by side, the first one's. */
-  #toneOf(kind: string, mode: string): Tone {
+  #toneOf(kind: string, stateName: string): Tone {
     const tones = this.#tones.get(kind);
-    for (const region of mode.split("+")) {
+    for (const region of stateName.split("+")) {
       for (
         let path = region;
         path !== "";
@@ -304,16 +319,16 @@ export class Chronicle {
   }
 }
 
-const MARKED: ReadonlySet<TraceRow["kind"]> = new Set([
-  ...(["timer", "crash", "restart", "pause", "resume", "fault", "remark"] as const),
+const MARKED: ReadonlySet<TraceRow["type"]> = new Set([
+  ...(["timer", "crash", "restart", "pause", "resume", "error", "remark"] as const),
 ]);
 
 /** A recording's answer names its call; other clients finish what they began first. */
 function answer(track: Track, row: TraceRow, place: number): void {
   const span =
-    track.spans.findLast((each) => each.call === row.cause && each.end === null) ??
+    track.spans.findLast((candidate) => candidate.call === row.cause && candidate.end === null) ??
     track.spans.findLast(
-      (each, i, all) => each.end === null && (i === 0 || all[i - 1]!.end !== null),
+      (candidate, i, all) => candidate.end === null && (i === 0 || all[i - 1]!.end !== null),
     );
   if (!span) return;
   span.end = row.time;
@@ -323,8 +338,8 @@ function answer(track: Track, row: TraceRow, place: number): void {
 
 const STATUS = { crash: "crashed", restart: "up", pause: "paused", resume: "up" } as const;
 
-function nameOf(mode: string): string {
-  return mode
+function nameOf(stateName: string): string {
+  return stateName
     .split("+")
     .map((region) => region.slice(region.lastIndexOf(".") + 1))
     .join("+");

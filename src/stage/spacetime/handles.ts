@@ -74,7 +74,7 @@ export class Handles {
       button.setAttribute("aria-describedby", "spacetime-keys");
       button.addEventListener("keydown", (event) => this.#key(event));
       button.addEventListener("click", () => {
-        if (this.#row) uses.select({ is: "event", id: this.#row.id });
+        if (this.#row) uses.select({ type: "event", id: this.#row.id });
       });
       button.addEventListener("focus", () => this.#enter());
       button.addEventListener("blur", () => uses.leave());
@@ -109,7 +109,7 @@ export class Handles {
         button.textContent = id;
         button.setAttribute("aria-label", `Timeline for ${id}`);
         button.dataset["track"] = id;
-        const target: Target = { is: "node", id };
+        const target: Target = { type: "node", id };
         button.addEventListener("click", () => this.uses.select(target));
         button.addEventListener("pointerenter", () => this.uses.point(target));
         button.addEventListener("pointerleave", () => this.uses.point(null));
@@ -136,7 +136,7 @@ export class Handles {
     for (const child of this.names.children) {
       if (!(child instanceof HTMLElement)) continue;
       const id = child.dataset["track"];
-      const is = (target: Target | null): boolean => target?.is === "node" && target.id === id;
+      const is = (target: Target | null): boolean => target?.type === "node" && target.id === id;
       child.setAttribute("aria-pressed", String(is(selected)));
       child.toggleAttribute("data-pointed", is(pointed));
     }

@@ -1,5 +1,5 @@
 /** What hands do, as marks small enough for a line of them: strokes on a field from -1 to 1. */
-import type { Brush } from "../brush.ts";
+import type { DrawContext } from "../brush.ts";
 
 type Stroke = readonly (readonly [x: number, y: number])[];
 
@@ -148,7 +148,7 @@ export function mends(verb: string): boolean {
 }
 
 /** Strokes the mark of a verb of scripts. */
-export function drawIcon(ctx: Brush, verb: string, x: number, y: number, r: number): void {
+export function drawIcon(ctx: DrawContext, verb: string, x: number, y: number, r: number): void {
   ctx.beginPath();
   for (const stroke of ICONS[verb] ?? OTHER) {
     stroke.forEach(([dx, dy], i) => {

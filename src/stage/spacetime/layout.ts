@@ -1,5 +1,5 @@
 /** Where everything of the diagram stands, in CSS pixels. Pure. */
-import type { Stretch } from "./stretch.ts";
+import type { TimeRange } from "./stretch.ts";
 
 export interface Layout {
   readonly width: number;
@@ -22,7 +22,7 @@ export interface Layout {
 export const AXIS = 24;
 const HANDS = 22;
 const LEAST_PITCH = 15;
-const MOST_PITCH = 56;
+const MAX_PITCH = 56;
 
 /** How high the diagram has to be for so many lines to be told apart. */
 export function leastHeight(nodes: number): number {
@@ -33,7 +33,7 @@ export function layOut(ids: readonly string[], width: number, height: number): L
   const longest = ids.reduce((most, id) => Math.max(most, id.length), 2);
   const top = HANDS;
   const bottom = height - AXIS;
-  const pitch = Math.min(MOST_PITCH, (bottom - top) / (Math.max(1, ids.length) + 0.2));
+  const pitch = Math.min(MAX_PITCH, (bottom - top) / (Math.max(1, ids.length) + 0.2));
   // Few nodes in much room stand together in the middle rather than far apart.
   const first = top + (bottom - top - pitch * ids.length) / 2 + pitch * 0.5;
   return {
@@ -51,10 +51,10 @@ export function layOut(ids: readonly string[], width: number, height: number): L
 }
 
 /** Where a moment stands. */
-export function xOf(layout: Layout, stretch: Stretch, time: number): number {
+export function xOf(layout: Layout, stretch: TimeRange, time: number): number {
   return layout.left + ((time - stretch.from) / stretch.span) * (layout.right - layout.left);
 }
 
-export function timeAt(layout: Layout, stretch: Stretch, x: number): number {
+export function timeAt(layout: Layout, stretch: TimeRange, x: number): number {
   return stretch.from + ((x - layout.left) / (layout.right - layout.left)) * stretch.span;
 }

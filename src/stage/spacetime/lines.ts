@@ -2,7 +2,7 @@
  * Messages as slanted lines from where they were sent to where they arrived or were lost. Where lines lie closer than the
  * eye can part them, neighbours become one ribbon, so that a whole run costs no more strokes than there are pixels.
  */
-import { circle, type Brush } from "../brush.ts";
+import { circle, type DrawContext } from "../brush.ts";
 import { CONCURRENT, FUTURE, ITSELF, PAST } from "../../wire/happened-before.ts";
 import type { Glyph, Tone } from "../colours.ts";
 import { glyph } from "../messages.ts";
@@ -90,9 +90,9 @@ export interface Drawn extends Ends {
 
 /** Every line in sight. */
 export function linesInSight(view: View): Drawn[] {
-  const { chronicle, stretch, layout } = view;
+  const { traceIndex, stretch, layout } = view;
   const all: Drawn[] = [];
-  for (const line of chronicle.between(stretch.from, stretch.from + stretch.span)) {
+  for (const line of traceIndex.between(stretch.from, stretch.from + stretch.span)) {
     const { x0, y0, x1, y1 } = endsOf(line, view);
     if (x1 < layout.left && x0 < layout.left && line.held === null) continue;
     // One plain object each: there may be as many as a long run has messages, sixty times a second.
@@ -106,12 +106,12 @@ export function areMany(all: readonly Drawn[]): boolean {
   return all.length > MANY;
 }
 
-export function drawLines(ctx: Brush, view: View, all: readonly Drawn[]): void {
+export function drawLines(ctx: DrawContext, view: View, all: readonly Drawn[]): void {
   const { layout, cone } = view;
   const lost = all.filter(({ line }) => line.lost);
   const held = all.filter(({ line }) => line.held !== null);
   for (const side of cone ? (["aside", "future", "past"] as const) : (["none"] as const)) {
-    const same = cone ? all.filter((each) => each.side === side) : all;
+    const same = cone ? all.filter((drawn) => drawn.side === side) : all;
     if (same.length === 0) continue;
     ctx.globalAlpha = side === "aside" ? 0.2 : 1;
     if (areMany(all)) drawRibbons(ctx, view, same);
@@ -127,15 +127,20 @@ export function drawLines(ctx: Brush, view: View, all: readonly Drawn[]): void {
 
 function byTone(drawn: readonly Drawn[]): Map<Tone, Drawn[]> {
   const tones = new Map<Tone, Drawn[]>();
-  for (const each of drawn) {
-    const same = tones.get(each.line.tone);
-    if (same) same.push(each);
-    else tones.set(each.line.tone, [each]);
+  for (const other of drawn) {
+    const same = tones.get(other.line.tone);
+    if (same) same.push(other);
+    else tones.set(other.line.tone, [other]);
   }
   return tones;
 }
 
-function strokeLines(ctx: Brush, { palette }: View, drawn: readonly Drawn[], side: Side): void {
+function strokeLines(
+  ctx: DrawContext,
+  { palette }: View,
+  drawn: readonly Drawn[],
+  side: Side,
+): void {
   ctx.lineWidth = side === "past" ? 2 : side === "future" ? 1.8 : 1.4;
   if (side === "future" && drawn.length <= GLYPHS) ctx.setLineDash([6, 3]);
   for (const [tone, same] of byTone(drawn)) {
@@ -160,7 +165,7 @@ interface Ribbon {
 }
 
 /** Neighbours on the same way become one area, whose corners all run the same way round: areas that overlap add up. */
-function drawRibbons(ctx: Brush, { palette, layout }: View, drawn: readonly Drawn[]): void {
+function drawRibbons(ctx: DrawContext, { palette, layout }: View, drawn: readonly Drawn[]): void {
   ctx.globalAlpha *= 0.4;
   for (const [tone, same] of byTone(drawn)) {
     ctx.beginPath();
@@ -188,7 +193,7 @@ function drawRibbons(ctx: Brush, { palette, layout }: View, drawn: readonly Draw
   }
 }
 
-function area(ctx: Brush, { from, to, end0, end1, y0, y1 }: Ribbon): void {
+function area(ctx: DrawContext, { from, to, end0, end1, y0, y1 }: Ribbon): void {
   const half = 0.6;
   const down = y1 >= y0;
   ctx.moveTo(from - half, y0);
@@ -203,15 +208,15 @@ function area(ctx: Brush, { from, to, end0, end1, y0, y1 }: Ribbon): void {
   }
 }
 
-function drawGlyphs(ctx: Brush, view: View, drawn: readonly Drawn[], size: number): void {
+function drawGlyphs(ctx: DrawContext, view: View, drawn: readonly Drawn[], size: number): void {
   const { palette, layout } = view;
   const kinds = new Map<string, Drawn[]>();
-  for (const each of drawn) {
-    if (each.line.end === null || each.line.lost) continue;
-    const key = `${each.line.glyph} ${each.line.tone}`;
+  for (const other of drawn) {
+    if (other.line.end === null || other.line.lost) continue;
+    const key = `${other.line.glyph} ${other.line.tone}`;
     const same = kinds.get(key);
-    if (same) same.push(each);
-    else kinds.set(key, [each]);
+    if (same) same.push(other);
+    else kinds.set(key, [other]);
   }
   for (const [key, same] of kinds) {
     const [kind, tone] = key.split(" ") as [Glyph, Tone];
@@ -243,7 +248,7 @@ function drawGlyphs(ctx: Brush, view: View, drawn: readonly Drawn[], size: numbe
 }
 
 /** A message that waits for a hand lies beside its receiver's line, with a ring where it came to wait. */
-function drawHeld(ctx: Brush, view: View, held: readonly Drawn[]): void {
+function drawHeld(ctx: DrawContext, view: View, held: readonly Drawn[]): void {
   const { palette } = view;
   ctx.strokeStyle = palette.act;
   for (const { line, x1, y1: beside, side } of held) {
@@ -264,7 +269,7 @@ function drawHeld(ctx: Brush, view: View, held: readonly Drawn[]): void {
 }
 
 /** A message that a stall keeps lies beside its sender's line, from a dot where it was sent until it sets out. */
-function drawStalled(ctx: Brush, view: View, all: readonly Drawn[]): void {
+function drawStalled(ctx: DrawContext, view: View, all: readonly Drawn[]): void {
   const { palette, layout, stretch } = view;
   const kept = all.filter(({ line }) => line.stalls.length > 0);
   if (kept.length === 0) return;
@@ -287,7 +292,7 @@ function drawStalled(ctx: Brush, view: View, all: readonly Drawn[]): void {
 }
 
 /** A cross where a message went no further. Crosses upon crosses are one. */
-function drawCrosses(ctx: Brush, view: View, lost: readonly Drawn[]): void {
+function drawCrosses(ctx: DrawContext, view: View, lost: readonly Drawn[]): void {
   const { palette } = view;
   const taken = new Set<number>();
   for (const aside of [true, false]) {
@@ -314,7 +319,11 @@ function drawCrosses(ctx: Brush, view: View, lost: readonly Drawn[]): void {
 }
 
 /** Names of messages where they arrive, as far as they do not run into the next arrival. */
-function nameLines(ctx: Brush, { layout, palette, scene }: View, drawn: readonly Drawn[]): void {
+function nameLines(
+  ctx: DrawContext,
+  { layout, palette, scene }: View,
+  drawn: readonly Drawn[],
+): void {
   // There the brackets of a trace's spans stand, which have the same names.
   if (scene.manifest.recording?.model === "none") return;
   ctx.font = `400 10.5px ${palette.mono}`;
@@ -325,8 +334,8 @@ function nameLines(ctx: Brush, { layout, palette, scene }: View, drawn: readonly
     .filter(({ line, side }) => line.end !== null && side !== "aside")
     .sort((a, b) => a.x1 - b.x1);
   const taken = new Map<number, number>();
-  for (const each of arrivals) {
-    const { line, x1, y1 } = each;
+  for (const arrival of arrivals) {
+    const { line, x1, y1 } = arrival;
     const below = y1 + (line.lost ? 9 : layout.band / 2 + 8);
     const x = x1 + 3;
     if (x < layout.left || x < (taken.get(line.to) ?? -Infinity)) continue;

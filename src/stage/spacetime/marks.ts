@@ -1,5 +1,5 @@
 /** What happened on the nodes besides messages, and above them what hands did and judges saw. */
-import type { Brush } from "../brush.ts";
+import type { DrawContext } from "../brush.ts";
 import { CONCURRENT } from "../../wire/happened-before.ts";
 import type { TraceRow } from "../../wire/frame.ts";
 import { firstFrom, type Span } from "./chronicle.ts";
@@ -16,28 +16,28 @@ const LEAST_NAME = 20;
 const CROWD = 90;
 
 /** Timers that rang, turns of the story, crashes and the rest, on each node's line. */
-export function drawMarks(ctx: Brush, view: View): void {
-  const { chronicle, layout, stretch, palette, cone } = view;
+export function drawMarks(ctx: DrawContext, view: View): void {
+  const { traceIndex, layout, stretch, palette, cone } = view;
   const to = stretch.from + stretch.span;
   const timers: [x: number, y: number][] = [];
   const turns: [x: number, y: number][] = [];
   const breaks: [x: number, y: number][] = [];
-  chronicle.tracks.forEach(({ marks }, i) => {
+  traceIndex.tracks.forEach(({ marks }, i) => {
     const y = layout.tracks[i]!;
-    const timeOf = (place: number): number => chronicle.rows[place]!.time;
+    const timeOf = (place: number): number => traceIndex.rows[place]!.time;
     let lastTimer = -Infinity;
     let at = firstFrom(marks.length, (k) => timeOf(marks[k]!) >= stretch.from);
     for (; at < marks.length; at++) {
-      const row = chronicle.rows[marks[at]!]!;
+      const row = traceIndex.rows[marks[at]!]!;
       if (row.time > to) break;
       if (cone && cone.sides[marks[at]!] === CONCURRENT) continue;
       const x = xOf(layout, stretch, row.time);
-      if (row.kind === "timer") {
+      if (row.type === "timer") {
         if (x - lastTimer < NEAR) continue;
         lastTimer = x;
         timers.push([x, y]);
-      } else if (row.kind === "note") turns.push([x, y]);
-      else if (row.kind === "crash" || row.kind === "fault") breaks.push([x, y]);
+      } else if (row.type === "log") turns.push([x, y]);
+      else if (row.type === "crash" || row.type === "error") breaks.push([x, y]);
     }
   });
   const half = layout.band / 2;
@@ -68,7 +68,7 @@ export function drawMarks(ctx: Brush, view: View): void {
 
 /** A pin for each timer that rang; a crowd of them steps back behind what they set off. */
 function drawTimers(
-  ctx: Brush,
+  ctx: DrawContext,
   { palette }: View,
   timers: readonly (readonly [x: number, y: number])[],
   half: number,
@@ -98,16 +98,16 @@ function drawTimers(
  * Operations of clients as brackets from call to return: broken when nobody knows the outcome, red when refused. Answers
  * their names, as far as there is room.
  */
-export function drawSpans(ctx: Brush, view: View): BandLabel[] {
-  const { chronicle, layout, stretch, palette, scene, cone } = view;
+export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
+  const { traceIndex, layout, stretch, palette, scene, cone } = view;
   const to = stretch.from + stretch.span;
   const brackets: Bracket[] = [];
   ctx.globalAlpha = cone ? 0.4 : 1;
   ctx.font = labelFont(palette);
   const labels: BandLabel[] = [];
-  chronicle.tracks.forEach(({ spans }, i) => {
+  traceIndex.tracks.forEach(({ spans }, i) => {
     const y = layout.tracks[i]! + layout.band / 2 + 4;
-    const begins = (k: number): number => chronicle.rows[spans[k]!.place]!.time;
+    const begins = (k: number): number => traceIndex.rows[spans[k]!.place]!.time;
     const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= stretch.from;
     // A recording's spans may lie inside each other.
     const first = scene.manifest.recording ? 0 : firstFrom(spans.length, isSeen);
@@ -124,7 +124,7 @@ export function drawSpans(ctx: Brush, view: View): BandLabel[] {
       // What is still open ends at the playhead, and so does its name.
       const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
       if (layout.pitch < NAMED_PITCH || room - x0 < LEAST_NAME) continue;
-      const row = chronicle.rows[span.endPlace < 0 ? span.place : span.endPlace]!;
+      const row = traceIndex.rows[span.endPlace < 0 ? span.place : span.endPlace]!;
       const text = row.label.replace(/^requests /, "");
       const x = Math.max(x0, layout.left) + 1;
       const wide = ctx.measureText(text).width;
@@ -139,16 +139,16 @@ export function drawSpans(ctx: Brush, view: View): BandLabel[] {
 }
 
 /** What the nodes of a recording log, each line as far as there is room before the next thing that has a name. */
-function logLines(ctx: Brush, { chronicle, layout, stretch }: View): BandLabel[] {
+function logLines(ctx: DrawContext, { traceIndex, layout, stretch }: View): BandLabel[] {
   if (layout.pitch < NAMED_PITCH) return [];
-  return chronicle.tracks.flatMap(({ marks, bands, spans }, i) => {
+  return traceIndex.tracks.flatMap(({ marks, bands, spans }, i) => {
     // There the line has its names already.
     if (bands.length + spans.length > 0) return [];
-    const places = marks.map((place) => xOf(layout, stretch, chronicle.rows[place]!.time));
+    const places = marks.map((place) => xOf(layout, stretch, traceIndex.rows[place]!.time));
     return places.flatMap((x, k) => {
       const room = Math.min(places[k + 1] ?? Infinity, layout.right) - x - 8;
       if (x < layout.left || room < 2 * LEAST_NAME) return [];
-      const { label } = chronicle.rows[marks[k]!]!;
+      const { label } = traceIndex.rows[marks[k]!]!;
       const fits = Math.floor((label.length * room) / ctx.measureText(label).width);
       const text = fits >= label.length ? label : `${label.slice(0, fits - 1)}…`;
       return [{ text, x: x + 3, y: labelY(layout, layout.tracks[i]!) }];
@@ -163,10 +163,10 @@ interface Bracket {
   readonly outcome: Span["outcome"];
 }
 
-function drawBrackets(ctx: Brush, { palette }: View, brackets: readonly Bracket[]): void {
+function drawBrackets(ctx: DrawContext, { palette }: View, brackets: readonly Bracket[]): void {
   const { client } = palette.tone;
   ctx.lineWidth = 1.4;
-  for (const [outcome, colour] of [
+  for (const [outcome, color] of [
     ["ok", client],
     [null, client],
     ["unknown", palette.unknown],
@@ -181,7 +181,7 @@ function drawBrackets(ctx: Brush, { palette }: View, brackets: readonly Bracket[
       // Without an end while nothing has come back.
       if (how !== null) ctx.lineTo(x1, y - 3);
     }
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     if (outcome === "unknown") ctx.setLineDash([3, 2]);
     ctx.stroke();
     ctx.setLineDash([]);
@@ -198,16 +198,16 @@ const APART = 17;
 
 /** What hands did and judges saw in sight, gathered where it lies too close to tell apart. */
 export function handsInSight(view: View): HandMark[] {
-  const { chronicle, layout, stretch } = view;
+  const { traceIndex, layout, stretch } = view;
   const to = timeAt(layout, stretch, layout.right);
   const gathered: { x: number; rows: TraceRow[] }[] = [];
-  const places = [chronicle.hands, chronicle.verdicts].flatMap((list) => {
-    const first = firstFrom(list.length, (k) => chronicle.rows[list[k]!]!.time >= stretch.from);
-    const end = firstFrom(list.length, (k) => chronicle.rows[list[k]!]!.time > to);
+  const places = [traceIndex.hands, traceIndex.verdicts].flatMap((list) => {
+    const first = firstFrom(list.length, (k) => traceIndex.rows[list[k]!]!.time >= stretch.from);
+    const end = firstFrom(list.length, (k) => traceIndex.rows[list[k]!]!.time > to);
     return list.slice(first, end);
   });
   for (const place of places.sort((a, b) => a - b)) {
-    const row = chronicle.rows[place]!;
+    const row = traceIndex.rows[place]!;
     const x = xOf(layout, stretch, row.time);
     const last = gathered.at(-1);
     if (last && x - last.x < APART) last.rows.push(row);
@@ -217,10 +217,10 @@ export function handsInSight(view: View): HandMark[] {
 }
 
 function isViolation(row: TraceRow): boolean {
-  return row.kind === "verdict" && row.verdict === "violated";
+  return row.type === "verdict" && row.verdict === "violated";
 }
 
-export function drawHands(ctx: Brush, view: View): void {
+export function drawHands(ctx: DrawContext, view: View): void {
   const { layout, palette } = view;
   const marks = handsInSight(view);
   const y = layout.handsY;
@@ -238,15 +238,15 @@ export function drawHands(ctx: Brush, view: View): void {
       drawFlag(ctx, x, y, palette.broken);
       continue;
     }
-    const hands = rows.filter((row) => row.kind === "intervention");
+    const hands = rows.filter((row) => row.type === "intervention");
     const calm = hands.every((row) => mends(row.intervention ?? ""));
-    const colour = calm ? palette.act : palette.broken;
+    const color = calm ? palette.act : palette.broken;
     ctx.beginPath();
     ctx.moveTo(x + 8, y);
     ctx.arc(x, y, 8, 0, 2 * Math.PI);
     ctx.fillStyle = palette.surface;
     ctx.fill();
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = 1.5;
     ctx.stroke();
     if (rows.length === 1 && hands.length === 1) {
@@ -260,23 +260,23 @@ export function drawHands(ctx: Brush, view: View): void {
     ctx.font = `600 10px ${palette.mono}`;
     ctx.textAlign = "center";
     ctx.textBaseline = "middle";
-    ctx.fillStyle = colour;
+    ctx.fillStyle = color;
     ctx.fillText(rows.length === 1 ? "✓" : String(rows.length), x, y + 0.5);
   }
 }
 
-function drawFlag(ctx: Brush, x: number, y: number, colour: string): void {
+function drawFlag(ctx: DrawContext, x: number, y: number, color: string): void {
   ctx.beginPath();
   ctx.moveTo(x, y - 9);
   ctx.lineTo(x + 12, y - 5);
   ctx.lineTo(x, y);
   ctx.closePath();
-  ctx.fillStyle = colour;
+  ctx.fillStyle = color;
   ctx.fill();
   ctx.beginPath();
   ctx.moveTo(x, y - 9);
   ctx.lineTo(x, y + 8);
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.lineWidth = 1.5;
   ctx.stroke();
 }

@@ -7,14 +7,14 @@ import type { Point } from "../geometry.ts";
 import { sameTarget } from "../hits.ts";
 import type { Target } from "../scene.ts";
 import type { Cone } from "../../wire/happened-before.ts";
-import { Chronicle } from "./chronicle.ts";
+import { TraceIndex } from "./chronicle.ts";
 import { listen } from "./hands.ts";
 import { Handles } from "./handles.ts";
 import { layOut, leastHeight, timeAt, xOf, type Layout } from "./layout.ts";
 import { paint, paintAlone } from "./picture.ts";
 import styles from "./spacetime.module.css";
 import { FINGER, hit, MOUSE, spotOf } from "./spots.ts";
-import { bounded, following, panned, showing, whole, zoomed, type Stretch } from "./stretch.ts";
+import { bounded, following, panned, showing, whole, zoomed, type TimeRange } from "./stretch.ts";
 import type { Spacetime, SpacetimeHandlers, SpacetimeScene, View } from "./view.ts";
 import { lastBefore, walk } from "./walk.ts";
 
@@ -35,11 +35,11 @@ class MountedSpacetime implements Spacetime {
   readonly #stop = new AbortController();
   readonly #observer: ResizeObserver;
   #scene: SpacetimeScene | null = null;
-  #chronicle: Chronicle | null = null;
+  #traceIndex: TraceIndex | null = null;
   #cone: Cone | null = null;
   #palette: Palette | null = null;
   #layout: Layout | null = null;
-  #stretch: Stretch = { from: 0, span: 1 };
+  #stretch: TimeRange = { from: 0, span: 1 };
   #follow = true;
   #frame: number | null = null;
   #draws = 0;
@@ -74,7 +74,7 @@ class MountedSpacetime implements Spacetime {
     this.#scene = scene;
     if (!this.#palette || before?.dark !== scene.dark)
       this.#palette = readPalette(this.#root, scene.dark);
-    if (!this.#chronicle || before?.manifest !== scene.manifest) this.#begin(scene);
+    if (!this.#traceIndex || before?.manifest !== scene.manifest) this.#begin(scene);
     const grown = this.#take(scene);
     if (before?.selected !== scene.selected || grown) this.#light(before, scene);
     if (this.#follow && before?.time !== scene.time)
@@ -122,15 +122,15 @@ class MountedSpacetime implements Spacetime {
     const { Context } = await import("svgcanvas");
     const view = this.#shown();
     if (!view) return "";
-    const brush = new Context(view.layout.width, view.layout.height);
-    paintAlone(brush, { ...view, scene: { ...view.scene, pointed: null } });
-    return brush.getSerializedSvg();
+    const drawContext = new Context(view.layout.width, view.layout.height);
+    paintAlone(drawContext, { ...view, scene: { ...view.scene, pointed: null } });
+    return drawContext.getSerializedSvg();
   }
 
   // What is shown
 
   #begin(scene: SpacetimeScene): void {
-    this.#chronicle = new Chronicle(scene.manifest);
+    this.#traceIndex = new TraceIndex(scene.manifest);
     this.#cone = null;
     this.setFollow(true);
     const { pace, recording } = scene.manifest;
@@ -143,23 +143,23 @@ class MountedSpacetime implements Spacetime {
 
   /** Takes new rows in; says whether there were any. */
   #take(scene: SpacetimeScene): boolean {
-    const chronicle = this.#chronicle;
-    if (!chronicle) return false;
-    const length = chronicle.rows.length;
-    const last = chronicle.rows.at(-1);
-    const grown = chronicle.follow(scene.rows, scene.revision);
-    chronicle.expect(scene.flights.values());
+    const traceIndex = this.#traceIndex;
+    if (!traceIndex) return false;
+    const length = traceIndex.rows.length;
+    const last = traceIndex.rows.at(-1);
+    const grown = traceIndex.follow(scene.rows, scene.revision);
+    traceIndex.expect(scene.packets.values());
     // A cone outlives rows that were added, not those that were replaced.
-    if (grown && (chronicle.rows.length < length || chronicle.rows[length - 1] !== last))
+    if (grown && (traceIndex.rows.length < length || traceIndex.rows[length - 1] !== last))
       this.#cone = null;
     return grown;
   }
 
   #light(before: SpacetimeScene | null, scene: SpacetimeScene): void {
-    const { order, rows } = this.#chronicle ?? {};
+    const { order, rows } = this.#traceIndex ?? {};
     if (!order || !rows) return;
     const { selected } = scene;
-    const place = selected?.is === "event" ? order.placeOf(selected.id) : -1;
+    const place = selected?.type === "event" ? order.placeOf(selected.id) : -1;
     if (place < 0) this.#cone = null;
     else if (this.#cone?.at === place) order.widen(this.#cone);
     else this.#cone = order.cone(place);
@@ -171,11 +171,11 @@ class MountedSpacetime implements Spacetime {
   }
 
   #shown(): View | null {
-    const [scene, chronicle, palette] = [this.#scene, this.#chronicle, this.#palette];
-    if (!scene || !chronicle || !palette) return null;
+    const [scene, traceIndex, palette] = [this.#scene, this.#traceIndex, this.#palette];
+    if (!scene || !traceIndex || !palette) return null;
     const layout = this.#layOut(scene);
     if (!layout) return null;
-    return { scene, chronicle, palette, layout, stretch: this.#stretch, cone: this.#cone };
+    return { scene, traceIndex, palette, layout, stretch: this.#stretch, cone: this.#cone };
   }
 
   #layOut(scene: SpacetimeScene): Layout | null {
@@ -195,7 +195,7 @@ class MountedSpacetime implements Spacetime {
     this.#draw();
   }
 
-  #show(stretch: Stretch): void {
+  #show(stretch: TimeRange): void {
     const { scene } = this.#shown() ?? {};
     this.#stretch = scene ? bounded(stretch, Math.max(scene.end, scene.time)) : stretch;
     this.#wake();
@@ -247,7 +247,7 @@ class MountedSpacetime implements Spacetime {
         click: (at, touch) => this.handlers.select(this.#under(at, touch)),
         open: (at) => {
           const target = this.#under(at, false);
-          if (target?.is === "event") this.handlers.visit(target.id);
+          if (target?.type === "event") this.handlers.visit(target.id);
         },
       },
       this.#stop.signal,
@@ -279,12 +279,12 @@ class MountedSpacetime implements Spacetime {
   #makeHandles(): Handles {
     return new Handles({
       entry: () =>
-        this.#chronicle && this.#scene ? lastBefore(this.#chronicle, this.#scene.event) : null,
-      step: (from, step) => (this.#chronicle ? walk(this.#chronicle, from, step) : null),
+        this.#traceIndex && this.#scene ? lastBefore(this.#traceIndex, this.#scene.event) : null,
+      step: (from, step) => (this.#traceIndex ? walk(this.#traceIndex, from, step) : null),
       focus: (row) => {
         this.setFollow(false);
         this.#show(showing(this.#stretch, row.time));
-        this.#point({ is: "event", id: row.id });
+        this.#point({ type: "event", id: row.id });
       },
       leave: () => this.#point(null),
       select: (target) => this.handlers.select(target),
@@ -335,7 +335,7 @@ class MountedSpacetime implements Spacetime {
 
   /** Tells the handles and anyone who listens: at once while paused, every now and then while it runs. */
   #tell(view: View): void {
-    const { scene, layout, stretch, chronicle } = view;
+    const { scene, layout, stretch, traceIndex } = view;
     const now = performance.now();
     if (scene.playing && now - this.#told < PACE) return;
     this.#told = now;
@@ -350,10 +350,10 @@ class MountedSpacetime implements Spacetime {
     dataset["span"] = String(Math.round(stretch.span));
     dataset["left"] = String(Math.round(layout.left));
     dataset["right"] = String(Math.round(layout.right));
-    this.#tellCone(chronicle);
+    this.#tellCone(traceIndex);
   }
 
-  #tellCone({ rows }: Chronicle): void {
+  #tellCone({ rows }: TraceIndex): void {
     const cone = this.#cone;
     const row = cone && rows[cone.at];
     const counts = row

@@ -1,5 +1,5 @@
 /** What is pointed at or selected, over everything else. */
-import { plate, type Brush } from "../brush.ts";
+import { drawLabel, type DrawContext } from "../brush.ts";
 import { glyph } from "../messages.ts";
 import type { Target } from "../scene.ts";
 import { axisTime } from "./axis.ts";
@@ -8,23 +8,23 @@ import { endsOf } from "./lines.ts";
 import { spotOf } from "./spots.ts";
 import type { View } from "./view.ts";
 
-export function drawOverlay(ctx: Brush, view: View): void {
+export function drawOverlay(ctx: DrawContext, view: View): void {
   const { scene } = view;
   if (scene.selected) light(ctx, view, scene.selected, true);
   if (scene.pointed) light(ctx, view, scene.pointed, false);
 }
 
-function light(ctx: Brush, view: View, target: Target, selected: boolean): void {
-  const { chronicle } = view;
-  switch (target.is) {
+function light(ctx: DrawContext, view: View, target: Target, selected: boolean): void {
+  const { traceIndex } = view;
+  switch (target.type) {
     case "node":
-      lightTrack(ctx, view, chronicle.trackOf(target.id), selected);
+      lightTrack(ctx, view, traceIndex.trackOf(target.id), selected);
       break;
     case "link":
       lightLink(ctx, view, target);
       break;
     case "message": {
-      const line = chronicle.line(target.id);
+      const line = traceIndex.line(target.id);
       if (line) {
         const { top, x } = lightLine(ctx, view, line, selected);
         plateAbove(ctx, view, `${line.label}  m${line.id}`, x, top);
@@ -37,7 +37,12 @@ function light(ctx: Brush, view: View, target: Target, selected: boolean): void 
   }
 }
 
-function lightTrack(ctx: Brush, { layout, palette }: View, track: number, selected: boolean): void {
+function lightTrack(
+  ctx: DrawContext,
+  { layout, palette }: View,
+  track: number,
+  selected: boolean,
+): void {
   const y = layout.tracks[track];
   if (y === undefined) return;
   const half = layout.band / 2 + 4;
@@ -48,11 +53,11 @@ function lightTrack(ctx: Brush, { layout, palette }: View, track: number, select
   ctx.stroke();
 }
 
-function lightLink(ctx: Brush, view: View, { from, to }: Target & { is: "link" }): void {
-  const { chronicle, stretch, palette } = view;
-  const [a, b] = [chronicle.trackOf(from), chronicle.trackOf(to)];
+function lightLink(ctx: DrawContext, view: View, { from, to }: Target & { type: "link" }): void {
+  const { traceIndex, stretch, palette } = view;
+  const [a, b] = [traceIndex.trackOf(from), traceIndex.trackOf(to)];
   ctx.beginPath();
-  for (const line of chronicle.between(stretch.from, stretch.from + stretch.span)) {
+  for (const line of traceIndex.between(stretch.from, stretch.from + stretch.span)) {
     if (!((line.from === a && line.to === b) || (line.from === b && line.to === a))) continue;
     const { x0, y0, x1, y1 } = endsOf(line, view);
     ctx.moveTo(x0, y0);
@@ -65,18 +70,18 @@ function lightLink(ctx: Brush, view: View, { from, to }: Target & { is: "link" }
 
 /** Answers where a word on it has room. */
 function lightLine(
-  ctx: Brush,
+  ctx: DrawContext,
   view: View,
   line: Line,
   selected: boolean,
 ): { readonly x: number; readonly top: number } {
   const { palette } = view;
   const { x0, y0, x1, y1 } = endsOf(line, view);
-  const path = (colour: string, width: number): void => {
+  const path = (color: string, width: number): void => {
     ctx.beginPath();
     ctx.moveTo(x0, y0);
     ctx.lineTo(x1, y1);
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = width;
     ctx.stroke();
   };
@@ -97,24 +102,24 @@ function lightLine(
   return { x: (x0 + x1) / 2, top: Math.min(y0, y1) - 4 };
 }
 
-function lightEvent(ctx: Brush, view: View, id: number, selected: boolean): void {
-  const { chronicle, palette, layout, cone, stretch } = view;
-  const row = chronicle.rows[chronicle.order.placeOf(id)];
+function lightEvent(ctx: DrawContext, view: View, id: number, selected: boolean): void {
+  const { traceIndex, palette, layout, cone, stretch } = view;
+  const row = traceIndex.rows[traceIndex.order.placeOf(id)];
   const spot = row && spotOf(row, view);
   if (!row || !spot) return;
   if (row.message > 0 && !selected) {
-    const line = chronicle.line(row.message);
+    const line = traceIndex.line(row.message);
     if (line) lightLine(ctx, view, line, false);
   }
   const r = row.node === null ? 11 : layout.band / 2 + 4;
-  for (const [colour, width] of [
+  for (const [color, width] of [
     [palette.surface, 5],
     [palette.act, selected ? 3 : 2],
   ] as const) {
     ctx.beginPath();
     ctx.moveTo(spot.x + r, spot.y);
     ctx.arc(spot.x, spot.y, r, 0, 2 * Math.PI);
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.lineWidth = width;
     ctx.stroke();
   }
@@ -130,7 +135,7 @@ function lightEvent(ctx: Brush, view: View, id: number, selected: boolean): void
 }
 
 /** Which side is which, in words, at the top of the selected event. */
-function nameSides(ctx: Brush, { layout, palette }: View, x: number): void {
+function nameSides(ctx: DrawContext, { layout, palette }: View, x: number): void {
   if (x < layout.left || x > layout.right) return;
   ctx.font = `600 11px ${palette.text}`;
   ctx.textBaseline = "middle";
@@ -151,7 +156,7 @@ function nameSides(ctx: Brush, { layout, palette }: View, x: number): void {
 
 /** A word on a plate above a point, kept within the diagram. */
 function plateAbove(
-  ctx: Brush,
+  ctx: DrawContext,
   { layout, palette }: View,
   text: string,
   x: number,
@@ -163,5 +168,5 @@ function plateAbove(
   const left = Math.max(layout.left - 8, Math.min(layout.right - width, x - width / 2));
   const above = y - 26 >= 0 ? y - 26 : y + 22;
   const box = { x: Math.round(left), y: Math.round(above), width, height: 22 };
-  plate(ctx, palette, box, text, { font, ink: palette.ink, edge: palette.act, round: 6 });
+  drawLabel(ctx, palette, box, text, { font, ink: palette.ink, edge: palette.act, round: 6 });
 }

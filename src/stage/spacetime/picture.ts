@@ -1,5 +1,5 @@
 /** The diagram's picture, layer upon layer, with whatever ctx. */
-import type { Brush } from "../brush.ts";
+import type { DrawContext } from "../brush.ts";
 import { drawAxis, drawPlayhead, drawVeil } from "./axis.ts";
 import { drawBands, drawLabels } from "./bands.ts";
 import { areMany, drawLines, linesInSight } from "./lines.ts";
@@ -15,7 +15,7 @@ export interface Counts {
   readonly held: number;
 }
 
-export function paint(ctx: Brush, view: View): Counts {
+export function paint(ctx: DrawContext, view: View): Counts {
   const { layout } = view;
   drawAxis(ctx, view);
   ctx.save();
@@ -45,8 +45,8 @@ export function paint(ctx: Brush, view: View): Counts {
 }
 
 /** The same for a picture that stands alone: with its ground, and the nodes' names, which the page writes beside its canvas. */
-export function paintAlone(ctx: Brush, view: View): void {
-  const { layout, palette, chronicle } = view;
+export function paintAlone(ctx: DrawContext, view: View): void {
+  const { layout, palette, traceIndex } = view;
   ctx.fillStyle = palette.surface;
   ctx.fillRect(0, 0, layout.width, layout.height);
   paint(ctx, view);
@@ -54,5 +54,5 @@ export function paintAlone(ctx: Brush, view: View): void {
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";
   ctx.fillStyle = palette.ink;
-  chronicle.tracks.forEach(({ id }, i) => ctx.fillText(id, 12, layout.tracks[i]!));
+  traceIndex.tracks.forEach(({ id }, i) => ctx.fillText(id, 12, layout.tracks[i]!));
 }

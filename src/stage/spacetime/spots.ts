@@ -18,37 +18,38 @@ export const FINGER: Reach = { event: 16, line: 12 };
 
 /** Where an event stands: on its node's line, at a message's end, or on the line of hands. */
 export function spotOf(row: TraceRow, view: View): Point | null {
-  const { chronicle, layout, stretch } = view;
+  const { traceIndex, layout, stretch } = view;
   const x = xOf(layout, stretch, row.time);
   if (row.node === null) return { x, y: layout.handsY };
-  if (row.kind === "drop" || row.kind === "held" || row.kind === "duplicate") {
-    const line = chronicle.line(row.message);
+  if (row.type === "drop" || row.type === "held" || row.type === "duplicate") {
+    const line = traceIndex.line(row.message);
     if (!line) return null;
     const ends = endsOf(line, view);
-    return { x, y: row.kind === "duplicate" ? ends.y0 : ends.y1 };
+    return { x, y: row.type === "duplicate" ? ends.y0 : ends.y1 };
   }
-  const kept = row.kind === "stalled" || row.kind === "resent" ? chronicle.line(row.message) : null;
+  const kept =
+    row.type === "stalled" || row.type === "resent" ? traceIndex.line(row.message) : null;
   if (kept) return { x, y: endsOf(kept, view).y0 };
-  const y = layout.tracks[chronicle.trackOf(row.node)];
+  const y = layout.tracks[traceIndex.trackOf(row.node)];
   return y === undefined ? null : { x, y };
 }
 
 /** The event at a place, or else the message whose line passes there, or else the node whose band does. */
 export function hit(at: Point, view: View, reach: Reach): Target | null {
-  const { layout, chronicle } = view;
+  const { layout, traceIndex } = view;
   if (at.x < layout.left - reach.event || at.x > layout.right + reach.event) return null;
   if (at.y < layout.top) {
     const mark = handsInSight(view).find(({ x }) => Math.abs(x - at.x) <= Math.max(9, reach.event));
-    const row = mark?.rows.find((each) => each.kind === "verdict") ?? mark?.rows.at(-1);
-    return row ? { is: "event", id: row.id } : null;
+    const row = mark?.rows.find((candidate) => candidate.type === "verdict") ?? mark?.rows.at(-1);
+    return row ? { type: "event", id: row.id } : null;
   }
   if (at.y > layout.bottom) return null;
   const event = eventAt(at, view, reach.event);
-  if (event !== null) return { is: "event", id: event };
+  if (event !== null) return { type: "event", id: event };
   const line = lineAt(at, view, reach.line);
-  if (line) return { is: "message", id: line.id };
+  if (line) return { type: "message", id: line.id };
   const track = trackAt(at, view, layout.band / 2 + 3);
-  return track < 0 ? null : { is: "node", id: chronicle.tracks[track]!.id };
+  return track < 0 ? null : { type: "node", id: traceIndex.tracks[track]!.id };
 }
 
 function trackAt(at: Point, { layout }: View, within: number): number {
@@ -57,29 +58,29 @@ function trackAt(at: Point, { layout }: View, within: number): number {
 
 /** The nearest event: arrivals before what they set off, since one sees their glyphs. */
 function eventAt(at: Point, view: View, reach: number): number | null {
-  const { chronicle, layout, stretch } = view;
+  const { traceIndex, layout, stretch } = view;
   const track = trackAt(at, view, Math.min(layout.pitch / 2, Math.max(reach, layout.band / 2 + 2)));
   let best: TraceRow | null = null;
   let least = Infinity;
   const consider = (row: TraceRow, away: number): void => {
-    const cost = away - (LOUD[row.kind] ?? 0);
+    const cost = away - (LOUD[row.type] ?? 0);
     if (away <= reach && cost < least) [best, least] = [row, cost];
   };
-  const events = chronicle.tracks[track]?.events;
+  const events = traceIndex.tracks[track]?.events;
   if (events) {
-    const timeOf = (k: number): number => chronicle.rows[events[k]!]!.time;
+    const timeOf = (k: number): number => traceIndex.rows[events[k]!]!.time;
     const from = timeAt(layout, stretch, at.x - reach);
     const to = timeAt(layout, stretch, at.x + reach);
     for (let k = firstFrom(events.length, (i) => timeOf(i) >= from); k < events.length; k++) {
       if (timeOf(k) > to) break;
-      consider(chronicle.rows[events[k]!]!, Math.abs(xOf(layout, stretch, timeOf(k)) - at.x));
+      consider(traceIndex.rows[events[k]!]!, Math.abs(xOf(layout, stretch, timeOf(k)) - at.x));
     }
   }
   const from = timeAt(layout, stretch, at.x - reach);
   const to = timeAt(layout, stretch, at.x + reach);
-  for (const line of chronicle.between(from, to)) {
+  for (const line of traceIndex.between(from, to)) {
     const place = line.lost ? line.endPlace : line.heldPlace;
-    const row = chronicle.rows[place];
+    const row = traceIndex.rows[place];
     const spot = row && spotOf(row, view);
     if (row && spot) consider(row, distance(spot, at));
   }
@@ -87,7 +88,7 @@ function eventAt(at: Point, view: View, reach: number): number | null {
 }
 
 /** Of events at one moment the one that is seen is meant, in pixels of preference. */
-const LOUD: Readonly<Partial<Record<TraceRow["kind"], number>>> = {
+const LOUD: Readonly<Partial<Record<TraceRow["type"], number>>> = {
   deliver: 2,
   drop: 2,
   held: 1.5,
@@ -96,17 +97,17 @@ const LOUD: Readonly<Partial<Record<TraceRow["kind"], number>>> = {
   restart: 2,
   call: 1.4,
   return: 1.4,
-  note: 1,
+  log: 1,
   send: 0.6,
 };
 
 function lineAt(at: Point, view: View, reach: number): Line | null {
-  const { chronicle, layout, stretch } = view;
+  const { traceIndex, layout, stretch } = view;
   const from = timeAt(layout, stretch, at.x - reach);
   const to = timeAt(layout, stretch, at.x + reach);
   let best: Line | null = null;
   let least = reach;
-  for (const line of chronicle.between(from, to)) {
+  for (const line of traceIndex.between(from, to)) {
     const { x0, y0, x1, y1 } = endsOf(line, view);
     const away = distanceToSegment(at, { x: x0, y: y0 }, { x: x1, y: y1 });
     if (away < least) [best, least] = [line, away];

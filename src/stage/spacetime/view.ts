@@ -1,11 +1,11 @@
-import type { FlightFrame, TraceRow } from "../../wire/frame.ts";
+import type { PacketFrame, TraceRow } from "../../wire/frame.ts";
 import type { Cone } from "../../wire/happened-before.ts";
 import type { Manifest } from "../../wire/manifest.ts";
 import type { Palette } from "../colours.ts";
 import type { Target } from "../scene.ts";
-import type { Chronicle } from "./chronicle.ts";
+import type { TraceIndex } from "./chronicle.ts";
 import type { Layout } from "./layout.ts";
-import type { Stretch } from "./stretch.ts";
+import type { TimeRange } from "./stretch.ts";
 
 /** Everything that the diagram shows, as it is now. Immutable parts may be compared by reference. */
 export interface SpacetimeScene {
@@ -18,7 +18,7 @@ export interface SpacetimeScene {
   readonly end: number;
   /** The last event at the playhead. */
   readonly event: number;
-  readonly flights: ReadonlyMap<number, FlightFrame>;
+  readonly packets: ReadonlyMap<number, PacketFrame>;
   readonly selected: Target | null;
   readonly pointed: Target | null;
   readonly playing: boolean;
@@ -65,9 +65,9 @@ export interface Spacetime {
 /** What is drawn from. */
 export interface View {
   readonly scene: SpacetimeScene;
-  readonly chronicle: Chronicle;
+  readonly traceIndex: TraceIndex;
   readonly layout: Layout;
-  readonly stretch: Stretch;
+  readonly stretch: TimeRange;
   readonly palette: Palette;
   readonly cone: Cone | null;
 }

@@ -1,37 +1,37 @@
 /** The way from event to event by keyboard, and how each is called. Pure. */
 import type { TraceRow } from "../../wire/frame.ts";
-import { firstFrom, type Chronicle } from "./chronicle.ts";
+import { firstFrom, type TraceIndex } from "./chronicle.ts";
 
 export type Step = "back" | "on" | "up" | "down" | "first" | "last";
 
 /** The event to go to from here; null where there is none. */
-export function walk(chronicle: Chronicle, from: number, step: Step): TraceRow | null {
-  const { rows, tracks, order } = chronicle;
+export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow | null {
+  const { rows, tracks, order } = traceIndex;
   const here = rows[order.placeOf(from)];
-  if (!here) return lastBefore(chronicle, Infinity);
+  if (!here) return lastBefore(traceIndex, Infinity);
   // What happened on a link or above the nodes is left towards the node that it is about.
-  const track = chronicle.trackOf(here.node ?? rows[order.placeOf(here.cause)]?.node ?? null);
+  const track = traceIndex.trackOf(here.node ?? rows[order.placeOf(here.cause)]?.node ?? null);
   const at = track < 0 ? 0 : track;
   const events = tracks[at]?.events ?? [];
   const place = order.placeOf(from);
   switch (step) {
     case "on":
       return rowAt(
-        chronicle,
+        traceIndex,
         events,
         firstFrom(events.length, (k) => events[k]! > place),
       );
     case "back":
-      return rowAt(chronicle, events, firstFrom(events.length, (k) => events[k]! >= place) - 1);
+      return rowAt(traceIndex, events, firstFrom(events.length, (k) => events[k]! >= place) - 1);
     case "first":
-      return rowAt(chronicle, events, 0);
+      return rowAt(traceIndex, events, 0);
     case "last":
-      return rowAt(chronicle, events, events.length - 1);
+      return rowAt(traceIndex, events, events.length - 1);
     case "up":
     case "down": {
       const by = step === "up" ? -1 : 1;
       for (let other = at + by; other >= 0 && other < tracks.length; other += by) {
-        const nearest = nearestTo(chronicle, tracks[other]!.events, here.time);
+        const nearest = nearestTo(traceIndex, tracks[other]!.events, here.time);
         if (nearest) return nearest;
       }
       return null;
@@ -40,25 +40,29 @@ export function walk(chronicle: Chronicle, from: number, step: Step): TraceRow |
 }
 
 /** The last event on a node at or before an event's id. */
-export function lastBefore(chronicle: Chronicle, id: number): TraceRow | null {
-  const { rows } = chronicle;
+export function lastBefore(traceIndex: TraceIndex, id: number): TraceRow | null {
+  const { rows } = traceIndex;
   for (let place = firstFrom(rows.length, (k) => rows[k]!.id > id) - 1; place >= 0; place--)
-    if (rows[place]!.node !== null && rows[place]!.kind !== "drop") return rows[place]!;
+    if (rows[place]!.node !== null && rows[place]!.type !== "drop") return rows[place]!;
   return null;
 }
 
-function rowAt(chronicle: Chronicle, events: readonly number[], at: number): TraceRow | null {
+function rowAt(traceIndex: TraceIndex, events: readonly number[], at: number): TraceRow | null {
   const place = events[at];
-  return place === undefined ? null : (chronicle.rows[place] ?? null);
+  return place === undefined ? null : (traceIndex.rows[place] ?? null);
 }
 
-function nearestTo(chronicle: Chronicle, events: readonly number[], time: number): TraceRow | null {
-  const timeOf = (k: number): number => chronicle.rows[events[k]!]!.time;
+function nearestTo(
+  traceIndex: TraceIndex,
+  events: readonly number[],
+  time: number,
+): TraceRow | null {
+  const timeOf = (k: number): number => traceIndex.rows[events[k]!]!.time;
   const after = firstFrom(events.length, (k) => timeOf(k) >= time);
   const before = after - 1;
   const later = after < events.length ? timeOf(after) - time : Infinity;
   const earlier = before >= 0 ? time - timeOf(before) : Infinity;
-  return rowAt(chronicle, events, later <= earlier ? after : before);
+  return rowAt(traceIndex, events, later <= earlier ? after : before);
 }
 
 /** `n2, sends RequestVote 4 to n3, at 3.410 s`. */
@@ -67,11 +71,11 @@ export function nameOf(row: TraceRow): string {
   return [row.node === null ? row.label : describeEvent(row, row.node), time].join(", ");
 }
 
-function describeEvent({ kind, label, peer }: TraceRow, node: string): string {
+function describeEvent({ type, label, peer }: TraceRow, node: string): string {
   if (peer === null) {
-    if (kind === "deliver") return `${node}, gets ${label}`;
-    return kind === "send" ? `${node}, sends ${label}` : `${node}, ${label}`;
+    if (type === "deliver") return `${node}, gets ${label}`;
+    return type === "send" ? `${node}, sends ${label}` : `${node}, ${label}`;
   }
-  if (kind === "deliver") return `${node}, gets ${label} from ${peer}`;
-  return kind === "send" ? `${node}, sends ${label} to ${peer}` : `${node}, ${label} to ${peer}`;
+  if (type === "deliver") return `${node}, gets ${label} from ${peer}`;
+  return type === "send" ? `${node}, sends ${label} to ${peer}` : `${node}, ${label} to ${peer}`;
 }

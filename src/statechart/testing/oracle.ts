@@ -10,7 +10,7 @@ export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Ste
   const oracle = interpret(machine);
   const twins = new WeakMap<Snapshot, Snapshot>();
   const print = (by: Stepper, { state, effects }: Step<Snapshot>) =>
-    JSON.stringify([by.mode(state), state.value, state.context, effects]);
+    JSON.stringify([by.stateName(state), state.value, state.context, effects]);
 
   function compare(step: Step<Snapshot>, expected: Step<Snapshot>) {
     const ours = print(stepper, step);
@@ -23,7 +23,7 @@ export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Ste
   return {
     ...stepper,
     boot: (input) => compare(stepper.boot(input), oracle.boot(input)),
-    react: (state, stimulus) =>
-      compare(stepper.react(state, stimulus), oracle.react(twins.get(state)!, stimulus)),
+    react: (state, event) =>
+      compare(stepper.react(state, event), oracle.react(twins.get(state)!, event)),
   };
 }

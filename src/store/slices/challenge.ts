@@ -1,4 +1,4 @@
-import type { Standing } from "../../wire/frame.ts";
+import type { AttemptStatus } from "../../wire/frame.ts";
 
 /** A learner's attempt to violate an invariant while one rule is off. */
 export interface ChallengeAttempt {
@@ -7,7 +7,7 @@ export interface ChallengeAttempt {
   readonly rule: string;
   /** How many hints the learner has requested. */
   readonly hints: number;
-  readonly standing: Standing | null;
+  readonly standing: AttemptStatus | null;
 }
 
 /** The lab's challenges. */

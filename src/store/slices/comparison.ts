@@ -2,7 +2,7 @@ import type { ScriptChanges } from "../../wire/sentences.ts";
 
 /** The second run of a comparison: another branch, a branch packed into a link, or the same script with other settings. */
 export type Beside =
-  | { readonly lane: number }
+  | { readonly branch: number }
   | { readonly packed: string }
   | { readonly changes: ScriptChanges };
 

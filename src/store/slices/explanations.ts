@@ -29,13 +29,13 @@ export function createExplanationActions(
 ) {
   return {
     /** Opens the dialog that explains why an invariant is violated. */
-    explainPromise(id: string): void {
+    explainInvariant(id: string): void {
       page.setState({ overlay: "why", explained: id });
     },
 
     /** Expands an event's chain of causes in the event log. */
     askWhy(event: number): void {
-      selection.select({ is: "event", id: event });
+      selection.select({ type: "event", id: event });
       page.setState({ why: event });
       panels.openView("events");
     },

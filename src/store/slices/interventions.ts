@@ -1,4 +1,4 @@
-import type { TroubleLevel } from "../../wire/sentences.ts";
+import type { ChaosLevel } from "../../wire/sentences.ts";
 
 /** A run that a change of scenario or of a start-time setting replaced. Undo returns to it. */
 export interface ReplacedRun {
@@ -10,11 +10,11 @@ export interface ReplacedRun {
 /** The user's interventions that the run's own script doesn't record. */
 export interface InterventionsSlice {
   /** The level of chaos mode, where 0 is off. */
-  readonly trouble: TroubleLevel;
+  readonly chaosLevel: ChaosLevel;
   /** The replaced runs, oldest first. */
   readonly replacedRuns: readonly ReplacedRun[];
 }
 
 export function initialInterventions(): InterventionsSlice {
-  return { trouble: 0, replacedRuns: [] };
+  return { chaosLevel: 0, replacedRuns: [] };
 }

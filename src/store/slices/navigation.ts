@@ -1,16 +1,16 @@
-import type { Place } from "../address.ts";
+import type { Route } from "../address.ts";
 import type { Theme } from "./appearance.ts";
 
 /** Where the reader is in the site. */
 export interface NavigationSlice {
   /** The current route. The open run waits while the route is neither a lab nor a lesson. */
-  readonly place: Place;
+  readonly place: Route;
   /** The beat from which the reader entered the lab. The link back to the lesson leads there. */
-  readonly left: Extract<Place, { is: "scenes" }> | null;
+  readonly left: Extract<Route, { type: "scenes" }> | null;
   /** The embedding page's options, or null if the page isn't in an iframe. */
   readonly embed: { readonly theme: Theme } | null;
 }
 
 export function initialNavigation(): NavigationSlice {
-  return { place: { is: "lesson" }, left: null, embed: null };
+  return { place: { type: "lesson" }, left: null, embed: null };
 }

@@ -8,7 +8,7 @@ export type Overlay =
   | "partition"
   | "share"
   | "compare"
-  | "lanes"
+  | "branches"
   | "join"
   | "prepare"
   | "why";

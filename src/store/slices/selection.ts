@@ -29,7 +29,7 @@ export function createSelectionActions(
 ) {
   const select = (target: Target | null): void => {
     page.setState({ selected: target });
-    if (target && target.is !== "event" && page.getState().moreTools) panels.setPanel("inspect");
+    if (target && target.type !== "event" && page.getState().moreTools) panels.setPanel("inspect");
   };
 
   return {

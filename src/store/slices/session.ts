@@ -1,4 +1,4 @@
-import type { LessonCard } from "../../catalog/card.ts";
+import type { LessonMeta } from "../../catalog/card.ts";
 import type { Manifest } from "../../wire/manifest.ts";
 import type { Progress } from "../../wire/sentences.ts";
 import { emptyRun, type Run } from "../run.ts";
@@ -7,7 +7,7 @@ import { emptyRun, type Run } from "../run.ts";
 export interface SessionSlice {
   /** The ID of the open lesson, or of the one that was requested last. */
   readonly lesson: string | null;
-  readonly card: LessonCard | null;
+  readonly card: LessonMeta | null;
   readonly manifest: Manifest | null;
   readonly seed: number;
   /** A counter that goes up whenever a lesson or a run is opened. */

@@ -8,7 +8,7 @@ export function bareLab(
 ): Lab {
   return createLab({
     makeWorker: () => worker,
-    makeJudge: () => worker,
+    makeChecker: () => worker,
     makeSearcher: () => worker,
     cores: 1,
     display: { request: () => 0, cancel: () => undefined },

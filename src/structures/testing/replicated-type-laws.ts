@@ -10,8 +10,8 @@ const REPLICAS = ["n1", "n2", "n3"] as const;
 const replica = fc.nat({ max: REPLICAS.length - 1 });
 
 type Move<U> =
-  | { readonly is: "update"; readonly at: number; readonly update: U }
-  | { readonly is: "merge"; readonly at: number; readonly of: number };
+  | { readonly type: "update"; readonly at: number; readonly update: U }
+  | { readonly type: "merge"; readonly at: number; readonly of: number };
 
 /** An operation with its source and what its source had seen. */
 interface Sent<O> {
@@ -35,7 +35,7 @@ function play<S, U, O>(type: ReplicatedType<S, U, O>, moves: readonly Move<U>[])
   const sent: Sent<O>[] = [];
   for (const move of moves) {
     const state = states[move.at]!;
-    if (move.is === "merge") {
+    if (move.type === "merge") {
       states[move.at] = type.merge(state, states[move.of]!);
       for (const [by, count] of Object.entries(seen[move.of]!))
         seen[move.at]![by] = Math.max(seen[move.at]![by] ?? 0, count);
@@ -88,11 +88,11 @@ export function lawsOf<S, U, O>(
     fc.oneof(
       {
         weight: 2,
-        arbitrary: fc.record({ is: fc.constant("update" as const), at: replica, update }),
+        arbitrary: fc.record({ type: fc.constant("update" as const), at: replica, update }),
       },
       {
         weight: 1,
-        arbitrary: fc.record({ is: fc.constant("merge" as const), at: replica, of: replica }),
+        arbitrary: fc.record({ type: fc.constant("merge" as const), at: replica, of: replica }),
       },
     ) as fc.Arbitrary<Move<U>>,
     { maxLength: 24 },

@@ -1,19 +1,19 @@
 /** What the protocol promises, judged by what the boards have shown and not by what they remember. */
 import { disksSurvive } from "../../kernel/assumptions.ts";
 import type { NodeId } from "../../kernel/behavior.ts";
-import { judging, violated } from "../../protocols/judging.ts";
-import type { notes } from "./en/notes.ts";
-import { cards, verdicts } from "./en/promises.ts";
+import { defineChecks, violated } from "../../protocols/judging.ts";
+import type { logEvents } from "./en/notes.ts";
+import { invariantInfo, verdicts } from "./en/promises.ts";
 
-const { promise } = judging<typeof notes>();
+const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** It remembers the last bulletin that each board has shown. */
-export const neverBackwards = promise<Readonly<Record<NodeId, number>>>({
-  ...cards.neverBackwards,
+export const neverBackwards = defineInvariant<Readonly<Record<NodeId, number>>>({
+  ...invariantInfo.neverBackwards,
   assumes: [disksSurvive],
   start: () => ({}),
   on: {
-    note: {
+    log: {
       shown(last, { number }, { node, id }) {
         const before = last[node] ?? 0;
         if (number >= before) return { ...last, [node]: number };

@@ -8,7 +8,7 @@ import { ruleOn, type Settings } from "../../kernel/settings.ts";
 import { SECOND } from "../../kernel/time.ts";
 import type { Started } from "../../protocols/program.ts";
 import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { notes } from "./en/notes.ts";
+import type { logEvents } from "./en/notes.ts";
 
 export interface Bulletin {
   readonly type: "Bulletin";
@@ -28,7 +28,7 @@ export interface Station {
 /** Off: a board shows whatever comes. */
 export const NEWEST_ONLY = "newest-only";
 
-const { machine, action } = protocol<Bulletin, typeof notes, Station>()({
+const { machine, action } = protocol<Bulletin, typeof logEvents, Station>()({
   initialContext: ({ peers, settings, config }) => ({
     rules: settings.rules,
     peers,

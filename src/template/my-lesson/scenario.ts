@@ -1,10 +1,10 @@
 /** A station, two boards, and bulletins that overtake each other. */
 import { MILLISECOND } from "../../kernel/time.ts";
 import { inCircle, lesson } from "../../protocols/lesson.ts";
-import convictions from "./convictions.json" with { type: "json" };
+import counterexamples from "./convictions.json" with { type: "json" };
 import { neverBackwards } from "./promise.ts";
 import { station } from "./protocol.ts";
-import { legend, presenter } from "./view.ts";
+import { legend, renderer } from "./view.ts";
 import { rules } from "./en/rules.ts";
 import { lab } from "./lab.ts";
 
@@ -19,13 +19,13 @@ export const scenario = lesson({
     config: { sends: id === "w" },
   })),
   links: () => ({
-    latency: { kind: "uniform", low: 300 * MILLISECOND, high: 600 * MILLISECOND },
+    latency: { type: "uniform", low: 300 * MILLISECOND, high: 600 * MILLISECOND },
   }),
   rules,
   monitors: [neverBackwards],
-  presenters: { station: presenter },
+  renderers: { station: renderer },
   layout: inCircle(NODES),
   legend,
   lab,
-  convictions,
+  counterexamples,
 });

@@ -3,44 +3,44 @@ import {
   legendOf,
   messageView,
   onDisk,
-  presenterOf,
-  type MessageLooks,
-  type ModeLook,
+  rendererOf,
+  type MessageStyles,
+  type StateStyle,
 } from "../../protocols/look.ts";
 import { help } from "./en/help.ts";
-import { notes } from "./en/notes.ts";
+import { logEvents } from "./en/notes.ts";
 import type { Bulletin, Station } from "./protocol.ts";
 
-const modes = {
+const stateStyles = {
   sender: {
     role: "station",
     tone: "leader",
     shape: "hexagon",
     ring: "nextBulletin",
-    means: "station, which sends bulletins",
+    legend: "station, which sends bulletins",
   },
   board: {
     role: "board",
     tone: "follower",
     shape: "circle",
-    means: "board, which shows the newest",
+    legend: "board, which shows the newest",
   },
-} satisfies Record<string, ModeLook>;
+} satisfies Record<string, StateStyle>;
 
-const messages: MessageLooks<Bulletin> = {
+const messages: MessageStyles<Bulletin> = {
   Bulletin: {
     glyph: "square",
     tone: "leader",
     label: ({ number }) => `bulletin ${number}`,
-    means: "bulletin, with its number",
+    legend: "bulletin, with its number",
   },
 };
 
-export const legend = legendOf([modes], messages);
+export const legend = legendOf([stateStyles], messages);
 
-export const presenter = presenterOf<Station, Pick<Station, "number">>({
-  modes,
-  notes,
+export const renderer = rendererOf<Station, Pick<Station, "number">>({
+  stateStyles,
+  logEvents,
   help,
   message: messageView(messages),
   view: ({ number, sends }) => ({

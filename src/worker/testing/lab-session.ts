@@ -28,7 +28,7 @@ export class LabSession {
   /** Opens a script the way the lab does. The default script is the lesson's own run. */
   static async open(scenario: LessonScenario, script = `scenario ${scenario.id}\nseed 1\n`) {
     const session = new LabSession(scenario);
-    await session.request({ do: "open", script, withTraffic: true });
+    await session.request({ type: "open", script, withTraffic: true });
     return session;
   }
 
@@ -40,11 +40,11 @@ export class LabSession {
    */
   static async enter(scenario: LessonScenario, script: string, opens: Micros, fraction: number) {
     const scene = new LabSession(scenario);
-    await scene.request({ do: "open", script });
+    await scene.request({ type: "open", script });
     const to = Math.round(opens + fraction * (scene.run.time - opens));
-    await scene.request({ do: "seek", to });
-    const reply = await scene.request({ do: "record" });
-    if (reply.is !== "recording") throw new Error("The worker didn't return the run's script");
+    await scene.request({ type: "seek", to });
+    const reply = await scene.request({ type: "record" });
+    if (reply.type !== "recording") throw new Error("The worker didn't return the run's script");
     return LabSession.open(scenario, reply.text);
   }
 
@@ -63,12 +63,12 @@ export class LabSession {
 
   /** Runs script lines at the playhead. @throws Error if the worker refuses them. */
   async act(text: string): Promise<void> {
-    await this.request({ do: "act", text });
+    await this.request({ type: "act", text });
   }
 
   /** Plays for this long, through any violation. */
   async play(duration: Micros): Promise<void> {
-    await this.request({ do: "seek", to: this.run.time + duration });
+    await this.request({ type: "seek", to: this.run.time + duration });
   }
 
   /** Plays until the condition holds and returns how long that took, or Infinity if it doesn't hold within the limit. */
@@ -83,9 +83,9 @@ export class LabSession {
   /** @throws Error if the worker refuses the request. */
   async request(request: Request): Promise<Reply> {
     const reply = await this.#host.answer(request);
-    if (reply.is === "refused") throw new Error(`${JSON.stringify(request)}: ${reply.why}`);
-    if (reply.is === "opened") [this.manifest, this.notice] = [reply.manifest, reply.notice];
-    if (reply.is === "opened" || reply.is === "frame") this.#apply(reply.frame);
+    if (reply.type === "refused") throw new Error(`${JSON.stringify(request)}: ${reply.why}`);
+    if (reply.type === "opened") [this.manifest, this.notice] = [reply.manifest, reply.notice];
+    if (reply.type === "opened" || reply.type === "frame") this.#apply(reply.frame);
     return reply;
   }
 
@@ -102,9 +102,9 @@ export class LabSession {
       nodes: new Map([...(before?.nodes ?? []), ...changed]),
       network: frame.network ?? before.network,
       settings: frame.settings ?? before.settings,
-      readings: frame.readings ?? before.readings,
+      metricValues: frame.metricValues ?? before.metricValues,
       verdicts: frame.verdicts ?? before.verdicts,
-      lanes: frame.lanes ?? before.lanes,
+      branches: frame.branches ?? before.branches,
       rows: {
         all: update(before?.rows.all, added),
         notable: update(before?.rows.notable, notable),

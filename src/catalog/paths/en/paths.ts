@@ -5,7 +5,7 @@ export const paths: readonly LearningPath[] = [
   {
     id: "course",
     title: "A twelve-week course",
-    promise: "A university course with two lessons a week, alternating theory and experiments.",
+    summary: "A university course with two lessons a week, alternating theory and experiments.",
     steps: [
       {
         when: "Week 1",
@@ -108,7 +108,7 @@ export const paths: readonly LearningPath[] = [
   {
     id: "lecture",
     title: "One lecture",
-    promise: "A 90-minute class in which two systems break and everyone sees why.",
+    summary: "A 90-minute class in which two systems break and everyone sees why.",
     steps: [
       {
         when: "40 minutes",
@@ -133,7 +133,7 @@ export const paths: readonly LearningPath[] = [
   {
     id: "exam",
     title: "An exam in three weeks",
-    promise:
+    summary:
       "Do two or three ten-minute lessons a day. Try the practice questions at the end of each lesson before you read the answers.",
     steps: [
       {
@@ -210,7 +210,7 @@ export const paths: readonly LearningPath[] = [
   {
     id: "interview",
     title: "The night before a job interview",
-    promise: "Five hours of common interview questions, with a simulation to back up each answer.",
+    summary: "Five hours of common interview questions, with a simulation to back up each answer.",
     steps: [
       {
         when: "45 minutes",

@@ -1,5 +1,5 @@
 /** A made-up catalogue as large as the curriculum: seventy lessons in eight chapters, building on each other. */
-import type { LessonCard } from "../../../catalog/card.ts";
+import type { LessonMeta } from "../../../catalog/card.ts";
 
 const CHAPTERS: readonly (readonly [title: string, lessons: number])[] = [
   ["Communication", 7],
@@ -14,8 +14,8 @@ const CHAPTERS: readonly (readonly [title: string, lessons: number])[] = [
 
 const WORDS = ["Clocks", "Quorums", "Leases", "Snapshots", "Rings", "Votes", "Queues", "Gossip"];
 
-export function seventy(): readonly LessonCard[] {
-  const cards: LessonCard[] = [];
+export function seventy(): readonly LessonMeta[] {
+  const cards: LessonMeta[] = [];
   for (const [c, [chapter, count]] of CHAPTERS.entries()) {
     for (let i = 0; i < count; i++) {
       // Four begin each chapter; the others build on one of their own, and here and there on the second chapter's.
@@ -25,7 +25,7 @@ export function seventy(): readonly LessonCard[] {
         id: `c${c}-l${i}`,
         title: `${WORDS[(c + i) % WORDS.length]}: a lesson with a long name, number ${i + 1}`,
         chapter,
-        promise: "After it one can say what holds, and what breaks it.",
+        summary: "After it one can say what holds, and what breaks it.",
         prerequisites: [...own, ...other],
         realWorld: ["etcd", "Cassandra"],
       });

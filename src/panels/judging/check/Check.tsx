@@ -11,11 +11,11 @@ import { HistoryField } from "./HistoryField.tsx";
 /** A history from elsewhere: pasted, opened or dropped; judged here, in the reader's own browser. */
 export function Check() {
   const lab = useLab();
-  const [check] = useState(() => new HistoryCheck(() => lab.makeJudge()));
+  const [check] = useState(() => new HistoryCheck(() => lab.makeChecker()));
   useEffect(() => () => check.close(), [check]);
   const checking = useStore(check.state);
   // Another verdict begins with nothing chosen in it.
-  const judged = useStore(check.state, ({ result }) => result?.verdict.consistency ?? "none");
+  const checked = useStore(check.state, ({ result }) => result?.verdict.consistency ?? "none");
   const field = useRef<HTMLTextAreaElement>(null);
   const [over, setOver] = useState(false);
   useEffect(() => {
@@ -59,7 +59,7 @@ export function Check() {
           <Choices check={check} checking={checking} />
         </section>
         <CheckResult
-          key={judged}
+          key={checked}
           checking={checking}
           onFollow={(reading) => check.follow(reading)}
           onLine={(line) => {
@@ -74,7 +74,7 @@ export function Check() {
 /** Selects a line, from 1, and brings it into view. */
 function showLine(field: HTMLTextAreaElement, line: number): void {
   const lines = field.value.split("\n");
-  const start = lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0);
+  const start = lines.slice(0, line - 1).reduce((sum, other) => sum + other.length + 1, 0);
   field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
   field.scrollTop = (field.scrollHeight / lines.length) * (line - 3);
 }

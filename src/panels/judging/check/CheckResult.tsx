@@ -2,13 +2,13 @@ import { Download } from "lucide-react";
 import { useState } from "react";
 import { numeral } from "../../../text/plural.ts";
 import type { Checking } from "../../../store/checking.ts";
-import type { Consistency, Operation, Quote, Reading } from "../../../wire/judging.ts";
+import type { Consistency, HistoryOperation, Quote, ParseOptions } from "../../../wire/judging.ts";
 import { save } from "../../files/save.ts";
 import { useWording } from "../../lab-context.ts";
 import { Button } from "../../parts/Button.tsx";
 import { Answer } from "../Answer.tsx";
 import { chosenOf, proofOf, SIGN } from "../answers.ts";
-import { Culprits } from "../Culprits.tsx";
+import { Evidence } from "../Culprits.tsx";
 import { Lattice } from "../Lattice.tsx";
 import { OperationBars } from "../OperationBars.tsx";
 import { Tried } from "../Tried.tsx";
@@ -21,7 +21,7 @@ interface CheckResultProps {
   /** Shows a line of the text, from 1. */
   readonly onLine: (line: number) => void;
   /** Checks again, reading the text as suggested. */
-  readonly onFollow: (reading: Reading) => void;
+  readonly onFollow: (reading: ParseOptions) => void;
 }
 
 const HEAD = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
@@ -48,7 +48,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
     asked === null || !chosen ? verdict : (proofOf(lattice ?? [], chosen) ?? chosen.verdict);
   const Sign = SIGN[verdict.answer];
   const name = consistencyName(verdict.consistency);
-  const show = (op: Operation): void => {
+  const show = (op: HistoryOperation): void => {
     setShown(op.id);
     if (lineOf(op) > 0) onLine(lineOf(op));
   };
@@ -68,7 +68,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
             ? verdict.witness
               ? "The order numbered on the bars explains every response."
               : "Every response is valid."
-            : verdict[verdict.cycle ? "simple" : wording]}
+            : verdict[verdict.cycle ? "eli5" : wording]}
         </p>
       </div>
       {suggestion && (
@@ -84,7 +84,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
       {verdict.cycle && <Cycle cycle={verdict.cycle} operations={excerpt.operations} />}
       {verdict.answer === "no" && (
         <>
-          <Culprits verdict={verdict} operations={excerpt.operations} onShow={show} />
+          <Evidence verdict={verdict} operations={excerpt.operations} onShow={show} />
           <Lines quotes={quotes} />
           <Tried verdict={verdict} operations={excerpt.operations} />
         </>

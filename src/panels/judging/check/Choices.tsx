@@ -74,9 +74,9 @@ export function Choices({ check, checking }: ChoicesProps) {
               disabled={judging}
               onChange={(event) => check.chooseQuestion(event.target.value as Consistency)}
             >
-              {understood.questions.map((each) => (
-                <option key={each} value={each}>
-                  {consistencyName(each)}
+              {understood.questions.map((other) => (
+                <option key={other} value={other}>
+                  {consistencyName(other)}
                 </option>
               ))}
             </select>

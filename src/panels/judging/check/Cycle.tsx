@@ -1,10 +1,10 @@
-import type { Operation, Verdict } from "../../../wire/judging.ts";
+import type { HistoryOperation, Verdict } from "../../../wire/judging.ts";
 import { nameOf, operationText } from "../words.ts";
 import styles from "./Cycle.module.css";
 
 interface CycleProps {
   readonly cycle: NonNullable<Verdict["cycle"]>;
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
 }
 
 /** Transactions below each other, each with an arrow to the one that must come after it. The last leads back to the first. */

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from "react";
 import type { Tree, TreeBlock } from "../../../wire/frame.ts";
 import { usePage } from "../../lab-context.ts";
 import styles from "./Branches.module.css";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 import { layOut, longest, type Placed } from "./tree-layout.ts";
 
 /** In the size of the figure's letters: the least that a column takes, the most, and a block's height. */
@@ -46,7 +46,9 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   );
   const tops = [before > 0 ? 1.3 * em : 1];
   for (let row = 0; row < rows; row++) {
-    const lines = placed.map((each) => (each.row === row ? names.get(each.block.id)!.length : 0));
+    const lines = placed.map((other) =>
+      other.row === row ? names.get(other.block.id)!.length : 0,
+    );
     const most = Math.max(...lines);
     tops.push(tops[row]! + (HIGH + GAP + (most > 0 ? 0.5 + most * LINE : 0)) * em);
   }
@@ -54,7 +56,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   const left = ({ column }: Placed): number => column * pitch + 0.6 * em;
   const middle = ({ row }: Placed): number => tops[row]! + box.high / 2;
   const best = longest(figure.blocks);
-  const standing = new Map(placed.map((each) => [each.block.id, each]));
+  const standing = new Map(placed.map((other) => [other.block.id, other]));
   const lookOf = ({ id, state }: TreeBlock) => state ?? (best.has(id) ? "longest" : undefined);
 
   return (
@@ -70,47 +72,47 @@ export function Branches({ figure }: { readonly figure: Tree }) {
             ← {before} earlier
           </text>
         )}
-        {placed.map((each) => {
-          const parent = standing.get(each.block.parent ?? "");
-          if (each.block.parent === null) return null;
+        {placed.map((other) => {
+          const parent = standing.get(other.block.parent ?? "");
+          if (other.block.parent === null) return null;
           const from = parent ? left(parent) + box.wide : 0;
-          const turn = left(each) - 0.32 * em;
+          const turn = left(other) - 0.32 * em;
           return (
             <path
-              key={each.block.id}
+              key={other.block.id}
               className={styles.link}
-              data-look={lookOf(each.block)}
-              d={`M${from} ${middle(parent ?? each)}H${turn}V${middle(each)}H${left(each)}`}
+              data-look={lookOf(other.block)}
+              d={`M${from} ${middle(parent ?? other)}H${turn}V${middle(other)}H${left(other)}`}
             />
           );
         })}
-        {placed.map((each) => {
-          const { id, height, by, mark } = each.block;
-          const centre = left(each) + box.wide / 2;
+        {placed.map((other) => {
+          const { id, height, by, mark } = other.block;
+          const center = left(other) + box.wide / 2;
           const lines = names.get(id)!;
-          const under = tops[each.row]! + box.high;
+          const under = tops[other.row]! + box.high;
           return (
-            <g key={id} data-look={lookOf(each.block)} style={colours(each.block)}>
+            <g key={id} data-look={lookOf(other.block)} style={colors(other.block)}>
               <rect
                 className={styles.block}
-                x={left(each)}
-                y={tops[each.row]}
+                x={left(other)}
+                y={tops[other.row]}
                 width={box.wide}
                 height={box.high}
                 rx={0.35 * em}
               />
               <text
                 className={styles.height}
-                x={centre}
-                y={tops[each.row]! + (by ? 1.12 : 1.6) * em}
+                x={center}
+                y={tops[other.row]! + (by ? 1.12 : 1.6) * em}
               >
                 {height}
                 {mark !== undefined && ` ${mark}`}
               </text>
               <text
                 className={styles.by}
-                x={centre}
-                y={tops[each.row]! + 2.05 * em}
+                x={center}
+                y={tops[other.row]! + 2.05 * em}
                 fontSize={Math.min(0.8 * em, (1.75 * box.wide) / by.length)}
               >
                 {by}
@@ -118,14 +120,14 @@ export function Branches({ figure }: { readonly figure: Tree }) {
               {lines.length > 0 && (
                 <path
                   className={styles.pointer}
-                  d={`M${centre} ${under + 0.12 * em}l${0.3 * em} ${0.36 * em}h${-0.6 * em}z`}
+                  d={`M${center} ${under + 0.12 * em}l${0.3 * em} ${0.36 * em}h${-0.6 * em}z`}
                 />
               )}
               {lines.map((line, i) => (
                 <text
                   key={line}
                   className={styles.follower}
-                  x={centre}
+                  x={center}
                   y={under + (1.2 + i * LINE) * em}
                 >
                   {line}
@@ -151,7 +153,7 @@ function followersOf(
   { blocks }: Tree,
   cast: readonly { readonly id: string }[] | null,
 ): readonly string[] {
-  const seen = (id: string): boolean => cast === null || cast.some((each) => each.id === id);
+  const seen = (id: string): boolean => cast === null || cast.some((item) => item.id === id);
   const here = followers.filter(seen);
   const everybody = blocks.flatMap((block) => block.followers.filter(seen));
   return here.length > 1 && here.length === everybody.length ? ["all"] : here;

@@ -1,6 +1,6 @@
 import type { Table } from "../../../wire/frame.ts";
 import styles from "./Cells.module.css";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 
 /** Rows of cells under each other. */
 export function Cells({ figure }: { readonly figure: Table }) {
@@ -31,7 +31,7 @@ export function Cells({ figure }: { readonly figure: Table }) {
               return (
                 <td key={i}>
                   {cell && (
-                    <span data-state={cell.state} style={colours(cell)}>
+                    <span data-state={cell.state} style={colors(cell)}>
                       {cell.text}
                     </span>
                   )}

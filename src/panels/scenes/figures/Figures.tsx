@@ -56,7 +56,7 @@ export function Captioned({
 }) {
   return figure === null || isOnStage(figure) ? null : (
     <figure className={className}>
-      <figcaption className={figure.is === "ring" ? "hidden" : undefined}>
+      <figcaption className={figure.type === "ring" ? "hidden" : undefined}>
         {figure.title}
       </figcaption>
       {drawn(figure)}
@@ -65,14 +65,14 @@ export function Captioned({
   );
 }
 
-type OnStage = Extract<Figure, { readonly is: "outlines" | "arrows" }>;
+type OnStage = Extract<Figure, { readonly type: "outlines" | "arrows" }>;
 
 function isOnStage(figure: Figure): figure is OnStage {
-  return figure.is === "outlines" || figure.is === "arrows";
+  return figure.type === "outlines" || figure.type === "arrows";
 }
 
 function drawn(figure: Exclude<Figure, OnStage>) {
-  switch (figure.is) {
+  switch (figure.type) {
     case "table":
       return <Cells figure={figure} />;
     case "times":

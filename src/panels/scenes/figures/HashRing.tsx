@@ -1,6 +1,6 @@
 import { useId, useState } from "react";
 import type { Ring } from "../../../wire/frame.ts";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 import styles from "./HashRing.module.css";
 import { arcPath, clockwise, rowsOf, SIZE, spotAt } from "./ring-places.ts";
 import { RingMessages } from "./RingMessages.tsx";
@@ -25,9 +25,9 @@ const BAND = 32;
 export function HashRing({ figure }: { readonly figure: Ring }) {
   const { nodes, points, keys, sum } = figure;
   const [pointed, setPointed] = useState<string | null>(null);
-  const colourOf = (id: string): React.CSSProperties => {
-    const node = nodes.find((each) => each.id === id);
-    return node?.state === "down" ? DOWN : colours(node ?? {});
+  const colorOf = (id: string): React.CSSProperties => {
+    const node = nodes.find((candidate) => candidate.id === id);
+    return node?.state === "down" ? DOWN : colors(node ?? {});
   };
   const half = keys.length > NAMED_KEYS ? DOT : KEY;
   const rows = rowsOf(
@@ -50,7 +50,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
               d={arcPath(points.at(i - 1)!.at, at, radius)}
               className={styles.arc}
               data-open={arc.open}
-              style={colourOf(arc.node)}
+              style={colorOf(arc.node)}
             />
           ))}
           {!named &&
@@ -62,7 +62,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
                   key={at}
                   d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
                   className={styles.mark}
-                  style={colourOf(node)}
+                  style={colorOf(node)}
                 />
               );
             })}
@@ -75,7 +75,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
                   key={at}
                   className={styles.node}
                   data-state={nodes.find(({ id }) => id === node)?.state}
-                  style={colourOf(node)}
+                  style={colorOf(node)}
                 >
                   <circle cx={x} cy={y} r={NODE} />
                   <text x={x} y={y - 12}>
@@ -98,7 +98,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
                   data-open={key.open}
                   data-moved={key.moved}
                   data-shown={key === shown}
-                  style={colourOf(key.node)}
+                  style={colorOf(key.node)}
                   // The mouse points only: space still leads on to the next beat.
                   onMouseDown={(event) => event.preventDefault()}
                   onPointerEnter={() => setPointed(key.id)}
@@ -131,7 +131,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
           {pointed === null && !(sum && named && points.length > 0) && (
             <dl>
               {nodes.map(({ id, keys: count, state }) => (
-                <div key={id} data-state={state} style={colourOf(id)}>
+                <div key={id} data-state={state} style={colorOf(id)}>
                   <dt>{id}</dt>
                   <dd>{count}</dd>
                 </div>

@@ -12,14 +12,14 @@ const MARGIN = 22;
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;
   const high = owners.length * LINE + 6;
-  const centre = (level: number, place: number) =>
+  const center = (level: number, place: number) =>
     MARGIN + ((place + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
   const nodes = levels.flatMap((row, level) =>
     row.map((node, place) => ({
       ...node,
       level,
       place,
-      x: centre(level, place),
+      x: center(level, place),
       y: 6 + level * LEVEL,
     })),
   );
@@ -38,7 +38,7 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
             key={`${level} ${place}`}
             className={styles.edge}
             data-differs={differs}
-            d={`M${centre(level - 1, place >> 1)} ${y - LEVEL + high}L${x} ${y}`}
+            d={`M${center(level - 1, place >> 1)} ${y - LEVEL + high}L${x} ${y}`}
           />
         ))}
         {nodes.map(({ level, place, x, y, hashes, differs, compared }) => (
@@ -63,7 +63,7 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
           </text>
         ))}
         {leaves.map((leaf, place) => (
-          <text key={leaf} x={centre(levels.length - 1, place)} y={bottom + high + 17}>
+          <text key={leaf} x={center(levels.length - 1, place)} y={bottom + high + 17}>
             {leaf}
           </text>
         ))}

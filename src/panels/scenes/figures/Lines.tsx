@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import type { TimeLines } from "../../../wire/frame.ts";
 import { useRun } from "../../lab-context.ts";
 import { seconds } from "../../times.ts";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 import styles from "./Lines.module.css";
 import { placeWords } from "./words.ts";
 
@@ -46,7 +46,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
                   style={{
                     left: `${place(span.from)}%`,
                     width: `${place(span.to ?? now) - place(span.from)}%`,
-                    ...colours(span),
+                    ...colors(span),
                   }}
                 >
                   <span>{span.text}</span>
@@ -57,7 +57,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
                   key={`${mark.at} ${mark.text}`}
                   className={styles.mark}
                   title={seconds(mark.at)}
-                  style={{ left: `${place(mark.at)}%`, ...colours(mark) }}
+                  style={{ left: `${place(mark.at)}%`, ...colors(mark) }}
                 >
                   {mark.text}
                 </li>
@@ -70,7 +70,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
       {untold.size > 0 && (
         <ul className={styles.untold} aria-hidden="true">
           {[...untold].map(([text, span]) => (
-            <li key={text} style={colours(span)}>
+            <li key={text} style={colors(span)}>
               {text}
             </li>
           ))}

@@ -1,5 +1,5 @@
 import type { Log } from "../../../wire/frame.ts";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 import styles from "./LogLines.module.css";
 
 /** The lines of a log, in columns. */
@@ -7,7 +7,7 @@ export function LogLines({ figure: { lines } }: { readonly figure: Log }) {
   return (
     <ol className={styles.log}>
       {lines.map(({ node, level, text, tag }, i) => (
-        <li key={i} style={colours({ tone: level === "error" ? "traitor" : "candidate" })}>
+        <li key={i} style={colors({ tone: level === "error" ? "traitor" : "candidate" })}>
           <span className={styles.tag}>{tag}</span>
           <span className={styles.level}>{level}</span>
           <b>{node}</b>

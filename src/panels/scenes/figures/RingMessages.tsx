@@ -1,7 +1,7 @@
 import { useStore } from "zustand";
 import type { Ring } from "../../../wire/frame.ts";
 import { useLab, usePage } from "../../lab-context.ts";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 import styles from "./HashRing.module.css";
 import { SIZE, spotAt, type Spot } from "./ring-places.ts";
 
@@ -33,7 +33,7 @@ export function RingMessages({ points, radius }: RingMessagesProps) {
   };
   return (
     <svg viewBox={`0 0 ${SIZE} ${SIZE}`} aria-hidden="true" className={styles.over}>
-      {[...run.flights.values()].map(({ id, from, to, view, since, progress, arrives, waits }) => {
+      {[...run.packets.values()].map(({ id, from, to, view, since, progress, arrives, waits }) => {
         const [start, end] = [spotOf(from), spotOf(to)];
         if (!start || !end) return null;
         const gone = waits === "retransmission" ? 0 : (run.time - since) / (arrives - since);
@@ -48,7 +48,7 @@ export function RingMessages({ points, radius }: RingMessagesProps) {
         const { x, y } = on(edge + share * (1 - 2 * edge));
         const width = 30 + 16 * view.label.length;
         return (
-          <g key={id} className={styles.message} style={colours(view)}>
+          <g key={id} className={styles.message} style={colors(view)}>
             <path d={`M${left.x} ${left.y}L${x} ${y}`} />
             <rect x={x - width / 2} y={y - 22} width={width} height="44" rx="8" />
             <text x={x} y={y}>

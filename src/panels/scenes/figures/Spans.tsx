@@ -1,5 +1,5 @@
 import type { Waterfall } from "../../../wire/frame.ts";
-import { colours } from "./colours.ts";
+import { colors } from "./colours.ts";
 import styles from "./Spans.module.css";
 
 /** A trace as a waterfall: a bar for each span, its name indented below its parent's. */
@@ -8,7 +8,7 @@ export function Spans({ figure: { spans, length } }: { readonly figure: Waterfal
   return (
     <ol className={styles.spans}>
       {spans.map(({ label, depth, start, duration, failed }, i) => (
-        <li key={i} style={colours({ tone: failed ? "traitor" : "follower" })}>
+        <li key={i} style={colors({ tone: failed ? "traitor" : "follower" })}>
           <b style={{ paddingLeft: `${0.7 * depth}em` }}>{label}</b>
           <span className={styles.track}>
             <span style={{ left: share(start), width: share(duration) }} />

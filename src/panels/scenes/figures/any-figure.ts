@@ -46,13 +46,13 @@ function contents(run: Run, manifest: Manifest, staged: Staged): Table {
   );
   const columns = [...found].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
   return {
-    is: "table",
+    type: "table",
     title: "Node state",
     columns,
     rows: holding.map(({ id, status, view }) => ({
       label: id,
       cells: columns.map((column) => {
-        const cell = view.cells.find((each) => each.column === column);
+        const cell = view.cells.find((candidate) => candidate.column === column);
         return cell
           ? {
               text:
@@ -74,22 +74,22 @@ function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   const nodes = castOf(manifest, staged).filter(({ kind }) => kind !== "client");
   const { from, to } = staged.span;
   return {
-    is: "times",
+    type: "times",
     title: "Roles over time",
     from,
     to,
     lines: nodes.map(({ id, kind }) => {
       const states = manifest.charts[kind]?.states ?? [];
       const turns = past(run).filter(
-        (row) => row.node === id && (row.kind === "mode" || row.kind === "crash"),
+        (row) => row.node === id && (row.type === "stateName" || row.type === "crash"),
       );
       return {
         label: id,
         spans: turns.flatMap((row, i) => {
           const end = turns[i + 1]?.time ?? null;
-          if (row.kind === "crash" || (end ?? run.time) <= from || row.time >= to) return [];
-          const tone = states.find((state) => state.id === row.mode!.to)?.tone ?? "plain";
-          const text = row.mode!.to.split(".").at(-1)!;
+          if (row.type === "crash" || (end ?? run.time) <= from || row.time >= to) return [];
+          const tone = states.find((state) => state.id === row.stateName!.to)?.tone ?? "plain";
+          const text = row.stateName!.to.split(".").at(-1)!;
           return [{ from: row.time, to: end, tone, text }];
         }),
       };
@@ -103,19 +103,19 @@ function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   const { from, to } = staged.span;
   const rows = past(run);
   return {
-    is: "times",
+    type: "times",
     title: "Request timeline",
     from,
     to,
     lines: clients.map(({ id }) => {
       const own = rows.filter(
-        (row) => row.node === id && (row.kind === "call" || row.kind === "return"),
+        (row) => row.node === id && (row.type === "call" || row.type === "return"),
       );
       return {
         label: id,
         spans: own.flatMap((call, i) => {
-          if (call.kind !== "call") return [];
-          const end = own.slice(i + 1).find(({ kind }) => kind === "return");
+          if (call.type !== "call") return [];
+          const end = own.slice(i + 1).find(({ type }) => type === "return");
           if ((end?.time ?? run.time) <= from || call.time >= to) return [];
           return [spanOf(call, end)];
         }),

@@ -1,12 +1,12 @@
-import type { Colour } from "../../../wire/frame.ts";
+import type { Color } from "../../../wire/frame.ts";
 
 /** The colour of a part of a figure, as `--colour`. */
-export function colours({ tone, epoch }: Colour): React.CSSProperties {
-  const colour =
+export function colors({ tone, epoch }: Color): React.CSSProperties {
+  const color =
     tone !== undefined && tone !== "plain"
       ? `var(--${tone})`
       : epoch !== undefined
         ? `var(--term-${((epoch - 1 + 8) % 8) + 1})`
         : "var(--ink-3)";
-  return { ["--colour" as string]: colour };
+  return { ["--colour" as string]: color };
 }

@@ -33,6 +33,6 @@ export function inSpan(plot: Plot, span: Span, time: number): Plot {
 /** What was done in this time: `speed 25%`, `crash n1`. */
 export function marksIn({ rows, event }: Run, span: Span): readonly Marker[] {
   return rows.all
-    .filter((row) => row.kind === "intervention" && row.id <= event && row.time >= span.from)
+    .filter((row) => row.type === "intervention" && row.id <= event && row.time >= span.from)
     .map(({ time, label }) => ({ at: time / SECOND, text: label.replace(/^you: (set )?/, "") }));
 }

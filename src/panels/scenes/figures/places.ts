@@ -44,7 +44,7 @@ export function placesOf(figure: Spacetime, now: number, width: number, em: numb
     placed[i]!.above === placed[j]!.above
       ? (wide(events[i]!.mark) + wide(events[j]!.mark)) / 2 + em / 2
       : em;
-  const neighbours: (readonly [number, number])[] = [];
+  const neighbors: (readonly [number, number])[] = [];
   events.forEach(({ node, at }, i) => {
     const peers = messages.flatMap((message) =>
       message.sending === i ? [message.to] : message.receipt === i ? [message.from] : [],
@@ -54,14 +54,14 @@ export function placesOf(figure: Spacetime, now: number, width: number, em: numb
     placed.push({ x: x(at), y: y(node), above });
     const last = events.findLastIndex((event, j) => j < i && event.node === node);
     if (last < 0) return;
-    neighbours.push([last, i]);
+    neighbors.push([last, i]);
     placed[i]!.x = Math.max(x(at), placed[last]!.x + apart(last, i));
   });
   // Where there is no more room at the end, those before it move closer.
   placed.forEach((event, i) => {
     event.x = Math.min(event.x, width - wide(events[i]!.mark) / 2);
   });
-  for (const [i, j] of neighbours.toReversed())
+  for (const [i, j] of neighbors.toReversed())
     placed[i]!.x = Math.min(placed[i]!.x, placed[j]!.x - apart(i, j));
 
   const crossings = processes.map(

@@ -9,11 +9,11 @@ const staged = { places: null, light: null, span: { from: 0, to: 400 } };
 
 /** p multicasts at 100; q receives and replies at 200; p's message to r is still on its way. */
 const ROWS: readonly Partial<TraceRow>[] = [
-  { kind: "send", time: 100, node: "p", peer: "q", message: 1, mark: "1" },
-  { kind: "send", time: 100, node: "p", peer: "r", message: 2, mark: "1" },
-  { kind: "deliver", time: 200, node: "q", peer: "p", message: 1 },
-  { kind: "note", time: 200, node: "q", mark: "2" },
-  { kind: "send", time: 200, node: "q", peer: "p", message: 3, mark: "3" },
+  { type: "send", time: 100, node: "p", peer: "q", message: 1, mark: "1" },
+  { type: "send", time: 100, node: "p", peer: "r", message: 2, mark: "1" },
+  { type: "deliver", time: 200, node: "q", peer: "p", message: 1 },
+  { type: "log", time: 200, node: "q", mark: "2" },
+  { type: "send", time: 200, node: "q", peer: "p", message: 3, mark: "3" },
 ];
 
 function runOf(rows: readonly Partial<TraceRow>[]) {
@@ -48,10 +48,10 @@ test("events of one moment stand side by side", () => {
 
 test("markers leave from the recording, and the cut joins the processes that have recorded", () => {
   const rows: readonly Partial<TraceRow>[] = [
-    { kind: "note", time: 100, node: "p", mark: "records 5", cut: true },
-    { kind: "send", time: 100, node: "p", peer: "q", message: 1, control: true },
-    { kind: "deliver", time: 200, node: "q", peer: "p", message: 1 },
-    { kind: "note", time: 200, node: "q", mark: "records 7", cut: true },
+    { type: "log", time: 100, node: "p", mark: "records 5", cut: true },
+    { type: "send", time: 100, node: "p", peer: "q", message: 1, control: true },
+    { type: "deliver", time: 200, node: "q", peer: "p", message: 1 },
+    { type: "log", time: 200, node: "q", mark: "records 7", cut: true },
   ];
   const snapshot = spacetime(runOf(rows), manifest, staged);
   expect(snapshot.events.map(({ mark }) => mark)).toEqual(["records 5", "records 7"]);

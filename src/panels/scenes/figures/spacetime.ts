@@ -24,24 +24,24 @@ export function spacetime(
   const messages = new Map<number, Message>();
   for (const row of rows) {
     const flying = messages.get(row.message);
-    if (row.kind === "send" && cast.includes(row.peer!))
+    if (row.type === "send" && cast.includes(row.peer!))
       messages.set(row.message, setsOut(row, eventOf(events, row), run, light));
-    else if (row.kind === "duplicate" && messages.has(row.of!))
+    else if (row.type === "duplicate" && messages.has(row.of!))
       messages.set(row.message, setsOut(row, messages.get(row.of!)!.sending, run, light));
-    else if (row.kind === "deliver" && flying) {
+    else if (row.type === "deliver" && flying) {
       const receipt = eventOf(events, row);
       messages.set(row.message, { ...flying, receipt, arrives: row.time, progress: 1 });
-    } else if (row.kind === "drop" && flying) {
+    } else if (row.type === "drop" && flying) {
       const { at } = events[flying.sending]!;
       const arrives = row.at ? at + (row.time - at) / row.at : row.time;
       messages.set(row.message, { ...flying, lost: true, progress: row.at ?? 1, arrives });
-    } else if (row.kind === "note" && row.mark !== undefined) eventOf(events, row);
+    } else if (row.type === "log" && row.mark !== undefined) eventOf(events, row);
   }
   for (const { lit, sending, receipt } of messages.values())
     if (lit) for (const end of [sending, receipt]) if (end !== null) events[end]!.lit = true;
   for (const event of events) event.lit ||= light === null || light.nodes.includes(event.node);
   return {
-    is: "spacetime",
+    type: "spacetime",
     title: "Dots are events, and arrows are messages",
     ...span,
     processes: cast.map((id) => ({ id, down: downtimes(past(run), id) })),
@@ -75,12 +75,12 @@ export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime 
 }
 
 /** The event that a row tells of: a new one, or the one before it, where both are of the same moment and carry the same mark. */
-function eventOf(events: Event[], { node, time: at, kind, mark, cut, control }: TraceRow): number {
+function eventOf(events: Event[], { node, time: at, type, mark, cut, control }: TraceRow): number {
   const last = events.findLastIndex((event) => event.node === node);
   const event = events[last];
   const told = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
   // Markers leave from the event at which the state is recorded.
-  const joins = kind === "note" ? event?.mark === undefined : control && event?.cut;
+  const joins = type === "log" ? event?.mark === undefined : control && event?.cut;
   if (event?.at === at && (event.mark === mark || joins)) {
     Object.assign(event, told);
     return last;
@@ -91,8 +91,8 @@ function eventOf(events: Event[], { node, time: at, kind, mark, cut, control }: 
 function setsOut(row: TraceRow, sending: number, run: Run, light: Light | null): Message {
   const from = row.node!;
   const to = row.peer!;
-  const flight = run.flights.get(row.message);
-  const { since = 0, progress = 0, arrives = row.time } = flight ?? {};
+  const packet = run.packets.get(row.message);
+  const { since = 0, progress = 0, arrives = row.time } = packet ?? {};
   const left = arrives > since ? (arrives - run.time) / (arrives - since) : 0;
   return {
     from,
@@ -100,7 +100,7 @@ function setsOut(row: TraceRow, sending: number, run: Run, light: Light | null):
     sending,
     receipt: null,
     arrives,
-    progress: flight?.waits === "retransmission" ? 0 : 1 - (1 - progress) * Math.max(0, left),
+    progress: packet?.waits === "retransmission" ? 0 : 1 - (1 - progress) * Math.max(0, left),
     lost: false,
     ...(row.control && { control: row.control }),
     label: row.label,
@@ -113,9 +113,9 @@ function setsOut(row: TraceRow, sending: number, run: Run, light: Light | null):
 
 function downtimes(rows: readonly TraceRow[], id: string): Spacetime["processes"][number]["down"] {
   const turns = rows.filter(
-    ({ node, kind }) => node === id && (kind === "crash" || kind === "restart"),
+    ({ node, type }) => node === id && (type === "crash" || type === "restart"),
   );
-  return turns.flatMap(({ kind, time }, i) =>
-    kind === "crash" ? [{ from: time, to: turns[i + 1]?.time ?? null }] : [],
+  return turns.flatMap(({ type, time }, i) =>
+    type === "crash" ? [{ from: time, to: turns[i + 1]?.time ?? null }] : [],
   );
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Plan } from "../messages.ts";
 
 const PAPER = "Lamport, Shostak & Pease 1982";
@@ -39,37 +39,37 @@ interface Counted {
   readonly depth: number;
 }
 
-export const notes = {
+export const logEvents = {
   ordered: (n, { number, plan, lieutenants }: Said & { readonly lieutenants: number }) => ({
     label: `order ${number}: ${plan}`,
-    simple: `${n} calls every friend: “${plan === "attack" ? "Attack" : "Retreat"}!”`,
+    eli5: `${n} calls every friend: “${plan === "attack" ? "Attack" : "Retreat"}!”`,
     expert: `${n} sends order ${number}, ${plan}, to each of ${lieutenants} lieutenants.`,
     source: `${PAPER} §3, OM(m) step 1`,
     weight: "turn",
   }),
   "heard-order": (n, { from, number, plan }: Heard) => ({
     label: `hears ${plan}`,
-    simple: `${n} hears ${from} say: “${plan}”.`,
+    eli5: `${n} hears ${from} say: “${plan}”.`,
     expert: `${n} receives order ${number} from the commander ${from}: ${plan}.`,
     source: `${PAPER} §3, OM(m) step 2`,
     weight: "detail",
   }),
   "heard-relay": (n, { from, path, plan }: Heard & { readonly path: readonly NodeId[] }) => ({
     label: `hears of ${plan}`,
-    simple: `${n} hears from ${from} what others are said to have said: “${plan}”.`,
+    eli5: `${n} hears from ${from} what others are said to have said: “${plan}”.`,
     expert: `${n} receives on the path ${path.toReversed().join(" ‹ ")}: ${plan}.`,
     source: `${PAPER} §3, OM(m) step 2`,
     weight: "detail",
   }),
   absent: (n, { number, round, who }: Absent) => ({
     label: "hears nothing",
-    simple: `${n} has waited long enough for ${who.join(", ")}. Silence counts as “retreat”.`,
+    eli5: `${n} has waited long enough for ${who.join(", ")}. Silence counts as “retreat”.`,
     expert: `${n} ends round ${round} of order ${number} without a word of ${who.join(", ")} and uses RETREAT in its place.`,
     source: `${PAPER} §3, A3; §6`,
   }),
   "passed-on": (n, { round, depth, messages, plan }: PassedOn) => ({
     label: `passes on ${plural(messages, "{n} word", "{n} words")}`,
-    simple:
+    eli5:
       plan === null
         ? `${n} tells the others what the others have told it.`
         : `${n} tells the others: “I was told: ${plan}.”`,
@@ -80,19 +80,19 @@ export const notes = {
     label: `obeys: ${plan}`,
     ...(depth === 0
       ? {
-          simple: `${n} asks nobody and does what it was told: ${plan}.`,
+          eli5: `${n} asks nobody and does what it was told: ${plan}.`,
           expert: `${n} uses what it received: ${plan}. OM(0) asks nobody else.`,
         }
       : attacks === retreats
         ? {
-            simple: `${n} has counted as many for attack as for retreat. To be on the safe side it retreats.`,
+            eli5: `${n} has counted as many for attack as for retreat. To be on the safe side it retreats.`,
             expert: `${n} counts attack ${attacks}, retreat ${retreats}: no majority, so RETREAT.`,
           }
         : {
-            simple: `${n} has counted ${attacks} for attack and ${retreats} for retreat. It does what most say: ${plan}.`,
+            eli5: `${n} has counted ${attacks} for attack and ${retreats} for retreat. It does what most say: ${plan}.`,
             expert: `${n} counts attack ${attacks}, retreat ${retreats}, and obeys the majority: ${plan}.`,
           }),
     source: `${PAPER} §3, OM(m) step 3`,
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

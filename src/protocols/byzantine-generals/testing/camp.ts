@@ -1,7 +1,7 @@
 /** As many generals as a test wants, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
 import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
 import { commander } from "../commander.ts";
@@ -10,8 +10,8 @@ import { ENOUGH_LOYAL } from "../lieutenant-state.ts";
 import { lieutenant } from "../lieutenant.ts";
 import { messagesPerOrder } from "../meters.ts";
 import type { Schedule } from "../schedule.ts";
-import { treacheries } from "../treacheries.ts";
-import { generalsPresenters } from "../view.ts";
+import { byzantineBehaviors } from "../treacheries.ts";
+import { generalsRenderers } from "../view.ts";
 
 /** Orders at 1 s, 2 s, …; rounds of 100 ms. */
 const schedule: Schedule = { first: SECOND, period: SECOND, round: 100 * MILLISECOND };
@@ -19,7 +19,7 @@ const schedule: Schedule = { first: SECOND, period: SECOND, round: 100 * MILLISE
 /** @param latency of every link; 10 ms where it is left out */
 export function camp(
   generals: number,
-  latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
+  latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {
   const lieutenants = Array.from({ length: generals - 1 }, (_, i) => `g${i + 1}`);
   return lesson({
@@ -34,12 +34,15 @@ export function camp(
       })),
     ],
     links: () => ({ latency }),
-    presenters: generalsPresenters,
-    knobs: [bareKnob("m", "1", "0", "2", "3", "4"), bareKnob("order", "coin", "attack", "retreat")],
+    renderers: generalsRenderers,
+    parameters: [
+      bareParameter("m", "1", "0", "2", "3", "4"),
+      bareParameter("order", "coin", "attack", "retreat"),
+    ],
     rules: [bareRule(ENOUGH_LOYAL)],
     monitors: interactiveConsistency,
-    meters: [messagesPerOrder],
-    treacheries,
+    metrics: [messagesPerOrder],
+    byzantineBehaviors,
     layout: {},
     legend: [],
   });

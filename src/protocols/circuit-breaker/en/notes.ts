@@ -3,7 +3,7 @@
  * an expert with its source.
  */
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 
 /** How many of the last attempts have failed. */
 interface Failures {
@@ -17,38 +17,38 @@ interface WereReset {
   readonly again: number;
 }
 
-export const notes = {
+export const logEvents = {
   opened: (c, { failures, of }: Failures) => ({
-    simple: `At ${c}, ${failures} of the last ${of} calls came to nothing. They leave the telephone alone for a while.`,
+    eli5: `At ${c}, ${failures} of the last ${of} calls came to nothing. They leave the telephone alone for a while.`,
     expert: `${c}’s breaker opens: ${failures} of its last ${of} attempts have failed. Requests are refused at once until the sleep window is over.`,
     source: "Nygard 2007, Circuit Breaker",
     weight: "turn",
   }),
   tries: (c, _: Failures) => ({
-    simple: `At ${c}, one of them may try a single call.`,
+    eli5: `At ${c}, one of them may try a single call.`,
     expert: `${c}’s breaker is half-open: one request goes through as a trial, all others are refused.`,
     source: "Nygard 2007, Circuit Breaker",
   }),
   closed: (c, _: Failures) => ({
-    simple: `The one call from ${c} was answered. Everybody there may call again.`,
+    eli5: `The one call from ${c} was answered. Everybody there may call again.`,
     expert: `${c}’s trial was answered in time: its breaker closes.`,
     source: "Nygard 2007, Circuit Breaker",
     weight: "turn",
   }),
   "still-failing": (c, _: Failures) => ({
-    simple: `The one call from ${c} came to nothing. They wait again.`,
+    eli5: `The one call from ${c} came to nothing. They wait again.`,
     expert: `${c}’s trial has failed: its breaker opens for another sleep window.`,
     source: "Nygard 2007, Circuit Breaker",
   }),
   reset: (c, { failed, again }: WereReset) => ({
-    simple: `At ${c} the line went dead: ${plural(failed, "{n} order is", "{n} orders are")} lost. ${again} of them will be made again.`,
+    eli5: `At ${c} the line went dead: ${plural(failed, "{n} order is", "{n} orders are")} lost. ${again} of them will be made again.`,
     expert: `${c}’s connections are reset: ${plural(failed, "{n} attempt fails at once", "{n} attempts fail in one instant")}, ${again} will be retried.`,
     source: "RFC 9293 §3.5.2",
   }),
   "started-empty": (s) => ({
-    simple: `The bakery ${s} opens again. The pile of slips is gone.`,
+    eli5: `The bakery ${s} opens again. The pile of slips is gone.`,
     expert: `${s} starts with an empty queue, and resets the connections of all callers.`,
     source: "Gray 1985, fail-fast modules",
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 import { STORE } from "../store.ts";
 
-export const storeKnob: Knob = {
+export const storeParameter: Parameter = {
   id: STORE,
   label: "Consistency model",
   help: "Which store the replicas keep, from the strongest to the weakest; turning it opens an empty one, for the same clients.",

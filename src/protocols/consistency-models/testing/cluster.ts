@@ -16,7 +16,7 @@ export function clusterOf(store: Store): LessonScenario {
     store,
     sequencer: "n1",
     resend: 200 * MILLISECOND,
-    patience: 1_500 * MILLISECOND,
+    timeout: 1_500 * MILLISECOND,
     roundLow: 300 * MILLISECOND,
     roundHigh: 300 * MILLISECOND,
   };
@@ -28,10 +28,10 @@ export function clusterOf(store: Store): LessonScenario {
     thinkLow: 1_000 * SECOND,
     thinkHigh: 2_000 * SECOND,
     attempt: 300 * MILLISECOND,
-    patience: SECOND,
+    timeout: SECOND,
     retry: SECOND,
   });
-  const { behavior, timers, presenters } = stores[store];
+  const { behavior, timers, renderers } = stores[store];
   return lesson({
     id: "cluster",
     nodes: [
@@ -46,11 +46,11 @@ export function clusterOf(store: Store): LessonScenario {
     links: (from, to) =>
       from.kind === "client" && to.kind === "client"
         ? null
-        : { latency: { kind: "fixed", value: 10 * MILLISECOND } },
+        : { latency: { type: "fixed", value: 10 * MILLISECOND } },
     keys: ["x", "y"],
     timers,
     operations: dataOperations,
-    presenters,
+    renderers,
     rules,
     monitors: [consistency("sequential", () => true), consistency("causal", () => true)],
     layout: {},

@@ -1,7 +1,7 @@
 /** Each note as a sentence: to a child (a village round a pond whose houses keep its books), and to an expert with its source. */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import { PLACEMENT_NAMES, type Placement } from "../placement.ts";
 
 /** How many keys move, and between whom. */
@@ -25,10 +25,10 @@ interface Turn {
 
 type Epoch = Pick<Turn, "epoch">;
 
-export const notes = {
+export const logEvents = {
   // Nodes.
   gives: (n, { keys, to, keeps }: Gives) => ({
-    simple: `House ${n} carries ${plural(keys, "{n} book to where it belongs", "{n} books to where they belong")} now: ${to.join(", ")}.`,
+    eli5: `House ${n} carries ${plural(keys, "{n} book to where it belongs", "{n} books to where they belong")} now: ${to.join(", ")}.`,
     expert: keeps
       ? plural(
           keys,
@@ -43,32 +43,32 @@ export const notes = {
     source: "Karger et al. 1997; DeCandia et al. 2007 §4.9",
   }),
   waits: (n, { from }: { readonly from: readonly NodeId[] }) => ({
-    simple: `House ${n} waits for books from ${from.join(", ")}.`,
+    eli5: `House ${n} waits for books from ${from.join(", ")}.`,
     expert: `${n} owns keys that are to come from ${from.join(", ")}; until then it answers “moving” for them.`,
     source: "DeCandia et al. 2007 §4.9",
   }),
   received: (n, { keys, from }: Keys & { readonly from: NodeId; readonly left: number }) => ({
-    simple: `House ${n} puts ${plural(keys, "{n} book", "{n} books")} from ${from} on its shelf and sends word.`,
+    eli5: `House ${n} puts ${plural(keys, "{n} book", "{n} books")} from ${from} on its shelf and sends word.`,
     expert: `${n} has ${plural(keys, "{n} key", "{n} keys")} from ${from} on disk and acknowledges.`,
     source: "DeCandia et al. 2007 §4.9",
   }),
   forgets: (n, { keys, to }: Keys & { readonly to: NodeId }) => ({
-    simple: `House ${n} hears that ${to} has the ${plural(keys, "book, and throws its own copy", "{n} books, and throws its own copies")} away.`,
+    eli5: `House ${n} hears that ${to} has the ${plural(keys, "book, and throws its own copy", "{n} books, and throws its own copies")} away.`,
     expert: `${to} has acknowledged: ${n} deletes its ${plural(keys, "copy of {n} key", "copies of {n} keys")}.`,
     weight: "detail",
   }),
   "still-moving": (n) => ({
-    simple: `House ${n} says: that book is still on its way to me. Ask again in a moment.`,
+    eli5: `House ${n} says: that book is still on its way to me. Ask again in a moment.`,
     expert: `${n} owns the key by its view and has not received it: “moving”, the client tries again.`,
     source: "Redis Cluster specification, TRYAGAIN",
   }),
   "old-view": (n) => ({
-    simple: `House ${n} says: your list of houses is old. Here is mine.`,
+    eli5: `House ${n} says: your list of houses is old. Here is mine.`,
     expert: `The request carries an older epoch than ${n}’s: it is not served, and the answer carries the newer view.`,
     source: "Redis Cluster specification, MOVED",
   }),
   "has-none": (n, { key }: { readonly key: string }) => ({
-    simple: `House ${n} says: I have no book ${key}.`,
+    eli5: `House ${n} says: I have no book ${key}.`,
     expert: `${n} is asked for ${key} and answers that there is no such key.`,
     source: "Karger et al. 1997",
     weight: "turn",
@@ -76,33 +76,33 @@ export const notes = {
 
   // The membership service.
   joins: (_, { node, members, placement }: Turn) => ({
-    simple: `House ${node} belongs to the village from now on. Everybody gets the new list.`,
+    eli5: `House ${node} belongs to the village from now on. Everybody gets the new list.`,
     expert: `A new view: ${node} joins as one of ${members} nodes, placed by ${PLACEMENT_NAMES[placement]}.`,
     source: "Karger et al. 1997, views",
     weight: "turn",
   }),
   leaves: (_, { node, members, placement }: Turn) => ({
-    simple: `House ${node} does not belong any more. Its books go to others.`,
+    eli5: `House ${node} does not belong any more. Its books go to others.`,
     expert: `A new view: ${node} leaves, ${plural(members, "{n} node is", "{n} nodes are")} left, placed by ${PLACEMENT_NAMES[placement]}.`,
     source: "Karger et al. 1997, views",
     weight: "turn",
   }),
   "placed-anew": (_, { placement }: Turn) => ({
-    simple: "The same houses, but another way to share the books out among them.",
+    eli5: "The same houses, but another way to share the books out among them.",
     expert: `A new view with the same members, placed by ${PLACEMENT_NAMES[placement]}.`,
     source: "Karger et al. 1997, views",
     weight: "turn",
   }),
   "all-settled": (_, { epoch }: Epoch) => ({
-    simple: "Every book is where it belongs.",
+    eli5: "Every book is where it belongs.",
     expert: `Everybody concerned has settled under view ${epoch}; the next change may begin.`,
     source: "Karger et al. 1997, views",
   }),
 
   // Clients.
   learns: (c, { epoch }: Epoch) => ({
-    simple: `${c} looks at the new list and asks at another house.`,
+    eli5: `${c} looks at the new list and asks at another house.`,
     expert: `${c} takes over view ${epoch} and asks the node that it names.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

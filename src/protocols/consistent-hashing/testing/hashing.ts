@@ -1,14 +1,14 @@
 /** A service of consistent hashing without a lesson, for tests: so many nodes and keys, a fixed delay. */
-import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
-import { serviceLinks, workloadKnob } from "../../workload.ts";
+import { serviceLinks, workloadParameter } from "../../workload.ts";
 import { loadBound, lookupsFind, monotone, noKeyLost } from "../invariants.ts";
 import { keysMoved, loadSpread } from "../meters.ts";
 import { HANDOFF, KEEP_UNTIL_RECEIVED, SAME_VIEW } from "../node-state.ts";
 import { hashingNodes, hashingOperations, type HashingService } from "../nodes.ts";
 import { keysUpTo, PLACEMENTS } from "../placement.ts";
-import { hashingPresenters } from "../view.ts";
+import { hashingRenderers } from "../view.ts";
 
 export const SMALL: HashingService = {
   members: 3,
@@ -21,7 +21,7 @@ export const SMALL: HashingService = {
     thinkHigh: 800 * MILLISECOND,
     attempt: 900 * MILLISECOND,
     retry: 250 * MILLISECOND,
-    patience: 6_000 * MILLISECOND,
+    timeout: 6_000 * MILLISECOND,
   },
 };
 
@@ -32,18 +32,18 @@ export const hashing = (service: HashingService) =>
     id: "hashing",
     nodes: hashingNodes(service),
     links: serviceLinks(DELAY, DELAY),
-    knobs: [
-      bareKnob("placement", ...PLACEMENTS),
-      bareKnob("virtual", "20", "1", "200"),
-      bareKnob("bound", "1.25", "1"),
-      workloadKnob,
+    parameters: [
+      bareParameter("placement", ...PLACEMENTS),
+      bareParameter("virtual", "20", "1", "200"),
+      bareParameter("bound", "1.25", "1"),
+      workloadParameter,
     ],
     rules: [bareRule(HANDOFF), bareRule(SAME_VIEW), bareRule(KEEP_UNTIL_RECEIVED)],
     monitors: [noKeyLost, lookupsFind, monotone, loadBound],
-    meters: [keysMoved, loadSpread],
+    metrics: [keysMoved, loadSpread],
     operations: hashingOperations,
     keys: keysUpTo(service.keys),
-    presenters: hashingPresenters,
+    renderers: hashingRenderers,
     layout: {},
     legend: [],
   });

@@ -1,10 +1,10 @@
 /** What a learner may set, and what that does. */
-import type { Knob, KnobValue } from "../../../kernel/settings.ts";
+import type { Parameter, ParameterValue } from "../../../kernel/settings.ts";
 import type { ObjectType, Schema } from "../objects.ts";
 import { OBJECT, OP_BASED, SPREAD, STATE_BASED } from "../state.ts";
 
 /** What is said of each type where one is chosen. */
-const TYPES: Readonly<Record<ObjectType, Required<Pick<KnobValue, "label" | "help">>>> = {
+const TYPES: Readonly<Record<ObjectType, Required<Pick<ParameterValue, "label" | "help">>>> = {
   "g-counter": {
     label: "Grow-only counter",
     help: "G-counter: everybody counts its own, and the sum is shown.",
@@ -28,7 +28,7 @@ const TYPES: Readonly<Record<ObjectType, Required<Pick<KnobValue, "label" | "hel
 };
 
 /** The choice of the object that clients work on, in the order of the schema. */
-export function objectKnob(schema: Schema): Knob {
+export function objectParameter(schema: Schema): Parameter {
   return {
     id: OBJECT,
     label: "Data type",
@@ -37,7 +37,7 @@ export function objectKnob(schema: Schema): Knob {
   };
 }
 
-export const spreadKnob: Knob = {
+export const spreadParameter: Parameter = {
   id: SPREAD,
   label: "Replication",
   help: "What replicas send to each other.",

@@ -2,16 +2,16 @@
 import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../lesson.ts";
-import { workloadKnob } from "../../workload.ts";
+import { workloadParameter } from "../../workload.ts";
 import { clientConfig, crdtClient } from "../client.ts";
 import { addWins, causalDelivery, countedOnce, strongConvergence } from "../invariants.ts";
-import { spreadKnob } from "../en/knobs.ts";
+import { spreadParameter } from "../en/knobs.ts";
 import { rules } from "../en/rules.ts";
 import { crdtOperations } from "../operations.ts";
 import { replicaNode } from "../machine.ts";
 import type { Schema } from "../objects.ts";
 import type { ReplicaConfig } from "../state.ts";
-import { crdtLegend, crdtPresenters } from "../view.ts";
+import { crdtLegend, crdtRenderers } from "../view.ts";
 import { REPLICA } from "../world.ts";
 
 const schema: Schema = {
@@ -39,7 +39,7 @@ const client = (home: string, keys: readonly string[]) =>
     reads: 0.1,
     thinkLow: 200 * MILLISECOND,
     thinkHigh: 900 * MILLISECOND,
-    patience: SECOND,
+    timeout: SECOND,
   });
 
 /** @param keys what the clients' workload is about */
@@ -51,15 +51,15 @@ export function replicasOn(keys: readonly string[]): LessonScenario {
       { id: "c1", kind: "client", behavior: crdtClient, config: client("n1", keys) },
       { id: "c2", kind: "client", behavior: crdtClient, config: client("n2", keys) },
     ],
-    links: () => ({ latency: { kind: "fixed", value: 10 * MILLISECOND } }),
-    knobs: [spreadKnob, workloadKnob],
+    links: () => ({ latency: { type: "fixed", value: 10 * MILLISECOND } }),
+    parameters: [spreadParameter, workloadParameter],
     rules,
     monitors: [strongConvergence, addWins, countedOnce, causalDelivery],
     faults: { ...USUAL_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
     operations: crdtOperations,
     keys: Object.keys(schema),
     layout: {},
-    presenters: crdtPresenters({ schema, replicas: REPLICAS }),
+    renderers: crdtRenderers({ schema, replicas: REPLICAS }),
     legend: crdtLegend,
     recovery: 10 * SECOND,
   });

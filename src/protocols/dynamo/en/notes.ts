@@ -1,10 +1,10 @@
 /** What nodes note: to a child (friends with notebooks, slips of paper, a pocket), and to an expert with the paper's section. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import { printValue as print } from "../../../kernel/operation.ts";
+import { formatValue as print } from "../../../kernel/operation.ts";
 import type { Micros } from "../../../kernel/time.ts";
 import type { Tag } from "../../../structures/siblings.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 
 interface Item {
   readonly key: string;
@@ -37,44 +37,44 @@ const SLOPPY = "DeCandia 2007 §4.6";
 
 const names = (nodes: readonly NodeId[]): string => nodes.join(", ");
 
-export const notes = {
+export const logEvents = {
   "read-done": (
     n,
     { stale, from, key, value, client, need }: Done & { readonly stale: readonly NodeId[] },
   ) => {
     if (stale.length === 0)
       return {
-        simple: `${n} has looked with ${names(from)} and tells ${client}: ${key} is ${print(value)}.`,
+        eli5: `${n} has looked with ${names(from)} and tells ${client}: ${key} is ${print(value)}.`,
         expert: `${n} returns ${key} = ${print(value)} to ${client}: R = ${need} have answered (${names(from)}), and none of them an older version.`,
         source: PUT,
         weight: "detail",
       };
     return {
-      simple: `The notebooks differ! ${names(stale)} had something older. ${n} believes the newest page and tells ${client}: ${key} is ${print(value)}.`,
+      eli5: `The notebooks differ! ${names(stale)} had something older. ${n} believes the newest page and tells ${client}: ${key} is ${print(value)}.`,
       expert: `${n} returns ${key} = ${print(value)} to ${client}, the newest of what R = ${need} (${names(from)}) answered; ${names(stale)} answered an older version.`,
       source: PUT,
     };
   },
   "write-done": (n, { key, value, from, client, need }: Done) => ({
-    simple: `“${key} is ${print(value)}” stands in ${from.length} notebooks (${names(from)}). ${n} tells ${client} that it is kept.`,
+    eli5: `“${key} is ${print(value)}” stands in ${from.length} notebooks (${names(from)}). ${n} tells ${client} that it is kept.`,
     expert: `${n} acknowledges ${key} = ${print(value)} to ${client}: W = ${need} have it on disk (${names(from)}). The others of N are still to answer.`,
     source: PUT,
     weight: "detail",
   }),
   "read-failed": (n, { key, client, from, need }: Done) => ({
-    simple: `Too few friends answer about ${key}. ${n} cannot tell ${client} anything.`,
+    eli5: `Too few friends answer about ${key}. ${n} cannot tell ${client} anything.`,
     expert: `${n} refuses ${client}'s read of ${key}: ${from.length} of R = ${need} have answered in time.`,
     source: PUT,
     weight: "turn",
   }),
   "write-failed": (n, { key, value, client, from, need }: Done) => ({
-    simple: `Too few friends have written down “${key} is ${print(value)}”. ${n} tells ${client} that it does not know what will become of it.`,
+    eli5: `Too few friends have written down “${key} is ${print(value)}”. ${n} tells ${client} that it does not know what will become of it.`,
     expert: `${n} refuses ${client}'s write ${key} = ${print(value)}: ${from.length} of W = ${need} have acknowledged it. It is not undone: its outcome is unknown.`,
     source: PUT,
     weight: "turn",
   }),
   "asked-again": (n, { key, f, silent }: Silence) => ({
-    simple: `${n} has heard nothing from ${names(silent)} and calls again.`,
+    eli5: `${n} has heard nothing from ${names(silent)} and calls again.`,
     expert:
       f === "write"
         ? `${n} sends the write of ${key} again to ${names(silent)}; for each of them it keeps a hint. The quorum is strict, or nobody else is left: nobody stands in.`
@@ -85,7 +85,7 @@ export const notes = {
     n,
     { key, f, silent, standIns }: Silence & { readonly standIns: readonly NodeId[] },
   ) => ({
-    simple:
+    eli5:
       f === "write"
         ? `Nobody opens at ${names(silent)}. ${n} gives the slip to ${names(standIns)} next door, to keep it.`
         : `Nobody opens at ${names(silent)}. ${n} asks ${names(standIns)} next door.`,
@@ -94,18 +94,18 @@ export const notes = {
     weight: "turn",
   }),
   "hint-taken": (n, { key, value, hint }: Item & { readonly hint: NodeId }) => ({
-    simple: `${n} puts the slip “${key} is ${print(value)}” into its pocket. It is for ${hint}.`,
+    eli5: `${n} puts the slip “${key} is ${print(value)}” into its pocket. It is for ${hint}.`,
     expert: `${n} keeps ${key} = ${print(value)} with a hint that it belongs to ${hint}, apart from its own copies, and acknowledges it.`,
     source: SLOPPY,
   }),
   "came-home": (n, { from, key, value, before }: News) => ({
-    simple: `${from} brings ${n} what it had kept: ${key} is ${print(value)}, not ${print(before)}.`,
+    eli5: `${from} brings ${n} what it had kept: ${key} is ${print(value)}, not ${print(before)}.`,
     expert: `Hinted handoff: ${n} gets ${key} = ${print(value)} from ${from}, in place of ${print(before)}.`,
     source: SLOPPY,
     weight: "turn",
   }),
   "handed-off": (n, { to, key }: Item & { readonly to: NodeId }) => ({
-    simple: `${to} has got its slip about ${key}. ${n} empties that pocket.`,
+    eli5: `${to} has got its slip about ${key}. ${n} empties that pocket.`,
     expert: `${to} has acknowledged ${key}: ${n} deletes the hint.`,
     source: SLOPPY,
     weight: "detail",
@@ -113,18 +113,18 @@ export const notes = {
   repaired: (n, { from, key, value, before }: News) =>
     from === n
       ? {
-          simple: `${n} finds its own page about ${key} old, and writes the new one: ${print(value)}, not ${print(before)}.`,
+          eli5: `${n} finds its own page about ${key} old, and writes the new one: ${print(value)}, not ${print(before)}.`,
           expert: `Read repair: ${n} coordinates a read and finds its own copy of ${key} old; ${print(value)} takes the place of ${print(before)}.`,
           source: "DeCandia 2007 §5",
         }
       : {
-          simple: `${n} had an old page about ${key}. ${from} has noticed and sends the new one: ${print(value)}, not ${print(before)}.`,
+          eli5: `${n} had an old page about ${key}. ${from} has noticed and sends the new one: ${print(value)}, not ${print(before)}.`,
           expert: `Read repair: a read at ${from} has found ${n}'s copy of ${key} old; ${print(value)} takes the place of ${print(before)}.`,
           source: "DeCandia 2007 §5",
         },
   woke: (n, { copies, hints }: { readonly copies: number; readonly hints: number }) => ({
-    simple: `${n} wakes up. What stood in its notebook and what was in its pockets is still there; what it was just asked is forgotten.`,
+    eli5: `${n} wakes up. What stood in its notebook and what was in its pockets is still there; what it was just asked is forgotten.`,
     expert: `${n} restarts from disk with ${plural(copies, "{n} copy", "{n} copies")} and hints for ${hints} nodes. What it was coordinating is lost; its clients wait in vain.`,
     source: SLOPPY,
   }),
-} satisfies Notes;
+} satisfies LogEvents;

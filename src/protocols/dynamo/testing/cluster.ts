@@ -6,8 +6,8 @@ import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { dataOperations } from "../../workload.ts";
 import { dynamoClient, type DynamoClientConfig } from "../client.ts";
-import { dynamoPromises } from "../invariants.ts";
-import { dynamoPresenters, validateQuorums } from "../lesson.ts";
+import { dynamoInvariants } from "../invariants.ts";
+import { dynamoRenderers, validateQuorums } from "../lesson.ts";
 import { dynamoNode } from "../machine.ts";
 import { staleness } from "../meters.ts";
 import { HINTED_HANDOFF, READ_REPAIR, STRICT_QUORUM, type DynamoConfig } from "../state.ts";
@@ -18,7 +18,7 @@ const RING = ["n2", "n3", "n4", "n5", "n1"];
 const config: DynamoConfig = {
   ring: RING,
   failover: 200 * MILLISECOND,
-  patience: 700 * MILLISECOND,
+  timeout: 700 * MILLISECOND,
   handoff: 500 * MILLISECOND,
 };
 
@@ -30,7 +30,7 @@ const silent: DynamoClientConfig = {
   thinkLow: 1_000 * SECOND,
   thinkHigh: 2_000 * SECOND,
   attempt: 5 * SECOND,
-  patience: SECOND,
+  timeout: SECOND,
   retry: SECOND,
 };
 
@@ -44,7 +44,7 @@ const choice = (id: string, values: readonly string[]) => ({
 /** @param latency of every link; 10 ms where it is left out */
 export function dynamoCluster(
   clientConfig: Partial<DynamoClientConfig> = {},
-  latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
+  latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {
   const asking = { ...silent, ...clientConfig };
   return bareLesson({
@@ -66,8 +66,8 @@ export function dynamoCluster(
     links: (from, to) => (from.kind === "client" && to.kind === "client" ? null : { latency }),
     keys: ["x", "y"],
     operations: dataOperations,
-    presenters: dynamoPresenters,
-    knobs: [
+    renderers: dynamoRenderers,
+    parameters: [
       choice("n", ["3", "1", "2", "4", "5"]),
       choice("r", ["2", "1", "3", "4", "5"]),
       choice("w", ["2", "1", "3", "4", "5"]),
@@ -76,7 +76,7 @@ export function dynamoCluster(
     ],
     rules: [READ_REPAIR, HINTED_HANDOFF, STRICT_QUORUM].map(bareRule),
     validateSettings: validateQuorums,
-    monitors: dynamoPromises,
-    meters: [staleness],
+    monitors: dynamoInvariants,
+    metrics: [staleness],
   });
 }

@@ -3,7 +3,7 @@
  * and go by pigeon), and to an expert with the source.
  */
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Answer } from "../messages.ts";
 import { named } from "../names.ts";
 import type { Request } from "../state.ts";
@@ -12,13 +12,13 @@ import type { Request } from "../state.ts";
 export type Part = "all" | "debit" | "credit";
 
 /** What the bank notes. `left`, `holds`: coins in the payer's account. */
-export const bankNotes = {
+export const bankLogEvents = {
   moved(_, request: Request & { readonly part: Part; readonly left: number }) {
     const { op, id, amount, part, left } = request;
     const [client, to] = [named(request.client), named(request.to)];
     const told = {
       debit: {
-        simple: plural(
+        eli5: plural(
           amount,
           `The banker takes {n} coin from ${client} in the book. She has not given it to ${to} yet.`,
           `The banker takes {n} coins from ${client} in the book. She has not given them to ${to} yet.`,
@@ -26,11 +26,11 @@ export const bankNotes = {
         expert: `The debit of ${amount} from ${client} is on disk; the credit is another write.`,
       },
       credit: {
-        simple: `The banker gives ${to} the ${plural(amount, "{n} coin", "{n} coins")} in the book.`,
+        eli5: `The banker gives ${to} the ${plural(amount, "{n} coin", "{n} coins")} in the book.`,
         expert: `The credit of ${amount} to ${to} is on disk; a crash from here on leaves a transfer that is done and not recorded as done.`,
       },
       all: {
-        simple: `One line in the book: ${plural(amount, "{n} coin goes", "{n} coins go")} from ${client} to ${to}. ${client} has ${left} left.`,
+        eli5: `One line in the book: ${plural(amount, "{n} coin goes", "{n} coins go")} from ${client} to ${to}. ${client} has ${left} left.`,
         expert:
           id === null
             ? `${client}'s request ${op} took effect: ${amount} to ${to}, debit and credit in one write. It bears no id, so nothing is recorded of it.`
@@ -40,7 +40,7 @@ export const bankNotes = {
     return { ...told, source: "Gray 1981" };
   },
   refused: (_, { client, op, id, amount, holds }: Request & { readonly holds: number }) => ({
-    simple: `${named(client)} wants to pay ${plural(amount, "{n} coin", "{n} coins")} and has only ${holds}. The banker says no.`,
+    eli5: `${named(client)} wants to pay ${plural(amount, "{n} coin", "{n} coins")} and has only ${holds}. The banker says no.`,
     expert:
       id === null
         ? `${named(client)}'s request ${op} for ${amount} is not covered by ${holds}: refused.`
@@ -48,22 +48,22 @@ export const bankNotes = {
     source: "Stripe API, idempotent requests",
   }),
   "answered-again": (_, { client, id, answer }: Request & { readonly answer: Answer["type"] }) => ({
-    simple: `“Number ${id} from ${named(client)}? I have done that one.” The banker sends the same answer again and moves nothing.`,
+    eli5: `“Number ${id} from ${named(client)}? I have done that one.” The banker sends the same answer again and moves nothing.`,
     expert: `A copy of ${named(client)}'s request ${id}: the dedupe table has its answer (${answer}), which is sent again; nothing takes effect.`,
     source: "Birrell & Nelson 1984 §3",
     weight: "turn",
   }),
   "ignored-old": (_, { client, id, last }: Request & { readonly last: number }) => ({
-    simple: `An old slip: number ${id} from ${named(client)}, who is at number ${last} already. The banker throws it away.`,
+    eli5: `An old slip: number ${id} from ${named(client)}, who is at number ${last} already. The banker throws it away.`,
     expert: `A late copy of ${named(client)}'s request ${id}: it has answered ${last} since, so the client waits for nothing; dropped.`,
     source: "Birrell & Nelson 1984 §3",
   }),
   woke: (_, { rows }: { readonly rows: number }) => ({
-    simple: `The banker wakes up. Her head is empty; in the book stand the coins and the last ${plural(rows, "number of {n} child", "numbers of {n} children")}.`,
+    eli5: `The banker wakes up. Her head is empty; in the book stand the coins and the last ${plural(rows, "number of {n} child", "numbers of {n} children")}.`,
     expert: `The bank restarts from disk: the accounts, and ${plural(rows, "{n} row", "{n} rows")} of the dedupe table. What it was writing is as its last write left it.`,
     source: "Lampson & Sturgis 1979",
   }),
-} satisfies Notes;
+} satisfies LogEvents;
 
 /** The payment that a client waits for, and how often it has asked for it. */
 interface Asking {
@@ -74,21 +74,21 @@ interface Asking {
 }
 
 /** What a client notes. */
-export const payerNotes = {
+export const payerLogEvents = {
   "asks-again": (client, { op, attempts }: Asking) => ({
-    simple: `${named(client)} has heard nothing. Did the slip get lost, or the answer? Pigeon number ${attempts} goes off with the same slip.`,
+    eli5: `${named(client)} has heard nothing. Did the slip get lost, or the answer? Pigeon number ${attempts} goes off with the same slip.`,
     expert: `${named(client)} sends request ${op} again, attempt ${attempts}: a lost request, a lost answer and a slow bank look alike.`,
     source: "Spector 1982",
   }),
   "no-payment": (client, { to, amount }: { readonly to: string; readonly amount: string }) => ({
-    simple: `${named(client)} cannot pay ${named(to)} “${amount}”: it takes another child, and a whole number of coins.`,
+    eli5: `${named(client)} cannot pay ${named(to)} “${amount}”: it takes another child, and a whole number of coins.`,
     expert: `${named(client)} does not send transfer ${named(to)} ${amount}: a payment goes to another account, and moves a whole positive number of coins.`,
     weight: "detail",
   }),
   "gave-up": (client, { op, to, amount }: Asking) => ({
-    simple: `${named(client)} has heard nothing and will not ask again. Has ${named(to)} got the ${amount} coins? Nobody here can tell.`,
+    eli5: `${named(client)} has heard nothing and will not ask again. Has ${named(to)} got the ${amount} coins? Nobody here can tell.`,
     expert: `${named(client)} gave up on request ${op} after a single attempt: its outcome is unknown.`,
     source: "Spector 1982",
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,35 +1,35 @@
 /** What each promise is called, and what is said when it is broken. */
-import { tellTime, type Micros } from "../../../kernel/time.ts";
+import { formatSeconds, type Micros } from "../../../kernel/time.ts";
 import { named } from "../names.ts";
 
-export const cards = {
+export const invariantInfo = {
   moneyConserved: {
     id: "conserved",
     title: "Total money conserved",
-    simple: "Coins go from one to another; none appear, none get lost.",
+    eli5: "Coins go from one to another; none appear, none get lost.",
     source: "Gray 1981, consistency of a transaction",
   },
   atMostOnce: {
     id: "at-most-once",
     title: "At most once",
-    simple: "Nobody pays twice for one request, and nobody pays who was told no.",
+    eli5: "Nobody pays twice for one request, and nobody pays who was told no.",
     source: "Spector 1982; Birrell & Nelson 1984 §3",
   },
   atLeastOnce: {
     id: "at-least-once",
     title: "At least once",
-    simple: "Who wants to pay and has the coins, pays in the end.",
+    eli5: "Who wants to pay and has the coins, pays in the end.",
     source: "Spector 1982; Birrell & Nelson 1984 §3",
   },
 };
 
 export const verdicts = {
   wrongTotal: (total: number, opening: number, time: Micros) => ({
-    simple:
+    eli5:
       total < opening
         ? `There were ${opening} coins, and now there are ${total}: ${opening - total} have been taken from somebody and given to nobody.`
         : `There were ${opening} coins, and now there are ${total}.`,
-    expert: `The accounts add up to ${total} at ${tellTime(time)}; they held ${opening} at the start.`,
+    expert: `The accounts add up to ${total} at ${formatSeconds(time)}; they held ${opening} at the start.`,
   }),
   tooOften: (
     isTwice: boolean,
@@ -39,7 +39,7 @@ export const verdicts = {
     op: number,
     guarantee: string,
   ) => ({
-    simple: isTwice
+    eli5: isTwice
       ? `${named(client)} asked once to pay ${named(to)} ${amount}, and the bank has done it twice.`
       : `${named(client)} was told no, and yet the bank has paid ${named(to)} ${amount}.`,
     expert: isTwice
@@ -54,7 +54,7 @@ export const verdicts = {
     op: number,
     guarantee: string,
   ) => ({
-    simple: isAcknowledged
+    eli5: isAcknowledged
       ? `${named(client)} was told “done”, but ${named(to)} never got the ${amount}.`
       : `${named(client)} wanted to pay ${named(to)} ${amount} and has given up; it was never done, and never will be.`,
     expert: isAcknowledged

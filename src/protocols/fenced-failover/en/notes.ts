@@ -1,7 +1,7 @@
 /** Each note of fenced failover as a sentence: to a child (officers, numbered hats, a helmsman who keeps the ship’s book), and to an expert with its source. */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Epoch } from "../messages.ts";
 
 const CHUBBY = "Burrows 2006 §2.4";
@@ -42,9 +42,9 @@ interface Overwrote extends Stored {
   readonly of: NodeId;
 }
 
-export const notes = {
+export const logEvents = {
   "hears-nobody": (n, { leader, epoch }: InEpoch & { readonly leader: NodeId }) => ({
-    simple:
+    eli5:
       leader === ""
         ? `${n} hears no drum.`
         : `${n} has not heard the drum of ${leader} for a while. Is there still a captain?`,
@@ -55,53 +55,53 @@ export const notes = {
     source: "Fischer, Lynch & Paterson 1985",
   }),
   "asks-for-votes": (n, { epoch, peers }: InEpoch & { readonly peers: readonly NodeId[] }) => ({
-    simple: `${n} asks ${peers.join(", ")}: may I take hat number ${epoch}?`,
+    eli5: `${n} asks ${peers.join(", ")}: may I take hat number ${epoch}?`,
     expert: `${n} stands for epoch ${epoch} with its own vote and asks ${peers.join(", ")}.`,
     source: DAVIDSON,
   }),
   "takes-over-alone": (n, { epoch }: InEpoch) => ({
-    simple: `${n} asks nobody and takes hat number ${epoch}.`,
+    eli5: `${n} asks nobody and takes hat number ${epoch}.`,
     expert: `${n} takes epoch ${epoch} by itself: without a majority another may take the same.`,
     source: DAVIDSON,
     weight: "turn",
   }),
   voted: (n, { epoch, for: candidate }: Asked) => ({
-    simple: `${n} hears no drum either and is for ${candidate}.`,
+    eli5: `${n} hears no drum either and is for ${candidate}.`,
     expert: `${n} votes for ${candidate} in epoch ${epoch}, and for nobody else in it.`,
     weight: "detail",
   }),
   "refused-vote": (n, { epoch, for: candidate, voted, hears }: RefusedVote) => {
     if (hears === "")
       return {
-        simple: `${n} is not for ${candidate}: it has given its word for number ${voted}.`,
+        eli5: `${n} is not for ${candidate}: it has given its word for number ${voted}.`,
         expert: `${n} refuses its vote for epoch ${epoch} to ${candidate}: it has voted in epoch ${voted}.`,
         weight: "detail",
       };
     if (hears === n)
       return {
-        simple: `${n} is captain itself and says so to ${candidate}.`,
+        eli5: `${n} is captain itself and says so to ${candidate}.`,
         expert: `${n} is primary and refuses its vote for epoch ${epoch} to ${candidate}.`,
         weight: "detail",
       };
     return {
-      simple: `${n} still hears the drum of ${hears} and is not for ${candidate}.`,
+      eli5: `${n} still hears the drum of ${hears} and is not for ${candidate}.`,
       expert: `${n} hears ${hears} and refuses its vote for epoch ${epoch} to ${candidate}.`,
       weight: "detail",
     };
   },
   "won-majority": (n, { epoch, votes }: InEpoch & { readonly votes: readonly NodeId[] }) => ({
-    simple: `${votes.join(", ")} are for ${n}: more than half. It takes hat number ${epoch} to the helmsman.`,
+    eli5: `${votes.join(", ")} are for ${n}: more than half. It takes hat number ${epoch} to the helmsman.`,
     expert: `${n} has the votes of ${votes.join(", ")}, a majority: epoch ${epoch} is its own. It claims the disk.`,
     source: DAVIDSON,
   }),
   "took-over": (n, { epoch, blocks }: InEpoch & { readonly blocks: number }) => ({
-    simple: `${n} is captain with hat number ${epoch}. It has read in the book how far it goes.`,
+    eli5: `${n} is captain with hat number ${epoch}. It has read in the book how far it goes.`,
     expert: `${n} is primary of epoch ${epoch}. It read ${plural(blocks, "{n} block and will write behind it", "{n} blocks and will write behind them")}.`,
     source: CHUBBY,
     weight: "turn",
   }),
   "fenced-off": (n, { epoch, highest }: InEpoch & { readonly highest: Epoch }) => ({
-    simple: `${n} learns from the helmsman that there is hat number ${highest}, and takes its own off.`,
+    eli5: `${n} learns from the helmsman that there is hat number ${highest}, and takes its own off.`,
     expert: `${n}, primary of epoch ${epoch}, is fenced off by epoch ${highest} and steps down.`,
     source: KLEPPMANN,
     weight: "turn",
@@ -110,7 +110,7 @@ export const notes = {
     n,
     { to, epoch, newer }: InEpoch & { readonly to: NodeId; readonly newer: Epoch },
   ) => ({
-    simple: `${n} hears the drum of ${to} and takes its hat off.`,
+    eli5: `${n} hears the drum of ${to} and takes its hat off.`,
     expert:
       newer === epoch
         ? `${n} hears ${to} as primary of its own epoch ${epoch} and gives way to the lower name.`
@@ -119,7 +119,7 @@ export const notes = {
     weight: "turn",
   }),
   resigned: (n, { epoch }: InEpoch) => ({
-    simple: `The helmsman does not answer ${n}. A captain whom the helm does not hear is none: it takes its hat off.`,
+    eli5: `The helmsman does not answer ${n}. A captain whom the helm does not hear is none: it takes its hat off.`,
     expert: `${n}, primary of epoch ${epoch}, has had no answer of the disk for too long and resigns, so that another may try.`,
     source: "Pacemaker, no-quorum-policy and demotion",
     weight: "turn",
@@ -127,7 +127,7 @@ export const notes = {
 
   // The disk.
   claimed: (n, { by, epoch, fencing }: Served & { readonly fencing: boolean }) => ({
-    simple: fencing
+    eli5: fencing
       ? `The helmsman sees ${by} with hat number ${epoch}. From now on he does nothing for a lower one.`
       : `The helmsman sees ${by} with hat number ${epoch}. He does not care about numbers.`,
     expert: fencing
@@ -136,12 +136,12 @@ export const notes = {
     source: CHUBBY,
   }),
   stored: (n, { by, epoch, block }: Stored) => ({
-    simple: `The helmsman writes line ${block} for ${by}.`,
+    eli5: `The helmsman writes line ${block} for ${by}.`,
     expert: `${n} stores block ${block} for ${by} in epoch ${epoch}.`,
     weight: "detail",
   }),
   overwrote: (n, { by, epoch, block, of, whose }: Overwrote) => ({
-    simple: `The helmsman writes line ${block} for ${by}, over the line that ${of} had there for ${whose}!`,
+    eli5: `The helmsman writes line ${block} for ${by}, over the line that ${of} had there for ${whose}!`,
     expert: `${n} stores block ${block} for ${by} in epoch ${epoch}, over a write by ${of} for ${whose}.`,
     source: "fenced(8), GFS",
     weight: "turn",
@@ -150,9 +150,9 @@ export const notes = {
     n,
     { by, epoch, highest }: Served & { readonly highest: Epoch; readonly what: string },
   ) => ({
-    simple: `${by} comes with hat number ${epoch}. “I have seen number ${highest}”, says the helmsman, and does nothing.`,
+    eli5: `${by} comes with hat number ${epoch}. “I have seen number ${highest}”, says the helmsman, and does nothing.`,
     expert: `${n} refuses ${by}: its epoch ${epoch} is lower than ${highest}.`,
     source: KLEPPMANN,
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

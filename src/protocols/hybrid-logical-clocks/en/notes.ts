@@ -3,8 +3,8 @@
  * expert with the source.
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import type { Notes } from "../../notes.ts";
-import { compare, printHLC as print, printTime, type HLC, type Leader } from "../clock.ts";
+import type { LogEvents } from "../../notes.ts";
+import { compare, formatHLC as print, formatTime, type HLC, type Leader } from "../clock.ts";
 
 /** The receipt of a message: its own timestamp, and what gave it. */
 export interface Receipt extends HLC {
@@ -44,34 +44,34 @@ interface Request {
 const FIGURE = "Kulkarni et al. 2014, Figure 5";
 const LWW = "Johnson & Thomas 1975; Shapiro et al. 2011, specification 8";
 
-export const notes = {
+export const logEvents = {
   received: (node, receipt: Receipt) => {
     const { from, own, at, pt } = receipt;
-    const [now, clock] = [print(receipt), printTime(pt)];
+    const [now, clock] = [print(receipt), formatTime(pt)];
     const told = at === null ? "an unstamped message of" : `${print(at)} from`;
     return {
       label: now,
-      simple: toChild(node, receipt),
+      eli5: toChild(node, receipt),
       expert: `${node} receives ${told} ${from} at pt = ${clock}, with its own clock at ${print(own)}: (l, c) = ${now}.`,
       source: FIGURE,
       weight: "detail",
     };
   },
   "read-the-clock": (node, { from, pt }: Receipt) => ({
-    label: printTime(pt),
-    simple: `A note from ${from} comes to ${node}. The clock on the wall shows ${printTime(pt)}.`,
-    expert: `${node} receives a message of ${from} at pt = ${printTime(pt)}; what it bears moves no clock.`,
+    label: formatTime(pt),
+    eli5: `A note from ${from} comes to ${node}. The clock on the wall shows ${formatTime(pt)}.`,
+    expert: `${node} receives a message of ${from} at pt = ${formatTime(pt)}; what it bears moves no clock.`,
     weight: "detail",
   }),
   written: (node, { value, client, stamp }: Compared) => ({
     label: `writes ${value}`,
-    simple: `${node} writes “${value}” of ${client} on the board, with the time ${print(stamp)}, and tells the others.`,
+    eli5: `${node} writes “${value}” of ${client} on the board, with the time ${print(stamp)}, and tells the others.`,
     expert: `${node} stamps the write ${value} of ${client} with ${print(stamp)}, acknowledges it and replicates it.`,
     source: LWW,
   }),
   overruled: (node, { value, client, stamp, other }: Overruled) => ({
     label: `drops ${value}`,
-    simple: `${node} writes the time ${print(stamp)} on “${value}”. But “${other.value}” is on the board already, with the time ${print(other.stamp)}. That is later, so it stays. ${client} is told “done” all the same.`,
+    eli5: `${node} writes the time ${print(stamp)} on “${value}”. But “${other.value}” is on the board already, with the time ${print(other.stamp)}. That is later, so it stays. ${client} is told “done” all the same.`,
     expert: `${node} stamps the write ${value} of ${client} with ${print(stamp)}, below ${print(other.stamp)} of ${other.value} in its own register: acknowledged, and without effect.`,
     source: LWW,
     weight: "turn",
@@ -80,16 +80,16 @@ export const notes = {
     label: `takes ${value}`,
     ...(other === undefined
       ? {
-          simple: `${node} hears of “${value}” and writes it on its empty board.`,
+          eli5: `${node} hears of “${value}” and writes it on its empty board.`,
           expert: `${node} merges ${value}, ${print(stamp)}, into its empty register.`,
         }
       : compare(stamp, other.stamp) === 0
         ? {
-            simple: `${node} hears of “${value}”. It bears the very time of “${other.value}”, ${print(other.stamp)}; ${by} has the later name than ${other.by}, so it takes its place.`,
+            eli5: `${node} hears of “${value}”. It bears the very time of “${other.value}”, ${print(other.stamp)}; ${by} has the later name than ${other.by}, so it takes its place.`,
             expert: `${node} merges ${value}: stamped ${print(stamp)} as is ${other.value}, and ${by} > ${other.by}.`,
           }
         : {
-            simple: `${node} hears of “${value}”, ${print(stamp)}. That is later than “${other.value}”, ${print(other.stamp)}, and takes its place.`,
+            eli5: `${node} hears of “${value}”, ${print(stamp)}. That is later than “${other.value}”, ${print(other.stamp)}, and takes its place.`,
             expert: `${node} merges ${value}: ${print(stamp)} is later than ${print(other.stamp)} of ${other.value}.`,
           }),
     source: LWW,
@@ -98,44 +98,44 @@ export const notes = {
     label: `keeps ${other.value}`,
     ...(compare(stamp, other.stamp) === 0
       ? {
-          simple: `${node} hears of “${value}”. It bears the very time of “${other.value}”, ${print(other.stamp)}; ${other.by} has the later name than ${by}, so what is there stays.`,
+          eli5: `${node} hears of “${value}”. It bears the very time of “${other.value}”, ${print(other.stamp)}; ${other.by} has the later name than ${by}, so what is there stays.`,
           expert: `${node} keeps ${other.value}: stamped ${print(other.stamp)} as is ${value}, and ${other.by} > ${by}.`,
         }
       : {
-          simple: `${node} hears of “${value}”, ${print(stamp)}. On its board is “${other.value}”, ${print(other.stamp)}. That is later, so it stays.`,
+          eli5: `${node} hears of “${value}”, ${print(stamp)}. On its board is “${other.value}”, ${print(other.stamp)}. That is later, so it stays.`,
           expert: `${node} keeps ${other.value}, ${print(other.stamp)}: what comes, ${value}, is stamped ${print(stamp)}.`,
         }),
     source: LWW,
   }),
   "sent-again": (node, { to }: { readonly to: readonly NodeId[] }) => ({
     label: "sends again",
-    simple: `${node} has not heard from ${to.join(", ")} and sends its note once more.`,
+    eli5: `${node} has not heard from ${to.join(", ")} and sends its note once more.`,
     expert: `${node} has no acknowledgement of ${to.join(", ")} and sends its version again: a new event, the old timestamp of the write.`,
     source: "Demers et al. 1987, direct mail with retries",
     weight: "detail",
   }),
   adopted: (node, clock: HLC) => ({
     label: print(clock),
-    simple: `From now on ${node} minds the times on the notes. It begins at ${print(clock)}, the latest that it has on its board.`,
+    eli5: `From now on ${node} minds the times on the notes. It begins at ${print(clock)}, the latest that it has on its board.`,
     expert: `${node} begins to count by hybrid time at ${print(clock)}: past its own last event and all timestamps in its registers.`,
     source: FIGURE,
   }),
   woke: (node, clock: HLC) => ({
     label: "wakes up",
-    simple: `${node} opens again. On its pad the last time is ${print(clock)}.`,
+    eli5: `${node} opens again. On its pad the last time is ${print(clock)}.`,
     expert: `${node} restarts from disk with (l, c) = ${print(clock)}.`,
     source: "Kulkarni et al. 2014 consider no crash; (l, c) is on disk before it is told",
   }),
   "asks-again": (node, { to, attempts }: Request) => ({
     label: "asks again",
-    simple: `${node} has no answer from ${to} and asks once more.`,
+    eli5: `${node} has no answer from ${to} and asks once more.`,
     expert: `${node} repeats its request to ${to}: attempt ${attempts}.`,
     source: "Birrell & Nelson 1984",
     weight: "detail",
   }),
   "gave-up": (node, { f, to }: Request) => ({
     label: "gives up",
-    simple:
+    eli5:
       f === "write"
         ? `${node} waits no longer. Whether ${to} has written it down, it does not know.`
         : `${node} waits no longer for ${to}.`,
@@ -145,10 +145,10 @@ export const notes = {
         : `${node} gives up on ${to}: a read without an answer had no effect.`,
     source: "Birrell & Nelson 1984",
   }),
-} satisfies Notes;
+} satisfies LogEvents;
 
 function toChild(node: NodeId, { from, at, pt, leader, l, c }: Receipt): string {
-  const [clock, now] = [printTime(pt), print({ l, c })];
+  const [clock, now] = [formatTime(pt), print({ l, c })];
   switch (leader) {
     case "physical":
       return `A note from ${from}. The clock on the wall of ${node} shows ${clock}, later than anything heard of: that is the time.`;

@@ -1,54 +1,52 @@
 /** What each promise is called, and what is said when it is broken. */
 import type { Micros } from "../../../kernel/time.ts";
-import { printTime } from "../clock.ts";
+import { formatTime } from "../clock.ts";
 
-export const cards = {
+export const invariantInfo = {
   noLostUpdate: {
     id: "no-lost-update",
     title: "No acknowledged write is lost to an earlier one",
-    simple: "Who knows what is on the board and writes something new is not undone by the old.",
+    eli5: "Who knows what is on the board and writes something new is not undone by the old.",
     source: "Lamport 1978, happened-before; Kulkarni et al. 2014, Theorem 1",
   },
   clockCondition: {
     id: "clock-condition",
     title: "Clock condition",
-    simple: "What happens because of something else gets a later timestamp.",
+    eli5: "What happens because of something else gets a later timestamp.",
     source: "Kulkarni et al. 2014, Theorem 1",
   },
   boundedL: {
     id: "bounded-l",
     title: "Timestamps are as right as clocks",
-    simple:
-      "A timestamp is never behind the own clock, and never further from the true time than some clock has been.",
+    eli5: "A timestamp is never behind the own clock, and never further from the true time than some clock has been.",
     source: "Kulkarni et al. 2014, Theorems 2 and 3",
   },
   boundedC: {
     id: "bounded-c",
     title: "c is bounded",
-    simple:
-      "The small counter counts what has happened within one time, and begins anew with the next.",
+    eli5: "The small counter counts what has happened within one time, and begins anew with the next.",
     source: "Kulkarni et al. 2014, Theorem 4, Corollary 2",
   },
 };
 
 export const verdicts = {
   lostUpdate: (by: string, other: string, node: string, op: string, otherOp: string) => ({
-    simple:
+    eli5:
       by === other
         ? `${by} had something written, and later something new. “Done”, it was told both times. And yet the old stands at ${node}, and the new is gone.`
         : `${by} knew what ${other} had written, and wrote something new. “Done”, it was told. And yet the old stands at ${node}, and the new is gone.`,
     expert: `Operation ${op} of ${by}, an acknowledged write, was dropped by ${node} for operation ${otherOp} of ${other}, which had happened before it.`,
   }),
   stampedBeforeCause: (node: string, then: string, first: string) => ({
-    simple: `${node} wrote down ${then} for something that came after ${first}: the later thing has the earlier time.`,
+    eli5: `${node} wrote down ${then} for something that came after ${first}: the later thing has the earlier time.`,
     expert: `An event stamped ${first} happened before one at ${node} that is stamped ${then}.`,
   }),
   timeFromNowhere: (node: string, l: Micros, pt: Micros, time: Micros, wrong: number) => ({
-    simple: `${node} wrote down ${printTime(l)}, a time that its own clock does not show and nobody has told it.`,
-    expert: `l = ${printTime(l)} at ${node}, with pt = ${printTime(pt)}, at ${printTime(time)} of true time: no clock has been wrong by more than ${wrong} ms, and no message has brought this l.`,
+    eli5: `${node} wrote down ${formatTime(l)}, a time that its own clock does not show and nobody has told it.`,
+    expert: `l = ${formatTime(l)} at ${node}, with pt = ${formatTime(pt)}, at ${formatTime(time)} of true time: no clock has been wrong by more than ${wrong} ms, and no message has brought this l.`,
   }),
   counterFromNowhere: (node: string, c: number, l: Micros) => ({
-    simple: `${node} has counted to ${c} within ${printTime(l)}, and nobody had counted to ${c - 1} before.`,
-    expert: `c = ${c} at ${node} for l = ${printTime(l)} without an event (l, ${c - 1}) immediately before it.`,
+    eli5: `${node} has counted to ${c} within ${formatTime(l)}, and nobody had counted to ${c - 1} before.`,
+    expert: `c = ${c} at ${node} for l = ${formatTime(l)} without an event (l, ${c - 1}) immediately before it.`,
   }),
 };

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Update } from "../messages.ts";
 
 /** `update` is its name: `3q`. */
@@ -32,25 +32,25 @@ interface SentAgain {
 
 const list = (names: readonly string[]): string => names.join(", ");
 
-export const notes = {
+export const logEvents = {
   made: (node, { update, ts }: Named & { readonly clock: number }) => ({
     label: `makes ${update}`,
     mark: String(ts),
-    simple: `${node} counts on to ${ts}, makes the bead ${update} and writes to the others.`,
+    eli5: `${node} counts on to ${ts}, makes the bead ${update} and writes to the others.`,
     expert: `${node} makes ${update} at C = ${ts}, queues it and multicasts it.`,
     source: "Lamport 1978, IR1 and algorithm rule 1",
   }),
   local: (node, { clock }: { readonly clock: number }) => ({
     label: `C = ${clock}`,
     mark: String(clock),
-    simple: `${node} does something by itself and counts on to ${clock}.`,
+    eli5: `${node} does something by itself and counts on to ${clock}.`,
     expert: `${node} has a local event: C = ${clock}.`,
     source: "Lamport 1978, IR1",
   }),
   merged: (node, { from, stamp, own, clock }: Receipt) => ({
     label: `C = ${clock}`,
     mark: String(clock),
-    simple: `The letter from ${from} says ${stamp}, the slate of ${node} only ${own}. It jumps to ${clock}.`,
+    eli5: `The letter from ${from} says ${stamp}, the slate of ${node} only ${own}. It jumps to ${clock}.`,
     expert: `${node} receives stamp ${stamp} from ${from} at its own ${own}: C = max(${own}, ${stamp}) + 1 = ${clock}.`,
     source: "Lamport 1978, IR2",
     weight: "detail",
@@ -58,7 +58,7 @@ export const notes = {
   ticked: (node, { from, stamp, own, clock }: Receipt) => ({
     label: `C = ${clock}`,
     mark: String(clock),
-    simple: `A letter from ${from} with the number ${stamp}. ${node} counts on by one, to ${clock}.`,
+    eli5: `A letter from ${from} with the number ${stamp}. ${node} counts on by one, to ${clock}.`,
     expert: `${node} receives stamp ${stamp} from ${from} at its own ${own}: C = ${own} + 1 = ${clock}.`,
     source: "Lamport 1978, IR1",
     weight: "detail",
@@ -67,25 +67,25 @@ export const notes = {
     label: `applies ${update}`,
     ...(unheard.length === 0
       ? {
-          simple: `${node} has heard from everybody, and nothing can come before ${update} any more. It goes on the string as bead number ${place}.`,
+          eli5: `${node} has heard from everybody, and nothing can come before ${update} any more. It goes on the string as bead number ${place}.`,
           expert: `${node} applies ${update} at place ${place}: first in its queue, with something later heard from every process.`,
         }
       : {
-          simple: `${node} does not wait for ${list(unheard)} and threads ${update} at once, as bead number ${place}.`,
+          eli5: `${node} does not wait for ${list(unheard)} and threads ${update} at once, as bead number ${place}.`,
           expert: `${node} applies ${update} at place ${place} without having heard anything later from ${list(unheard)}.`,
         }),
     source: "Lamport 1978, algorithm rule 5",
   }),
   "sent-again": (node, { to, updates, clock }: SentAgain) => ({
     label: "sends again",
-    simple: `${node} has waited long enough for ${list(to)} and writes once more about ${list(updates)}.`,
+    eli5: `${node} has waited long enough for ${list(to)} and writes once more about ${list(updates)}.`,
     expert: `${node} has no answer from ${list(to)} and sends ${list(updates)} again, at C = ${clock}: a new event, an old timestamp.`,
     source: "Lamport 1978 assumes that every message arrives in the end",
   }),
   woke: (node, { clock, applied }: { readonly clock: number; readonly applied: number }) => ({
     label: "wakes up",
-    simple: `${node} wakes up. The slate says ${clock}, and on the string there ${plural(applied, "is {n} bead", "are {n} beads")}.`,
+    eli5: `${node} wakes up. The slate says ${clock}, and on the string there ${plural(applied, "is {n} bead", "are {n} beads")}.`,
     expert: `${node} restarts from disk with C = ${clock} and ${plural(applied, "{n} update", "{n} updates")} applied.`,
     source: "Lamport 1978 considers no failures",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

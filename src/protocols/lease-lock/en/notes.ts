@@ -3,8 +3,8 @@
  * on the barn door, swallows carry the messages), and to an expert with the source.
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import { tellSpan, type Micros } from "../../../kernel/time.ts";
-import type { Notes } from "../../notes.ts";
+import { formatSpan, type Micros } from "../../../kernel/time.ts";
+import type { LogEvents } from "../../notes.ts";
 import { named } from "../names.ts";
 import type { Lease } from "../service-state.ts";
 
@@ -30,24 +30,24 @@ export interface Turn {
   readonly left: Micros | null;
 }
 
-export const notes = {
+export const logEvents = {
   // ── The lock service ────────────────────────────────────────────────────────────────────────────────────────
   granted: (_, { endless, client, token, term }: Lease & { readonly endless: boolean }) => ({
-    simple: endless
+    eli5: endless
       ? `Grandmother lends ${named(client)} the turn and ties on ribbon number ${token}. She has put her hourglass away.`
       : `Grandmother lends ${named(client)} the turn, ties on ribbon number ${token} and turns her hourglass over.`,
     expert: endless
       ? `The lock is lent to ${named(client)} with token ${token}, and the lease has no end.`
-      : `The lock is lent to ${named(client)} with token ${token} for ${tellSpan(term)} of the service’s clock.`,
+      : `The lock is lent to ${named(client)} with token ${token} for ${formatSpan(term)} of the service’s clock.`,
     source: "Gray & Cheriton 1989 §2",
   }),
   released: (_, { client, token }: Ended) => ({
-    simple: `${named(client)} has given the turn back before the sand ran out.`,
+    eli5: `${named(client)} has given the turn back before the sand ran out.`,
     expert: `${named(client)} releases the lock (token ${token}) before its lease is over.`,
     source: "Kleppmann 2016",
   }),
   expired: (_, { client, token }: Ended) => ({
-    simple: `The sand has run out, and ${named(client)} has not come back. The turn is free again.`,
+    eli5: `The sand has run out, and ${named(client)} has not come back. The turn is free again.`,
     expert: `${named(client)}’s lease (token ${token}) has ended by the service’s clock; whether the holder knows, the service cannot tell.`,
     source: "Gray & Cheriton 1989 §2",
     weight: "turn",
@@ -56,7 +56,7 @@ export const notes = {
     _,
     { holder, lastToken }: { readonly lastToken: number; readonly holder: NodeId | null },
   ) => ({
-    simple:
+    eli5:
       holder === null
         ? `Grandmother opens her book: the last number was ${lastToken}, and nobody has the turn.`
         : `Grandmother opens her book: the last number was ${lastToken}, and ${named(holder)} has the turn.`,
@@ -69,7 +69,7 @@ export const notes = {
 
   // ── The storage ─────────────────────────────────────────────────────────────────────────────────────────────
   read: (_, { client, token, before, newest }: Served) => ({
-    simple: `${named(client)} with ribbon ${token} asks the owl for the number on the door: ${before}.`,
+    eli5: `${named(client)} with ribbon ${token} asks the owl for the number on the door: ${before}.`,
     expert:
       token > newest
         ? `${named(client)} reads ${before} with token ${token}, the greatest that the storage has seen.`
@@ -78,7 +78,7 @@ export const notes = {
     weight: "detail",
   }),
   wrote: (_, { token, newest, value, client, before }: Served) => ({
-    simple:
+    eli5:
       token < newest
         ? `The owl writes ${value} for ${named(client)}, whose ribbon says ${token}. There had been a ${newest} already!`
         : `The owl wipes off ${before} and writes ${value}, for ${named(client)} with ribbon ${token}.`,
@@ -89,13 +89,13 @@ export const notes = {
     source: "Kleppmann 2016",
   }),
   refused: (_, { token, newest, client }: Served) => ({
-    simple: `“Number ${token}? I have seen ${newest}.” The owl shakes its head at ${named(client)}.`,
+    eli5: `“Number ${token}? I have seen ${newest}.” The owl shakes its head at ${named(client)}.`,
     expert: `A request of ${named(client)} with token ${token} is refused: the storage has seen ${newest}.`,
     source: "Kleppmann 2016",
     weight: "turn",
   }),
   copy: (_, { client, op }: Served) => ({
-    simple: `“That one I have written already, ${named(client)}.” The owl changes nothing.`,
+    eli5: `“That one I have written already, ${named(client)}.” The owl changes nothing.`,
     expert: `A copy of ${named(client)}’s write of turn ${op}: it was taken before, and is not taken again.`,
     source: "Birrell & Nelson 1984 §3",
     weight: "detail",
@@ -103,52 +103,52 @@ export const notes = {
 
   // ── Clients of the lock ─────────────────────────────────────────────────────────────────────────────────────
   holds: (c, { left, token }: Turn) => ({
-    simple:
+    eli5:
       left === null
         ? `${named(c)} has the turn, with ribbon number ${token}.`
-        : `${named(c)} has the turn, with ribbon number ${token}, and turns a little hourglass over: ${tellSpan(left)} of sand.`,
+        : `${named(c)} has the turn, with ribbon number ${token}, and turns a little hourglass over: ${formatSpan(left)} of sand.`,
     expert:
       left === null
         ? `${named(c)} holds the lock with token ${token}, without an end.`
-        : `${named(c)} holds the lock with token ${token}; by its own clock, counted from when it asked, ${tellSpan(left)} are left.`,
+        : `${named(c)} holds the lock with token ${token}; by its own clock, counted from when it asked, ${formatSpan(left)} are left.`,
     source: "Gray & Cheriton 1989 §3.1",
   }),
   checked: (c, { left, read }: Turn) => ({
-    simple:
+    eli5:
       left === null
         ? `${named(c)} has counted and writes a slip: ${read! + 1}.`
-        : `${named(c)} has counted, looks at the little hourglass (${tellSpan(left)} of sand left) and writes a slip: ${read! + 1}.`,
+        : `${named(c)} has counted, looks at the little hourglass (${formatSpan(left)} of sand left) and writes a slip: ${read! + 1}.`,
     expert:
       left === null
         ? `${named(c)} is about to write ${read! + 1}.`
-        : `${named(c)} looks at its clock a last time: ${tellSpan(left)} left, so it is going to write ${read! + 1}. From here on it does not look again.`,
+        : `${named(c)} looks at its clock a last time: ${formatSpan(left)} left, so it is going to write ${read! + 1}. From here on it does not look again.`,
     source: "Kleppmann 2016",
   }),
   done: (c, { token }: Turn) => ({
-    simple: `“Written!” ${named(c)} gives the turn back to Grandmother.`,
+    eli5: `“Written!” ${named(c)} gives the turn back to Grandmother.`,
     expert: `${named(c)}’s write is acknowledged; it releases the lock (token ${token}).`,
     source: "Kleppmann 2016",
     weight: "detail",
   }),
   "lease-over": (c, { token }: Turn) => ({
-    simple: `${named(c)}’s sand has run out before the slip was written. Better to throw it away.`,
+    eli5: `${named(c)}’s sand has run out before the slip was written. Better to throw it away.`,
     expert: `${named(c)} sees by its own clock that its lease (token ${token}) is over, and gives the turn up before it has written.`,
     source: "Gray & Cheriton 1989 §3.1",
   }),
   unanswered: (c) => ({
-    simple: `${named(c)}’s sand has run out, and no answer has come. Is it written on the door? Nobody here can tell.`,
+    eli5: `${named(c)}’s sand has run out, and no answer has come. Is it written on the door? Nobody here can tell.`,
     expert: `${named(c)}’s lease is over before its write was answered: the outcome is unknown, and it sends no more copies.`,
     source: "Spector 1982",
   }),
   fenced: (c, { newest, token }: { readonly token: number | null; readonly newest: number }) => ({
-    simple: `The owl has sent ${named(c)} away: somebody with ribbon ${newest} was there before.`,
+    eli5: `The owl has sent ${named(c)} away: somebody with ribbon ${newest} was there before.`,
     expert: `${named(c)} learns that its token ${token} is old (${newest} has been seen): its turn has failed, and nothing was overwritten.`,
     source: "Kleppmann 2016",
     weight: "turn",
   }),
   "granted-too-late": (c, { token }: { readonly token: number }) => ({
-    simple: `Ribbon ${token} reaches ${named(c)} when the sand must have run out already. ${named(c)} asks again.`,
+    eli5: `Ribbon ${token} reaches ${named(c)} when the sand must have run out already. ${named(c)} asks again.`,
     expert: `A grant with token ${token} reaches ${named(c)} when it is over, counted from when ${named(c)} asked: not believed.`,
     source: "Gray & Cheriton 1989 §3.1",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

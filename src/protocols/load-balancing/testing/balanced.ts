@@ -3,9 +3,9 @@ import type { Latency } from "../../../kernel/conditions.ts";
 import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
-import { workloadKnob } from "../../workload.ts";
+import { workloadParameter } from "../../workload.ts";
 import { ALGORITHMS } from "../algorithms.ts";
-import { balancingPromises } from "../invariants.ts";
+import { balancingInvariants } from "../invariants.ts";
 import {
   balancedNodes,
   balancedOperations,
@@ -14,14 +14,14 @@ import {
 } from "../lesson.ts";
 import { latencyPercentiles, queueLengths } from "../meters.ts";
 import { HEALTH_CHECK, REDISPATCH, REQUEST_TIMEOUT } from "../state.ts";
-import { balancingPresenters } from "../view.ts";
-import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
+import { balancingRenderers } from "../view.ts";
+import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
 
 export const SMALL: BalancedService = {
   servers: 3,
   service: 400 * MILLISECOND,
   interval: 500 * MILLISECOND,
-  patience: 15 * SECOND,
+  timeout: 15 * SECOND,
 };
 
 export function balanced(service: BalancedService, latency: Latency): LessonScenario {
@@ -32,19 +32,19 @@ export function balanced(service: BalancedService, latency: Latency): LessonScen
       from.kind === to.kind || [from, to].every(({ kind }) => kind !== "balancer")
         ? null
         : { latency, order: "fifo" },
-    knobs: [
-      bareKnob("algorithm", ...ALGORITHMS),
-      bareKnob("load", "70%", "50%", "80%", "90%"),
-      bareKnob("speed", "100%", "50%", "25%"),
-      bareKnob("weight", "100%", "50%", "25%"),
-      workloadKnob,
+    parameters: [
+      bareParameter("algorithm", ...ALGORITHMS),
+      bareParameter("load", "70%", "50%", "80%", "90%"),
+      bareParameter("speed", "100%", "50%", "25%"),
+      bareParameter("weight", "100%", "50%", "25%"),
+      workloadParameter,
     ],
     rules: [bareRule(HEALTH_CHECK), bareRule(REDISPATCH), bareRule(REQUEST_TIMEOUT)],
-    monitors: balancingPromises,
-    meters: [latencyPercentiles, queueLengths],
+    monitors: balancingInvariants,
+    metrics: [latencyPercentiles, queueLengths],
     operations: balancedOperations,
     timers: balancedTimers,
-    presenters: balancingPresenters,
+    renderers: balancingRenderers,
     layout: {},
     legend: [],
   });

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 
 const SQS = "Amazon SQS, visibility timeout";
 const CONFIRMS = "RabbitMQ, publisher confirms";
@@ -62,44 +62,44 @@ interface Offered {
   readonly refusals: number;
 }
 
-export const notes = {
+export const logEvents = {
   accepted: (_, { job, from, depth }: Sent) => ({
-    simple: `Rosa clips order ${job} to the rail and nods to waiter ${from}: “Mine now.”`,
+    eli5: `Rosa clips order ${job} to the rail and nods to waiter ${from}: “Mine now.”`,
     expert: `Job ${job} is on disk and acknowledged to ${from}: from here on the broker answers for it. ${plural(depth, "{n} message", "{n} messages")} in the queue.`,
     source: CONFIRMS,
     weight: "detail",
   }),
   rejected: (_, { job, from, depth }: Sent) => ({
-    simple: `The rail is full. “Not now”, says Rosa to waiter ${from}, who keeps order ${job} and will try again.`,
+    eli5: `The rail is full. “Not now”, says Rosa to waiter ${from}, who keeps order ${job} and will try again.`,
     expert: `The queue is at its bound (${plural(depth, "{n} message", "{n} messages")}): ${from}’s job ${job} is refused with basic.nack, and stays with its producer.`,
     source: BOUND,
   }),
   "fell-over": (_, { depth }: Sent) => ({
-    simple: `${plural(depth, "{n} order hangs", "{n} orders hang")} on the rail, and one more comes. The rail tears off the wall! Nothing moves until everything has been picked up again.`,
+    eli5: `${plural(depth, "{n} order hangs", "{n} orders hang")} on the rail, and one more comes. The rail tears off the wall! Nothing moves until everything has been picked up again.`,
     expert: `Out of memory at ${plural(depth, "{n} message", "{n} messages")}: the broker falls over and serves nobody. What it has acknowledged is on disk, so it comes up as full as before.`,
     source: "RabbitMQ, memory alarms",
     weight: "turn",
   }),
   woke: (_, { depth, dead }: { readonly depth: number; readonly dead: number }) => ({
-    simple: `Rosa is back. ${plural(depth, "{n} order hangs", "{n} orders hang")} on the rail, as before; who was waiting for work she has forgotten.`,
+    eli5: `Rosa is back. ${plural(depth, "{n} order hangs", "{n} orders hang")} on the rail, as before; who was waiting for work she has forgotten.`,
     expert: `The broker comes up with its disk: ${plural(depth, "{n} message", "{n} messages")} in the queue, ${dead} dead-lettered. The workers’ requests were in memory.`,
     source: "RabbitMQ, durable queues",
   }),
   "handed-out": (_, { worker, jobs, count, receives, again, noAck }: HandedOut) => {
     if (noAck)
       return {
-        simple: `Cook ${worker} gets ${jobs}, and Rosa takes that off the rail at once.`,
+        eli5: `Cook ${worker} gets ${jobs}, and Rosa takes that off the rail at once.`,
         expert: `${jobs} to ${worker}, and deleted at the broker: nobody else will get it, whatever becomes of it.`,
         source: ACKS,
       };
     if (again > 0)
       return {
-        simple: `Cook ${worker} gets ${plural(count, `order ${jobs},`, `orders ${jobs}, some of`)} which somebody has had before. Rosa turns the egg timer over once more.`,
+        eli5: `Cook ${worker} gets ${plural(count, `order ${jobs},`, `orders ${jobs}, some of`)} which somebody has had before. Rosa turns the egg timer over once more.`,
         expert: `Redelivery: ${jobs} to ${worker}, receiveCount up to ${receives}. Whether an earlier receiver did it nobody here knows.`,
         source: SQS,
       };
     return {
-      simple: plural(
+      eli5: plural(
         count,
         `Cook ${worker} gets order ${jobs}. It stays on the rail, face down, with an egg timer beside it.`,
         `Cook ${worker} gets orders ${jobs}. They stay on the rail, face down, with an egg timer beside them.`,
@@ -110,7 +110,7 @@ export const notes = {
     };
   },
   deleted: (_, { job, worker, left }: Acked & { readonly left: number }) => ({
-    simple: `Cook ${worker} rings: order ${job} is done. Rosa takes it off the rail.`,
+    eli5: `Cook ${worker} rings: order ${job} is done. Rosa takes it off the rail.`,
     expert: `${worker} acknowledged ${job} by its latest receipt handle: deleted, ${plural(left, "{n} message", "{n} messages")} left.`,
     source: ACKS,
     weight: "detail",
@@ -122,19 +122,19 @@ export const notes = {
     switch (why) {
       case "again":
         return {
-          simple: `Cook ${worker} rings for order ${job}, but it was given to somebody else meanwhile. Rosa leaves it there.`,
+          eli5: `Cook ${worker} rings for order ${job}, but it was given to somebody else meanwhile. Rosa leaves it there.`,
           expert: `${worker} acknowledged ${job} with the receipt handle of an earlier receive: without effect. The worker with the latest one does it once more.`,
           source: "Amazon SQS, DeleteMessage",
         };
       case "dead":
         return {
-          simple: `Cook ${worker} rings for order ${job}, but it already lies in the chef’s box.`,
+          eli5: `Cook ${worker} rings for order ${job}, but it already lies in the chef’s box.`,
           expert: `${worker} acknowledged ${job} after it had been dead-lettered: done, and put aside as if it were not.`,
           source: DLQ,
         };
       case "gone":
         return {
-          simple: `Cook ${worker} rings for order ${job}, which is off the rail already.`,
+          eli5: `Cook ${worker} rings for order ${job}, which is off the rail already.`,
           expert: `${worker} acknowledged ${job}, which has been deleted already: a copy, or somebody else was quicker.`,
           source: ACKS,
           weight: "detail",
@@ -142,7 +142,7 @@ export const notes = {
     }
   },
   "visible-again": (_, { jobs, count, workers }: VisibleAgain) => ({
-    simple: plural(
+    eli5: plural(
       count,
       `The egg timer beside order ${jobs} rings, and nobody has said that it is done. Rosa turns it face up again.`,
       `The egg timer beside orders ${jobs} rings, and nobody has said that they are done. Rosa turns them face up again.`,
@@ -151,34 +151,34 @@ export const notes = {
     source: SQS,
   }),
   "dead-lettered": (_, { job, receives }: DeadLettered) => ({
-    simple: `Order ${job} has been tried ${plural(receives, "{n} time", "{n} times")}. Rosa puts it into the chef’s box, for somebody to look at tomorrow.`,
+    eli5: `Order ${job} has been tried ${plural(receives, "{n} time", "{n} times")}. Rosa puts it into the chef’s box, for somebody to look at tomorrow.`,
     expert: `${job} was received ${plural(receives, "{n} time", "{n} times")} and never acknowledged in time: moved to the dead-letter queue.`,
     source: DLQ,
     weight: "turn",
   }),
   done: (worker, { job, receive, noAck }: Work) => ({
-    simple: `Cook ${worker} has baked order ${job}.`,
+    eli5: `Cook ${worker} has baked order ${job}.`,
     expert: noAck
       ? `${worker} has done ${job}, which the broker had deleted when it handed it out.`
       : `${worker} has done ${job} (receive ${receive}) and acknowledges it now.`,
     source: ACKS,
   }),
   failed: (worker, { job, noAck }: Work) => ({
-    simple: `Cook ${worker} gives up on order ${job}: nobody can read it. No bell rings.`,
+    eli5: `Cook ${worker} gives up on order ${job}: nobody can read it. No bell rings.`,
     expert: noAck
       ? `${worker} failed at ${job} at its time limit. The broker has deleted it, so nobody will try again, or hear of it.`
       : `${worker} failed at ${job} at its time limit and does not acknowledge it: the visibility timeout will bring it back.`,
     source: "RabbitMQ, poison message handling",
   }),
   "sends-again": (producer, { job, attempts }: Offered) => ({
-    simple: `Waiter ${producer} has heard nothing and calls order ${job} out again.`,
+    eli5: `Waiter ${producer} has heard nothing and calls order ${job} out again.`,
     expert: `${producer} sends ${job} again, attempt ${attempts}. If only the confirm was lost, the job will be in the queue twice.`,
     source: CONFIRMS,
   }),
   "held-back": (producer, { job, refusals }: Offered) => ({
-    simple: `Waiter ${producer} stands in the door with order ${job} and takes no other one meanwhile.`,
+    eli5: `Waiter ${producer} stands in the door with order ${job} and takes no other one meanwhile.`,
     expert: `${producer} is held back with ${job} (refused ${plural(refusals, "{n} time", "{n} times")}): it backs off and makes nothing new.`,
     source: BOUND,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -3,7 +3,7 @@
 export const remarks = {
   doneTwice: (job: string, worker: string, times: number) => ({
     word: "done twice",
-    simple: `Order ${job} has been baked before, and now ${worker} has baked it again.`,
+    eli5: `Order ${job} has been baked before, and now ${worker} has baked it again.`,
     expert: `Job ${job} has been done ${times} times, the last time by ${worker}: at least once is not once.`,
   }),
 };

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 
 /** `coins`: of the payments in the block. */
 interface Found {
@@ -21,7 +21,7 @@ interface Rival {
 }
 
 /** So many blocks above the height `fork` are let go, for a branch that goes up to `to`. */
-interface Reorganised {
+interface Reorganized {
   readonly depth: number;
   readonly fork: number;
   readonly to: number;
@@ -39,46 +39,46 @@ interface Race {
   readonly lead: number;
 }
 
-export const notes = {
+export const logEvents = {
   // ── Every peer ──────────────────────────────────────────────────────────────────────────────────────────────
   found: (n, { height, coins }: Found) => ({
     ...(coins.length === 0
       ? {
-          simple: `Scribe ${n} has rolled enough sixes and writes page ${height}.`,
+          eli5: `Scribe ${n} has rolled enough sixes and writes page ${height}.`,
           expert: `${n} found block ${height} on top of its tip.`,
         }
       : {
-          simple: `Scribe ${n} has rolled enough sixes and writes page ${height}. On it: who paid with coin ${coins.join(", ")}.`,
+          eli5: `Scribe ${n} has rolled enough sixes and writes page ${height}. On it: who paid with coin ${coins.join(", ")}.`,
           expert: `${n} found block ${height}, with the payment of coin ${coins.join(", ")}.`,
         }),
     source: "Nakamoto 2008 §5",
   }),
   rival: (n, { height, miner, mine, tip }: Rival) => ({
-    simple: `Somebody else’s page ${height} has come to ${n}, who follows another one. The page that came first stays, until one book is longer.`,
+    eli5: `Somebody else’s page ${height} has come to ${n}, who follows another one. The page that came first stays, until one book is longer.`,
     expert: `${n} keeps block ${height} by ${miner} on a side branch: its own tip, by ${mine}, is at height ${tip}, and of equals the first seen stays.`,
     source: "Nakamoto 2008 §5",
   }),
-  reorganised: (n, { depth, fork, to }: Reorganised) => ({
-    simple: `A longer book has come to ${n}: it tears out ${plural(depth, "{n} page", "{n} pages")} and copies the longer one.`,
+  reorganised: (n, { depth, fork, to }: Reorganized) => ({
+    eli5: `A longer book has come to ${n}: it tears out ${plural(depth, "{n} page", "{n} pages")} and copies the longer one.`,
     expert: `${n} reorganised: ${plural(depth, `{n} block above height ${fork} is`, `{n} blocks above height ${fork} are`)} stale now, the new tip is at height ${to}.`,
     source: "Nakamoto 2008 §5",
     weight: depth > 1 ? "turn" : "event",
   }),
   asks: (n, { height, peer }: { readonly height: number; readonly peer: NodeId }) => ({
-    simple: `Page ${height} has come to ${n}, but the pages before it are missing. It asks ${peer} for them.`,
+    eli5: `Page ${height} has come to ${n}, but the pages before it are missing. It asks ${peer} for them.`,
     expert: `${n} lacks the parent of block ${height} and asks ${peer} for the way to it.`,
     source: "Nakamoto 2008 §5",
     weight: "detail",
   }),
   joined: (n, { height }: { readonly height: number }) => ({
-    simple: `${n} wakes up with ${height} pages in its book, and asks its neighbours what it has missed.`,
+    eli5: `${n} wakes up with ${height} pages in its book, and asks its neighbours what it has missed.`,
     expert: `${n} restarts with height ${height} on disk and asks its neighbours for their tips before it goes on.`,
     source: "Nakamoto 2008 §5",
   }),
 
   // ── The shop ────────────────────────────────────────────────────────────────────────────────────────────────
   delivered: (_, { coin, confirmations }: Sold) => ({
-    simple:
+    eli5:
       confirmations === 0
         ? `The baker has heard that coin ${coin} is hers, and hands over the cake. It stands on no page yet.`
         : `Coin ${coin} stands in the book, ${plural(confirmations, "on the last page", "{n} pages deep")}. The baker hands over the cake.`,
@@ -87,7 +87,7 @@ export const notes = {
     weight: "turn",
   }),
   reversed: (_, { coin, confirmations }: Sold) => ({
-    simple: `The longer book says that coin ${coin} was never hers. The cake is eaten.`,
+    eli5: `The longer book says that coin ${coin} was never hers. The cake is eaten.`,
     expert: `A double spend: the chain that the shop follows now spends coin ${coin} otherwise; it had accepted it with ${plural(confirmations, "{n} confirmation", "{n} confirmations")}.`,
     source: "Nakamoto 2008 §11",
     weight: "turn",
@@ -95,13 +95,13 @@ export const notes = {
 
   // ── The attacker ────────────────────────────────────────────────────────────────────────────────────────────
   attacks: (_, { coin }: Race) => ({
-    simple: `The trickster has written a secret page on which coin ${coin} stays with her, and pays the baker with that very coin.`,
+    eli5: `The trickster has written a secret page on which coin ${coin} stays with her, and pays the baker with that very coin.`,
     expert: `The attacker has one secret block that spends coin ${coin} to itself, and now pays the shop with it.`,
     source: "Rosenfeld 2014 §4",
     weight: "turn",
   }),
   "mined-in-secret": (_, { secret, lead }: Race) => ({
-    simple: `The trickster has ${plural(secret, "{n} secret page", "{n} secret pages")}.`,
+    eli5: `The trickster has ${plural(secret, "{n} secret page", "{n} secret pages")}.`,
     expert:
       lead < 0
         ? `The attacker found secret block ${secret}; its branch is ${plural(-lead, "{n} block", "{n} blocks")} behind.`
@@ -109,21 +109,21 @@ export const notes = {
     source: "Nakamoto 2008 §11",
   }),
   published: (_, { coin, secret }: Race) => ({
-    simple: `The trickster has the cake, and the longer book: she sends out her ${plural(secret, "{n} secret page", "{n} secret pages")}.`,
+    eli5: `The trickster has the cake, and the longer book: she sends out her ${plural(secret, "{n} secret page", "{n} secret pages")}.`,
     expert: `Goods received and the secret branch longer: the attacker publishes ${plural(secret, "{n} block that", "{n} blocks, of which the first")} spends coin ${coin} to itself.`,
     source: "Nakamoto 2008 §11",
     weight: "turn",
   }),
   outpaced: (_, { coin }: Pick<Race, "coin">) => ({
-    simple: `Before her pages had gone round, the others had written more. Coin ${coin} is spent.`,
+    eli5: `Before her pages had gone round, the others had written more. Coin ${coin} is spent.`,
     expert: `The published branch was overtaken before everybody had it: the attack on coin ${coin} has failed.`,
     source: "Nakamoto 2008 §5",
     weight: "turn",
   }),
   "gave-up": (_, { coin, lead }: Race) => ({
-    simple: `The others’ book is too far ahead. The trickster burns her secret pages: coin ${coin} is spent.`,
+    eli5: `The others’ book is too far ahead. The trickster burns her secret pages: coin ${coin} is spent.`,
     expert: `The attacker gives up on coin ${coin}: its branch is ${plural(-lead, "{n} block", "{n} blocks")} behind.`,
     source: "Nakamoto 2008 §11",
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

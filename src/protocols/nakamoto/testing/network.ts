@@ -1,29 +1,29 @@
 /** A small network of miners, a shop and an attacker, for tests. */
 import type { NodeSpec } from "../../../kernel/scenario.ts";
 import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, type Micros } from "../../../kernel/time.ts";
 import { lesson, USUAL_FAULTS } from "../../lesson.ts";
 import { attackerNode, type AttackerConfig } from "../attacker.ts";
 import { commonPrefix, paymentsStay } from "../invariants.ts";
 import { CONFIRMATIONS, LONGEST_CHAIN } from "../lesson.ts";
-import { attackMeter, chainMeter } from "../meters.ts";
+import { attackMetric, chainMetric } from "../meters.ts";
 import { minerNode } from "../miner.ts";
 import type { PeerConfig } from "../peer.ts";
 import { shopNode, type ShopConfig } from "../shop.ts";
-import { nakamotoPresenters } from "../view.ts";
+import { nakamotoRenderers } from "../view.ts";
 import { ATTACKER, MINER, SHOP } from "../world.ts";
 
 /**
  * So many miners in a line with equal power, the attacker at the first, the shop at the last.
  * @param latency from a peer to its neighbour, in µs. @param patience how many blocks behind the attacker gives up.
  */
-export function networkOf(miners: number, latency: Micros, patience: number): LessonScenario {
+export function networkOf(miners: number, latency: Micros, maxDeficit: number): LessonScenario {
   const line = ["mallory", ...Array.from({ length: miners }, (_, i) => `m${i + 1}`), "shop"];
   const joining = 1 * MILLISECOND;
   const nodes = line.map((id, i): NodeSpec => {
     const config: PeerConfig = {
-      neighbours: [line[i - 1], line[i + 1]].filter((each) => each !== undefined),
+      neighbors: [line[i - 1], line[i + 1]].filter((item) => item !== undefined),
       joining,
     };
     if (id === "shop") {
@@ -31,7 +31,7 @@ export function networkOf(miners: number, latency: Micros, patience: number): Le
       return { id, kind: SHOP, behavior: shopNode, config: shop };
     }
     if (id === "mallory") {
-      const attacker: AttackerConfig = { ...config, shop: "shop", patience };
+      const attacker: AttackerConfig = { ...config, shop: "shop", maxDeficit };
       return { id, kind: ATTACKER, behavior: attackerNode, config: attacker };
     }
     return { id, kind: MINER, behavior: minerNode, config: { ...config, power: 1 / miners } };
@@ -44,18 +44,18 @@ export function networkOf(miners: number, latency: Micros, patience: number): Le
       const hops = Math.abs(place.get(a.id)! - place.get(b.id)!);
       // The customer stands in the shop.
       const counter = [a, b].every(({ kind }) => kind !== MINER);
-      return hops === 1 || counter ? { latency: { kind: "fixed", value: latency } } : null;
+      return hops === 1 || counter ? { latency: { type: "fixed", value: latency } } : null;
     },
-    knobs: [
-      bareKnob("share", "0%", "10%", "30%"),
-      bareKnob("confirmations", "1", "2", "3", "6", "10"),
-      bareKnob("interval", "1s", "500ms"),
+    parameters: [
+      bareParameter("share", "0%", "10%", "30%"),
+      bareParameter("confirmations", "1", "2", "3", "6", "10"),
+      bareParameter("interval", "1s", "500ms"),
     ],
     rules: [bareRule(LONGEST_CHAIN), bareRule(CONFIRMATIONS)],
     monitors: [commonPrefix, paymentsStay],
-    meters: [chainMeter, attackMeter],
+    metrics: [chainMetric, attackMetric],
     faults: { ...USUAL_FAULTS, loss: 0, duplication: 0, drift: 0 },
-    presenters: nakamotoPresenters,
+    renderers: nakamotoRenderers,
     layout: {},
     legend: [],
   });

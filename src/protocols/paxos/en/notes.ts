@@ -1,7 +1,7 @@
 /** Each note of Paxos as a sentence: to a child (tickets with numbers, keepers with notebooks, one name), and to an expert with the paper's section. */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import type { Narration } from "../../../sdk/view/view.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { AcceptorDisk } from "../acceptor-state.ts";
 import type { Ballot, Proposal } from "../messages.ts";
 
@@ -49,66 +49,66 @@ interface Acceptance extends Proposal {
   readonly written: boolean;
 }
 
-type Sentences = Pick<Narration, "simple" | "expert">;
+type Sentences = Pick<Narration, "eli5" | "expert">;
 
 /** Why a proposer asks for this value. */
-function proposing(n: NodeId, about: Proposed): Sentences {
-  const { number, value, own, bound } = about;
-  const promised = about.promised.join(", ");
+function proposing(n: NodeId, data: Proposed): Sentences {
+  const { number, value, own, bound } = data;
+  const promised = data.promised.join(", ");
   if (bound === null)
     return {
-      simple: `${promised} have promised, and none of them has written a name. So ${n} may ask for its own: ${value}.`,
+      eli5: `${promised} have promised, and none of them has written a name. So ${n} may ask for its own: ${value}.`,
       expert: `${n} has the promises of ${promised}, none of which has accepted anything: it is free to propose its own value, ${value}, under number ${number}.`,
     };
   if (value !== bound.value)
     return {
-      simple: `One of ${promised} has written ${bound.value} already. ${n} does not care, and asks for its own name: ${value}.`,
+      eli5: `One of ${promised} has written ${bound.value} already. ${n} does not care, and asks for its own name: ${value}.`,
       expert: `Among the promises of ${promised} the highest accepted proposal is ${bound.number} with ${bound.value}; ${n} ignores it and proposes ${value} under number ${number}.`,
     };
   if (value === own)
     return {
-      simple: `One of ${promised} has written ${value} already. That is what ${n} wants, too, and so it asks for it.`,
+      eli5: `One of ${promised} has written ${value} already. That is what ${n} wants, too, and so it asks for it.`,
       expert: `Among the promises of ${promised} the highest accepted proposal is ${bound.number} with ${n}’s own value, ${value}: it proposes that under number ${number}.`,
     };
   return {
-    simple: `One of ${promised} has written ${value} already. ${n} would like ${own}, but now it has to ask for ${value}.`,
+    eli5: `One of ${promised} has written ${value} already. ${n} would like ${own}, but now it has to ask for ${value}.`,
     expert: `Among the promises of ${promised} the highest accepted proposal is ${bound.number} with ${value}, which may be chosen: ${n} adopts it in place of ${own}, under number ${number}.`,
   };
 }
 
 /** What an acceptor does when it promises. */
-function promising(n: NodeId, about: Promised): Sentences {
-  const { to, number, accepted, written } = about;
+function promising(n: NodeId, data: Promised): Sentences {
+  const { to, number, accepted, written } = data;
   if (!written)
     return {
-      simple: `${n} promises ${to} to turn away all tickets below ${number}, and writes nothing down.`,
+      eli5: `${n} promises ${to} to turn away all tickets below ${number}, and writes nothing down.`,
       expert: `${n} promises number ${number} to ${to} at once; its disk does not say so.`,
     };
   if (accepted === null)
     return {
-      simple: `${n} writes down that it will turn away all tickets below ${number}. No name stands in its notebook.`,
+      eli5: `${n} writes down that it will turn away all tickets below ${number}. No name stands in its notebook.`,
       expert: `${n} writes its promise of number ${number} to disk; it has accepted nothing.`,
     };
   return {
-    simple: `${n} writes down that it will turn away all tickets below ${number}. It tells ${to} the name in its notebook: ${accepted.value}.`,
+    eli5: `${n} writes down that it will turn away all tickets below ${number}. It tells ${to} the name in its notebook: ${accepted.value}.`,
     expert: `${n} writes its promise of number ${number} to disk and reports what it has accepted: ${accepted.value} under ${accepted.number}.`,
   };
 }
 
-export const notes = {
+export const logEvents = {
   // ── A proposer ──────────────────────────────────────────────────────────────────────────────────────────────
   "round-begun": (n, { number }: { readonly number: Ballot }) => ({
-    simple: `${n} draws ticket ${number} and asks every keeper: “Will you turn away all lower tickets from now on? And have you written a name already?”`,
+    eli5: `${n} draws ticket ${number} and asks every keeper: “Will you turn away all lower tickets from now on? And have you written a name already?”`,
     expert: `${n} wrote number ${number} to disk and sends prepare requests to all acceptors.`,
     source: "Lamport 2001 §2.2, phase 1 (a)",
   }),
-  proposed: (n, about: Proposed) => ({
-    ...proposing(n, about),
+  proposed: (n, data: Proposed) => ({
+    ...proposing(n, data),
     source: "Lamport 2001 §2.2, phase 2 (a)",
     weight: "turn",
   }),
   "round-refused": (n, { number, by, promised, waits }: RoundRefused) => ({
-    simple: waits
+    eli5: waits
       ? `${by} says no to ${n}: it has seen ticket ${promised}. ${n} takes a break before it draws a higher one.`
       : `${by} says no to ${n}: it has seen ticket ${promised}. ${n} draws a higher one at once.`,
     expert: waits
@@ -117,7 +117,7 @@ export const notes = {
     source: "Lamport 2001 §2.2 and §2.4",
   }),
   "round-timed-out": (n, { number, phase, answers, acceptors }: RoundTimedOut) => ({
-    simple: `Too few keepers have answered ${n}: ${answers} of ${acceptors}. It gives ticket ${number} up.`,
+    eli5: `Too few keepers have answered ${n}: ${answers} of ${acceptors}. It gives ticket ${number} up.`,
     expert:
       phase === 1
         ? `${n} has ${answers} of ${acceptors} promises for number ${number}, no majority, and gives the round up.`
@@ -127,11 +127,11 @@ export const notes = {
   "round-completed": (n, { number, value, by, own }: ByMajority & { readonly own: string }) => ({
     ...(value === own
       ? {
-          simple: `${by.join(", ")} have written ${value}: more than half. The name is chosen, and it is the one that ${n} wanted.`,
+          eli5: `${by.join(", ")} have written ${value}: more than half. The name is chosen, and it is the one that ${n} wanted.`,
           expert: `${by.join(", ")} have accepted number ${number}: ${n} knows that its own value, ${value}, is chosen.`,
         }
       : {
-          simple: `${by.join(", ")} have written ${value}: more than half. The name is chosen, though ${n} had wanted ${own}.`,
+          eli5: `${by.join(", ")} have written ${value}: more than half. The name is chosen, though ${n} had wanted ${own}.`,
           expert: `${by.join(", ")} have accepted number ${number}: ${n} knows that ${value} is chosen, not its own ${own}.`,
         }),
     source: "Lamport 2001 §2.2 and §2.3",
@@ -139,19 +139,19 @@ export const notes = {
   }),
 
   // ── An acceptor ─────────────────────────────────────────────────────────────────────────────────────────────
-  promised: (n, about: Promised) => ({
-    ...promising(n, about),
+  promised: (n, data: Promised) => ({
+    ...promising(n, data),
     source: "Lamport 2001 §2.2, phase 1 (b)",
     weight: "detail",
   }),
   accepted: (n, { number, value, written }: Acceptance) => ({
     ...(written
       ? {
-          simple: `${n} writes ${value} into its notebook, with ticket ${number} beside it.`,
+          eli5: `${n} writes ${value} into its notebook, with ticket ${number} beside it.`,
           expert: `${n} accepts number ${number} with ${value} and writes it to disk.`,
         }
       : {
-          simple: `${n} says that ${value} is fine, with ticket ${number}, and writes nothing down.`,
+          eli5: `${n} says that ${value} is fine, with ticket ${number}, and writes nothing down.`,
           expert: `${n} accepts number ${number} with ${value}; its disk does not say so.`,
         }),
     source: "Lamport 2001 §2.2, phase 2 (b)",
@@ -159,25 +159,25 @@ export const notes = {
   }),
   "promise-broken": (n, { number, value, promised }: Acceptance) => ({
     label: "promise broken",
-    simple: `${n} had promised to turn away tickets below ${promised}. It takes ticket ${number} all the same, and writes ${value}.`,
+    eli5: `${n} had promised to turn away tickets below ${promised}. It takes ticket ${number} all the same, and writes ${value}.`,
     expert: `${n} has promised ${promised} and accepts number ${number} with ${value} nevertheless.`,
     source: "Lamport 2001 §2.2, P1a",
     weight: "turn",
   }),
-  refused: (n, about: Refused & { readonly what: string; readonly from: NodeId }) => ({
-    simple: `${n} turns ${about.from} away: it has seen ticket ${about.promised}, and ${about.number} is lower.`,
-    expert: `${n} refuses the ${about.what === "Prepare" ? "prepare" : "accept"} request ${about.number} of ${about.from}: it has promised ${about.promised}.`,
+  refused: (n, data: Refused & { readonly what: string; readonly from: NodeId }) => ({
+    eli5: `${n} turns ${data.from} away: it has seen ticket ${data.promised}, and ${data.number} is lower.`,
+    expert: `${n} refuses the ${data.what === "Prepare" ? "prepare" : "accept"} request ${data.number} of ${data.from}: it has promised ${data.promised}.`,
     source: "Lamport 2001 §2.2, P1a",
     weight: "detail",
   }),
   "acceptor-recovered": (n, { promised, accepted }: AcceptorDisk) => ({
     ...(accepted === null
       ? {
-          simple: `${n} is awake again and reads in its notebook: turn away all tickets below ${promised}.`,
+          eli5: `${n} is awake again and reads in its notebook: turn away all tickets below ${promised}.`,
           expert: `${n} restarted: its disk holds its promise of ${promised}, and nothing accepted.`,
         }
       : {
-          simple: `${n} is awake again and reads in its notebook: the name ${accepted.value}, and to turn away all tickets below ${promised}.`,
+          eli5: `${n} is awake again and reads in its notebook: the name ${accepted.value}, and to turn away all tickets below ${promised}.`,
           expert: `${n} restarted: its disk holds its promise of ${promised} and the accepted proposal ${accepted.number} with ${accepted.value}.`,
         }),
     source: "Lamport 2001 §2.5",
@@ -185,7 +185,7 @@ export const notes = {
 
   // ── A learner ───────────────────────────────────────────────────────────────────────────────────────────────
   learned: (n, { number, value, by }: ByMajority) => ({
-    simple: `${n} has heard from ${by.join(", ")}: more than half have written ${value}. That is the name!`,
+    eli5: `${n} has heard from ${by.join(", ")}: more than half have written ${value}. That is the name!`,
     expert: `${n} has heard from ${by.join(", ")} that they accepted number ${number}: it learns that ${value} is chosen.`,
     source: "Lamport 2001 §2.3",
     weight: "turn",
@@ -195,9 +195,9 @@ export const notes = {
     { number, value, by, learned }: ByMajority & { readonly learned: Proposal },
   ) => ({
     label: "two values chosen",
-    simple: `${n} knows that the name is ${learned.value}, and now hears from ${by.join(", ")} that it is ${value}.`,
+    eli5: `${n} knows that the name is ${learned.value}, and now hears from ${by.join(", ")} that it is ${value}.`,
     expert: `${n} learned ${learned.value} under number ${learned.number}; ${by.join(", ")} have accepted ${value} under number ${number}.`,
     source: "Lamport 2001 §2.1",
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

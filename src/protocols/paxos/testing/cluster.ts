@@ -10,7 +10,7 @@ import { consensus, p2c } from "../invariants.ts";
 import { learner, type LearnerConfig } from "../learner.ts";
 import type { ProposerConfig } from "../proposer-state.ts";
 import { proposer } from "../proposer.ts";
-import { paxosPresenters } from "../view.ts";
+import { paxosRenderers } from "../view.ts";
 
 /** What p1, p2 and p3 would like. */
 export const VALUES = ["fig", "kiwi", "plum"] as const;
@@ -38,7 +38,7 @@ interface Settings {
  */
 export function paxosCluster({
   proposers = 2,
-  latency = { kind: "uniform", low: 45 * MILLISECOND, high: 55 * MILLISECOND },
+  latency = { type: "uniform", low: 45 * MILLISECOND, high: 55 * MILLISECOND },
   proposing = {},
   accepting = { write: 200 * MILLISECOND },
   learning = { ask: 0.5 * SECOND },
@@ -61,7 +61,7 @@ export function paxosCluster({
       ...["l1", "l2"].map((id) => ({ id, kind: "learner", behavior: learner, config: learning })),
     ],
     links: (from, to) => (related(from.kind, to.kind) ? { latency } : null),
-    presenters: paxosPresenters,
+    renderers: paxosRenderers,
     rules: ["promise", "adopt-highest-accepted", "durable-acceptor", "backoff"].map(bareRule),
     monitors: [...consensus, p2c],
     faults: { ...USUAL_FAULTS, loss: 0.1, duplication: 0.1, down: 2 },

@@ -1,6 +1,6 @@
 /** What replicas tell of themselves. For a child, they are friends who each keep a copy of one wish list, and one of them is the caller. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Signature } from "../messages.ts";
 
 interface Numbered {
@@ -27,50 +27,50 @@ interface Entered {
 
 const paper = (section: string) => `Castro & Liskov 1999 §${section}`;
 
-export const notes = {
+export const logEvents = {
   assigned: (node, { seq, request }: Numbered) => ({
-    simple: `${node} calls: “Line ${seq} is ${request}!”`,
+    eli5: `${node} calls: “Line ${seq} is ${request}!”`,
     expert: `The primary ${node} gives “${request}” the sequence number ${seq}.`,
     source: paper("4.2"),
   }),
   prepared: (node, { seq, request }: Prepared) => ({
-    simple: `${node} writes “${request}” on line ${seq}, in pencil.`,
+    eli5: `${node} writes “${request}” on line ${seq}, in pencil.`,
     expert: `${node} has prepared “${request}” as #${seq}, and sends its commit.`,
     source: paper("4.2"),
     weight: "detail",
   }),
   executed: (node, { seq, request }: Executed) => ({
-    simple: `${node} writes “${request}” on line ${seq}, in ink.`,
+    eli5: `${node} writes “${request}” on line ${seq}, in ink.`,
     expert: `${node} executes “${request}” as #${seq}.`,
     source: paper("4.2"),
   }),
   forged: (
     node,
-    about: { readonly request: string; readonly client: NodeId; readonly from: NodeId },
+    data: { readonly request: string; readonly client: NodeId; readonly from: NodeId },
   ) => ({
-    simple: `${node} looks at the wish “${about.request}”. That is not ${about.client}’s signature!`,
-    expert: `${node} refuses the pre-prepare of ${about.from}: ${about.client} has not signed “${about.request}”.`,
+    eli5: `${node} looks at the wish “${data.request}”. That is not ${data.client}’s signature!`,
+    expert: `${node} refuses the pre-prepare of ${data.from}: ${data.client} has not signed “${data.request}”.`,
     source: paper("4.2"),
   }),
   refused: (node, { what, from }: { readonly what: string; readonly from: NodeId }) => ({
-    simple: `${node} checks what ${from} shows it, and does not believe it.`,
+    eli5: `${node} checks what ${from} shows it, and does not believe it.`,
     expert: `${node} refuses the ${what} message of ${from}: it does not prove what it claims.`,
     source: paper("4.4"),
   }),
   timeout: (node, { view }: { readonly view: number }) => ({
-    simple: `${node} has waited long enough: “We need a new caller!”`,
+    eli5: `${node} has waited long enough: “We need a new caller!”`,
     expert: `The timer of ${node} has run out. It leaves its view and asks for view ${view}.`,
     source: paper("4.4"),
     weight: "turn",
   }),
   joined: (node, { view }: { readonly view: number }) => ({
-    simple: `So many want a new caller that ${node} goes along.`,
+    eli5: `So many want a new caller that ${node} goes along.`,
     expert: `f + 1 replicas have left the view of ${node}, so it asks for view ${view} too.`,
     source: paper("4.5.2"),
   }),
   entered: (node, { view, primary, kept }: Entered) => ({
     label: "new view",
-    simple:
+    eli5:
       node === primary
         ? `${node} is the new caller.`
         : `${node} listens to ${primary} from now on.`,
@@ -80,15 +80,15 @@ export const notes = {
   }),
   stable: (node, { seq }: { readonly seq: number }) => ({
     label: "stable checkpoint",
-    simple: `Enough friends have signed the list up to line ${seq}. ${node} throws the old lines away.`,
+    eli5: `Enough friends have signed the list up to line ${seq}. ${node} throws the old lines away.`,
     expert: `Checkpoint ${seq} is stable at ${node}, which discards its log up to there.`,
     source: paper("4.3"),
   }),
   transferred: (node, { seq }: { readonly seq: number }) => ({
     label: "state transfer",
-    simple: `${node} has missed some lines, and copies the signed list up to line ${seq}.`,
+    eli5: `${node} has missed some lines, and copies the signed list up to line ${seq}.`,
     expert: `${node} was behind and takes the state of the stable checkpoint ${seq}.`,
     source: paper("4.3"),
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

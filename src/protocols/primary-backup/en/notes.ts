@@ -2,8 +2,8 @@
 import type { NodeId } from "../../../kernel/behavior.ts";
 import type { Narration } from "../../../sdk/view/view.ts";
 import { plural } from "../../../text/plural.ts";
-import type { Notes } from "../../notes.ts";
-import type { Epoch, Standing } from "../messages.ts";
+import type { LogEvents } from "../../notes.ts";
+import type { Epoch, LogPosition } from "../messages.ts";
 
 const ALSBERG = "Alsberg & Day 1976";
 const GRAY = "Gray & Reuter 1993 §12.6";
@@ -49,30 +49,27 @@ interface Chose extends OfPrimary {
 }
 
 /** What the primary does with a new write. */
-function waitingFor(
-  n: NodeId,
-  { client, key, waits }: Wrote,
-): Pick<Narration, "simple" | "expert"> {
+function waitingFor(n: NodeId, { client, key, waits }: Wrote): Pick<Narration, "eli5" | "expert"> {
   switch (waits) {
     case 0:
       return {
-        simple: `${n} writes down what ${client} wants and says “done” at once. The copyists get it later.`,
+        eli5: `${n} writes down what ${client} wants and says “done” at once. The copyists get it later.`,
         expert: `${n} wrote ${key} to its log and acknowledges it to ${client}; no backup has it yet.`,
       };
     case 1:
       return {
-        simple: `${n} writes down what ${client} wants and waits until one copyist has it, too.`,
+        eli5: `${n} writes down what ${client} wants and waits until one copyist has it, too.`,
         expert: `${n} wrote ${key} to its log and waits for one backup before it answers ${client}.`,
       };
     default:
       return {
-        simple: `${n} writes down what ${client} wants and waits until all copyists have it, too.`,
+        eli5: `${n} writes down what ${client} wants and waits until all copyists have it, too.`,
         expert: `${n} wrote ${key} to its log and waits for every backup before it answers ${client}.`,
       };
   }
 }
 
-export const notes = {
+export const logEvents = {
   wrote: (n, wrote: Wrote) => ({
     ...waitingFor(n, wrote),
     source: ALSBERG,
@@ -81,12 +78,12 @@ export const notes = {
     n,
     { clients, by, waits }: Answered & { readonly by: NodeId; readonly waits: number },
   ) => ({
-    simple: `${by} has copied it, too. Now ${n} says “done” to ${clients.join(", ")}.`,
+    eli5: `${by} has copied it, too. Now ${n} says “done” to ${clients.join(", ")}.`,
     expert: `With the acknowledgement of ${by} enough backups hold the write: ${n} answers ${clients.join(", ")}.`,
     source: waits === 1 ? "MySQL manual, semisynchronous replication" : GRAY,
   }),
   "answers-alone": (n, { clients }: Answered) => ({
-    simple: `${n} has waited long enough for its copyists and says “done” to ${clients.join(", ")} by itself.`,
+    eli5: `${n} has waited long enough for its copyists and says “done” to ${clients.join(", ")} by itself.`,
     expert: `${n} timed out on its backups, answers ${clients.join(", ")}, and is asynchronous until one has caught up.`,
     source: "MySQL manual, rpl_semi_sync_source_timeout",
     weight: "turn",
@@ -94,37 +91,40 @@ export const notes = {
   joined: (n, { primary, epoch, length, dropped }: Joined) =>
     dropped > 0
       ? {
-          simple: `${n} copies the whole book of ${primary}. What it had written itself and the other lacks is torn out.`,
+          eli5: `${n} copies the whole book of ${primary}. What it had written itself and the other lacks is torn out.`,
           expert: `${n} joined epoch ${epoch} with the log of ${primary} and gave up ${plural(dropped, "{n} entry", "{n} entries")} of its own.`,
           source: ALSBERG,
           weight: "turn",
         }
       : {
-          simple: `${n} copies from ${primary} now.`,
+          eli5: `${n} copies from ${primary} now.`,
           expert: `${n} joined epoch ${epoch} with the log of ${primary}: ${plural(length, "{n} entry", "{n} entries")}.`,
           weight: "detail",
         },
-  sealed: (n, { epoch, was, synced, length }: InEpoch & Standing & { readonly was: boolean }) => ({
-    simple: was
+  sealed: (
+    n,
+    { epoch, was, synced, length }: InEpoch & LogPosition & { readonly was: boolean },
+  ) => ({
+    eli5: was
       ? `${n} hears that a new time begins, and lays down the pen.`
       : `${n} promises: it copies nothing more from the old writer. It says how far its book goes.`,
     expert: `${n} promised epoch ${epoch} and reports its log: ${plural(length, "{n} entry", "{n} entries")}, last synced in epoch ${synced}.`,
     source: "Oki & Liskov 1988, view change",
   }),
   "took-over": (n, { epoch, length }: InEpoch & { readonly length: number }) => ({
-    simple: `${n} holds the pen now, with colour number ${epoch}. Everybody copies its book from the first line.`,
+    eli5: `${n} holds the pen now, with colour number ${epoch}. Everybody copies its book from the first line.`,
     expert: `${n} is primary of epoch ${epoch} with ${plural(length, "{n} entry", "{n} entries")} and sends its log to the backups.`,
     source: ALSBERG,
     weight: "turn",
   }),
   "refused-update": (n, { from, epoch, newer }: Outdated & { readonly from: NodeId }) => ({
-    simple: `${n} refuses the lines of ${from}: that colour is no longer in use.`,
+    eli5: `${n} refuses the lines of ${from}: that colour is no longer in use.`,
     expert: `${n} refused an update of epoch ${epoch} by ${from}: it has promised epoch ${newer}.`,
     source: "Oki & Liskov 1988, viewstamps",
     weight: "turn",
   }),
   deposed: (n, { epoch, newer, by }: Outdated & { readonly by: NodeId }) => ({
-    simple: `${n} learns from ${by} that somebody else holds the pen, and lays its own down.`,
+    eli5: `${n} learns from ${by} that somebody else holds the pen, and lays its own down.`,
     expert: `${n}, primary of epoch ${epoch}, learned from ${by} of epoch ${newer} and stepped down.`,
     source: "Oki & Liskov 1988, viewstamps",
     weight: "turn",
@@ -132,30 +132,30 @@ export const notes = {
 
   // The operator.
   suspects: (n, { primary, epoch }: OfPrimary) => ({
-    simple: `${n} has not heard ${primary} for too long and looks for another writer.`,
+    eli5: `${n} has not heard ${primary} for too long and looks for another writer.`,
     expert: `${n} timed out on the primary ${primary} of epoch ${epoch} and begins a failover.`,
     source: "Budhiraja et al. 1993, failover",
     weight: "turn",
   }),
   alarm: (n, { primary, epoch }: OfPrimary) => ({
-    simple: `${n} has not heard ${primary} for too long. It rings the bell and waits for your word.`,
+    eli5: `${n} has not heard ${primary} for too long. It rings the bell and waits for your word.`,
     expert: `${n} timed out on the primary ${primary} of epoch ${epoch}; failover is by hand, so it waits for a call.`,
     source: "PostgreSQL manual, failover",
     weight: "turn",
   }),
   called: (n, { client, primary }: { readonly client: NodeId; readonly primary: NodeId }) => ({
-    simple: `${client} calls ${n}: somebody else shall hold the pen.`,
+    eli5: `${client} calls ${n}: somebody else shall hold the pen.`,
     expert: `${client} asks ${n} for a failover from ${primary}.`,
     source: "PostgreSQL manual, failover",
     weight: "turn",
   }),
   "epoch-begun": (n, { epoch, servers }: InEpoch & { readonly servers: readonly NodeId[] }) => ({
-    simple: `${n} takes colour number ${epoch} and asks everybody: promise me, and say how far your book goes.`,
+    eli5: `${n} takes colour number ${epoch} and asks everybody: promise me, and say how far your book goes.`,
     expert: `${n} begins epoch ${epoch} and seals ${servers.join(", ")}: no more updates of older epochs.`,
     source: "Oki & Liskov 1988, view change",
   }),
   chose: (n, { primary, length, answered, longest }: Chose) => ({
-    simple: longest
+    eli5: longest
       ? `Of those who answered ${primary} has the fullest book. ${n} gives it the pen.`
       : `${primary} was the quickest to answer. ${n} gives it the pen without comparing the books.`,
     expert: longest
@@ -165,8 +165,8 @@ export const notes = {
     weight: "turn",
   }),
   "at-work": (n, { epoch, primary }: OfPrimary) => ({
-    simple: `${n} hears ${primary}: the pen is in good hands.`,
+    eli5: `${n} hears ${primary}: the pen is in good hands.`,
     expert: `${n} heard ${primary} as primary of epoch ${epoch}: the failover is done.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,33 +1,33 @@
 /** Three servers, their operator and two clients that ask by hand, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
 import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
-import { workloadKnob } from "../../workload.ts";
+import { workloadParameter } from "../../workload.ts";
 import { caller, replicationOperations, type CallerConfig } from "../client.ts";
-import { replicationPromises } from "../invariants.ts";
+import { replicationInvariants } from "../invariants.ts";
 import { recovery, writeLatency } from "../meters.ts";
 import { operator, type OperatorConfig } from "../operator.ts";
 import { server } from "../server.ts";
 import { LONGEST_LOG, WAIT_FOR_BACKUP, type ServerConfig } from "../state.ts";
-import { replicationPresenters } from "../view.ts";
+import { replicationRenderers } from "../view.ts";
 
 const serving: ServerConfig = { first: "n1", ship: 0.3 * SECOND, fallback: SECOND };
 const operating: OperatorConfig = { first: "n1", ping: 0.4 * SECOND, suspicion: SECOND };
 const silent: CallerConfig = {
   servers: "server",
-  workload: { is: "data", keys: ["x", "y"], reads: 0 },
+  workload: { type: "data", keys: ["x", "y"], reads: 0 },
   thinkLow: 1_000 * SECOND,
   thinkHigh: 2_000 * SECOND,
   attempt: SECOND,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: 0.2 * SECOND,
 };
 
 /** @param latency of every link; 10 ms where it is left out */
 export function replicationCluster(
-  latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
+  latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
 ): LessonScenario {
   return lesson({
     id: "cluster",
@@ -45,16 +45,16 @@ export function replicationCluster(
     links: () => ({ latency, order: "fifo" }),
     keys: ["x", "y"],
     operations: replicationOperations,
-    presenters: replicationPresenters,
-    knobs: [
-      bareKnob("replication", "semi-synchronous", "asynchronous", "synchronous"),
-      bareKnob("failover", "automatic", "by-hand"),
-      bareKnob("silence", "wait", "carry-on"),
-      workloadKnob,
+    renderers: replicationRenderers,
+    parameters: [
+      bareParameter("replication", "semi-synchronous", "asynchronous", "synchronous"),
+      bareParameter("failover", "automatic", "by-hand"),
+      bareParameter("silence", "wait", "carry-on"),
+      workloadParameter,
     ],
     rules: [WAIT_FOR_BACKUP, LONGEST_LOG].map(bareRule),
-    monitors: replicationPromises,
-    meters: [recovery, writeLatency],
+    monitors: replicationInvariants,
+    metrics: [recovery, writeLatency],
     layout: {},
     legend: [],
   });

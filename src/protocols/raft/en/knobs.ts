@@ -1,7 +1,7 @@
 /** What the knobs of elections are for. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
-export const electionTimeout: Omit<Knob, "values"> = {
+export const electionTimeout: Omit<Parameter, "values"> = {
   id: "election-timeout",
   label: "Election timeout",
   help: "How long a follower waits for its leader. Short finds a crash sooner, but too short deposes leaders that are well.",
@@ -9,7 +9,7 @@ export const electionTimeout: Omit<Knob, "values"> = {
   excludeFromSearch: true,
 };
 
-export const randomTimeouts: Knob = {
+export const randomTimeouts: Parameter = {
   id: "random-timeouts",
   label: "Random timeouts",
   help: "Off: every election timeout is the shortest one. Servers that begin to wait together split the vote again and again.",

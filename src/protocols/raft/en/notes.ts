@@ -1,8 +1,8 @@
 /** Each note of a Raft server as a sentence: to a child (captains and egg timers), and to an expert with the paper's section. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import { tellTime, type Micros } from "../../../kernel/time.ts";
+import { formatSeconds, type Micros } from "../../../kernel/time.ts";
 import type { Narration } from "../../../sdk/view/view.ts";
-import type { Notes, Sentences } from "../../notes.ts";
+import type { LogEvents, LogText } from "../../notes.ts";
 import type { Refusal } from "../elections.ts";
 import type { ChangeRefusal, LogEnd, Request } from "../messages.ts";
 
@@ -53,37 +53,37 @@ interface ChangeRefused extends OfClient {
 }
 
 /** A reason at both levels. */
-type Reason = Required<Pick<Narration, "simple" | "expert" | "source">>;
+type Reason = Required<Pick<Narration, "eli5" | "expert" | "source">>;
 
 /** What refused a vote. */
-const REFUSALS: Readonly<Record<Refusal, (node: NodeId, about: Refused) => Reason>> = {
+const REFUSALS: Readonly<Record<Refusal, (node: NodeId, data: Refused) => Reason>> = {
   "stale-term": (n, { candidate, term, ownTerm }) => ({
-    simple: `${candidate} is running in an election that is already over.`,
+    eli5: `${candidate} is running in an election that is already over.`,
     expert: `term ${term} is older than ${n}'s term ${ownTerm}.`,
     source: "Raft §5.1",
   }),
   "already-voted": (n, { votedFor, term }) => ({
-    simple: `${n} has given its one vote to ${votedFor} already.`,
+    eli5: `${n} has given its one vote to ${votedFor} already.`,
     expert: `${n} voted for ${votedFor} in term ${term}; a server votes once a term, so that two majorities cannot form.`,
     source: "Raft §5.2",
   }),
   "log-behind": (n, { candidate, theirLast, ownLast }) => ({
-    simple: `${candidate}'s notebook misses pages that ${n} has. A captain must know everything that was agreed.`,
+    eli5: `${candidate}'s notebook misses pages that ${n} has. A captain must know everything that was agreed.`,
     expert: `${candidate}'s log ends at entry ${theirLast.lastLogIndex} of term ${theirLast.lastLogTerm}, ${n}'s at entry ${ownLast.lastLogIndex} of term ${ownLast.lastLogTerm}. A candidate must be at least as up to date as its voters.`,
     source: "Raft §5.4.1",
   }),
   "leader-alive": (n, { leader }) => ({
-    simple: `${n} has just heard the captain, so there is nothing to vote about.`,
+    eli5: `${n} has just heard the captain, so there is nothing to vote about.`,
     expert: `${n} heard from ${leader === n ? "itself, the leader," : (leader ?? "a leader")} less than an election timeout ago. PreVote keeps a server that was away from deposing a healthy leader.`,
     source: "Ongaro 2014 §9.6",
   }),
 };
 
-function refusal(node: NodeId, about: Refused, label: string, lead: string): Sentences {
-  const { simple, expert, source } = REFUSALS[about.reason](node, about);
+function refusal(node: NodeId, data: Refused, label: string, lead: string): LogText {
+  const { eli5, expert, source } = REFUSALS[data.reason](node, data);
   return {
     label,
-    simple: `${lead} ${simple}`,
+    eli5: `${lead} ${eli5}`,
     expert: `${lead} ${expert}`,
     source,
   };
@@ -92,35 +92,35 @@ function refusal(node: NodeId, about: Refused, label: string, lead: string): Sen
 /** Why a leader does not change the members. */
 const CHANGE_REFUSALS: Readonly<Record<ChangeRefusal, Reason>> = {
   "change-under-way": {
-    simple: "the change before is not agreed yet, and two at once could make two crews.",
+    eli5: "the change before is not agreed yet, and two at once could make two crews.",
     expert:
       "the latest configuration in its log is not committed. Two changes under way could leave majorities that share no server.",
     source: "Ongaro 2014 §4.1",
   },
   "no-own-commit": {
-    simple: "it is a new captain and first must see that a page of its own is agreed.",
+    eli5: "it is a new captain and first must see that a page of its own is agreed.",
     expert:
       "it has not committed an entry of its own term, so an older leader's change may still be about.",
     source: "Ongaro, raft-dev, July 2015",
   },
   "not-one-server": {
-    simple: "only one friend may join or leave at a time.",
+    eli5: "only one friend may join or leave at a time.",
     expert:
       "without joint consensus the configurations may differ by one server only, so that their majorities overlap.",
     source: "Ongaro 2014 §4.1",
   },
   "unknown-server": {
-    simple: "nobody of that name is here.",
+    eli5: "nobody of that name is here.",
     expert: "it names no server that exists.",
     source: "Ongaro 2014 §4.1",
   },
   "nobody-left": {
-    simple: "nobody would be left.",
+    eli5: "nobody would be left.",
     expert: "no voter would be left.",
     source: "Ongaro 2014 §4.1",
   },
   "catch-up-failed": {
-    simple: "the newcomer did not manage to copy the notebook.",
+    eli5: "the newcomer did not manage to copy the notebook.",
     expert: "the new server did not catch up within four election timeouts.",
     source: "Ongaro 2014 §4.2.1",
   },
@@ -128,16 +128,16 @@ const CHANGE_REFUSALS: Readonly<Record<ChangeRefusal, Reason>> = {
 
 const list = (nodes: readonly NodeId[]) => nodes.join(", ");
 
-export const notes = {
+export const logEvents = {
   "pre-vote-started": (n, { term }: InTerm) => ({
     label: "pre vote started",
-    simple: `${n}'s timer rang: it heard no captain. Before it makes a fuss it asks around: “Would you vote for me?”`,
+    eli5: `${n}'s timer rang: it heard no captain. Before it makes a fuss it asks around: “Would you vote for me?”`,
     expert: `${n}'s election timeout elapsed; it polls for term ${term} without entering it.`,
     source: "Ongaro 2014 §9.6",
   }),
   "pre-vote-granted": (n, { candidate, term }: Candidacy) => ({
     label: "pre vote granted",
-    simple: `${n} would vote for ${candidate}: it has not heard a captain either.`,
+    eli5: `${n} would vote for ${candidate}: it has not heard a captain either.`,
     expert: `${n} granted ${candidate} a pre-vote for term ${term}.`,
     source: "Ongaro 2014 §9.6",
     weight: "detail",
@@ -146,13 +146,13 @@ export const notes = {
     refusal(n, a, "pre vote refused", `${n} would not vote for ${a.candidate}:`),
   "election-started": (n, { term }: InTerm) => ({
     label: "election started",
-    simple: `${n} wants to be captain number ${term}. It votes for itself and asks everybody else.`,
+    eli5: `${n} wants to be captain number ${term}. It votes for itself and asks everybody else.`,
     expert: `${n} began an election: term ${term}, its own vote, RequestVote to all.`,
     source: "Raft §5.2",
   }),
   "vote-granted": (n, { candidate, term }: Candidacy) => ({
     label: "vote granted",
-    simple: `${n} gives its one vote of election ${term} to ${candidate}.`,
+    eli5: `${n} gives its one vote of election ${term} to ${candidate}.`,
     expert: `${n} voted for ${candidate} in term ${term}, after writing the vote to disk.`,
     source: "Raft §5.2",
   }),
@@ -160,14 +160,14 @@ export const notes = {
     refusal(n, a, "vote refused", `${n} refused ${a.candidate} its vote:`),
   "split-vote": (n, { term, votes }: Votes) => ({
     label: "split vote",
-    simple: `Nobody got enough votes in election ${term}. ${n}'s timer rang again, so it tries once more.`,
+    eli5: `Nobody got enough votes in election ${term}. ${n}'s timer rang again, so it tries once more.`,
     expert: `${n} gathered only ${votes.length} votes in term ${term} before its timeout; randomised timeouts make another split unlikely.`,
     source: "Raft §5.2",
     weight: "turn",
   }),
   "election-lost": (n, { term, refused }: Votes) => ({
     label: "election lost",
-    simple: `${n} cannot win election ${term} any more: too many said no. It waits for the next.`,
+    eli5: `${n} cannot win election ${term} any more: too many said no. It waits for the next.`,
     expert: `${n} stands down in term ${term}: refused by ${list(refused)}, it can no longer reach a majority.`,
     source: "Raft §5.2",
     weight: "turn",
@@ -177,41 +177,41 @@ export const notes = {
     { term, votes, empty = true }: Pick<Votes, "term" | "votes"> & { readonly empty?: boolean },
   ) => ({
     label: "election won",
-    simple: `${n} is captain number ${term}: ${votes.length} friends said yes, and that is more than half.`,
+    eli5: `${n} is captain number ${term}: ${votes.length} friends said yes, and that is more than half.`,
     expert: `${n} won term ${term} with the votes of ${list(votes)}${empty ? ", opens it with an empty entry" : ""} and announces itself.`,
     source: "Raft §5.2, §8",
     weight: "turn",
   }),
   "leader-recognised": (n, { leader, term }: OfLeader & InTerm) => ({
     label: "leader recognised",
-    simple: `${n} hears the captain ${leader} and turns its timer back.`,
+    eli5: `${n} hears the captain ${leader} and turns its timer back.`,
     expert: `${n} recognised ${leader} as the leader of term ${term}.`,
     source: "Raft §5.2",
     weight: "detail",
   }),
   "stale-leader": (n, { leader, term, ownTerm }: OfLeader & Newer) => ({
     label: "stale leader",
-    simple: `${leader} still thinks it is captain, but ${n} knows of a newer election and says so.`,
+    eli5: `${leader} still thinks it is captain, but ${n} knows of a newer election and says so.`,
     expert: `${n} rejected AppendEntries of ${leader}'s old term ${term}; its own is ${ownTerm}.`,
     source: "Raft §5.1",
   }),
   "stepped-down": (n, { from, term, ownTerm }: Newer & { readonly from: NodeId }) => ({
     label: "stepped down",
-    simple: `${n} heard of election ${term}, newer than its own, and stands back.`,
+    eli5: `${n} heard of election ${term}, newer than its own, and stands back.`,
     expert: `${n} saw term ${term} from ${from}, higher than its ${ownTerm}, and became a follower.`,
     source: "Raft §5.1",
     weight: "turn",
   }),
   "lost-quorum": (n, { term, heard }: InTerm & { readonly heard: readonly NodeId[] }) => ({
     label: "lost quorum",
-    simple: `${n} is captain, but too few friends answer. It steps down rather than lead nobody.`,
+    eli5: `${n} is captain, but too few friends answer. It steps down rather than lead nobody.`,
     expert: `${n} heard only from ${list(heard) || "nobody"} within an election timeout: less than a majority with itself, so it gave up term ${term}.`,
     source: "Ongaro 2014 §6.2",
     weight: "turn",
   }),
   "log-repair": (n, { follower, next }: OfFollower & { readonly next: number }) => ({
     label: "log repair",
-    simple: `${follower}'s notebook differs from the captain's. ${n} looks further back for the last page they share.`,
+    eli5: `${follower}'s notebook differs from the captain's. ${n} looks further back for the last page they share.`,
     expert: `${follower} rejected the consistency check; ${n} tries again from entry ${next}.`,
     source: "Raft §5.3",
   }),
@@ -220,7 +220,7 @@ export const notes = {
     { from, index, term }: InTerm & { readonly from: number; readonly index: number },
   ) => ({
     label: "entry committed",
-    simple:
+    eli5:
       from === index
         ? `More than half of the notebooks have page ${index} now: it is agreed, and ${n} may read it out.`
         : `More than half of the notebooks have pages ${from} to ${index} now: they are agreed, and ${n} may read them out.`,
@@ -230,62 +230,62 @@ export const notes = {
   }),
   "snapshot-taken": (n, { index, term }: InTerm & At) => ({
     label: "snapshot taken",
-    simple: `${n}'s notebook has grown thick. It writes the result of pages 1 to ${index} on one sheet and tears old pages out.`,
+    eli5: `${n}'s notebook has grown thick. It writes the result of pages 1 to ${index} on one sheet and tears old pages out.`,
     expert: `${n} took a snapshot of its state machine up to entry ${index} of term ${term} and discarded older entries.`,
     source: "Raft §7",
   }),
   "snapshot-sent": (n, { follower, index }: OfFollower) => ({
     label: "snapshot sent",
-    simple: `${follower} needs pages that ${n} has torn out. ${n} sends it the sheet with their result.`,
+    eli5: `${follower} needs pages that ${n} has torn out. ${n} sends it the sheet with their result.`,
     expert: `${follower} is behind ${n}'s first entry: ${n} sends its snapshot up to entry ${index} instead.`,
     source: "Raft §7, InstallSnapshot RPC",
   }),
   "snapshot-installed": (n, { leader, index }: OfLeader & At) => ({
     label: "snapshot installed",
-    simple: `${n} takes over ${leader}'s sheet, in place of pages 1 to ${index}.`,
+    eli5: `${n} takes over ${leader}'s sheet, in place of pages 1 to ${index}.`,
     expert: `${n} installed ${leader}'s snapshot: its state machine stands at entry ${index}.`,
     source: "Raft §7, Figure 13",
   }),
   "duplicate-recognised": (n, { client, op }: Request) => ({
     label: "duplicate recognised",
-    simple: `${client} has asked for this before. ${n} gives the same answer as then and does nothing more.`,
+    eli5: `${client} has asked for this before. ${n} gives the same answer as then and does nothing more.`,
     expert: `${n} found request ${op} in ${client}'s session: it answers as before and changes nothing.`,
     source: "Raft §8; Ongaro 2014 §6.3",
   }),
   "read-queued": (n, { client, index, round }: OfClient & At & { readonly round: number }) => ({
     label: "read queued",
-    simple: `${client} wants to know something. Before it answers, ${n} asks around whether it is still captain.`,
+    eli5: `${client} wants to know something. Before it answers, ${n} asks around whether it is still captain.`,
     expert: `${n} notes commit index ${index} for ${client}'s read and begins heartbeat round ${round} to confirm that it still leads.`,
     source: "Ongaro 2014 §6.4",
     weight: "detail",
   }),
   "read-confirmed": (n, { clients, index }: At & { readonly clients: readonly NodeId[] }) => ({
     label: "read confirmed",
-    simple: `More than half say that ${n} is still captain. So what its notebook says is the newest, and it answers ${list(clients)}.`,
+    eli5: `More than half say that ${n} is still captain. So what its notebook says is the newest, and it answers ${list(clients)}.`,
     expert: `A majority answered the round: ${n} still led when it began, so that its state at entry ${index} or later answers ${list(clients)}.`,
     source: "Ongaro 2014 §6.4",
   }),
   "read-unconfirmed": (n, { client }: OfClient) => ({
     label: "read unconfirmed",
-    simple: `${n} believes that it is captain and answers ${client} without asking anybody.`,
+    eli5: `${n} believes that it is captain and answers ${client} without asking anybody.`,
     expert: `${n} answered ${client} from its own state without confirming that it still leads: it may have been deposed unawares.`,
     source: "Raft §8",
   }),
   "lease-read": (n, { client, left }: OfClient & { readonly left: Micros }) => ({
     label: "lease read",
-    simple: `${n} heard from more than half a moment ago, and they promised to choose nobody else for a while. So it answers ${client} at once.`,
-    expert: `${n} answered ${client} from its state: by its own clock its lease lasts ${tellTime(left)} longer.`,
+    eli5: `${n} heard from more than half a moment ago, and they promised to choose nobody else for a while. So it answers ${client} at once.`,
+    expert: `${n} answered ${client} from its state: by its own clock its lease lasts ${formatSeconds(left)} longer.`,
     source: "Ongaro 2014 §6.4.1",
   }),
   "follower-read": (n, { client, index }: OfClient & At) => ({
     label: "follower read",
-    simple: `${n} tells ${client} what its own notebook says, be it old or new.`,
+    eli5: `${n} tells ${client} what its own notebook says, be it old or new.`,
     expert: `${n} answered ${client} from its state at entry ${index}, which may be behind.`,
     source: "Ongaro 2014 §6.4",
   }),
   "change-requested": (n, { client, what, servers }: ChangeRequested) => ({
     label: "change requested",
-    simple:
+    eli5:
       servers.length > 0
         ? `${client} asks to change who belongs to the crew: ${what}. First ${list(servers)} must copy the notebook.`
         : `${client} asks to change who belongs to the crew: ${what}.`,
@@ -298,7 +298,7 @@ export const notes = {
   }),
   "change-appended": (n, { voters, old, joint }: Members) => ({
     label: "change appended",
-    simple: joint
+    eli5: joint
       ? `${n} writes both crews down, the old and the new. Until that is agreed, each of them must say yes by more than half.`
       : `${n} writes the new crew down: ${list(voters)}. From now on it counts by that.`,
     expert: joint
@@ -309,14 +309,14 @@ export const notes = {
   }),
   "joint-left": (n, { voters }: Pick<Members, "voters">) => ({
     label: "joint left",
-    simple: `Both crews have agreed. ${n} writes down that only the new one counts: ${list(voters)}.`,
+    eli5: `Both crews have agreed. ${n} writes down that only the new one counts: ${list(voters)}.`,
     expert: `The joint configuration is committed; ${n} appended the new one alone, ${list(voters)}.`,
     source: "Raft §6, Figure 11",
     weight: "turn",
   }),
   "change-committed": (n, { voters, old, joint }: Members) => ({
     label: "change committed",
-    simple: joint
+    eli5: joint
       ? "More than half of either crew have it in writing: the change has begun."
       : `More than half of the new crew have it in writing: ${list(voters)} it is.`,
     expert: joint
@@ -328,21 +328,21 @@ export const notes = {
     const why = CHANGE_REFUSALS[reason];
     return {
       label: "change refused",
-      simple: `${n} does not change the crew: ${why.simple}`,
+      eli5: `${n} does not change the crew: ${why.eli5}`,
       expert: `${n} refused ${client}'s change: ${why.expert}`,
       source: why.source,
     };
   },
   "removed-steps-down": (n, { voters, term }: InTerm & Pick<Members, "voters">) => ({
     label: "removed steps down",
-    simple: `${n} is no longer one of the crew, so it is not captain either. ${list(voters)} choose another.`,
+    eli5: `${n} is no longer one of the crew, so it is not captain either. ${list(voters)} choose another.`,
     expert: `${n} is not in the committed configuration ${list(voters)} and gives up term ${term}.`,
     source: "Raft §6; Ongaro 2014 §4.2.2",
     weight: "turn",
   }),
   redirected: (n, { client, leader }: OfClient & { readonly leader: NodeId | null }) => ({
     label: "redirected",
-    simple: leader
+    eli5: leader
       ? `${n} is not the captain and sends ${client} to ${leader}.`
       : `${n} is not the captain and knows of none.`,
     expert: leader
@@ -351,4 +351,4 @@ export const notes = {
     source: "Raft §8",
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

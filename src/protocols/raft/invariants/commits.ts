@@ -1,16 +1,16 @@
 /** What the empty entry at the beginning of a term is for (Ongaro & Ousterhout 2014, §5.4.2, §8). */
 import { jointCommitted } from "../../../structures/joint-quorum.ts";
 import { lastIndex, lastTerm } from "../../../structures/log.ts";
-import { causeOf, judging, violated } from "../../judging.ts";
-import { cards, verdicts } from "../en/promises.ts";
+import { causeOf, defineChecks, violated } from "../../judging.ts";
+import { invariantInfo, verdicts } from "../en/promises.ts";
 import { raftOf } from "../world.ts";
 
 /** A leader that knows its whole log to be on a majority has committed all of it: no entry waits for a client to come. */
-export const storedIsCommitted = judging().promise<null>({
-  ...cards.storedIsCommitted,
+export const storedIsCommitted = defineChecks().defineInvariant<null>({
+  ...invariantInfo.storedIsCommitted,
   start: () => null,
   step(_, step) {
-    const raft = step.node?.mode === "leader" ? raftOf(step.node) : null;
+    const raft = step.node?.stateName === "leader" ? raftOf(step.node) : null;
     if (!raft) return null;
     const { id, log, commitIndex, matchIndex, members, currentTerm } = raft;
     const last = lastIndex(log);

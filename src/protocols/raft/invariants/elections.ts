@@ -7,12 +7,12 @@ import { SECOND, type Micros } from "../../../kernel/time.ts";
 import type { EventId } from "../../../kernel/trace.ts";
 import type { NodeState, World } from "../../../kernel/world.ts";
 import { majority } from "../../../structures/quorum.ts";
-import { causeOf, forget, judging, violated, type Violation } from "../../judging.ts";
-import { cards, verdicts } from "../en/promises.ts";
+import { causeOf, forget, defineChecks, violated, type Violation } from "../../judging.ts";
+import { invariantInfo, verdicts } from "../en/promises.ts";
 import type { RaftContext } from "../state.ts";
 import { became, raftBefore, raftOf, SERVER } from "../world.ts";
 
-const { promise } = judging();
+const { defineInvariant } = defineChecks();
 
 // ── Election Safety ───────────────────────────────────────────────────────────────────────────────────────────
 
@@ -20,8 +20,8 @@ const { promise } = judging();
 type Leaders = ReadonlyMap<number, { readonly node: NodeId; readonly event: EventId }>;
 
 /** Figure 3, Election Safety: at most one leader can be elected in a given term. Over the whole run, not only at once. */
-export const electionSafety = promise<Leaders>({
-  ...cards.electionSafety,
+export const electionSafety = defineInvariant<Leaders>({
+  ...invariantInfo.electionSafety,
   assumes: [disksSurvive],
   start: () => new Map(),
   step(leaders, step) {
@@ -55,21 +55,21 @@ type Leading = readonly ({ readonly since: Micros; readonly heard: readonly Micr
  * What CheckQuorum is for: a leader that has heard no majority for two quorum checks of its own clock does not stay.
  * Measured when the leader acts, so that a paused process is not blamed for what it slept through.
  */
-export const leaderHasQuorum = promise<Leading>({
-  ...cards.leaderHasQuorum,
+export const leaderHasQuorum = defineInvariant<Leading>({
+  ...invariantInfo.leaderHasQuorum,
   assumes: [timersRing(CATCHES_UP)],
   start: ({ nodes }) => nodes.map(() => null),
   on: {
     intervention: (leaders, { data: { what }, time }) =>
-      what.do === "resume" || what.do === "drift"
-        ? leaders.map((each) => each && { ...each, since: time })
+      what.type === "resume" || what.type === "drift"
+        ? leaders.map((leader) => leader && { ...leader, since: time })
         : leaders,
   },
   step(leaders, step, world) {
     const { node } = step;
     if (node?.spec.kind !== SERVER) return leaders;
     const { id } = node.spec;
-    const raft = node.mode === "leader" ? raftOf(node) : null;
+    const raft = node.stateName === "leader" ? raftOf(node) : null;
     const watched = leaders[node.index];
     if (!raft) return watched ? leaders.with(node.index, null) : leaders;
     // Asleep it cannot step down, though a turned knob reaches it.
@@ -79,7 +79,7 @@ export const leaderHasQuorum = promise<Leading>({
     if (!watched || slow || became(step, "leader") !== 0)
       return leaders.with(node.index, { since: world.time, heard: raft.peers.map(() => -1) });
     const answer = step.events.find(
-      ({ kind, data }) => kind === "deliver" && PROGRESS.has(data.message.type),
+      ({ type, data }) => type === "deliver" && PROGRESS.has(data.message.type),
     );
     if (answer) {
       const heard = watched.heard.with(raft.peers.indexOf(answer.peer!), world.time);
@@ -89,8 +89,8 @@ export const leaderHasQuorum = promise<Leading>({
     const times = watched.heard.toSorted((a, b) => b - a);
     const last = Math.max(watched.since, times[quorum - 1] ?? world.time);
     // Two checks and a heartbeat of slack, by the leader's own clock.
-    const patience = 2 * raft.config.electionLow + raft.config.heartbeat;
-    if (localSpan(node, last, world.time) <= patience) return leaders;
+    const timeout = 2 * raft.config.electionLow + raft.config.heartbeat;
+    if (localSpan(node, last, world.time) <= timeout) return leaders;
     return violated({
       ...verdicts.leaderWithoutQuorum(id, last, raft.currentTerm),
       nodes: [id],
@@ -120,8 +120,8 @@ type Touches = ReadonlyMap<NodeId, Touch>;
  * without a gap. Whenever a server enters a new term as candidate: is there a leader with a majority, itself
  * included and the candidate not, that has been in touch for as long as a poll can take?
  */
-export const healthyLeaderStays = promise<Touches>({
-  ...cards.healthyLeaderStays,
+export const healthyLeaderStays = defineInvariant<Touches>({
+  ...invariantInfo.healthyLeaderStays,
   start: () => new Map(),
   step(touches, step, world) {
     const { node } = step;
@@ -129,8 +129,8 @@ export const healthyLeaderStays = promise<Touches>({
     const { id } = node.spec;
     const [before, raft] = [raftBefore(step), raftOf(node)];
     // After a split vote a candidate enters the next term without becoming one.
-    if (raft && raft.currentTerm > (before?.currentTerm ?? 0) && node.mode === "candidate")
-      return judgeCandidate(forget(touches, id), step, world, raft);
+    if (raft && raft.currentTerm > (before?.currentTerm ?? 0) && node.stateName === "candidate")
+      return checkCandidate(forget(touches, id), step, world, raft);
     const old = touches.get(id);
     const touch = touchOf(old, before, raft, world.time);
     if (touch === old) return touches;
@@ -158,7 +158,7 @@ function touchOf(
     : { leader: raft.leader, term: raft.currentTerm, since: now };
 }
 
-function judgeCandidate(
+function checkCandidate(
   touches: Touches,
   step: StepView,
   world: World,
@@ -166,7 +166,7 @@ function judgeCandidate(
 ): Touches | Violation {
   const { id } = raft;
   for (const leader of world.nodes) {
-    const leading = leader.mode === "leader" && leader.status === "up" ? raftOf(leader) : null;
+    const leading = leader.stateName === "leader" && leader.status === "up" ? raftOf(leader) : null;
     if (!leading || leading.id === id || leading.currentTerm >= raft.currentTerm) continue;
     // A poll lasts at most one election timeout of a clock that may run slow.
     const window = 2 * raft.config.electionHigh;

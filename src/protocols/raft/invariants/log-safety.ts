@@ -4,13 +4,13 @@ import { disksSurvive } from "../../../kernel/assumptions.ts";
 import type { EventId } from "../../../kernel/trace.ts";
 import type { World } from "../../../kernel/world.ts";
 import { entryAt, lastIndex, termAt, type Log } from "../../../structures/log.ts";
-import { causeOf, judging, violated, type Violation } from "../../judging.ts";
-import { cards, verdicts } from "../en/promises.ts";
+import { causeOf, defineChecks, violated, type Violation } from "../../judging.ts";
+import { invariantInfo, verdicts } from "../en/promises.ts";
 import type { Command } from "../messages.ts";
 import type { RaftContext } from "../state.ts";
 import { appliedIn, became, logIn, raftBefore, raftOf, SERVER, serversOf } from "../world.ts";
 
-const { promise } = judging();
+const { defineInvariant } = defineChecks();
 
 /** Whether two servers mean the same command. Entries travel by reference, so that this is nearly always the first question. */
 function same(a: Command, b: Command): boolean {
@@ -56,8 +56,8 @@ interface AppliedEntry {
 }
 
 /** Figure 3, State Machine Safety: no two servers apply different entries at the same index. Over the whole run. */
-export const stateMachineSafety = promise<Growing<AppliedEntry>>({
-  ...cards.stateMachineSafety,
+export const stateMachineSafety = defineInvariant<Growing<AppliedEntry>>({
+  ...invariantInfo.stateMachineSafety,
   assumes: [disksSurvive],
   start: () => ({ items: [undefined], length: 1 }),
   step(before, step) {
@@ -90,12 +90,12 @@ interface CommittedEntry {
 }
 
 /** Figure 3, Leader Completeness: an entry that was committed in a term is in the logs of all leaders of later terms. */
-export const leaderCompleteness = promise<Growing<CommittedEntry>>({
-  ...cards.leaderCompleteness,
+export const leaderCompleteness = defineInvariant<Growing<CommittedEntry>>({
+  ...invariantInfo.leaderCompleteness,
   assumes: [disksSurvive],
   start: () => ({ items: [undefined], length: 1 }),
   step(before, step) {
-    const raft = step.node?.mode === "leader" ? raftOf(step.node) : null;
+    const raft = step.node?.stateName === "leader" ? raftOf(step.node) : null;
     if (!raft) return before;
     const elected = became(step, "leader");
     const lacks = elected === 0 ? null : incomplete(before, raft, elected);
@@ -131,8 +131,8 @@ function incomplete(
 // ── Log Matching ──────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Figure 3, Log Matching: logs that hold an entry of the same index and term are the same up to it. */
-export const logMatching = promise<null>({
-  ...cards.logMatching,
+export const logMatching = defineInvariant<null>({
+  ...invariantInfo.logMatching,
   assumes: [disksSurvive],
   start: () => null,
   step(_, step, world) {
@@ -179,12 +179,13 @@ function firstMismatch(world: World, id: NodeId, log: Log<Command>) {
 // ── Leader Append-Only ────────────────────────────────────────────────────────────────────────────────────────
 
 /** Figure 3, Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends. */
-export const leaderAppendOnly = promise<null>({
-  ...cards.leaderAppendOnly,
+export const leaderAppendOnly = defineInvariant<null>({
+  ...invariantInfo.leaderAppendOnly,
   start: () => null,
   step(_, step) {
     const [before, after] = [raftBefore(step), raftOf(step.node)];
-    if (step.node?.mode !== "leader" || !after || !before || before.log === after.log) return null;
+    if (step.node?.stateName !== "leader" || !after || !before || before.log === after.log)
+      return null;
     const last = lastIndex(before.log);
     const kept =
       last <= after.log.baseIndex || entryAt(after.log, last) === entryAt(before.log, last);

@@ -1,8 +1,8 @@
 /** What client sessions are for (Ongaro & Ousterhout 2014, §8; Ongaro 2014, §6.3), folded incrementally over the run. */
 import type { NodeId } from "../../../kernel/behavior.ts";
 import { disksSurvive } from "../../../kernel/assumptions.ts";
-import { causeOf, judging, violated } from "../../judging.ts";
-import { cards, verdicts } from "../en/promises.ts";
+import { causeOf, defineChecks, violated } from "../../judging.ts";
+import { invariantInfo, verdicts } from "../en/promises.ts";
 import { appliedIn } from "../world.ts";
 
 interface Effect {
@@ -17,8 +17,8 @@ const REMEMBERED = 32;
  * A request that its client repeats takes effect once: in every state machine by one and the same entry. It remembers each client's latest
  * requests that took effect.
  */
-export const effectOnce = judging().promise<ReadonlyMap<NodeId, readonly Effect[]>>({
-  ...cards.effectOnce,
+export const effectOnce = defineChecks().defineInvariant<ReadonlyMap<NodeId, readonly Effect[]>>({
+  ...invariantInfo.effectOnce,
   assumes: [disksSurvive],
   start: () => new Map(),
   step(before, step) {

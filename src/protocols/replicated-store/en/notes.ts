@@ -4,7 +4,7 @@
  */
 import type { NodeId, Outcome } from "../../../kernel/behavior.ts";
 import type { Tag } from "../../../structures/siblings.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Conflict } from "../merging.ts";
 import { owed } from "../own-copy.ts";
 import type { ReplicaContext } from "../state.ts";
@@ -55,13 +55,13 @@ interface NoAnswer extends Omit<Asked, "client"> {
   readonly outcome: Outcome;
 }
 
-export const notes = {
+export const logEvents = {
   refused: (n, asked: RefusedOperation) => {
     const { client, key, value, outcome, heard, stored } = asked;
     const unsure = outcome === "unknown";
     return {
       label: "refused",
-      simple: unsure
+      eli5: unsure
         ? `${n} had begun to pin ${key} = ${text(value)} to the boards, but too few friends said “done”. Nobody can promise that it stays, nor that it goes.`
         : `${n} asked around, but only ${heard.length} of five boards could be seen. ${n} would rather say “ask later” than say something wrong.`,
       expert: unsure
@@ -73,7 +73,7 @@ export const notes = {
   },
   "read-repair": (n, { key, value, behind }: Asked & { readonly behind: readonly NodeId[] }) => ({
     label: "read repair",
-    simple: `${list(behind)} had an old note for ${key}. ${n} copies the newest, ${text(value)}, to the other boards before it answers.`,
+    eli5: `${list(behind)} had an old note for ${key}. ${n} copies the newest, ${text(value)}, to the other boards before it answers.`,
     expert: `${n}'s query found ${list(behind)} behind; it writes ${key} = ${text(value)} back to a majority before it returns it, so that no later read can see the older value.`,
     source: "Attiya, Bar-Noy & Dolev 1995, §3",
   }),
@@ -81,7 +81,7 @@ export const notes = {
     const who = owed(context);
     return {
       label: "handing off",
-      simple: `${n} still owes news to ${who.join(", ")} and knocks at the door again.`,
+      eli5: `${n} still owes news to ${who.join(", ")} and knocks at the door again.`,
       expert:
         who.length === 1
           ? `${n} resends what ${who[0]} has not acknowledged; the hints stay on disk until then.`
@@ -92,18 +92,18 @@ export const notes = {
   },
   conflict: (n, { conflicts }: Conflicts) => ({
     label: "conflict",
-    simple: `${n} finds that two friends wrote without knowing of each other: ${conflicts.map(({ key, kept }) => `${key} is ${kept.map(text).join(" and ")}`).join("; ")}. It keeps both notes until somebody decides.`,
+    eli5: `${n} finds that two friends wrote without knowing of each other: ${conflicts.map(({ key, kept }) => `${key} is ${kept.map(text).join(" and ")}`).join("; ")}. It keeps both notes until somebody decides.`,
     expert: `${n} received versions concurrent with its own (neither vector covers the other) and keeps them as siblings: ${conflicts.map(({ key, kept }) => `${key} = {${kept.map(text).join(", ")}}`).join("; ")}.`,
     source: "DeCandia 2007 §4.4; Parker et al. 1983",
     // Told aloud by those who wrote; the others find the same a little later.
     weight: conflicts.some(({ own }) => own) ? "turn" : "detail",
   }),
   "write-lost": (n, { conflicts }: Conflicts) => {
-    const all = conflicts.filter((each) => each.lost.length > 0);
-    const own = all.some((each) => each.own);
+    const all = conflicts.filter((conflict) => conflict.lost.length > 0);
+    const own = all.some((conflict) => conflict.own);
     return {
       label: "write lost",
-      simple: `Two friends wrote without knowing of each other. ${n} keeps ${all.map((each) => `${each.key} = ${each.kept.map(text).join(", ")}`).join("; ")} and throws ${all.map((each) => each.lost.map(text).join(", ")).join("; ")} away, whatever its writer was told.`,
+      eli5: `Two friends wrote without knowing of each other. ${n} keeps ${all.map((conflict) => `${conflict.key} = ${conflict.kept.map(text).join(", ")}`).join("; ")} and throws ${all.map((conflict) => conflict.lost.map(text).join(", ")).join("; ")} away, whatever its writer was told.`,
       expert: `Last write wins: ${dropped(all, n)}. Nobody asks whether that write was acknowledged.`,
       source: "DeCandia 2007 §6; Brewer 2012",
       weight: own ? "turn" : "detail",
@@ -111,13 +111,13 @@ export const notes = {
   },
   unread: (n, { client, key, value, siblings }: Beside) => ({
     label: "both stay",
-    simple: `${client} pins ${key} = ${text(value)} without having read ${list(siblings)}. So ${n} lets both hang side by side.`,
+    eli5: `${client} pins ${key} = ${text(value)} without having read ${list(siblings)}. So ${n} lets both hang side by side.`,
     expert: `${client}'s write ${key} = ${text(value)} replaces only what its context covers, and ${client} has not read ${list(siblings)}: both stay as siblings.`,
     source: "DeCandia 2007 §4.4",
   }),
   merged: (n, { client, key, value, siblings }: Beside) => ({
     label: "merged",
-    simple: `${n} had ${list(siblings)} side by side for ${key}. Now ${text(value)} takes the place of all of them.`,
+    eli5: `${n} had ${list(siblings)} side by side for ${key}. Now ${text(value)} takes the place of all of them.`,
     expert: `${client} had read the siblings ${list(siblings)}, and its write ${key} = ${text(value)} says so in its context. It replaces all of them, at every replica.`,
     source: "DeCandia 2007 §4.4",
   }),
@@ -130,7 +130,7 @@ export const notes = {
     }: Asked & { readonly primary: NodeId | null; readonly outcome: Outcome },
   ) => ({
     label: "primary silent",
-    simple:
+    eli5:
       outcome === "unknown"
         ? `${n} asked the head board at ${primary} and got no answer. Perhaps it was written there, perhaps not.`
         : `${n} asked the head board at ${primary} and got no answer.`,
@@ -142,52 +142,52 @@ export const notes = {
   }),
   primary: (n, { view }: View) => ({
     label: "primary",
-    simple: `${n} keeps the head board now, and ${others(view, n)} copy from it.`,
+    eli5: `${n} keeps the head board now, and ${others(view, n)} copy from it.`,
     expert: `${n} has the lowest id in its view {${list(view)}}, has compared copies with all of it, and serves as primary.`,
     source: "Alsberg & Day 1976",
     weight: "turn",
   }),
   "not-everybody": (n, { missing, ...asked }: Asked & { readonly missing: readonly NodeId[] }) => ({
     label: "not everybody",
-    simple: `Not everybody has copied ${asked.key} = ${text(asked.value)}: ${list(missing)} did not answer. ${n} cannot say “done”.`,
+    eli5: `Not everybody has copied ${asked.key} = ${text(asked.value)}: ${list(missing)} did not answer. ${n} cannot say “done”.`,
     expert: `${list(missing)} did not acknowledge ${asked.client}'s ${operation(asked)} in time. Some copies have it, so the outcome is unknown.`,
     source: "Alsberg & Day 1976",
   }),
   "store-stops": (n, { silent }: Unheard) => ({
     label: "store stops",
-    simple: `${n} does not hear ${list(silent)}. The rule is “all boards or none”, so it says no to everybody until they are back.`,
+    eli5: `${n} does not hear ${list(silent)}. The rule is “all boards or none”, so it says no to everybody until they are back.`,
     expert: `${n} has not heard from ${list(silent)} for longer than a heartbeat allows. Without them a synchronous store can only stop: consistent, and unavailable on every side.`,
     source: "Gilbert & Lynch 2002; Brewer 2000",
     weight: "turn",
   }),
   "store-resumes": (n) => ({
     label: "store resumes",
-    simple: `${n} hears everybody again and goes on.`,
+    eli5: `${n} hears everybody again and goes on.`,
     expert: `Every peer of ${n} has been heard again; it serves after the primary has compared all copies.`,
     source: "Brewer 2000",
   }),
   "view-changed": (n, { view, silent }: View & Unheard) => ({
     label: "view changed",
-    simple: `${n} does not hear ${list(silent)}, takes them for gone, and goes on with ${others(view, n)}. If they are only behind a shut door, they think the same.`,
+    eli5: `${n} does not hear ${list(silent)}, takes them for gone, and goes on with ${others(view, n)}. If they are only behind a shut door, they think the same.`,
     expert: `${n} dropped ${list(silent)} from its view {${list(view)}}. A crash and a partition look alike from here; if it is a partition, the other side has a primary too: split brain.`,
     source: "Gilbert & Lynch 2002, §3; Brewer 2000",
     weight: "turn",
   }),
   "refused-stopped": (n, { silent, ...asked }: Asked & Unheard) => ({
     label: "refused stopped",
-    simple: `${n} says no to ${asked.client}: ${list(silent)} cannot be heard.`,
+    eli5: `${n} says no to ${asked.client}: ${list(silent)} cannot be heard.`,
     expert: `${n} refused ${asked.client}'s ${operation(asked)}: ${list(silent)} silent. It had no effect.`,
     source: "Gilbert & Lynch 2002",
   }),
   "went-back": (c, { key, value, coordinator, tag, met }: WentBack) => ({
     label: "went back",
-    simple: `${c} is told ${key} = ${text(value)}, but it has seen something newer before. That board is behind.`,
-    expert: `${c} read ${key} = ${text(value)} from ${coordinator}, ${tellTag(tag)}, after it had met ${tellTag(met)}: its reads are not even monotonic.`,
+    eli5: `${c} is told ${key} = ${text(value)}, but it has seen something newer before. That board is behind.`,
+    expert: `${c} read ${key} = ${text(value)} from ${coordinator}, ${formatTag(tag)}, after it had met ${formatTag(met)}: its reads are not even monotonic.`,
     source: "Terry 1994, monotonic reads and read your writes",
   }),
   "no-answer": (c, { replica, outcome, ...asked }: NoAnswer) => ({
     label: "no answer",
-    simple:
+    eli5:
       outcome === "unknown"
         ? `${c} gets no answer from ${replica} and will ask another friend. Was ${asked.key} = ${text(asked.value)} written? Nobody can tell.`
         : `${c} gets no answer from ${replica} and will ask another friend.`,
@@ -197,7 +197,7 @@ export const notes = {
         : `${c} gave up on ${replica}; its ${operation(asked)} had no effect. The next goes to another replica.`,
     source: "Birrell & Nelson 1984",
   }),
-} satisfies Notes;
+} satisfies LogEvents;
 
 /** What was kept and what was not, conflict by conflict. */
 function dropped(all: readonly Conflict[], node: NodeId): string {
@@ -213,7 +213,7 @@ function operation({ f, key, value }: Omit<Asked, "client">): string {
   return f === "write" ? `write ${key} = ${text(value)}` : `read of ${key}`;
 }
 
-function tellTag(tag: Tag | null | undefined): string {
+function formatTag(tag: Tag | null | undefined): string {
   return tag ? `tag ${tag.counter} by ${tag.by}` : "nothing";
 }
 

@@ -3,10 +3,10 @@ import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
 import { bareRule } from "../../../kernel/testing/bare.ts";
 import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../invariants.ts";
-import { knobs } from "../en/knobs.ts";
+import { parameters } from "../en/knobs.ts";
 import { groupOf, swimLatency, swimTimers } from "../nodes.ts";
 import { INCARNATION, INDIRECT_PROBE, SUSPICION } from "../parameters.ts";
-import { memberPresenter } from "../view.ts";
+import { memberRenderer } from "../view.ts";
 import { MEMBER } from "../world.ts";
 
 export function group(members: number, more: Partial<LessonScenario> = {}): LessonScenario {
@@ -14,13 +14,15 @@ export function group(members: number, more: Partial<LessonScenario> = {}): Less
     id: "group",
     nodes: groupOf(members),
     links: () => ({ latency: swimLatency }),
-    knobs: knobs.map((knob) =>
-      knob.id === "members" ? { ...knob, values: [{ value: String(members), label: "" }] } : knob,
+    parameters: parameters.map((parameter) =>
+      parameter.id === "members"
+        ? { ...parameter, values: [{ value: String(members), label: "" }] }
+        : parameter,
     ),
     rules: [SUSPICION, INDIRECT_PROBE, INCARNATION].map(bareRule),
     monitors: [strongCompleteness, accuracy, noFalseSuspicion],
     timers: swimTimers,
-    presenters: { [MEMBER]: memberPresenter },
+    renderers: { [MEMBER]: memberRenderer },
     ...more,
   });
 }

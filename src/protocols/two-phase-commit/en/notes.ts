@@ -1,11 +1,11 @@
 /** Each note of two-phase commit as a sentence: to a child (a party, promises, a key in the pocket), and to an expert with the book's section. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import type { Notes } from "../../notes.ts";
+import type { LogEvents } from "../../notes.ts";
 import type { Why } from "../coordinator-state.ts";
 import type { Decision, Refusal, Tx, Work } from "../messages.ts";
 
 /** A reason as a clause at both levels. */
-type Because = Readonly<Record<"simple" | "expert", string>>;
+type Because = Readonly<Record<"eli5" | "expert", string>>;
 
 interface Decided {
   readonly tx: Tx;
@@ -51,31 +51,31 @@ function whyNo(n: NodeId, { tx, day, why, holder }: VotedNo): Because {
   switch (why) {
     case "locked":
       return {
-        simple: `${n} says no to T${tx}: it holds the key to ${day} for T${holder} and does not know yet what becomes of that.`,
+        eli5: `${n} says no to T${tx}: it holds the key to ${day} for T${holder} and does not know yet what becomes of that.`,
         expert: `${n} votes No on T${tx}: ${day} is locked by T${holder}, and locks are not waited for.`,
       };
     case "sold-out":
       return {
-        simple: `${n} says no to T${tx}: nothing is left for ${day}.`,
+        eli5: `${n} says no to T${tx}: nothing is left for ${day}.`,
         expert: `${n} votes No on T${tx}: no place is left on ${day}. It has aborted and need not hear the decision.`,
       };
     case "nothing-booked":
       return {
-        simple: `${n} says no to T${tx}: nobody has booked ${day}.`,
+        eli5: `${n} says no to T${tx}: nobody has booked ${day}.`,
         expert: `${n} votes No on T${tx}: there is nothing to cancel on ${day}.`,
       };
     default:
       return {
-        simple: `${n} says no to T${tx}: it does not want to.`,
+        eli5: `${n} says no to T${tx}: it does not want to.`,
         expert: `${n} votes No on T${tx}: a participant may abort for any reason until it has voted Yes.`,
       };
   }
 }
 
-export const notes = {
+export const logEvents = {
   // ── The coordinator ─────────────────────────────────────────────────────────────────────────────────────────
   "transaction-begun": (n, { change, client, day, tx }: Begun) => ({
-    simple:
+    eli5:
       change === 1
         ? `${client} wants to give ${day} back. ${n} asks everybody: “Can you?” That is T${tx}.`
         : `${client} wants a party on ${day}. ${n} asks everybody: “Can you?” That is T${tx}.`,
@@ -83,7 +83,7 @@ export const notes = {
     source: "BHG 1987 §7.4, step 1",
   }),
   "decided-commit": (n, { written, yes, tx }: Decided) => ({
-    simple: written
+    eli5: written
       ? `${n} has heard ${list(yes)} say yes to T${tx}. It writes “it happens” into its book, and then it tells everybody.`
       : `${n} has heard ${list(yes)} say yes to T${tx} and shouts “it happens”, without writing it down.`,
     expert: written
@@ -95,19 +95,19 @@ export const notes = {
   "decided-abort": (n, { why, silent, tx, by }: Decided) =>
     why === "no-vote-in-time"
       ? {
-          simple: `${n} has waited long enough for ${list(silent)}. Not to answer is to say no: T${tx} is off.`,
+          eli5: `${n} has waited long enough for ${list(silent)}. Not to answer is to say no: T${tx} is off.`,
           expert: `${n} timed out on the votes of ${list(silent)} and aborts T${tx}, as if they had voted No.`,
           source: "BHG 1987 §7.4, timeout actions",
           weight: "turn",
         }
       : {
-          simple: `${by!} said no, so T${tx} is off for everybody.`,
+          eli5: `${by!} said no, so T${tx} is off for everybody.`,
           expert: `${n} aborts T${tx} on the No of ${by!} and tells everybody else.`,
           source: "BHG 1987 §7.4, step 3",
           weight: "turn",
         },
   "transaction-ended": (n, { tx }: { readonly tx: Tx; readonly decision: Decision }) => ({
-    simple: `Everybody has written down what became of T${tx}. ${n} may forget it.`,
+    eli5: `Everybody has written down what became of T${tx}. ${n} may forget it.`,
     expert: `${n} has every acknowledgement of T${tx} and writes its end: nobody can ask for it any more.`,
     source: "Gray 1978",
     weight: "detail",
@@ -118,13 +118,13 @@ export const notes = {
   ) =>
     aborted.length > 0
       ? {
-          simple: `${n} wakes and reads its book: ${transactions(aborted)} had begun, and there is no word of how it ended. So it is off.`,
+          eli5: `${n} wakes and reads its book: ${transactions(aborted)} had begun, and there is no word of how it ended. So it is off.`,
           expert: `${n} recovers: it found the start of ${transactions(aborted)} without a decision and aborts. Decisions it did find it sends again.`,
           source: "BHG 1987 §7.4, recovery",
           weight: "turn",
         }
       : {
-          simple: `${n} wakes, reads in its book what was decided about ${transactions(known)}, and tells everybody again.`,
+          eli5: `${n} wakes, reads in its book what was decided about ${transactions(known)}, and tells everybody again.`,
           expert: `${n} recovers the decision of ${transactions(known)} from its log and sends it again.`,
           source: "BHG 1987 §7.4, recovery",
           weight: "turn",
@@ -135,7 +135,7 @@ export const notes = {
     n,
     { written, tx, day }: { readonly tx: Tx; readonly day: string; readonly written: boolean },
   ) => ({
-    simple: written
+    eli5: written
       ? `${n} puts one aside for T${tx}, writes “I have promised” into its book, and says yes. Now it has to wait.`
       : `${n} puts one aside for T${tx} and says yes, without writing down that it has promised.`,
     expert: written
@@ -148,7 +148,7 @@ export const notes = {
     source: "BHG 1987 §7.4, step 2",
   }),
   committed: (n, { peer, from, tx, day }: Concluded) => ({
-    simple: peer
+    eli5: peer
       ? `${from} tells ${n} that T${tx} happens. ${n} does it and puts the key back.`
       : `${n} hears that T${tx} happens, does it, and puts the key back.`,
     expert: peer
@@ -157,7 +157,7 @@ export const notes = {
     source: "BHG 1987 §7.4, step 4",
   }),
   aborted: (n, { peer, from, tx, day }: Concluded) => ({
-    simple: peer
+    eli5: peer
       ? `${from} tells ${n} that T${tx} is off. ${n} puts everything back.`
       : `${n} hears that T${tx} is off and puts everything back.`,
     expert: peer
@@ -166,25 +166,25 @@ export const notes = {
     source: "BHG 1987 §7.4, step 4",
   }),
   blocked: (n, { asks, txs, days }: Blocked) => ({
-    simple: `${n} has promised and hears nothing. It asks ${list(asks)} what becomes of ${transactions(txs)}, and keeps the key to ${list(days)}.`,
+    eli5: `${n} has promised and hears nothing. It asks ${list(asks)} what becomes of ${transactions(txs)}, and keeps the key to ${list(days)}.`,
     expert: `${n} is blocked on ${transactions(txs)}: prepared, it sends DECISION-REQ to ${list(asks)} and keeps ${list(days)} locked.`,
     source: "BHG 1987 §7.4, termination protocol",
     weight: "turn",
   }),
   "aborted-when-asked": (n, { from, tx }: { readonly tx: Tx; readonly from: NodeId }) => ({
-    simple: `${from} asks about T${tx}. ${n} has never promised it, so it calls it off, and now somebody knows.`,
+    eli5: `${from} asks about T${tx}. ${n} has never promised it, so it calls it off, and now somebody knows.`,
     expert: `${n} has not voted on T${tx}, so it may abort, does, and tells ${from}: nobody can commit without its Yes.`,
     source: "BHG 1987 §7.4, cooperative termination",
     weight: "turn",
   }),
   "heuristic-abort": (n, { txs }: Pick<Blocked, "txs">) => ({
-    simple: `${n} is tired of waiting and calls ${transactions(txs)} off by itself, although it had promised.`,
+    eli5: `${n} is tired of waiting and calls ${transactions(txs)} off by itself, although it had promised.`,
     expert: `${n} takes a heuristic decision: it aborts ${transactions(txs)} while prepared. Its lock is free, and atomicity is left to luck.`,
     source: "X/Open XA 1991; BHG 1987 §7.4",
     weight: "turn",
   }),
   "mixed-outcome": (n, { heard, tx }: { readonly tx: Tx; readonly heard: Decision }) => ({
-    simple:
+    eli5:
       heard === "commit"
         ? `${n} hears that T${tx} happens. But it has called it off already!`
         : `${n} hears that T${tx} is off. But it has done it already!`,
@@ -201,13 +201,13 @@ export const notes = {
   ) =>
     undone.length > 0
       ? {
-          simple: `${n} wakes and finds in its book that it had begun with ${transactions(undone)}, and no promise. It puts everything back.`,
+          eli5: `${n} wakes and finds in its book that it had begun with ${transactions(undone)}, and no promise. It puts everything back.`,
           expert: `${n} recovers: its log holds ${transactions(undone)} without a vote, and what was not voted on is undone.`,
           source: "BHG 1987 §7.4, recovery",
           weight: "turn",
         }
       : {
-          simple: `${n} wakes and reads in its book that it has promised ${transactions(prepared)}. It takes the key again and asks.`,
+          eli5: `${n} wakes and reads in its book that it has promised ${transactions(prepared)}. It takes the key again and asks.`,
           expert: `${n} recovers: its log holds a Yes to ${transactions(prepared)} and no decision, so it locks again and asks.`,
           source: "BHG 1987 §7.4, recovery",
           weight: "turn",
@@ -216,8 +216,8 @@ export const notes = {
     n,
     { client, day, tx }: { readonly client: NodeId; readonly day: string; readonly tx: Tx },
   ) => ({
-    simple: `${client} wants to know about ${day}. ${n} cannot say: it depends on T${tx}.`,
+    eli5: `${client} wants to know about ${day}. ${n} cannot say: it depends on T${tx}.`,
     expert: `${n} refuses a read of ${day}, which T${tx} holds locked: its value is not decided.`,
     source: "BHG 1987 §7.4, blocking",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,14 +1,14 @@
 /** A coordinator, three participants and two clients that ask by hand, for the tests of this protocol. */
 import type { LinkConditions } from "../../../kernel/conditions.ts";
 import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareKnob, bareRule } from "../../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
 import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
 import { lesson } from "../../lesson.ts";
 import { bookingClient, type BookingClientConfig } from "../client.ts";
 import type { CoordinatorConfig } from "../coordinator-state.ts";
 import { coordinator } from "../coordinator.ts";
 import { atomicCommitment } from "../invariants.ts";
-import { bookingOperations, commitPresenters } from "../lesson.ts";
+import { bookingOperations, commitRenderers } from "../lesson.ts";
 import { blocking, messagesPerCommit } from "../meters.ts";
 import type { ParticipantConfig } from "../participant-state.ts";
 import { participant } from "../participant.ts";
@@ -31,13 +31,13 @@ const silent: BookingClientConfig = {
   thinkLow: 1_000 * SECOND,
   thinkHigh: 2_000 * SECOND,
   attempt: 2 * SECOND,
-  patience: 5 * SECOND,
+  timeout: 5 * SECOND,
   retry: 0.2 * SECOND,
 };
 
 /** @param latency of every link; 10 ms where it is left out */
 export function commitCluster(
-  latency: LinkConditions["latency"] = { kind: "fixed", value: 10 * MILLISECOND },
+  latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
   clientConfig: Partial<BookingClientConfig> = {},
 ): LessonScenario {
   const asked = { ...silent, ...clientConfig };
@@ -59,15 +59,15 @@ export function commitCluster(
     layout: {},
     legend: [],
     operations: bookingOperations,
-    presenters: commitPresenters,
-    knobs: [
-      bareKnob("termination", "coordinator", "cooperative"),
-      bareKnob("unwilling", "nobody", "p1", "p2", "p3"),
+    renderers: commitRenderers,
+    parameters: [
+      bareParameter("termination", "coordinator", "cooperative"),
+      bareParameter("unwilling", "nobody", "p1", "p2", "p3"),
     ],
     rules: ["unanimity", "log-before-vote", "log-before-decide", "wait-when-prepared"].map(
       bareRule,
     ),
     monitors: atomicCommitment,
-    meters: [blocking, messagesPerCommit],
+    metrics: [blocking, messagesPerCommit],
   });
 }

@@ -1,10 +1,10 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const values = (...all: readonly string[]) => all.map((value) => ({ value, label: value }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "steps",
     label: "Steps per task (n)",
@@ -36,5 +36,5 @@ export const knobs: readonly Knob[] = [
       { value: "on", label: "On" },
     ],
   },
-  { ...workloadKnob, help: "How often the manager starts jobs on its own." },
+  { ...workloadParameter, help: "How often the manager starts jobs on its own." },
 ];

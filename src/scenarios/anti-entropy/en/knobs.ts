@@ -1,8 +1,8 @@
 /** What a learner may set: how often replicas compare, how good their disks are, and the table. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "repair",
     label: "Repair interval",
@@ -52,5 +52,5 @@ export const knobs: readonly Knob[] = [
     ],
     atStart: true,
   },
-  workloadKnob,
+  workloadParameter,
 ];

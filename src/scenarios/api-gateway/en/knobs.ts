@@ -1,8 +1,8 @@
 /** What a learner may set: the rate limit, the traffic and the release. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "limiter",
     label: "Rate limiter",
@@ -55,5 +55,5 @@ export const knobs: readonly Knob[] = [
     atStart: true,
     values: ["1", "2"].map((value) => ({ value, label: value })),
   },
-  { ...workloadKnob, help: "How often Alice and Eve send requests on their own." },
+  { ...workloadParameter, help: "How often Alice and Eve send requests on their own." },
 ];

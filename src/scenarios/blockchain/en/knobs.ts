@@ -1,11 +1,11 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
 function shares(...values: readonly number[]) {
   return values.map((value) => ({ value: `${value}%`, label: `${value}%` }));
 }
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "share",
     label: "Attacker’s hash power (q)",

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 import { GENERALS } from "../camp.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "generals",
     label: "Generals",

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "policy",
     label: "Write policy",
@@ -40,7 +40,7 @@ export const knobs: readonly Knob[] = [
     values: ["3", "100"].map((value) => ({ value, label: value })),
     atStart: true,
   },
-  workloadKnob,
+  workloadParameter,
   {
     id: "writes",
     label: "Write ratio",

@@ -3,8 +3,8 @@
  * at the door, and the web servers are the children who want to know.
  */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import { printValue } from "../../../kernel/operation.ts";
-import type { Notes } from "../../../protocols/notes.ts";
+import { formatValue } from "../../../kernel/operation.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
 import { KEY } from "../messages.ts";
 
 interface Value {
@@ -13,41 +13,41 @@ interface Value {
 
 const NISHTALA = "Nishtala 2013";
 
-export const notes = {
+export const logEvents = {
   missed: (_, { by }: { readonly by: NodeId }) => ({
-    simple: `The board is empty. ${by} takes a ticket and runs to the cook.`,
+    eli5: `The board is empty. ${by} takes a ticket and runs to the cook.`,
     expert: `${KEY} is not in the cache. ${by} gets a lease and loads it from the database.`,
     source: `${NISHTALA} §3.2.1`,
   }),
   refused: (_, { value, by }: Value & { readonly by: NodeId }) => ({
-    simple: `${by} wants to write “${printValue(value)}” on the board, but its ticket is no longer good.`,
-    expert: `The cache refuses ${KEY} = ${printValue(value)} from ${by}: its lease is from before the last write or restart.`,
+    eli5: `${by} wants to write “${formatValue(value)}” on the board, but its ticket is no longer good.`,
+    expert: `The cache refuses ${KEY} = ${formatValue(value)} from ${by}: its lease is from before the last write or restart.`,
     source: `${NISHTALA} §3.2.1`,
     weight: "turn",
   }),
   deleted: (_, { value }: Value) => ({
-    simple: `“${printValue(value)}” is wiped off the board.`,
-    expert: `The cache deletes its copy ${KEY} = ${printValue(value)}.`,
+    eli5: `“${formatValue(value)}” is wiped off the board.`,
+    expert: `The cache deletes its copy ${KEY} = ${formatValue(value)}.`,
     source: `${NISHTALA} §2`,
   }),
   expired: (_, { value }: Value) => ({
-    simple: `“${printValue(value)}” has faded: the chalk lasts only for a while.`,
-    expert: `The time to live of ${KEY} = ${printValue(value)} is over.`,
+    eli5: `“${formatValue(value)}” has faded: the chalk lasts only for a while.`,
+    expert: `The time to live of ${KEY} = ${formatValue(value)} is over.`,
     source: "memcached, protocol.txt",
   }),
   "kept-back": (_, { value }: Value) => ({
-    simple: `“${printValue(value)}” stands on the board. The cook does not know it yet.`,
-    expert: `The cache confirms ${KEY} = ${printValue(value)} before the database has it.`,
+    eli5: `“${formatValue(value)}” stands on the board. The cook does not know it yet.`,
+    expert: `The cache confirms ${KEY} = ${formatValue(value)} before the database has it.`,
     weight: "detail",
   }),
   committed: (_, { value, version }: Value & { readonly version: number }) => ({
-    simple: `The cook writes down: “${printValue(value)}”.`,
-    expert: `The database commits ${KEY} = ${printValue(value)} as version ${version}.`,
+    eli5: `The cook writes down: “${formatValue(value)}”.`,
+    expert: `The database commits ${KEY} = ${formatValue(value)} as version ${version}.`,
     weight: "detail",
   }),
   bypassed: (node) => ({
-    simple: `${node} cannot see the board and asks the cook.`,
+    eli5: `${node} cannot see the board and asks the cook.`,
     expert: `The cache does not answer ${node} in time. It asks the database, and does not set what it gets.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

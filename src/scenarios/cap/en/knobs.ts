@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "mode",
     label: "Mode",
@@ -59,5 +59,5 @@ export const knobs: readonly Knob[] = [
       },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "members",
     label: "Members",
@@ -34,7 +34,7 @@ export const knobs: readonly Knob[] = [
     ],
   },
   {
-    ...workloadKnob,
+    ...workloadParameter,
     label: "Automatic questions",
     help: "How often members ask questions on their own. Normal is about one question per second in the whole group.",
   },

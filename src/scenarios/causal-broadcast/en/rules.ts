@@ -6,11 +6,11 @@ export const rules: readonly Rule[] = [
   {
     id: HOLD_BACK_QUEUE,
     label: "hold-back queue",
-    simple: "A card that has come too early waits in the drawer.",
+    eli5: "A card that has come too early waits in the drawer.",
     expert:
       "A message is delivered only after all that its stamp counts. Off: it is delivered the moment it is received, so an answer may show before its question.",
     source: "Birman, Schiper and Stephenson 1991",
-    known:
+    realWorld:
       "The Isis toolkit kept it in its CBCAST (1991). Libraries for shared documents keep it today: Loro reports changes as pending until the ones that they depend on have come.",
   },
 ];

@@ -9,7 +9,7 @@ export const terms: readonly Term[] = [
     term: "causal broadcast",
     also: ["CBCAST"],
     about,
-    simple: "Everybody gets every card, and nobody sees an answer before its question.",
+    eli5: "Everybody gets every card, and nobody sees an answer before its question.",
     expert:
       "A broadcast in which every member delivers m before m′ if the sending of m happened before the sending of m′. Concurrent messages may be delivered in different orders.",
     related: ["causal-delivery", "hold-back-queue", "total-order-broadcast", "vector-clock"],
@@ -19,7 +19,7 @@ export const terms: readonly Term[] = [
     term: "hold-back queue",
     also: ["delay queue"],
     about,
-    simple: "A drawer for cards that have come too early.",
+    eli5: "A drawer for cards that have come too early.",
     expert:
       "Where a message waits between being received from the network and being delivered to the application, until the messages that must come before it are delivered.",
     related: ["causal-broadcast"],
@@ -28,7 +28,7 @@ export const terms: readonly Term[] = [
     id: "stable-message",
     term: "stable message",
     about,
-    simple: "A card that all the friends have. Nobody needs to keep a spare copy.",
+    eli5: "A card that all the friends have. Nobody needs to keep a spare copy.",
     expert:
       "A message that every member is known to have. Until then members keep it, so that they can send it again if its sender fails.",
     related: ["causal-broadcast"],

@@ -1,10 +1,10 @@
 /** What a learner may set: where reads go, the length of the chain, and the load. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "reads",
     label: "Reads",
@@ -35,5 +35,5 @@ export const knobs: readonly Knob[] = [
     ],
     atStart: true,
   },
-  workloadKnob,
+  workloadParameter,
 ];

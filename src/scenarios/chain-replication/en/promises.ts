@@ -1,12 +1,12 @@
 /** What the chain's own promise is called, and what is said when it breaks. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import { printValue } from "../../../kernel/operation.ts";
+import { formatValue } from "../../../kernel/operation.ts";
 import { PAPER } from "./notes.ts";
 
 export const card = {
   id: "update-propagation",
   title: "Update propagation",
-  simple: "A server may be behind its predecessor, but it never skips an update.",
+  eli5: "A server may be behind its predecessor, but it never skips an update.",
   source: PAPER,
 };
 
@@ -18,6 +18,6 @@ export const diverged = (
   has: unknown,
   due: unknown,
 ) => ({
-  simple: `${server} has missed a note: for ${key} it has ${printValue(has)}, and should have ${printValue(due)}.`,
-  expert: `After update ${seq}, ${key} is ${printValue(due)} at ${predecessor} but ${printValue(has)} at its successor ${server}.`,
+  eli5: `${server} has missed a note: for ${key} it has ${formatValue(has)}, and should have ${formatValue(due)}.`,
+  expert: `After update ${seq}, ${key} is ${formatValue(due)} at ${predecessor} but ${formatValue(has)} at its successor ${server}.`,
 });

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load",
@@ -38,7 +38,7 @@ export const knobs: readonly Knob[] = [
   },
   // The load setting controls the request rate, so this one is only a switch.
   {
-    ...workloadKnob,
+    ...workloadParameter,
     help: "Whether clients send requests on their own.",
     values: [
       { value: "on", label: "On" },

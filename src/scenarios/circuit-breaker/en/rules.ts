@@ -6,34 +6,31 @@ export const rules: readonly Rule[] = [
   {
     id: BREAKER,
     label: "breaker",
-    simple:
-      "When half of the last ten calls came to nothing, a house leaves the telephone alone for two seconds, and then lets one person try. Without it, everybody keeps calling a baker who cannot keep up.",
+    eli5: "When half of the last ten calls came to nothing, a house leaves the telephone alone for two seconds, and then lets one person try. Without it, everybody keeps calling a baker who cannot keep up.",
     expert:
       "Opens when half of the last ten attempts have failed, refuses at once for a sleep window of 2 s, then lets one trial through. Off: callers keep the queue full of requests that nobody waits for, and the server needs ρ/(1 − ρ) times as long to get over it, or never does.",
     source: "Nygard 2007, Release It!, Circuit Breaker",
-    known:
+    realWorld:
       "Netflix’s Hystrix made it common: by default a circuit opens when half of at least 20 calls in 10 s have failed, and lets a single one try after 5 s. DynamoDB, 20 September 2015: after a short network disruption storage servers kept asking an overloaded metadata service for their membership; it recovered only when the requests to it were paused, nearly three hours later.",
   },
   {
     id: JITTER,
     label: "jitter",
-    simple:
-      "Before calling again everybody rolls dice for how long to wait. Without it, those who hung up together call again together.",
+    eli5: "Before calling again everybody rolls dice for how long to wait. Without it, those who hung up together call again together.",
     expert:
       "Full jitter: the wait before a retry is uniform between zero and the exponential bound. Off: it is the bound itself, so what has failed in one instant comes back in one instant.",
     source: "Brooker 2015, Exponential backoff and jitter",
-    known:
+    realWorld:
       "gRPC drew its waits between zero and the bound, as here, and since 2024 within 20 % around it (proposal A6). AWS found in 2015 that backoff without jitter leaves the calls in clusters, and made jitter part of its SDKs’ retries.",
   },
   {
     id: RETRY_BUDGET,
     label: "retry budget",
-    simple:
-      "Every order puts a tenth of a coin into a box; calling again costs a whole coin. Without it, one order can become four calls, just when the baker has most to do.",
+    eli5: "Every order puts a tenth of a coin into a box; calling again costs a whole coin. Without it, one order can become four calls, just when the baker has most to do.",
     expert:
       "A token bucket for each caller: a request adds 0.1, a retry takes 1, five can be saved. So retries add a tenth to the load at most. Off: with up to three retries a failing server gets four times its load.",
     source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21",
-    known:
+    realWorld:
       "Google’s clients try a request three times at most, and retry only while retries are less than a tenth of their requests. gRPC’s retry throttling counts down by one for each failure and up by a fraction for each success, and retries only above half of the count.",
   },
 ];

@@ -1,7 +1,7 @@
 /** What a learner may set: how much the clients ask, and for how long they wait. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load",

@@ -1,5 +1,5 @@
 /** What client and server tell of themselves. For a child, friends put slips of paper through a hatch, and a cook makes pancakes. */
-import type { Notes } from "../../../protocols/notes.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
 
 const RPC = "Birrell & Nelson 1984, §3";
 
@@ -7,30 +7,30 @@ interface OfCall {
   readonly op: number;
 }
 
-export const notes = {
+export const logEvents = {
   asked: (client) => ({
-    simple: `${client} puts a slip through the hatch: “A pancake, please!”`,
+    eli5: `${client} puts a slip through the hatch: “A pancake, please!”`,
     expert: `${client} calls the server.`,
     weight: "detail",
   }),
   "asked-again": (client, _: OfCall) => ({
-    simple: `No pancake has come. ${client} writes a second slip.`,
+    eli5: `No pancake has come. ${client} writes a second slip.`,
     expert: `${client} has had no response in time and sends its request again.`,
     source: RPC,
   }),
   "gave-up": (client, _: OfCall) => ({
-    simple: `${client} has waited for too long and goes away hungry.`,
+    eli5: `${client} has waited for too long and goes away hungry.`,
     expert: `${client} has had no response in time and gives up. It does not know whether the server has done the work.`,
     source: RPC,
   }),
   "came-too-late": (client, _: { readonly id: string }) => ({
-    simple: `A pancake comes for ${client}, but ${client} no longer waits for it.`,
+    eli5: `A pancake comes for ${client}, but ${client} no longer waits for it.`,
     expert: `A response reaches ${client} after its call has ended. ${client} discards it.`,
     source: RPC,
   }),
   "started-empty": (server) => ({
-    simple: `${server} is back at the stove. All slips are gone.`,
+    eli5: `${server} is back at the stove. All slips are gone.`,
     expert: `${server} has restarted with an empty queue: requests were in memory only.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,10 +1,10 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
 const inMs = (...values: readonly number[]) =>
   values.map((ms) => ({ value: String(ms), label: `${ms} ms` }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "scheduler",
     label: "Scheduler",

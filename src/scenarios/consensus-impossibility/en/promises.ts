@@ -3,17 +3,17 @@ import type { NodeId } from "../../../kernel/behavior.ts";
 import type { Bit } from "../round.ts";
 import { gameOf } from "./notes.ts";
 
-export const cards = {
+export const invariantInfo = {
   agreement: {
     id: "agreement",
     title: "Agreement: no two nodes decide differently",
-    simple: "All friends settle on the same game.",
+    eli5: "All friends settle on the same game.",
     source: "Fischer, Lynch & Paterson 1985",
   },
   validity: {
     id: "validity",
     title: "Validity: the decision is some node’s input",
-    simple: "They settle on a game that one of them wanted.",
+    eli5: "They settle on a game that one of them wanted.",
     source: "Ben-Or 1983",
   },
 };
@@ -25,11 +25,11 @@ interface Decision {
 
 export const verdicts = {
   split: (a: Decision, b: Decision) => ({
-    simple: `${a.node} goes out to play ${gameOf(a.value)}, and ${b.node} to play ${gameOf(b.value)}.`,
+    eli5: `${a.node} goes out to play ${gameOf(a.value)}, and ${b.node} to play ${gameOf(b.value)}.`,
     expert: `${a.node} has decided ${a.value}, and ${b.node} has decided ${b.value}.`,
   }),
   unwanted: (node: NodeId, value: Bit) => ({
-    simple: `${node} goes out to play ${gameOf(value)}, which nobody wanted.`,
+    eli5: `${node} goes out to play ${gameOf(value)}, which nobody wanted.`,
     expert: `${node} has decided ${value}, which was no node’s input.`,
   }),
 };

@@ -1,13 +1,13 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 import { KEYS, MEMBERS } from "../village.ts";
 
 function plain(values: readonly string[]) {
   return values.map((value) => ({ value, label: value }));
 }
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "placement",
     label: "Placement",
@@ -77,5 +77,5 @@ export const knobs: readonly Knob[] = [
       { value: "off", label: "Manual" },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "speed",
     label: "Events applied per second",
@@ -37,5 +37,5 @@ export const knobs: readonly Knob[] = [
       { value: "steady", label: "Steady", help: "One client deposits once a second." },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -8,7 +8,7 @@ export const terms: readonly Term[] = [
     id: "event-sourcing",
     term: "event sourcing",
     about,
-    simple: "Writing down every coin that comes or goes, and never rubbing anything out.",
+    eli5: "Writing down every coin that comes or goes, and never rubbing anything out.",
     expert:
       "Storing every change as an event in an append-only log. The current state is a fold over the events, and can be computed again at any time.",
     related: ["projection", "expected-version"],
@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     term: "projection",
     also: ["read model"],
     about,
-    simple: "A blackboard that shows the total, so that nobody has to add up the book.",
+    eli5: "A blackboard that shows the total, so that nobody has to add up the book.",
     expert:
       "State that is derived from events and kept ready for reads. It lags behind the log, and can be rebuilt from it.",
     related: ["event-sourcing", "eventual-consistency"],
@@ -27,7 +27,7 @@ export const terms: readonly Term[] = [
     id: "expected-version",
     term: "expected version",
     about,
-    simple: "“Write this as line 4, but only if line 3 is still the last one.”",
+    eli5: "“Write this as line 4, but only if line 3 is still the last one.”",
     expert:
       "The version of the log on which a command was decided. The store rejects the append if the log has grown since: optimistic concurrency control.",
     related: ["lost-update"],
@@ -36,7 +36,7 @@ export const terms: readonly Term[] = [
     id: "dual-write",
     term: "dual write",
     about,
-    simple: "Writing something in two places, one after the other. You may be interrupted.",
+    eli5: "Writing something in two places, one after the other. You may be interrupted.",
     expert:
       "Changing two systems, such as a database and a queue, without a common transaction. A failure between the two writes leaves them different.",
     related: ["transactional-outbox"],
@@ -46,7 +46,7 @@ export const terms: readonly Term[] = [
     term: "transactional outbox",
     also: ["outbox"],
     about,
-    simple: "A tray for notes that still have to be delivered.",
+    eli5: "A tray for notes that still have to be delivered.",
     expert:
       "A table of messages that is written in the same transaction as the data. A relay publishes them from there, at least once.",
     related: ["dual-write", "idempotent"],

@@ -6,34 +6,31 @@ export const rules: readonly Rule[] = [
   {
     id: DEDUPE,
     label: "dedupe",
-    simple:
-      "The banker looks at the number on each slip. A number that she has done already gets its old answer, and no coin moves. Without it, each copy of a slip is paid once more.",
+    eli5: "The banker looks at the number on each slip. A number that she has done already gets its old answer, and no coin moves. Without it, each copy of a slip is paid once more.",
     expert:
       "A request whose id is the last one answered to its client gets the recorded answer; an older one is dropped. Off: each retransmission, and each packet that the network doubles, takes effect again.",
     source: "Birrell & Nelson 1984 §3; Stripe API, idempotent requests",
-    known:
+    realWorld:
       "Stripe repeats the saved answer to a request that bears the same Idempotency-Key. Kafka’s producers could double a record by sending it again until 0.11 (2017) gave them ids and sequence numbers (KIP-98); meant to be the default from 3.0, a check that was not adjusted left it off at first (pull request 11691).",
   },
   {
     id: DURABLE_DEDUPE,
     label: "durable dedupe",
-    simple:
-      "The numbers stand in the book and not only in the banker’s head. Without it, after a nap she pays a slip that she has paid before.",
+    eli5: "The numbers stand in the book and not only in the banker’s head. Without it, after a nap she pays a slip that she has paid before.",
     expert:
       "The dedupe table is on disk beside what it guards. Off: it is in memory; after a restart a retransmission of a request that has taken effect is taken for new.",
     source: "Birrell & Nelson 1984 §3; RFC 8881 §2.10.6",
-    known:
+    realWorld:
       "Birrell and Nelson’s servers kept the table in memory; a restart broke every binding, and callers were told that their call had failed, done or not. NFS servers recognise repeated requests by a duplicate request cache (RFC 1813 §4.5, 1995); NFS 4.1 lets a server offer one that outlives its restart (RFC 8881).",
   },
   {
     id: ONE_TRANSACTION,
     label: "one transaction",
-    simple:
-      "Taking coins, giving coins and the number are one stroke of the pen. Without it, the banker may fall asleep between two strokes, and coins are gone, or paid twice.",
+    eli5: "Taking coins, giving coins and the number are one stroke of the pen. Without it, the banker may fall asleep between two strokes, and coins are gone, or paid twice.",
     expert:
       "Debit, credit and the dedupe record are one atomic write. Off: they are three; a crash between the first two destroys money, one between the last two leaves an effect without its record, which the retransmission repeats.",
     source: "Gray 1981; Helland 2007",
-    known:
+    realWorld:
       "Amazon’s advice for its own APIs: recording the token and all that the request changes must be one ACID operation (Featonby, Builders’ Library). Kafka writes a consumer’s offsets in the same transaction as what it has made of the records (KIP-98, 2017).",
   },
 ];

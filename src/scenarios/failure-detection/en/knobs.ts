@@ -1,7 +1,7 @@
 /** What a learner may set: when a silent node is suspected, and how many nodes there are. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "detector",
     label: "Timeout",

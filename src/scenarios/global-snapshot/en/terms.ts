@@ -9,7 +9,7 @@ export const terms: readonly Term[] = [
     term: "global state",
     also: ["global snapshot"],
     about,
-    simple: "What is in every bag, and what is rolling in every pipe.",
+    eli5: "What is in every bag, and what is rolling in every pipe.",
     expert:
       "The state of each process, and the messages in each channel. A global snapshot records one while the system keeps running (Chandy and Lamport 1985).",
     related: ["consistent-cut", "snapshot-marker"],
@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     id: "consistent-cut",
     term: "consistent cut",
     about,
-    simple: "A way of counting in which nothing has arrived that was not sent.",
+    eli5: "A way of counting in which nothing has arrived that was not sent.",
     expert:
       "A cut takes each process’s events up to some point. It is consistent if it has the sending of every message whose receipt it has: it is closed under happened-before.",
     related: ["happened-before", "global-state"],
@@ -28,7 +28,7 @@ export const terms: readonly Term[] = [
     term: "marker",
     also: ["checkpoint barrier"],
     about,
-    simple: "A purple ball in a pipe. It says: I have counted, and all behind me is new.",
+    eli5: "A purple ball in a pipe. It says: I have counted, and all behind me is new.",
     expert:
       "A message that a process sends on each channel right after it has recorded its state. In a FIFO channel it separates the messages sent before the cut from those sent after it.",
     related: ["consistent-cut"],
@@ -37,7 +37,7 @@ export const terms: readonly Term[] = [
     id: "stable-property",
     term: "stable property",
     about,
-    simple: "Something that stays true once it is true, such as “the game is over”.",
+    eli5: "Something that stays true once it is true, such as “the game is over”.",
     expert:
       "A property of global states that never becomes false again: termination, deadlock, an object being garbage. If it holds in a snapshot, it holds from the snapshot’s end on.",
     related: ["global-state"],

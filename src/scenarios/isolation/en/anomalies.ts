@@ -3,11 +3,11 @@ import type { NodeId } from "../../../kernel/behavior.ts";
 
 interface Named {
   readonly name: string;
-  readonly simple: string;
+  readonly eli5: string;
   readonly expert: string;
 }
 
-const named = (name: string, simple: string, expert: string): Named => ({ name, simple, expert });
+const named = (name: string, eli5: string, expert: string): Named => ({ name, eli5, expert });
 
 const DIRTY_READ = named(
   "dirty read",
@@ -55,12 +55,12 @@ const together = (who: readonly NodeId[]): string =>
   who.length > 1 ? `${who.slice(0, -1).join(", ")} and ${who.at(-1)}` : (who[0] ?? "");
 
 /** @param anomaly by the judge's name. */
-export function tellAnomaly(anomaly: string, who: readonly NodeId[]): Named {
-  const { name, simple, expert } = ANOMALIES[anomaly] ?? OTHER;
+export function describeAnomaly(anomaly: string, who: readonly NodeId[]): Named {
+  const { name, eli5, expert } = ANOMALIES[anomaly] ?? OTHER;
   const whose = together(who);
   return {
     name,
-    simple: `${whose}: ${simple}.`,
+    eli5: `${whose}: ${eli5}.`,
     expert: `A ${name} in the transactions of ${whose}: ${expert}.`.replace("A not", "Not"),
   };
 }

@@ -1,6 +1,6 @@
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "isolation",
     label: "Isolation level",

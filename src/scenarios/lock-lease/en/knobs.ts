@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "lease",
     label: "Lease duration",
@@ -28,5 +28,5 @@ export const knobs: readonly Knob[] = [
       { value: "2s", label: "2 s" },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

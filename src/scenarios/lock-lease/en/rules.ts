@@ -6,34 +6,31 @@ export const rules: readonly Rule[] = [
   {
     id: FENCING_TOKEN,
     label: "fencing token",
-    simple:
-      "The owl looks at the number on the ribbon. Who comes with a smaller one than it has seen is sent away. Without it, a child who has dozed off wakes up and writes an old number over the new one.",
+    eli5: "The owl looks at the number on the ribbon. Who comes with a smaller one than it has seen is sent away. Without it, a child who has dozed off wakes up and writes an old number over the new one.",
     expert:
       "The storage refuses requests whose token is smaller than the greatest that it has seen. Off: a holder that was paused after its last look at the clock, or whose packet was delayed, overwrites what a newer holder has written.",
     source: "Kleppmann 2016; Burrows 2006 §2.4",
-    known:
+    realWorld:
       "Jepsen found etcd’s locks unsafe by themselves (2020), and etcd has since carried a program that plays this very pause, without the token and with it. Redlock gives out no growing number (Kleppmann 2016); Redis’s manual advises fencing tokens since 2022. Chubby has had them from the start, as sequencers; Hazelcast named a lock after them, FencedLock.",
   },
   {
     id: LEASE_EXPIRY,
     label: "lease expiry",
-    simple:
-      "When the sand has run out the turn is free again, whether the child comes back or not. Without it, one child who has gone home ill keeps all others waiting for ever.",
+    eli5: "When the sand has run out the turn is free again, whether the child comes back or not. Without it, one child who has gone home ill keeps all others waiting for ever.",
     expert:
       "The service ends a lease when its term is over by its own clock. Off: the lock is held until it is released, and a holder that has crashed, or whose release is lost, blocks everybody for good, itself included after a restart.",
     source: "Gray & Cheriton 1989 §2",
-    known:
+    realWorld:
       "RustFS listed locks of owners long gone, up to 448,679 s old, whose entries never expired; requests hung on them until they were removed by hand (issue 5939, 2026). Chubby, ZooKeeper and etcd bind each lock to a session or lease that ends by itself.",
   },
   {
     id: DURABLE_LEASE,
     label: "durable lease",
-    simple:
-      "Grandmother writes down who has the turn, and the number, before she hands it out. Without it, she wakes from a nap and gives the same number to somebody else.",
+    eli5: "Grandmother writes down who has the turn, and the number, before she hands it out. Without it, she wakes from a nap and gives the same number to somebody else.",
     expert:
       "Lease and last token are on disk before they are granted. Off: after a restart the service lends a lock that is still lent, and hands out tokens that the storage takes for old ones or for the same holder.",
     source: "Kleppmann 2016; Burrows 2006 §2.9",
-    known:
+    realWorld:
       "Redis’s manual says of Redlock that an instance which restarts without having synced its lock to disk lets a second client in, and advises fsync at every write or to stay down for a lease. Chubby’s masters read the locks from their database when they take over (Burrows 2006 §2.9).",
   },
 ];

@@ -1,9 +1,9 @@
 /** What a learner may set: the traffic, the shop, the queues and the wiring. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
 const plain = (...values: readonly string[]) => values.map((value) => ({ value, label: value }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "orders",
     label: "Orders per second",

@@ -6,34 +6,31 @@ export const rules: readonly Rule[] = [
   {
     id: BULKHEAD,
     label: "bulkhead",
-    simple:
-      "Only three waiters may wait for balloons. Without this rule, nobody may be left to bring meals.",
+    eli5: "Only three waiters may wait for balloons. Without this rule, nobody may be left to bring meals.",
     expert:
       "At most three of the shop’s threads wait for recs. Off: slow recommendations can take all threads, and orders are refused.",
     source: "Nygard 2007, Bulkheads",
-    known:
+    realWorld:
       "By default, Resilience4j’s bulkhead allows 25 concurrent calls and refuses further ones without waiting.",
   },
   {
     id: SHED_LOAD,
     label: "shed load",
-    simple:
-      "When the pile of slips is full, one guest is told “no”. Without this rule the pile can grow for ever.",
+    eli5: "When the pile of slips is full, one guest is told “no”. Without this rule the pile can grow for ever.",
     expert:
       "A service with a full queue rejects the request that it would serve last. Off: under overload the queue grows without a bound.",
     source: "Beyer et al. 2016, chapter 22",
-    known:
+    realWorld:
       "For steady traffic, Google’s SRE book suggests queues of half the thread pool’s size or less.",
   },
   {
     id: NEWEST_FIRST,
     label: "newest first",
-    simple:
-      "The newest slip is done first. Without this rule, new guests wait behind guests who have left.",
+    eli5: "The newest slip is done first. Without this rule, new guests wait behind guests who have left.",
     expert:
       "A service takes the request that came last. Off: it takes the oldest, even if its caller has given up.",
     source: "Maurer 2015, Adaptive LIFO",
-    known:
+    realWorld:
       "Facebook’s servers switch from oldest first to newest first when a queue starts to form (Maurer 2015).",
   },
 ];

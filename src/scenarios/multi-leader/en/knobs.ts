@@ -1,10 +1,10 @@
 /** What a learner may set: how conflicts are handled, and what makes them frequent. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "resolution",
     label: "Conflict resolution",
@@ -35,7 +35,7 @@ export const knobs: readonly Knob[] = [
     help: "How many nodes accept writes.",
     values: [
       ...plain("3", "2"),
-      ...plain("10", "100").map((each) => ({ ...each, costly: true as const })),
+      ...plain("10", "100").map((item) => ({ ...item, costly: true as const })),
     ],
     atStart: true,
   },
@@ -69,5 +69,5 @@ export const knobs: readonly Knob[] = [
     ],
     atStart: true,
   },
-  workloadKnob,
+  workloadParameter,
 ];

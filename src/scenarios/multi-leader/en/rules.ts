@@ -7,12 +7,11 @@ export const rules: readonly Rule[] = [
   {
     id: VECTORS,
     label: "compare version vectors",
-    simple:
-      "Each postcard says which other postcards its writer had read. Without that, every card looks like the newest plan.",
+    eli5: "Each postcard says which other postcards its writer had read. Without that, every card looks like the newest plan.",
     expert:
       "A version replaces another only if its vector includes it. Off: whatever arrives overwrites the row. Last write wins does not use the vectors.",
     source: PARKER,
-    known:
+    realWorld:
       "Parker et al. (1983) introduced version vectors for the operating system LOCUS. Amazon’s Dynamo (2007) used them to keep concurrent versions of a shopping cart.",
   },
 ];

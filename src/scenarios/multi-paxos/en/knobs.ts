@@ -1,11 +1,11 @@
 /** What a learner may set: the size of cluster and quorums, and the load. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { drillKnob } from "../../../protocols/crash-drill.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { drillParameter } from "../../../protocols/crash-drill.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 export const NOT_BOTH = "the crash drill needs an idle leader: set the load to 0, or the drill off";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "servers",
     label: "Servers",
@@ -35,6 +35,6 @@ export const knobs: readonly Knob[] = [
       { value: "1000", label: "1,000", costly: true },
     ],
   },
-  drillKnob,
-  workloadKnob,
+  drillParameter,
+  workloadParameter,
 ];

@@ -1,9 +1,9 @@
 /** What a learner may set, and how to name the culprit. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 import { SERVICES } from "../shop.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "culprit",
     label: "Culprit",
@@ -30,5 +30,5 @@ export const knobs: readonly Knob[] = [
     ],
     atStart: true,
   },
-  workloadKnob,
+  workloadParameter,
 ];

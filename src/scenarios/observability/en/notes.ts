@@ -1,41 +1,41 @@
 /** What nodes tell of themselves; none of it names the fault. For a child, five cooks make pizzas and write slips for their boss. */
-import type { Notes } from "../../../protocols/notes.ts";
-import { printId, type TraceContext } from "../telemetry.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
+import { formatId, type TraceContext } from "../telemetry.ts";
 
 const ALERTING = "The Site Reliability Workbook, chapter 5";
 
 /** A span that has been opened, and for which order. */
 export type Opened = Readonly<TraceContext & { order: number }>;
 
-export const notes = {
+export const logEvents = {
   "began-trace": (node, { trace, sampled }: Opened) => ({
-    simple: `${node} gives a pizza the number ${printId(trace)}.`,
-    expert: `${node} begins trace ${printId(trace)}, and will ${sampled ? "keep" : "drop"} its span.`,
+    eli5: `${node} gives a pizza the number ${formatId(trace)}.`,
+    expert: `${node} begins trace ${formatId(trace)}, and will ${sampled ? "keep" : "drop"} its span.`,
     weight: "detail",
   }),
   "joined-trace": (node, { trace, sampled }: Opened) => ({
-    simple: `${node} starts a slip for pizza ${printId(trace)}.`,
-    expert: `${node} opens a span in trace ${printId(trace)}, and will ${sampled ? "keep" : "drop"} it.`,
+    eli5: `${node} starts a slip for pizza ${formatId(trace)}.`,
+    expert: `${node} opens a span in trace ${formatId(trace)}, and will ${sampled ? "keep" : "drop"} it.`,
     weight: "detail",
   }),
   "report-dropped": (node, { from }: { readonly from: string }) => ({
-    simple: `${node} gets old slips from ${from} and throws them away.`,
+    eli5: `${node} gets old slips from ${from} and throws them away.`,
     expert: `${node} drops a report of ${from} that was doubled or overtaken.`,
     weight: "detail",
   }),
   "alert-fired": (node, { rate }: { readonly rate: number }) => ({
-    simple: `Too many pizzas are late or spoilt. ${node} rings the bell.`,
+    eli5: `Too many pizzas are late or spoilt. ${node} rings the bell.`,
     expert: `${node} alerts: ${rate} times as many orders are bad as the objective allows.`,
     source: ALERTING,
     weight: "turn",
   }),
   "alert-ended": (node) => ({
-    simple: `Most pizzas are fine again. ${node} stops the bell.`,
+    eli5: `Most pizzas are fine again. ${node} stops the bell.`,
     expert: `${node} ends the alert: the burn rate has fallen.`,
     source: ALERTING,
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;
 
 /** What services write into their logs. */
 export const logTexts = {

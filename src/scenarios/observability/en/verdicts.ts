@@ -5,7 +5,7 @@ export function verdictOn(node: string, fault: Fault | null) {
   if (fault?.[0] !== node)
     return {
       word: "innocent",
-      simple: `No, ${node} cooks as well as ever.`,
+      eli5: `No, ${node} cooks as well as ever.`,
       expert: `No, ${node} has no bug. ${fault ? "Look at a bad order: where does the trouble begin?" : "No fault is hidden in this run."}`,
     };
   const did = {
@@ -15,7 +15,7 @@ export function verdictOn(node: string, fault: Fault | null) {
   }[fault[1]];
   return {
     word: "culprit",
-    simple: `Yes, it was ${node}! It goes back to its old recipe.`,
+    eli5: `Yes, it was ${node}! It goes back to its old recipe.`,
     expert: `Right: in some orders, ${node}’s new version ${did}. It is now rolled back.`,
   };
 }

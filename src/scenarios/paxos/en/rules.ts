@@ -5,45 +5,41 @@ export const rules: readonly Rule[] = [
   {
     id: "promise",
     label: "promise",
-    simple:
-      "Those who have promised to turn away lower tickets do so. Without it somebody with an old ticket is let in, and two names are chosen.",
+    eli5: "Those who have promised to turn away lower tickets do so. Without it somebody with an old ticket is let in, and two names are chosen.",
     expert:
       "An acceptor that has promised n accepts nothing numbered lower (P1a). Off: accept requests of an overtaken round are accepted, and two majorities accept two values.",
     source: "Lamport 2001 §2.2, P1a",
-    known:
+    realWorld:
       "ScyllaDB, found in 2020: a replica that had accepted a higher ballot which it had never been asked to promise let a lower one in afterwards, and two conflicting transactions could be committed (scylladb issue 6139). A proposer that sends accept requests also to those who have not promised, as here, must take an acceptance for a promise.",
   },
   {
     id: "adopt-highest-accepted",
     label: "adopt the highest accepted",
-    simple:
-      "If you hear that a name is written already, you ask for that name, not for your own. Without it the second to ask undoes what the first has got.",
+    eli5: "If you hear that a name is written already, you ask for that name, not for your own. Without it the second to ask undoes what the first has got.",
     expert:
       "A proposer proposes the value of the highest-numbered proposal that its promises report, and its own only when they report none. Off: it always proposes its own, P2c is lost and with it agreement.",
     source: "Lamport 2001 §2.2, P2c",
-    known:
+    realWorld:
       "Cassandra’s lightweight transactions keep it: a coordinator whose promises report a proposal that is accepted and not committed must first propose that one again, under its own ballot, before it may come to its own (Paxos.md beside the code, Basic scheme, step 4).",
   },
   {
     id: "durable-acceptor",
     label: "durable acceptor",
-    simple:
-      "Promises and names are written into the notebook before one answers. What is only in the head is gone after a nap.",
+    eli5: "Promises and names are written into the notebook before one answers. What is only in the head is gone after a nap.",
     expert:
       "An acceptor has on disk what it promises or accepts before it says so. Off: a restarted acceptor promises anew and reports nothing accepted, so that two majorities no longer share a witness.",
     source: "Lamport 2001 §2.2 and §2.5",
-    known:
+    realWorld:
       "Chubby keeps it and mistrusts its disks: a replica that has lost its state neither promises nor accepts until it has seen a whole instance that began after its return (Chandra, Griesemer and Redstone 2007, §5.1). ScyllaDB, 2020: the table that holds promises was pruned, or its rows expired, while older proposals were still on their way (scylladb issues 6154 and 6149).",
   },
   {
     id: "backoff",
     label: "backoff",
-    simple:
-      "If you are turned away, you wait for a random while before you draw a higher ticket. Without it two may overtake each other for ever.",
+    eli5: "If you are turned away, you wait for a random while before you draw a higher ticket. Without it two may overtake each other for ever.",
     expert:
       "A proposer whose round failed waits for a random time within a bound that doubles. Off: it begins a higher round at once, and two may keep each other from ever finishing phase 2; nothing false is chosen, and nothing at all.",
     source: "Lamport 2001 §2.4",
-    known:
+    realWorld:
       "Cassandra keeps it: it has no leader, its coordinators clash on busy rows, and each waits for a random time that grows with its attempts, by default up to 100 ms (ContentionStrategy). Where there is one leader at a time, as in Multi-Paxos, duels are rare.",
   },
 ];

@@ -11,41 +11,40 @@ export const rules: readonly Rule[] = [
   {
     id: PREPARE_QUORUM,
     label: "prepare quorum",
-    simple: "Before you take your pencil, ask whether the caller has told the others the same.",
+    eli5: "Before you take your pencil, ask whether the caller has told the others the same.",
     expert:
       "A request is prepared only with 2f prepares that match its pre-prepare. Off: a primary that equivocates makes two certificates for one number, and a view change may carry the wrong one over.",
     source: "Castro & Liskov 1999 §4.2",
-    known: "Tendermint keeps it under the name prevote (Buchman, Kwon and Milosevic 2018).",
+    realWorld: "Tendermint keeps it under the name prevote (Buchman, Kwon and Milosevic 2018).",
   },
   {
     id: COMMIT_QUORUM,
     label: "commit quorum",
-    simple:
-      "Write in ink only when enough friends have it in pencil. Then the next caller will hear of it.",
+    eli5: "Write in ink only when enough friends have it in pencil. Then the next caller will hear of it.",
     expert:
       "A request is executed only with 2f + 1 matching commits. Off: a replica executes what it alone has prepared, and a view change without it gives the number to another request.",
     source: "Castro & Liskov 1999 §4.2",
-    known:
+    realWorld:
       "Zyzzyva (2007) executes before it commits and repairs afterwards. Ten years later, Abraham and others found a safety violation in it (“Revisiting Fast Practical Byzantine Fault Tolerance”, 2017).",
   },
   {
     id: SIGNED,
     label: "signed",
-    simple: "If a friend says “she told me so”, ask to see her signature.",
+    eli5: "If a friend says “she told me so”, ask to see her signature.",
     expert:
       "Requests, certificates and checkpoints that are passed on count only with their authors’ signatures. Off: messages are oral. A receiver knows who has sent one, but must believe what it reports of others.",
     source: "Castro & Liskov 1999 §2, §4.4",
-    known:
+    realWorld:
       "For speed, Castro and Liskov’s implementation replaces most signatures by message authentication codes. It still signs view-change and new-view messages (1999, §5.2).",
   },
   {
     id: MATCHING_REPLIES,
     label: "matching replies",
-    simple: "Believe an answer only when you hear it from more friends than can be fibbing.",
+    eli5: "Believe an answer only when you hear it from more friends than can be fibbing.",
     expert:
       "A client waits for the same result from f + 1 replicas, so one of them is correct. Off: it believes the first reply, which may be a traitor’s.",
     source: "Castro & Liskov 1999 §4.1",
-    known:
+    realWorld:
       "The client proxy of the BFT-SMaRt library compares the replies before it returns one (Bessani, Sousa and Alchieri 2014).",
   },
 ];

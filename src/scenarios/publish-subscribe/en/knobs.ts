@@ -1,11 +1,11 @@
 /** What a learner may set. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 const seconds = (...values: number[]) => values.map((n) => ({ value: `${n}s`, label: `${n} s` }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "rebalancing",
     label: "Rebalancing",
@@ -34,7 +34,7 @@ export const knobs: readonly Knob[] = [
     values: plain("1", "2", "5"),
   },
   {
-    ...workloadKnob,
+    ...workloadParameter,
     help: "How often the shop publishes on its own. Normal is about two events per second.",
   },
   {

@@ -1,5 +1,5 @@
 /** What the nodes tell of themselves. For a child, a teacher writes news into books, and teams read them with bookmarks. */
-import type { Notes } from "../../../protocols/notes.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
 import type { Entry, Position } from "../messages.ts";
 
 export const KAFKA = "Kreps, Narkhede & Rao 2011";
@@ -14,53 +14,53 @@ type Commit = InGroup & Readonly<{ member: string; lag: number }>;
 export const partitionNames = (partitions: readonly number[]): string =>
   partitions.map((p) => `P${p}`).join(" ");
 
-export const notes = {
+export const logEvents = {
   appended: (_, { key, partition, offset }: Entry) => ({
-    simple: `The teacher writes ${key}’s news on page ${offset} of book P${partition}.`,
+    eli5: `The teacher writes ${key}’s news on page ${offset} of book P${partition}.`,
     expert: `The broker appends ${key}’s event to P${partition} at offset ${offset}.`,
     weight: "detail",
   }),
   notified: (node, { key }: Entry) => ({
-    simple: `${node} hears ${key}’s news.`,
+    eli5: `${node} hears ${key}’s news.`,
     expert: `${node} receives ${key}’s event and sends no acknowledgement.`,
     weight: "detail",
   }),
   processed: (node, { key, partition, offset }: Entry & InGroup) => ({
-    simple: `${node} has read ${key}’s news on page ${offset} of book P${partition}.`,
+    eli5: `${node} has read ${key}’s news on page ${offset} of book P${partition}.`,
     expert: `${node} has processed ${key}’s event, offset ${offset} of P${partition}.`,
     weight: "detail",
   }),
   committed: (_, { member, group, partition, offset }: Commit) => ({
-    simple: `${member} has the bookmark in book P${partition} moved to page ${offset}.`,
+    eli5: `${member} has the bookmark in book P${partition} moved to page ${offset}.`,
     expert: `${member} has committed offset ${offset} of P${partition} for the group ${group}.`,
     weight: "detail",
   }),
   fenced: (_, { member, partition }: Commit) => ({
-    simple: `${member} may not move the bookmark. Its turn with book P${partition} was over.`,
+    eli5: `${member} may not move the bookmark. Its turn with book P${partition} was over.`,
     expert: `The broker refuses ${member}’s commit for P${partition}: it belongs to an old assignment.`,
     source: GROUPS,
     weight: "turn",
   }),
   removed: (_, { member }: { readonly member: string }) => ({
-    simple: `The teacher has waited long enough. ${member} is out of the team.`,
+    eli5: `The teacher has waited long enough. ${member} is out of the team.`,
     expert: `${member} has not reported in time. The broker removes it from its group.`,
     source: GROUPS,
     weight: "turn",
   }),
   joins: (node, { keeps }: { readonly keeps: readonly number[] }) => ({
-    simple: `${node} asks which books to read, ${keeps.length > 0 ? "and keeps its own for now" : "with empty hands"}.`,
+    eli5: `${node} asks which books to read, ${keeps.length > 0 ? "and keeps its own for now" : "with empty hands"}.`,
     expert: `${node} joins the rebalance and keeps ${partitionNames(keeps) || "no partition"}.`,
     source: "KIP-429",
   }),
   rebalanced: (_, { group, generation }: Readonly<{ group: string; generation: number }>) => ({
-    simple: `The teacher hands out the books to the team ${group}.`,
+    eli5: `The teacher hands out the books to the team ${group}.`,
     expert: `All members of ${group} have joined. The broker sends the assignments of generation ${generation}.`,
     source: GROUPS,
     weight: "turn",
   }),
   assigned: (node, { partition, offset }: InGroup) => ({
-    simple: `${node} gets book P${partition}. The bookmark is at page ${offset}.`,
+    eli5: `${node} gets book P${partition}. The bookmark is at page ${offset}.`,
     expert: `${node} takes over P${partition} at the committed offset, ${offset}.`,
     source: GROUPS,
   }),
-} satisfies Notes;
+} satisfies LogEvents;

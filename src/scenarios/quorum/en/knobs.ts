@@ -1,6 +1,6 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 function count(
   id: string,
@@ -8,7 +8,7 @@ function count(
   help: string,
   values: readonly (readonly [value: string, help?: string])[],
   atStart: boolean,
-): Knob {
+): Parameter {
   return {
     id,
     label,
@@ -22,7 +22,7 @@ function count(
   };
 }
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   count(
     "r",
     "Read quorum (R)",
@@ -61,5 +61,5 @@ export const knobs: readonly Knob[] = [
       },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "method",
     label: "Membership changes",
@@ -12,7 +12,7 @@ export const knobs: readonly Knob[] = [
       { value: "joint", label: "Joint consensus" },
     ],
   },
-  workloadKnob,
+  workloadParameter,
   {
     id: "voters",
     label: "Initial voters",

@@ -5,34 +5,31 @@ export const rules: readonly Rule[] = [
   {
     id: "commit-before-next-change",
     label: "commit before the next change",
-    simple:
-      "The next change of the crew waits until the last one is agreed. Without it two small changes make one big one, and two groups may each think they are more than half.",
+    eli5: "The next change of the crew waits until the last one is agreed. Without it two small changes make one big one, and two groups may each think they are more than half.",
     expert:
       "A leader appends no configuration while the latest in its log is uncommitted. Off: servers may be two changes apart, and majorities two changes apart may be disjoint.",
     source: "Ongaro 2014 §4.1",
-    known:
+    realWorld:
       "HashiCorp’s and etcd’s libraries hold a second change back for this reason. Valkey’s cluster on Raft, still in the making, let several joins be in flight, and its developers showed how committed entries could then be lost (issue 3926, 2026).",
   },
   {
     id: "noop-before-change",
     label: "an own entry before a change",
-    simple:
-      "A new captain first has a page of its own agreed, and only then changes the crew. Without it two captains may change the same crew side by side.",
+    eli5: "A new captain first has a page of its own agreed, and only then changes the crew. Without it two captains may change the same crew side by side.",
     expert:
       "A leader appends no configuration before it has committed an entry of its own term. Off: a leader and its predecessor may each append a successor of the same configuration, and majorities of the two may be disjoint.",
     source: "Ongaro, raft-dev, 10 July 2015",
-    known:
+    realWorld:
       "The single-server membership bug: Ongaro announced it in July 2015, a year after his dissertation. HashiCorp’s library cites the post in its source; Copycat mended its leaders that October (atomix/copycat issue 23).",
   },
   {
     id: "joint-consensus",
     label: "joint consensus",
-    simple:
-      "When many names change at once, there is a time when both crews must agree. Without it the old crew and the new one may each choose a captain.",
+    eli5: "When many names change at once, there is a time when both crews must agree. Without it the old crew and the new one may each choose a captain.",
     expert:
       "An arbitrary change goes through a configuration that needs a majority of the old and one of the new voters. Off: servers switch directly, at different times, and two disjoint majorities may decide.",
     source: "Raft §6, Figures 10 and 11; Ongaro 2014 §4.3",
-    known:
+    realWorld:
       "Before 3.5 ZooKeeper’s members were changed by restarting servers with edited files, which “has caused data loss and inconsistency in production” (its documentation on dynamic reconfiguration).",
   },
 ];

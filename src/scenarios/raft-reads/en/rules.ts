@@ -5,23 +5,21 @@ export const rules: readonly Rule[] = [
   {
     id: "read-index",
     label: "read index",
-    simple:
-      "Before a captain answers, it asks around whether it is still captain. Without it a captain who was replaced, and does not know it, tells what is no longer true.",
+    eli5: "Before a captain answers, it asks around whether it is still captain. Without it a captain who was replaced, and does not know it, tells what is no longer true.",
     expert:
       "A leader answers a read only after a majority has acknowledged a round of heartbeats that began after the read came. Off: a deposed leader serves stale reads.",
     source: "Ongaro 2014 §6.4",
-    known:
+    realWorld:
       "etcd, April 2014: “consistent” reads were answered by leaders that had been deposed (etcd-io/etcd issue 741, found with Jepsen). Ongaro’s dissertation warns of it, citing etcd and Consul.",
   },
   {
     id: "lease-bounds-drift",
     label: "lease bounds drift",
-    simple:
-      "A captain trusts its own timer less than the others’, for timers may run fast or slow. Without it a slow timer lets it answer when there is a new captain already.",
+    eli5: "A captain trusts its own timer less than the others’, for timers may run fast or slow. Without it a slow timer lets it answer when there is a new captain already.",
     expert:
       "A lease lasts the least election timeout divided by the bound on how much faster one clock may run than another. Off: it lasts the whole timeout by the leader’s clock, and a slow leader outlives its followers’ promises.",
     source: "Ongaro 2014 §6.4.1",
-    known:
+    realWorld:
       "Gray and Cheriton named clock drift as what leases stand or fall with (1989). Berkeley DB wants the fastest and slowest clock stated before it grants master leases (rep_set_clockskew); etcd’s Raft library warns that lease reads are unsafe under unbounded drift.",
   },
 ];

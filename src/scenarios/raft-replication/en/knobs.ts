@@ -1,9 +1,9 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
-  workloadKnob,
+export const parameters: readonly Parameter[] = [
+  workloadParameter,
   {
     id: "batch",
     label: "Entries per message",

@@ -1,10 +1,10 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const plain = (...values: readonly string[]) => values.map((value) => ({ value, label: value }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "failures",
     label: "Step failure rate",
@@ -34,5 +34,5 @@ export const knobs: readonly Knob[] = [
       { value: "1", label: "1" },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -1,11 +1,11 @@
 /** What a learner may set. Every hedge delay is shorter than every deadline. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const values = (...labels: readonly string[]) =>
   labels.map((label) => ({ value: label.replace(" ", ""), label }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "servers",
     label: "Leaf servers",
@@ -37,5 +37,5 @@ export const knobs: readonly Knob[] = [
     help: "When the root stops waiting and replies with what it has.",
     values: values("2 s", "600 ms"),
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -1,5 +1,5 @@
 /** What root and leaves tell of themselves. For a child, a librarian sends helpers to the shelves. */
-import type { Notes } from "../../../protocols/notes.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
 import { plural } from "../../../text/plural.ts";
 import type { Coverage } from "../messages.ts";
 
@@ -9,24 +9,24 @@ interface OfShard {
   readonly shard: number;
 }
 
-export const notes = {
+export const logEvents = {
   scattered: (_, { word, shards }: { readonly word: string; readonly shards: number }) => ({
-    simple: `The librarian asks ${plural(shards, "{n} helper", "{n} helpers")} for books about ${word}.`,
+    eli5: `The librarian asks ${plural(shards, "{n} helper", "{n} helpers")} for books about ${word}.`,
     expert: `The root sends the query “${word}” to ${plural(shards, "{n} leaf", "{n} leaves")}.`,
     source,
   }),
   stalled: (leaf, { shard }: OfShard) => ({
-    simple: `${leaf} has dozed off at shelf ${shard}.`,
+    eli5: `${leaf} has dozed off at shelf ${shard}.`,
     expert: `${leaf} is slow: its answer for shard ${shard} takes a second longer.`,
     source,
   }),
   hedged: (_, { queries }: { readonly queries: number }) => ({
-    simple: `The librarian asks a second helper about ${plural(queries, "{n} shelf", "{n} shelves")}.`,
+    eli5: `The librarian asks a second helper about ${plural(queries, "{n} shelf", "{n} shelves")}.`,
     expert: `The root asks the second replica of ${plural(queries, "{n} missing shard", "{n} missing shards")}.`,
     source,
   }),
   replied: (_, { searched, shards, scores }: Coverage & { readonly scores: string }) => ({
-    simple:
+    eli5:
       searched === shards
         ? "The librarian hands over the best books."
         : `Time is up. The librarian hands over the best books from ${searched} of the shelves.`,
@@ -37,8 +37,8 @@ export const notes = {
     source,
   }),
   discarded: (_, { shard }: OfShard) => ({
-    simple: `Books from shelf ${shard} arrive, but the librarian no longer needs them.`,
+    eli5: `Books from shelf ${shard} arrive, but the librarian no longer needs them.`,
     expert: `The root discards an answer for shard ${shard}: it no longer waits for it.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,9 +1,9 @@
 /** What servers tell of themselves: to a child, cafés that each have a notice board; a session is a card in one’s pocket. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import { printValue } from "../../../kernel/operation.ts";
-import type { Notes } from "../../../protocols/notes.ts";
+import { formatValue } from "../../../kernel/operation.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
 import type { Tag } from "../../../structures/siblings.ts";
-import { printVector, type VersionVector } from "../../../structures/version-vector.ts";
+import { formatVector, type VersionVector } from "../../../structures/version-vector.ts";
 
 const SOURCE = "Terry and others 1994";
 
@@ -21,19 +21,19 @@ interface Behind {
   readonly needs: VersionVector;
 }
 
-export const notes = {
+export const logEvents = {
   accepted: (node, { client, key, value, stamp }: Accepted) => ({
-    simple: `${node} puts up a note for ${client}: “${key} ${printValue(value)}”. It is number ${stamp.counter}.`,
-    expert: `${node} accepts ${key} = ${printValue(value)} from ${client} as its write ${stamp.counter}, higher than all that it has seen.`,
+    eli5: `${node} puts up a note for ${client}: “${key} ${formatValue(value)}”. It is number ${stamp.counter}.`,
+    expert: `${node} accepts ${key} = ${formatValue(value)} from ${client} as its write ${stamp.counter}, higher than all that it has seen.`,
     source: SOURCE,
   }),
   behind: (node, { client, f, seen, needs }: Behind) => ({
-    simple: `${node} looks at the card of ${client}. There are notes that ${node} does not have yet, so it phones the others first.`,
-    expert: `${node} has seen ${printVector(seen)}, but the session of ${client} needs ${printVector(needs)}. The ${f} waits.`,
+    eli5: `${node} looks at the card of ${client}. There are notes that ${node} does not have yet, so it phones the others first.`,
+    expert: `${node} has seen ${formatVector(seen)}, but the session of ${client} needs ${formatVector(needs)}. The ${f} waits.`,
     source: SOURCE,
   }),
   learnt: (node, { from, keys }: { readonly from: NodeId; readonly keys: readonly string[] }) => ({
-    simple:
+    eli5:
       keys.length === 0
         ? `${node} hears from ${from} nothing that it needs.`
         : `${node} copies from ${from} what is new: ${keys.join(", ")}.`,
@@ -45,8 +45,8 @@ export const notes = {
     weight: "event",
   }),
   woke: (node, { seen }: { readonly seen: VersionVector }) => ({
-    simple: `${node} opens again. Its board is as it was.`,
-    expert: `${node} restarts from disk and has seen ${printVector(seen)}.`,
+    eli5: `${node} opens again. Its board is as it was.`,
+    expert: `${node} restarts from disk and has seen ${formatVector(seen)}.`,
     weight: "detail",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -4,45 +4,41 @@ import type { Proof } from "../../../protocols/judging.ts";
 
 interface Texts {
   readonly title: string;
-  readonly simple: string;
+  readonly eli5: string;
   /** What `client` had met of `key` before, `server` lacks. */
-  readonly broken: (
-    client: NodeId,
-    key: string,
-    server: NodeId,
-  ) => Pick<Proof, "simple" | "expert">;
+  readonly broken: (client: NodeId, key: string, server: NodeId) => Pick<Proof, "eli5" | "expert">;
 }
 
 export const guaranteeTexts: Readonly<Record<string, Texts>> = {
   "read-your-writes": {
     title: "Read your writes: a session reads what it has written",
-    simple: "You find your own note at every café.",
+    eli5: "You find your own note at every café.",
     broken: (client, key, server) => ({
-      simple: `${client} has put up a note about ${key}, but at ${server} it is not there.`,
+      eli5: `${client} has put up a note about ${key}, but at ${server} it is not there.`,
       expert: `${client} has written ${key}, but the answer from ${server} is older than that write.`,
     }),
   },
   "monotonic-reads": {
     title: "Monotonic reads: a session never goes back to an older value",
-    simple: "After you have seen a note, you never see an older one.",
+    eli5: "After you have seen a note, you never see an older one.",
     broken: (client, key, server) => ({
-      simple: `${client} has seen a newer note about ${key} than the one at ${server}.`,
+      eli5: `${client} has seen a newer note about ${key} than the one at ${server}.`,
       expert: `${client} has read a newer value of ${key} than ${server} returns now.`,
     }),
   },
   "writes-follow-reads": {
     title: "Writes follow reads: a write is nowhere without what its writer had read",
-    simple: "An answer hangs only where the question hangs, too.",
+    eli5: "An answer hangs only where the question hangs, too.",
     broken: (client, key, server) => ({
-      simple: `The note of ${client} hangs at ${server}, but the note about ${key} that it answers does not.`,
+      eli5: `The note of ${client} hangs at ${server}, but the note about ${key} that it answers does not.`,
       expert: `${server} has a write of ${client}, but not the value of ${key} that ${client} had read before.`,
     }),
   },
   "monotonic-writes": {
     title: "Monotonic writes: a session’s writes stay in order everywhere",
-    simple: "The second note comes after the first one, on every board.",
+    eli5: "The second note comes after the first one, on every board.",
     broken: (client, key, server) => ({
-      simple: `${server} has the later note of ${client} without the earlier one about ${key}.`,
+      eli5: `${server} has the later note of ${client} without the earlier one about ${key}.`,
       expert: `${server} has a write of ${client}, but not the write of ${key} that ${client} had made before.`,
     }),
   },

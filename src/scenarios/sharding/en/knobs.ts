@@ -1,10 +1,10 @@
 /** What a learner may set: the traffic, and how the table is sharded. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "traffic",
     label: "Access pattern",
@@ -57,5 +57,5 @@ export const knobs: readonly Knob[] = [
     values: [...plain("4", "10"), { value: "100", label: "100", costly: true }],
     atStart: true,
   },
-  workloadKnob,
+  workloadParameter,
 ];

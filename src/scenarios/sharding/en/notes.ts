@@ -1,54 +1,54 @@
 /** What shards and directory tell of themselves. For a child, clerks in a toy shop keep price cards, and a manager has the list. */
 import type { Operation } from "../../../kernel/behavior.ts";
-import { printValue } from "../../../kernel/operation.ts";
-import type { Notes } from "../../../protocols/notes.ts";
+import { formatValue } from "../../../kernel/operation.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
 import type { HotSpot } from "../balancer.ts";
 import type { Move } from "../messages.ts";
-import { printRange } from "../ranges.ts";
+import { formatRange } from "../ranges.ts";
 
 export const SPANNER = "Corbett et al. 2012, §2.2";
 export const SLICER = "Adya et al. 2016";
 
-export const notes = {
+export const logEvents = {
   stored: (shard, { key, value }: Operation) => ({
-    simple: `${shard} writes ${printValue(value)} on card ${key}.`,
-    expert: `${shard} stores ${key} = ${printValue(value)}.`,
+    eli5: `${shard} writes ${formatValue(value)} on card ${key}.`,
+    expert: `${shard} stores ${key} = ${formatValue(value)}.`,
     weight: "detail",
   }),
   hot: (dir, { shard, load, mean, relief }: HotSpot) => ({
-    simple: `${dir} sees that ${shard} has too much work.`,
+    eli5: `${dir} sees that ${shard} has too much work.`,
     expert: `${shard} has ${(load / mean).toFixed(1)} times the mean load.${relief ? "" : ` ${dir} finds no move that helps.`}`,
     source: SLICER,
   }),
   balanced: (dir) => ({
-    simple: `${dir} sees no clerk with too much work.`,
+    eli5: `${dir} sees no clerk with too much work.`,
     expert: `${dir} finds no hot shard among those that have reported.`,
     weight: "detail",
   }),
   ordered: (dir, { source, range }: Move) => ({
-    simple: `${dir} tells ${source} to give the cards ${printRange(range)} to ${range.owner}.`,
-    expert: `${dir} orders ${source} to move ${printRange(range)} to ${range.owner}.`,
+    eli5: `${dir} tells ${source} to give the cards ${formatRange(range)} to ${range.owner}.`,
+    expert: `${dir} orders ${source} to move ${formatRange(range)} to ${range.owner}.`,
     source: SPANNER,
   }),
   fenced: (shard, { range }: Move) => ({
-    simple: `${shard} stops answering questions about the cards ${printRange(range)}.`,
-    expert: `${shard} stops serving ${printRange(range)} and sends the handover to ${range.owner}.`,
+    eli5: `${shard} stops answering questions about the cards ${formatRange(range)}.`,
+    expert: `${shard} stops serving ${formatRange(range)} and sends the handover to ${range.owner}.`,
     source: SPANNER,
   }),
   "took-over": (shard, { range }: Move) => ({
-    simple: `${shard} now looks after the cards ${printRange(range)}.`,
-    expert: `${shard} has the handover and starts serving ${printRange(range)}.`,
+    eli5: `${shard} now looks after the cards ${formatRange(range)}.`,
+    expert: `${shard} has the handover and starts serving ${formatRange(range)}.`,
     source: SPANNER,
   }),
   released: (shard, { range }: Move) => ({
-    simple: `${shard} throws its old cards ${printRange(range)} away.`,
-    expert: `${shard} deletes its rows of ${printRange(range)}.`,
+    eli5: `${shard} throws its old cards ${formatRange(range)} away.`,
+    expert: `${shard} deletes its rows of ${formatRange(range)}.`,
     weight: "detail",
   }),
   moved: (dir, { range, version }: Move) => ({
-    simple: `${dir} corrects the list: ${range.owner} has the cards ${printRange(range)}.`,
-    expert: `Version ${version} of the map gives ${printRange(range)} to ${range.owner}.`,
+    eli5: `${dir} corrects the list: ${range.owner} has the cards ${formatRange(range)}.`,
+    expert: `Version ${version} of the map gives ${formatRange(range)} to ${range.owner}.`,
     source: SPANNER,
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -1,9 +1,9 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 import { PROTOCOLS } from "../termination.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "protocol",
     label: "Protocol",
@@ -34,5 +34,5 @@ export const knobs: readonly Knob[] = [
     atStart: true,
     values: ["3", "5"].map((value) => ({ value, label: value })),
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -1,7 +1,7 @@
 /** What three-phase commit tells beside the notes of two-phase commit. To a child it is the same party, with one more phone call. */
 import type { NodeId } from "../../../kernel/behavior.ts";
-import type { Notes } from "../../../protocols/notes.ts";
-import { notes as twoPhase } from "../../../protocols/two-phase-commit/en/notes.ts";
+import type { LogEvents } from "../../../protocols/notes.ts";
+import { logEvents as twoPhase } from "../../../protocols/two-phase-commit/en/notes.ts";
 import type { Decision, Tx } from "../../../protocols/two-phase-commit/messages.ts";
 import type { Stance } from "../messages.ts";
 
@@ -21,15 +21,15 @@ const E3PC = "Keidar and Dolev 1995";
 
 const happens = (decision: Decision): string => (decision === "commit" ? "happens" : "is off");
 
-export const notes = {
+export const logEvents = {
   ...twoPhase,
   "pre-commit-sent": (n, { tx }: About) => ({
-    simple: `${n} tells every shop: “All have promised T${tx}.”`,
+    eli5: `${n} tells every shop: “All have promised T${tx}.”`,
     expert: `${n} has every Yes on T${tx} and sends a pre-commit. It has not decided yet.`,
     source: BHG,
   }),
   "commit-sent": (n, { tx, silent }: About & { readonly silent: readonly NodeId[] }) => ({
-    simple: `${n} writes “T${tx} happens” into its book and tells everybody.`,
+    eli5: `${n} writes “T${tx} happens” into its book and tells everybody.`,
     expert:
       silent.length === 0
         ? `${n} commits T${tx}: every participant has acknowledged the pre-commit.`
@@ -38,22 +38,22 @@ export const notes = {
     weight: "turn",
   }),
   "coordinator-asks": (n, { tx }: About) => ({
-    simple: `${n} does not know what has become of T${tx}, and asks the shops.`,
+    eli5: `${n} does not know what has become of T${tx}, and asks the shops.`,
     expert: `${n} has sent a pre-commit for T${tx}, but cannot finish. The participants may have decided, so it asks them.`,
     source: BHG,
   }),
   adopted: (n, { tx, from, decision }: Decided & { readonly from: NodeId }) => ({
-    simple: `${n} hears from ${from} that T${tx} ${happens(decision)}, and writes it down.`,
+    eli5: `${n} hears from ${from} that T${tx} ${happens(decision)}, and writes it down.`,
     expert: `${n} learns the ${decision} of T${tx} from ${from}, and tells the client.`,
     source: BHG,
   }),
   accepted: (n, { tx, from, stance }: Proposed & { readonly from: NodeId }) => ({
-    simple: `${n} hears from ${from} that T${tx} will probably ${stance === "committable" ? "happen" : "be off"}.`,
+    eli5: `${n} hears from ${from} that T${tx} will probably ${stance === "committable" ? "happen" : "be off"}.`,
     expert: `${n} is ${stance} for T${tx}: it has written that to disk and acknowledges to ${from}.`,
     source: stance === "committable" ? BHG : E3PC,
   }),
   "took-over": (n, { tx }: About) => ({
-    simple: `${n} has waited long enough. It asks the other shops what they know about T${tx}.`,
+    eli5: `${n} has waited long enough. It asks the other shops what they know about T${tx}.`,
     expert: `${n} has timed out on T${tx}. As backup coordinator it asks the other participants for their states.`,
     source: TERMINATION,
     weight: "turn",
@@ -61,31 +61,31 @@ export const notes = {
   proposed: (n, { tx, stance }: Proposed) =>
     stance === "committable"
       ? {
-          simple: `One shop knows that all have promised T${tx}. ${n} passes that on.`,
+          eli5: `One shop knows that all have promised T${tx}. ${n} passes that on.`,
           expert: `${n} has found a committable participant, and sends a pre-commit for T${tx} to all.`,
           source: TERMINATION,
         }
       : {
-          simple: `${n} tells the other shops that it is going to call T${tx} off.`,
+          eli5: `${n} tells the other shops that it is going to call T${tx} off.`,
           expert: `${n} has a majority whose latest state is not committable, and sends a pre-abort for T${tx}.`,
           source: E3PC,
         },
   terminated: (n, { tx, decision, among }: Decided & { readonly among: readonly NodeId[] }) => ({
-    simple: `${n} says in the planner’s place that T${tx} ${happens(decision)}.`,
+    eli5: `${n} says in the planner’s place that T${tx} ${happens(decision)}.`,
     expert: `${n} ${decision}s T${tx} as backup coordinator, from the states of ${among.join(", ")}.`,
     source: TERMINATION,
     weight: "turn",
   }),
   "too-few": (n, { tx }: About) => ({
-    simple: `Too few shops answer ${n}. It keeps waiting for news of T${tx}.`,
+    eli5: `Too few shops answer ${n}. It keeps waiting for news of T${tx}.`,
     expert: `${n} is blocked on T${tx}: those that answer cannot rule out that the others have decided.`,
     source: TERMINATION,
     weight: "turn",
   }),
   "decided-alone": (n, { tx, decision }: Decided) => ({
-    simple: `${n} asks nobody, and guesses that T${tx} ${happens(decision)}.`,
+    eli5: `${n} asks nobody, and guesses that T${tx} ${happens(decision)}.`,
     expert: `${n} ${decision}s T${tx} by its own state, without asking anybody.`,
     source: TERMINATION,
     weight: "turn",
   }),
-} satisfies Notes;
+} satisfies LogEvents;

@@ -4,13 +4,13 @@ import type { Intervention } from "../../../kernel/intervention.ts";
 export const onlyCrashes = {
   id: "ac1-under-crashes",
   title: "AC1, as long as nodes only crash",
-  simple: "Either everybody does it, or nobody does, as long as the phones work.",
+  eli5: "Either everybody does it, or nobody does, as long as the phones work.",
   source: "BHG 1987, ch. 7",
 };
 
 export const SYNCHRONY = "this holds only while every running node answers in time";
 
-export const breaches: Partial<Record<Intervention["do"], string>> = {
+export const breaches: Partial<Record<Intervention["type"], string>> = {
   partition: "the network was split",
   cut: "a link was cut",
   stall: "a link was stalled",

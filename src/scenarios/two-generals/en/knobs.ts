@@ -1,10 +1,10 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
 
 const counts = (...values: readonly number[]) =>
   values.map((value) => ({ value: String(value), label: String(value) }));
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "confirmations",
     label: "Confirmations (k)",

@@ -1,8 +1,8 @@
 /** What a learner may set, and what that does. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "termination",
     label: "Prepared participants ask",
@@ -31,5 +31,5 @@ export const knobs: readonly Knob[] = [
       { value: "p3", label: "p3" },
     ],
   },
-  workloadKnob,
+  workloadParameter,
 ];

@@ -5,45 +5,41 @@ export const rules: readonly Rule[] = [
   {
     id: "unanimity",
     label: "unanimity",
-    simple:
-      "It happens only if everybody says yes. With “most said yes” there is a party with a room and a cake, and nobody to play.",
+    eli5: "It happens only if everybody says yes. With “most said yes” there is a party with a room and a cake, and nobody to play.",
     expert:
       "The coordinator commits only on the Yes of every participant. Off: more than half is taken for all, as if this were a vote about one value; a participant that has said No has aborted already.",
     source: "BHG 1987 §7.3, AC3",
-    known:
+    realWorld:
       "What sets commitment apart from consensus: Gray and Lamport (Consensus on Transaction Commit, 2006) run a Paxos instance for each participant, and still need every one of them to come out “prepared”.",
   },
   {
     id: "log-before-vote",
     label: "log before vote",
-    simple:
-      "Write “I have promised” into your book before you say yes. Who only remembers it forgets it in a nap, and gives the cake to somebody else.",
+    eli5: "Write “I have promised” into your book before you say yes. Who only remembers it forgets it in a nap, and gives the cake to somebody else.",
     expert:
       "A participant forces its Yes, with all it needs to commit, to disk before it sends it. Off: after a crash it undoes the work although the others commit.",
     source: "BHG 1987 §7.4, step 2",
-    known:
+    realWorld:
       "MySQL, 2005 to 2015: an XA transaction that had been prepared was lost when its client disconnected (bug 12161, closed with 5.7). MariaDB kept prepared transactions through a disconnect only in 2020 (MDEV-742).",
   },
   {
     id: "log-before-decide",
     label: "log before decide",
-    simple:
-      "Write “it happens” into your book before you tell anybody. Who forgets that in a nap, and then says “it is off”, has told two stories.",
+    eli5: "Write “it happens” into your book before you tell anybody. Who forgets that in a nap, and then says “it is off”, has told two stories.",
     expert:
       "The commit record is forced to disk before the first COMMIT is sent: writing it is the decision. Off: a restarted coordinator finds only the start and aborts what others have committed.",
     source: "BHG 1987 §7.4, step 3",
-    known:
+    realWorld:
       "TimescaleDB’s distributed hypertables kept it (2020): the rows that record a commit were committed on the access node before any data node was sent COMMIT PREPARED, as an irrevocable promise against crashes.",
   },
   {
     id: "wait-when-prepared",
     label: "wait when prepared",
-    simple:
-      "Who has promised waits, however long it takes. Who gets tired and calls it off alone is free again, and may be the only one.",
+    eli5: "Who has promised waits, however long it takes. Who gets tired and calls it off alone is free again, and may be the only one.",
     expert:
       "A participant that has voted Yes decides nothing by itself. Off: after its timeout it aborts, a heuristic decision. Nobody is blocked any more, and AC1 is lost.",
     source: "BHG 1987 §7.4, timeout actions",
-    known:
+    realWorld:
       "X/Open XA and Jakarta Transactions have words for what comes of it: a resource that decides alone is a heuristic rollback, and the caller gets a HeuristicMixedException. Atomix kept the rule and paid: locks were never released when a coordinator died (issue 360, 2017).",
   },
 ];

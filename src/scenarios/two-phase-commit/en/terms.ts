@@ -8,7 +8,7 @@ export const terms: readonly Term[] = [
     id: "transaction",
     term: "transaction",
     about,
-    simple: "Several small things that belong together, such as a room, a cake and a band.",
+    eli5: "Several small things that belong together, such as a room, a cake and a band.",
     expert:
       "A unit of work that takes effect as a whole or not at all. A distributed transaction changes data at several participants.",
     related: ["atomic-commitment", "lock"],
@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     term: "atomic commitment",
     also: ["atomic commit"],
     about,
-    simple: "Either everybody does it or nobody does.",
+    eli5: "Either everybody does it or nobody does.",
     expert:
       "The problem of reaching one decision, commit or abort, at every participant, where each has a veto. Defined by AC1 to AC5 (Bernstein, Hadzilacos and Goodman 1987).",
     related: ["consensus", "two-phase-commit"],
@@ -28,7 +28,7 @@ export const terms: readonly Term[] = [
     term: "two-phase commit",
     also: ["2PC"],
     about,
-    simple: "First ask everybody for a promise, then tell everybody what happens.",
+    eli5: "First ask everybody for a promise, then tell everybody what happens.",
     expert:
       "The oldest protocol for atomic commitment: votes in phase one, the decision in phase two (Gray 1978; Lampson and Sturgis 1976). It may block.",
     related: ["coordinator", "participant"],
@@ -38,7 +38,7 @@ export const terms: readonly Term[] = [
     term: "coordinator",
     also: ["transaction manager"],
     about,
-    simple: "The planner, who asks everybody and says what happens.",
+    eli5: "The planner, who asks everybody and says what happens.",
     expert:
       "The process that collects the votes and decides. What it has forced to its log is the decision.",
     related: ["participant"],
@@ -48,7 +48,7 @@ export const terms: readonly Term[] = [
     term: "participant",
     also: ["resource manager"],
     about,
-    simple: "A shop that is asked whether it can.",
+    eli5: "A shop that is asked whether it can.",
     expert:
       "A process that holds data which the transaction changes; it votes, and obeys the decision.",
     related: ["prepared"],
@@ -58,7 +58,7 @@ export const terms: readonly Term[] = [
     term: "prepared",
     also: ["in doubt", "uncertain"],
     about,
-    simple: "Having promised, and not knowing yet what happens.",
+    eli5: "Having promised, and not knowing yet what happens.",
     expert:
       "The state of a participant from its Yes until it learns the decision. The transaction is then called prepared, or in doubt.",
     related: ["blocking"],
@@ -68,7 +68,7 @@ export const terms: readonly Term[] = [
     term: "blocking",
     also: ["blocked"],
     about,
-    simple: "Standing there with a key in the hand because nobody says what to do.",
+    eli5: "Standing there with a key in the hand because nobody says what to do.",
     expert:
       "Having to wait for another process’s recovery before one can decide, and holding one’s locks meanwhile.",
     related: ["lock", "cooperative-termination", "heuristic-decision"],
@@ -77,7 +77,7 @@ export const terms: readonly Term[] = [
     id: "lock",
     term: "lock",
     about,
-    simple: "A key: as long as one has it, nobody else gets at the thing.",
+    eli5: "A key: as long as one has it, nobody else gets at the thing.",
     expert:
       "A participant’s exclusive hold on the data that a transaction changes. Once it has voted Yes it keeps the lock until it knows the decision.",
     related: ["prepared"],
@@ -87,7 +87,7 @@ export const terms: readonly Term[] = [
     term: "write-ahead log",
     also: ["WAL"],
     about,
-    simple: "The book: first write it down, then say it.",
+    eli5: "The book: first write it down, then say it.",
     expert:
       "A durable sequence of records, forced to disk before the action or the message that depends on it.",
     related: ["persistent-state", "crash-and-restart"],
@@ -96,7 +96,7 @@ export const terms: readonly Term[] = [
     id: "unilateral-abort",
     term: "unilateral abort",
     about,
-    simple: "Calling it off alone, which one may do as long as one has not promised.",
+    eli5: "Calling it off alone, which one may do as long as one has not promised.",
     expert: "A participant’s right to abort by itself, which it gives up with its Yes.",
     related: ["participant", "prepared"],
   },
@@ -105,7 +105,7 @@ export const terms: readonly Term[] = [
     term: "cooperative termination",
     also: ["cooperative termination protocol"],
     about,
-    simple: "Asking each other when the planner sleeps.",
+    eli5: "Asking each other when the planner sleeps.",
     expert:
       "A prepared participant asks the others: one that knows the decision tells it, one that has not voted aborts, one that is prepared, too, cannot help.",
     related: ["unilateral-abort"],
@@ -114,7 +114,7 @@ export const terms: readonly Term[] = [
     id: "heuristic-decision",
     term: "heuristic decision",
     about,
-    simple: "Deciding alone although one had promised to wait.",
+    eli5: "Deciding alone although one had promised to wait.",
     expert:
       "A decision that a participant takes while it is prepared, by itself or by an operator’s hand, to free its locks. The outcome may be mixed.",
     related: ["prepared"],
@@ -123,7 +123,7 @@ export const terms: readonly Term[] = [
     id: "presumed-abort",
     term: "presumed abort",
     about,
-    simple: "What does not stand in the book is off.",
+    eli5: "What does not stand in the book is off.",
     expert:
       "A variant in which a coordinator that knows nothing of a transaction answers abort, so that aborts need no acknowledgement and no forced record (Mohan, Lindsay and Obermarck 1986).",
     related: ["coordinator", "write-ahead-log"],

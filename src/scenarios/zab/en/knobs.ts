@@ -1,9 +1,9 @@
 /** What a learner may set. */
-import type { Knob } from "../../../kernel/settings.ts";
-import { drillKnob } from "../../../protocols/crash-drill.ts";
-import { workloadKnob } from "../../../protocols/workload.ts";
+import type { Parameter } from "../../../kernel/settings.ts";
+import { drillParameter } from "../../../protocols/crash-drill.ts";
+import { workloadParameter } from "../../../protocols/workload.ts";
 
-export const knobs: readonly Knob[] = [
+export const parameters: readonly Parameter[] = [
   {
     id: "servers",
     label: "Servers",
@@ -11,6 +11,6 @@ export const knobs: readonly Knob[] = [
     values: ["3", "5"].map((value) => ({ value, label: value })),
     atStart: true,
   },
-  drillKnob,
-  workloadKnob,
+  drillParameter,
+  workloadParameter,
 ];

@@ -6,10 +6,10 @@ export const rules: readonly Rule[] = [
   {
     id: NEWEST_ONLY,
     label: "newest only",
-    simple: "A board throws away a bulletin with a lower number than the one it shows.",
+    eli5: "A board throws away a bulletin with a lower number than the one it shows.",
     expert: "A receiver discards what is not newer. Off: it shows whatever comes last.",
     source: "RFC 3550, section 5.1",
-    known:
+    realWorld:
       "RTP numbers the packets of a call, so that their receiver can put them back in order and notice which are missing (RFC 3550, section 5.1).",
   },
 ];
