@@ -1,16 +1,16 @@
 /** Builds the page, and runs the unit tests with the same transforms. */
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
-import { contentSecurityPolicy } from "./build/content-security-policy.ts";
-import { licenses } from "./build/licenses.ts";
-import { noSkips } from "./build/no-skips.ts";
-import { offline } from "./build/offline.ts";
-import { findSizedTests } from "./build/sized-tests.ts";
-import { texts } from "./build/texts.ts";
+import { contentSecurityPolicy } from "./tools/vite/content-security-policy.ts";
+import { licenses } from "./tools/vite/licenses.ts";
+import { noSkips } from "./tools/vite/no-skips.ts";
+import { offline } from "./tools/vite/offline.ts";
+import { findSizedTests } from "./tools/vite/sized-tests.ts";
+import { texts } from "./tools/vite/texts.ts";
 
-const MOCKING = ["src/cli/run.test.ts", "src/store/reading.test.ts"];
-const SLOW = "{src,build,lint,scripts}/**/*.slow.test.ts";
-const NOT_TESTS = ["lint/planted/**", "src/template/**"];
+const MOCKING = ["src/cli/run.test.ts", "src/ui/store/lesson-player.test.ts"];
+const SLOW = "{src,tools}/**/*.slow.test.ts";
+const NOT_TESTS = ["tools/template/**", "**/node_modules/**"];
 
 export default defineConfig({
   // Relative: the same files work at /, at /netsplit/ and at /any/sub/path/.
@@ -31,7 +31,7 @@ export default defineConfig({
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: "page", tags: ["$initial"] }] } },
     },
-    // mermaid's largest lazy chunk is above 500 kB; what counts is checked by scripts/budget.mjs.
+    // mermaid's largest lazy chunk is above 500 kB; what counts is checked by tools/scripts/budget.mjs.
     chunkSizeWarningLimit: 1_500,
   },
   test: {
@@ -44,7 +44,7 @@ export default defineConfig({
         test: {
           name: "unit",
           isolate: false,
-          include: ["src/**/*.test.{ts,tsx}", "{build,lint,scripts,recorder/src}/**/*.test.ts"],
+          include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.ts"],
           exclude: [...NOT_TESTS, ...MOCKING, SLOW],
         },
       },
@@ -63,7 +63,7 @@ export default defineConfig({
     reporters: ["default", noSkips()],
     // Simulations make much short-lived garbage; in a large young generation it dies before it is copied.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
-    setupFiles: ["build/property-seed.ts"],
+    setupFiles: ["tools/vite/property-seed.ts"],
     // Left to itself it keeps one core free for a watcher; here every core may work.
     maxWorkers: "100%",
     // No test is timed; this only ends one that hangs.

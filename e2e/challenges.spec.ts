@@ -7,7 +7,7 @@ import { axeViolations, PANELS } from "./pages/scan.ts";
 /** What the search's hands did with this rule off. */
 function recordOf(rule: string): readonly string[] {
   const found = JSON.parse(
-    readFileSync("src/scenarios/raft-election/convictions.json", "utf8"),
+    readFileSync("src/lessons/raft-election/counterexamples.json", "utf8"),
   ) as readonly { readonly off: string; readonly script: readonly string[] }[];
   return found.find(({ off }) => off === rule)!.script.filter((line) => line.startsWith("at "));
 }

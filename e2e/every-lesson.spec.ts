@@ -68,7 +68,7 @@ for (const lesson of LESSONS) {
     await test.step("its laboratory looks as it did when somebody looked at it", async () => {
       await lab.open(lesson);
       await lab.goTo(6);
-      await expect(lab.stage).toHaveScreenshot([lesson, "look.png"]);
+      await expect(lab.stage).toHaveScreenshot(`${lesson}.png`);
     });
 
     await test.step("its lab opens with a quiet first screen", () => expectQuietFirstScreen(lab));

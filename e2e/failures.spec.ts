@@ -1,6 +1,6 @@
 /** What the page does when its network, its worker or its patience gives out. */
 import { expect, test } from "@playwright/test";
-import { pack } from "../src/store/link.ts";
+import { pack } from "../src/ui/store/link.ts";
 import { Lab } from "./pages/lab.ts";
 
 test("a part that cannot be fetched says so in its place, and comes with the same run when the host answers", async ({

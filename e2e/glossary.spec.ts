@@ -1,6 +1,6 @@
 /** Glossary terms in lesson text open in place, at the reader's level. */
 import { expect, test, type Page } from "@playwright/test";
-import { terms } from "../src/catalog/glossary/en/terms.ts";
+import { terms } from "../src/lessons/glossary/terms.ts";
 
 const BEAT = "#/pbft?scene=2.1";
 const { expert } = terms.find(({ id }) => id === "byzantine-fault")!;

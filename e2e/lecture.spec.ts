@@ -1,6 +1,6 @@
 /** A lecture that is prepared as a link and led by a clicker's keys alone. */
 import { expect, test } from "@playwright/test";
-import { pack } from "../src/store/link.ts";
+import { pack } from "../src/ui/store/link.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader } from "./pages/reader.ts";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
-import { recordingText, SMALL } from "../src/recording/testing/small.ts";
+import { recordingText, SMALL } from "../src/recordings/testing/small.ts";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations } from "./pages/scan.ts";
 
@@ -37,7 +37,7 @@ test("OpenTelemetry's spans open in the space–time diagram, and play to their 
 }) => {
   const lab = new Lab(page);
   await lab.open("cap");
-  await lab.drop("spans.json", readFileSync("src/recording/testing/otlp-spans.jsonl", "utf8"));
+  await lab.drop("spans.json", readFileSync("src/recordings/testing/otlp-spans.jsonl", "utf8"));
   await lab.ready("recording");
   expect((await lab.state()).nodes.map(({ id }) => id)).toEqual(["frontend", "cart", "payment"]);
   await expect(page.getByRole("tab", { name: "Space-time diagram", selected: true })).toBeVisible();

@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 function netsplit(...words: string[]): { hash: string; hashMatches?: boolean } {
   try {
     return JSON.parse(
-      execFileSync("node", ["scripts/netsplit.mjs", ...words, "--json"], {
+      execFileSync("node", ["tools/scripts/netsplit.mjs", ...words, "--json"], {
         cwd: root,
         encoding: "utf8",
       }),

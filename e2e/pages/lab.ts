@@ -1,6 +1,6 @@
 /** The laboratory in a person's verbs: what hands and eyes do on the page. */
 import { expect, type Locator, type Page } from "@playwright/test";
-import type { PageState } from "../../src/app/page-object.ts";
+import type { PageState } from "../../src/ui/app/page-object.ts";
 
 const SECOND = 1_000_000;
 

@@ -1,6 +1,6 @@
-/** Every lesson that stands: the folders of `src/scenarios` with a card. */
+/** Every lesson that stands: the folders of `src/lessons` with a card. */
 import { existsSync, readdirSync } from "node:fs";
 
-export const LESSONS: readonly string[] = readdirSync("src/scenarios")
-  .filter((name) => existsSync(`src/scenarios/${name}/meta.ts`))
+export const LESSONS: readonly string[] = readdirSync("src/lessons")
+  .filter((name) => existsSync(`src/lessons/${name}/meta.ts`))
   .toSorted();

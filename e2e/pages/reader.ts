@@ -1,13 +1,13 @@
 /** A lesson in scenes, in a reader's verbs. */
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
-import { readLesson, runsBeside } from "../../build/lessons.ts";
-import type { PageState } from "../../src/app/page-object.ts";
+import { readLesson, runsBeside } from "../../tools/vite/lessons.ts";
+import type { PageState } from "../../src/ui/app/page-object.ts";
 import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 
 /** What a lesson's scenes say, as their author wrote it. */
 export function scenesOf(lesson: string): SceneLesson {
-  const file = `src/scenarios/${lesson}/lesson.md`;
+  const file = `src/lessons/${lesson}/lesson.md`;
   return readLesson(readFileSync(file, "utf8"), runsBeside(file));
 }
 

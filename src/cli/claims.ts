@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { checkClaims, type CheckedClaim } from "../sdk/teaching/claims.ts";
-import { scenarioOf, ScriptError } from "../kernel/script.ts";
-import { checkTwin } from "../recording/measure.ts";
-import { LARGEST, readRecording } from "../recording/read.ts";
-import { playable } from "../recording/scenario.ts";
+import { scenarioOf, ScriptError } from "../sim/script.ts";
+import { checkTwin } from "../recordings/measure.ts";
+import { LARGEST, readRecording } from "../recordings/read.ts";
+import { playable } from "../recordings/scenario.ts";
 import { EXIT, type CommandResult } from "./command.ts";
 import { scenarioNamed } from "./lessons.ts";
 import { readScriptFile } from "./script-source.ts";

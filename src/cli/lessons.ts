@@ -1,21 +1,21 @@
-import { lessonOf, lessons } from "../catalog/lessons.ts";
+import { lessonOf, lessons } from "../lessons/catalog/lessons.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { unknownWord } from "../kernel/words.ts";
+import { unknownWord } from "../sim/suggest.ts";
 import { UsageError } from "./usage.ts";
 
-const found = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
+const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
 });
 
 /** Loaders for the lessons' recordings and the scripts that simulate them, by path. */
-export const shelf = import.meta.glob<string>("/src/scenarios/*/recordings/*.{jsonl,txt}", {
+export const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{jsonl,txt}", {
   query: "?raw",
   import: "default",
 });
 
 /** Loads a lesson's scenario. @throws UsageError that suggests the nearest lesson ID. */
 export async function scenarioNamed(id: string): Promise<LessonScenario> {
-  const load = found[`/src/scenarios/${id}/scenario.ts`];
+  const load = found[`/src/lessons/${id}/scenario.ts`];
   if (!load)
     throw new UsageError(
       unknownWord(

@@ -1,8 +1,8 @@
 /** Option builders and value parsers for commander, and the options that several commands share. */
 import { availableParallelism } from "node:os";
 import { Option } from "commander";
-import { parseDuration, type Micros } from "../kernel/time.ts";
-import { unknownWord } from "../kernel/words.ts";
+import { parseDuration, type Micros } from "../sim/time.ts";
+import { unknownWord } from "../sim/suggest.ts";
 import { UsageError } from "./usage.ts";
 
 /** Converts an option's text to its value. @throws UsageError that names `flag`. */

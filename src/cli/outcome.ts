@@ -1,7 +1,7 @@
-import { isGuaranteed } from "../kernel/monitor.ts";
-import type { Run } from "../kernel/run.ts";
+import { isGuaranteed } from "../sim/monitor.ts";
+import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatDuration } from "../kernel/time.ts";
+import { formatDuration } from "../sim/time.ts";
 
 /** The JSON output of `run` and `replay`. Times are in simulated µs. */
 export interface OutcomeJson {

@@ -1,5 +1,5 @@
 import { Command, CommanderError } from "commander";
-import { unknownWord } from "../kernel/words.ts";
+import { unknownWord } from "../sim/suggest.ts";
 import { EXIT, examples, type DefineCommand, type Output } from "./command.ts";
 import { defineCheck } from "./commands/check.ts";
 import { defineClaims } from "./commands/claims.ts";

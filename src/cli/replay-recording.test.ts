@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { ReplayJson } from "./run.ts";
 import { netsplitJson } from "./testing/netsplit.ts";
 
-const ZOOKEEPER = "src/scenarios/lock-lease/recordings/zookeeper-two-holders.jsonl";
+const ZOOKEEPER = "src/lessons/lock-lease/recordings/zookeeper-two-holders.jsonl";
 
 test("replay plays a recording and reports the state at a given time", async () => {
   const json = await netsplitJson<ReplayJson>("replay", ZOOKEEPER, "--at", "9s");
@@ -12,7 +12,7 @@ test("replay plays a recording and reports the state at a given time", async () 
 });
 
 test("replay accepts another program's trace", async () => {
-  const json = await netsplitJson("replay", "src/recording/testing/otlp-spans.jsonl");
+  const json = await netsplitJson("replay", "src/recordings/testing/otlp-spans.jsonl");
   expect(json).toMatchObject({ recorded: "OpenTelemetry spans", delivered: 4 });
 });
 

@@ -1,10 +1,10 @@
 /** Implements `--events` and `--at` for `run` and `replay`. */
-import type { NodeId } from "../kernel/behavior.ts";
-import type { Run } from "../kernel/run.ts";
+import type { NodeId } from "../sim/behavior.ts";
+import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { formatEvent, formatTime, standingIn, type WorldSummary } from "../sdk/view/run-text.ts";
-import { formatDuration, type Micros } from "../kernel/time.ts";
-import type { EventId, TraceEventType } from "../kernel/trace.ts";
+import { formatDuration, type Micros } from "../sim/time.ts";
+import type { EventId, TraceEventType } from "../sim/trace.ts";
 import type { DetailOptions } from "./options.ts";
 import { UsageError } from "./usage.ts";
 

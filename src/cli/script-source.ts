@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { inflateRawSync } from "node:zlib";
-import { MAX_SCRIPT_LENGTH } from "../kernel/script.ts";
+import { MAX_SCRIPT_LENGTH } from "../sim/script.ts";
 import { tryTo, UsageError } from "./usage.ts";
 
 /** The maximum length of a link's `run` parameter, in characters. */

@@ -1,7 +1,7 @@
 /** Adapts Node's worker threads to the shared search pool. */
 import { Worker } from "node:worker_threads";
 import type { Explored, Found, Outcome, Report, SearchRequest } from "../search/request.ts";
-import { SearchPool, type SpawnWorker, type WorkerEvent } from "../wire/search-pool.ts";
+import { SearchPool, type SpawnWorker, type WorkerEvent } from "../worker/messages/search-pool.ts";
 import { UsageError } from "./usage.ts";
 
 /** A message from a worker thread. */

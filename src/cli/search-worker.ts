@@ -1,6 +1,6 @@
 /** The worker thread of `netsplit search` and `netsplit fuzz`. It runs each request it receives and reports its progress. */
 import { parentPort } from "node:worker_threads";
-import { SearchError } from "../search/allowance.ts";
+import { SearchError } from "../search/fault-budget.ts";
 import type { SearchRequest } from "../search/request.ts";
 import { search } from "../search/search.ts";
 import { scenarioNamed } from "./lessons.ts";

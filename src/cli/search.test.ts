@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { emptyScript } from "../kernel/intervention.ts";
+import { emptyScript } from "../sim/intervention.ts";
 import type { Explored, Found, SearchRequest } from "../search/request.ts";
 import { searchInPool } from "./search-pool.ts";
 import { formatSearch, searchToJson } from "./search.ts";

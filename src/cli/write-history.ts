@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
-import { historyIn } from "../judge/run-operations.ts";
-import type { Run } from "../kernel/run.ts";
+import { historyIn } from "../checker/run-operations.ts";
+import type { Run } from "../sim/run.ts";
 import { tryTo } from "./usage.ts";
 
 /**

@@ -1,5 +1,5 @@
-import type { Scenario, Variant } from "../kernel/scenario.ts";
-import type { Choices } from "../kernel/variant.ts";
+import type { Scenario, Variant } from "../sim/scenario.ts";
+import type { Choices } from "../sim/variant.ts";
 import type { ScenarioRecording } from "./recorded.ts";
 import type { ScenarioTeaching } from "./teaching/scenario-teaching.ts";
 import type { ScenarioView } from "./view/scenario-view.ts";

@@ -1,6 +1,6 @@
-/** A scenario that is not simulated: it plays what a real system did (`src/recording`). */
-import type { TimedIntervention } from "../kernel/intervention.ts";
-import type { Micros } from "../kernel/time.ts";
+/** A scenario that is not simulated: it plays what a real system did (`src/recordings`). */
+import type { TimedIntervention } from "../sim/intervention.ts";
+import type { Micros } from "../sim/time.ts";
 
 /** What a recording says of itself. A text that it leaves out is empty. */
 export interface RecordingInfo {

@@ -1,5 +1,5 @@
-import type { Intervention } from "../kernel/intervention.ts";
-import { FAULT_BUDGETS, type FaultBudget } from "./allowance.ts";
+import type { Intervention } from "../sim/intervention.ts";
+import { FAULT_BUDGETS, type FaultBudget } from "./fault-budget.ts";
 
 /** What of an allowance an intervention uses up; null for what is free. */
 export function costOf(what: Intervention): keyof FaultBudget | null {

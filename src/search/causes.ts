@@ -2,10 +2,10 @@
  * Why a promise broke. A run is data, so its causes are computed, not guessed: it is replayed without each thing in which it differs
  * from a healthy run. If the promise then holds, that thing was a cause.
  */
-import type { Intervention, Script } from "../kernel/intervention.ts";
-import { Run } from "../kernel/run.ts";
-import type { Scenario } from "../kernel/scenario.ts";
-import { formatScript } from "../kernel/script-text.ts";
+import type { Intervention, Script } from "../sim/intervention.ts";
+import { Run } from "../sim/run.ts";
+import type { Scenario } from "../sim/scenario.ts";
+import { formatScript } from "../sim/script-text.ts";
 
 export type Suspect =
   | { readonly type: "rule"; readonly rule: string }

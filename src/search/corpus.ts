@@ -1,9 +1,9 @@
-import type { NodeId } from "../kernel/behavior.ts";
-import type { World } from "../kernel/world.ts";
-import type { Rng } from "./dice.ts";
+import type { NodeId } from "../sim/behavior.ts";
+import type { World } from "../sim/world.ts";
+import type { Rng } from "./rng.ts";
 import type { Missed } from "./missing-rule.ts";
 import type { Start } from "./play.ts";
-import type { Step } from "../kernel/aim.ts";
+import type { Step } from "../sim/message-ref.ts";
 import type { RiskLevel } from "./signature.ts";
 
 /** A world worth starting from, and how it was reached. */

@@ -2,12 +2,12 @@
  * What a lesson's records teach the search: under which settings a rule matters, which kinds of fault broke a promise without it, about
  * when, and how long that took to show. Seeds, nodes, messages and exact times are not taken over: every run is still searched for.
  */
-import type { Intervention, Script } from "../kernel/intervention.ts";
+import type { Intervention, Script } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { parseScript } from "../kernel/script.ts";
-import { canWork, startingSettings } from "../kernel/settings.ts";
-import type { Micros } from "../kernel/time.ts";
-import { scriptSchemaOf } from "../kernel/vocabulary.ts";
+import { parseScript } from "../sim/script.ts";
+import { canWork, startingSettings } from "../sim/settings.ts";
+import type { Micros } from "../sim/time.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
 import type { Move } from "./moves.ts";
 import type { SearchRequest } from "./request.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Cell } from "../sdk/view/view.ts";
-import { Rng } from "./dice.ts";
+import { Rng } from "./rng.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 
 const cell = (column: string, text: string, settled = true): Cell => ({

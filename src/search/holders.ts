@@ -1,6 +1,6 @@
-import type { NodeId } from "../kernel/behavior.ts";
+import type { NodeId } from "../sim/behavior.ts";
 import type { Cell } from "../sdk/view/view.ts";
-import type { Rng } from "./dice.ts";
+import type { Rng } from "./rng.ts";
 
 /** What each server holds, as the stage shows it. */
 export type Holdings = ReadonlyMap<NodeId, readonly Cell[]>;

@@ -1,8 +1,8 @@
 /** Whether a rule that is off was missed in a step: the node is asked what it would have done with every rule on. */
-import type { Effect, Step } from "../kernel/behavior.ts";
-import type { Reaction } from "../kernel/engine.ts";
-import type { Settings } from "../kernel/settings.ts";
-import type { Rng } from "./dice.ts";
+import type { Effect, Step } from "../sim/behavior.ts";
+import type { Reaction } from "../sim/engine.ts";
+import type { Settings } from "../sim/settings.ts";
+import type { Rng } from "./rng.ts";
 import type { Play } from "./play.ts";
 
 /** Whether a rule that is off has been missed in a run: in its last step, or before. */

@@ -2,14 +2,14 @@
  * What a walk may do at a moment, chosen by what the kernel knows of the world: who has just acted, what travels, which
  * timers run, who is down. It knows no protocol.
  */
-import type { NodeId, Operation } from "../kernel/behavior.ts";
-import type { Intervention } from "../kernel/intervention.ts";
-import type { OperationSpec, Scenario } from "../kernel/scenario.ts";
-import { applySetting, canWork } from "../kernel/settings.ts";
-import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
-import type { InFlightMessage, NodeState, World } from "../kernel/world.ts";
-import type { FaultBudget } from "./allowance.ts";
-import type { Rng } from "./dice.ts";
+import type { NodeId, Operation } from "../sim/behavior.ts";
+import type { Intervention } from "../sim/intervention.ts";
+import type { OperationSpec, Scenario } from "../sim/scenario.ts";
+import { applySetting, canWork } from "../sim/settings.ts";
+import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
+import type { InFlightMessage, NodeState, World } from "../sim/world.ts";
+import type { FaultBudget } from "./fault-budget.ts";
+import type { Rng } from "./rng.ts";
 import { someHolders, type Holdings } from "./holders.ts";
 
 /** The kinds of move; each walk has its own weights for them. */

@@ -1,13 +1,13 @@
-import { aimedStep, type Step } from "../kernel/aim.ts";
-import { Engine, type Reaction } from "../kernel/engine.ts";
-import type { Intervention, Script } from "../kernel/intervention.ts";
+import { aimedStep, type Step } from "../sim/message-ref.ts";
+import { Engine, type Reaction } from "../sim/engine.ts";
+import type { Intervention, Script } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { startingSettings } from "../kernel/settings.ts";
-import type { Micros } from "../kernel/time.ts";
-import type { TraceEvent, TraceEventOf } from "../kernel/trace.ts";
-import { scenarioAt } from "../kernel/variant.ts";
-import type { World } from "../kernel/world.ts";
-import type { SearchTarget } from "./charge.ts";
+import { startingSettings } from "../sim/settings.ts";
+import type { Micros } from "../sim/time.ts";
+import type { TraceEvent, TraceEventOf } from "../sim/trace.ts";
+import { scenarioAt } from "../sim/variant.ts";
+import type { World } from "../sim/world.ts";
+import type { SearchTarget } from "./target.ts";
 
 /** How a run starts, short of its interventions. */
 export type Start = Pick<Script, "scenario" | "seed" | "parameters" | "rules" | "initially">;

@@ -1,11 +1,11 @@
-import { aimed, type Step } from "../kernel/aim.ts";
-import type { NodeId } from "../kernel/behavior.ts";
-import type { Intervention } from "../kernel/intervention.ts";
+import { aimed, type Step } from "../sim/message-ref.ts";
+import type { NodeId } from "../sim/behavior.ts";
+import type { Intervention } from "../sim/intervention.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { applySetting, canWork } from "../kernel/settings.ts";
-import type { Micros } from "../kernel/time.ts";
-import type { World } from "../kernel/world.ts";
-import type { SearchTarget } from "./charge.ts";
+import { applySetting, canWork } from "../sim/settings.ts";
+import type { Micros } from "../sim/time.ts";
+import type { World } from "../sim/world.ts";
+import type { SearchTarget } from "./target.ts";
 import { Play, type FailureEvent, type Start } from "./play.ts";
 
 /** A convicted run, played again. */

@@ -1,7 +1,7 @@
 /** The sentences that a search and its caller exchange: plain data, so that they may cross to a worker. */
-import type { Script } from "../kernel/intervention.ts";
-import type { Micros } from "../kernel/time.ts";
-import type { FaultBudget } from "./allowance.ts";
+import type { Script } from "../sim/intervention.ts";
+import type { Micros } from "../sim/time.ts";
+import type { FaultBudget } from "./fault-budget.ts";
 
 /** `both`: walks first; then, if nothing was found, everything within reach, the nearest first. */
 export type Method = "walks" | "exhaustive" | "both";

@@ -1,12 +1,12 @@
 /** Finds a bad run: walks, then everything within reach; what is found is shrunk and verified from its text. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { MAX_TIME, SECOND } from "../kernel/time.ts";
-import { scenarioAt } from "../kernel/variant.ts";
-import { unknownWord } from "../kernel/words.ts";
-import { neutralFaultBudget, refusal, SearchError, type FaultBudget } from "./allowance.ts";
+import { MAX_TIME, SECOND } from "../sim/time.ts";
+import { scenarioAt } from "../sim/variant.ts";
+import { unknownWord } from "../sim/suggest.ts";
+import { neutralFaultBudget, refusal, SearchError, type FaultBudget } from "./fault-budget.ts";
 import { breadthFirst, type Exploration, type Progress } from "./breadth-first.ts";
-import { SearchTarget } from "./charge.ts";
-import { foundRun } from "./found.ts";
+import { SearchTarget } from "./target.ts";
+import { foundRun } from "./counterexample.ts";
 import { Play, startOf } from "./play.ts";
 import { replay, type Checkpoint } from "./replay.ts";
 import {

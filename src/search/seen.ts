@@ -1,4 +1,4 @@
-import { mix } from "../kernel/chance.ts";
+import { mix } from "../sim/random.ts";
 
 const EMPTY = -1;
 

@@ -2,12 +2,12 @@
  * Makes a bad run short: the fewest interventions, then the fewest events, in times that can be read. Every change is kept
  * only if the run is convicted of the same again (delta debugging: Zeller & Hildebrandt 2002).
  */
-import type { Intervention, LinkRef } from "../kernel/intervention.ts";
-import type { NodeId } from "../kernel/behavior.ts";
-import { canWork, startingSettings } from "../kernel/settings.ts";
-import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
+import type { Intervention, LinkRef } from "../sim/intervention.ts";
+import type { NodeId } from "../sim/behavior.ts";
+import { canWork, startingSettings } from "../sim/settings.ts";
+import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
 import type { Start } from "./play.ts";
-import type { Step } from "../kernel/aim.ts";
+import type { Step } from "../sim/message-ref.ts";
 import { replay, type Replayed, type ReplayConfig } from "./replay.ts";
 
 /** The run as far as it has been shrunk. */

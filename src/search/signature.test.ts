@@ -1,10 +1,10 @@
 /** How tense a situation is, on nodes that show what they are given. */
 import { describe, expect, test } from "vitest";
-import type { Behavior } from "../kernel/behavior.ts";
-import { emptyScript } from "../kernel/intervention.ts";
+import type { Behavior } from "../sim/behavior.ts";
+import { emptyScript } from "../sim/intervention.ts";
 import { bareLesson } from "../sdk/testing/bare-lesson.ts";
 import type { Cell, NodeView, NodeRenderer } from "../sdk/view/view.ts";
-import { SearchTarget } from "./charge.ts";
+import { SearchTarget } from "./target.ts";
 import { Play } from "./play.ts";
 import { Signatures, type RiskLevel } from "./signature.ts";
 

@@ -2,11 +2,11 @@
  * Abstract signatures of worlds: what an onlooker would call a situation. Two worlds have the same one when their nodes, in
  * whatever order, have the same status, mode, clock, rank of epoch, and last content.
  */
-import { TRUE_RATE } from "../kernel/clock.ts";
-import { fingerprint } from "../kernel/chance.ts";
+import { TRUE_RATE } from "../sim/clock.ts";
+import { fingerprint } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { Cell } from "../sdk/view/view.ts";
-import type { NodeState, World } from "../kernel/world.ts";
+import type { NodeState, World } from "../sim/world.ts";
 import type { Holdings } from "./holders.ts";
 
 interface Look {

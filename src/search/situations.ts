@@ -1,8 +1,8 @@
 /** The situations that walks have come to, and how often: a new one is kept as a place to start from. */
-import { fingerprint, mix } from "../kernel/chance.ts";
+import { fingerprint, mix } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { Corpus, isTense } from "./corpus.ts";
-import type { Rng } from "./dice.ts";
+import type { Rng } from "./rng.ts";
 import type { Missed } from "./missing-rule.ts";
 import type { Play } from "./play.ts";
 import { Signatures } from "./signature.ts";

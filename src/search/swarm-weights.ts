@@ -1,10 +1,10 @@
-import type { Scenario } from "../kernel/scenario.ts";
-import { MILLISECOND, SECOND, type Micros } from "../kernel/time.ts";
-import type { TraceEvent } from "../kernel/trace.ts";
-import type { Rng } from "./dice.ts";
+import type { Scenario } from "../sim/scenario.ts";
+import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
+import type { TraceEvent } from "../sim/trace.ts";
+import type { Rng } from "./rng.ts";
 import type { Hint } from "./hints.ts";
 import { MOVES, type Move } from "./moves.ts";
-import { PROBABILITIES } from "./odds.ts";
+import { PROBABILITIES } from "./probabilities.ts";
 
 /**
  * What a walk does how often, drawn anew for each: some moves often and others never, soon or late, after one kind of event or

@@ -1,4 +1,4 @@
-import { mix } from "../kernel/chance.ts";
+import { mix } from "../sim/random.ts";
 
 /** One step that a system can take from a state. */
 export interface Successor<S, L> {

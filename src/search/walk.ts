@@ -1,17 +1,17 @@
 /** One random walk through a run: it makes its moves at telling moments, and in the end may repair everything and watch. */
-import type { NodeId } from "../kernel/behavior.ts";
-import { rejectionReason } from "../kernel/rejection.ts";
-import { SECOND, type Micros } from "../kernel/time.ts";
-import type { TraceEvent } from "../kernel/trace.ts";
-import type { World } from "../kernel/world.ts";
-import type { FaultBudget } from "./allowance.ts";
+import type { NodeId } from "../sim/behavior.ts";
+import { rejectionReason } from "../sim/rejection.ts";
+import { SECOND, type Micros } from "../sim/time.ts";
+import type { TraceEvent } from "../sim/trace.ts";
+import type { World } from "../sim/world.ts";
+import type { FaultBudget } from "./fault-budget.ts";
 import { leftOf } from "./budget.ts";
-import type { Rng } from "./dice.ts";
+import type { Rng } from "./rng.ts";
 import type { Missed, MissingRules } from "./missing-rule.ts";
 import { MOVES, Moves, type Action, type Move } from "./moves.ts";
-import { PROBABILITIES } from "./odds.ts";
+import { PROBABILITIES } from "./probabilities.ts";
 import type { Play } from "./play.ts";
-import type { Step } from "../kernel/aim.ts";
+import type { Step } from "../sim/message-ref.ts";
 import type { Situations } from "./situations.ts";
 import type { SwarmWeights } from "./swarm-weights.ts";
 

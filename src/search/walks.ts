@@ -1,17 +1,17 @@
 /** Seeded random walks through a lesson's runs: where each starts, and with which weights. They are guided to where few have been. */
-import { streamOf } from "../kernel/chance.ts";
+import { streamOf } from "../sim/random.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import type { FaultBudget } from "./allowance.ts";
-import type { SearchTarget } from "./charge.ts";
+import type { FaultBudget } from "./fault-budget.ts";
+import type { SearchTarget } from "./target.ts";
 import { isTense, type Corpus, type CorpusEntry } from "./corpus.ts";
-import { Rng } from "./dice.ts";
-import { drawParameters } from "./draw-knobs.ts";
+import { Rng } from "./rng.ts";
+import { drawParameters } from "./draw-parameters.ts";
 import { hintsFor, type Hint } from "./hints.ts";
 import { MissingRules } from "./missing-rule.ts";
 import type { Move } from "./moves.ts";
-import { PROBABILITIES } from "./odds.ts";
+import { PROBABILITIES } from "./probabilities.ts";
 import { Play, startOf, type FailureEvent, type Start } from "./play.ts";
-import type { Step } from "../kernel/aim.ts";
+import type { Step } from "../sim/message-ref.ts";
 import type { Checkpoint } from "./replay.ts";
 import type { SearchRequest } from "./request.ts";
 import { Situations } from "./situations.ts";

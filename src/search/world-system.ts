@@ -12,17 +12,17 @@
  * after it has done something, for until then nothing about it would be otherwise; a message is dropped, doubled or held
  * back right when it is sent.
  */
-import type { NodeId } from "../kernel/behavior.ts";
-import type { Intervention, LinkRef } from "../kernel/intervention.ts";
-import { formatStep } from "../kernel/script-text.ts";
-import { MILLISECOND, formatDuration, type Micros } from "../kernel/time.ts";
-import type { World } from "../kernel/world.ts";
-import { FAULT_BUDGETS, type FaultBudget } from "./allowance.ts";
+import type { NodeId } from "../sim/behavior.ts";
+import type { Intervention, LinkRef } from "../sim/intervention.ts";
+import { formatStep } from "../sim/script-text.ts";
+import { MILLISECOND, formatDuration, type Micros } from "../sim/time.ts";
+import type { World } from "../sim/world.ts";
+import { FAULT_BUDGETS, type FaultBudget } from "./fault-budget.ts";
 import { leftOf } from "./budget.ts";
 import { Play, type FailureEvent } from "./play.ts";
-import type { Step } from "../kernel/aim.ts";
+import type { Step } from "../sim/message-ref.ts";
 import type { Successor, TransitionSystem } from "./transition-system.ts";
-import { StateHasher } from "./world-print.ts";
+import { StateHasher } from "./state-hash.ts";
 
 /** How much later a message comes that is held back. */
 const HELD_BACK = 500 * MILLISECOND;

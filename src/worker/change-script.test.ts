@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { formatScript } from "../kernel/script-text.ts";
-import { parseScript } from "../kernel/script.ts";
-import type { ScriptChanges } from "../wire/sentences.ts";
+import { formatScript } from "../sim/script-text.ts";
+import { parseScript } from "../sim/script.ts";
+import type { ScriptChanges } from "./messages/index.ts";
 import { changed, withoutEnd } from "./change-script.ts";
 
 const SCRIPT = `scenario cap

@@ -1,5 +1,5 @@
-import type { Intervention, Script } from "../kernel/intervention.ts";
-import type { ScriptChanges } from "../wire/sentences.ts";
+import type { Intervention, Script } from "../sim/intervention.ts";
+import type { ScriptChanges } from "./messages/index.ts";
 
 /**
  * The same script under other settings, without its end. What is changed is so from the beginning to the end: steps that

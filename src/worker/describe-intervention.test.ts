@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { intervention } from "../kernel/testing/arbitraries.ts";
+import { intervention } from "../sim/testing/arbitraries.ts";
 import { chatterLesson } from "../sdk/testing/chatter-lesson.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 

@@ -1,11 +1,11 @@
 /** What a hand, or the search in its place, did to a run: a sentence at both levels. */
-import type { Intervention, LinkRef, MessageId } from "../kernel/intervention.ts";
-import { describeOperation } from "../kernel/operation.ts";
-import { topicInfos } from "../kernel/lies.ts";
+import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
+import { describeOperation } from "../sim/operation.ts";
+import { topicInfos } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatIntervention } from "../kernel/script-text.ts";
-import { formatSpan } from "../kernel/time.ts";
-import { timerName } from "../text/timer-name.ts";
+import { formatIntervention } from "../sim/script-text.ts";
+import { formatSpan } from "../sim/time.ts";
+import { timerName } from "../sim/text/timer-name.ts";
 
 /** Of more names than this a sentence says a few. */
 const MANY = 12;

@@ -1,12 +1,12 @@
 /** Why a run breaks a promise, in words: what it would have taken to keep it, and the two things that break it. */
-import type { Script } from "../kernel/intervention.ts";
-import { parseScript } from "../kernel/script.ts";
+import type { Script } from "../sim/intervention.ts";
+import { parseScript } from "../sim/script.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { scriptSchemaOf } from "../kernel/vocabulary.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { causesOf, type Suspect } from "../search/causes.ts";
-import type { Explanation } from "../wire/searching.ts";
+import type { Explanation } from "./messages/searching.ts";
 import { describeIntervention, type Told } from "./describe-intervention.ts";
-import { describeCounterexample } from "./story.ts";
+import { describeCounterexample } from "./describe-counterexample.ts";
 
 /** More than so many causes explain nothing. */
 const MAX_CAUSES = 4;

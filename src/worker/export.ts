@@ -1,8 +1,8 @@
 /** A run's trace as text for elsewhere. */
-import type { Run } from "../kernel/run.ts";
+import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatScript } from "../kernel/script-text.ts";
-import type { TraceFormat } from "../wire/sentences.ts";
+import { formatScript } from "../sim/script-text.ts";
+import type { TraceFormat } from "./messages/index.ts";
 import { shivizLog } from "./shiviz.ts";
 import { toExportedEvent } from "./trace-format.ts";
 

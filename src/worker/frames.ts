@@ -1,16 +1,16 @@
 /** Turns the run at the playhead into the frame that the page needs: the difference to the frame before. */
-import { formatLatency, type Latency, type LinkConditions } from "../kernel/conditions.ts";
-import { isLargeCluster } from "../kernel/crowd.ts";
-import type { UndoHistory } from "../kernel/undo-history.ts";
-import type { BreakReason } from "../kernel/journal.ts";
-import { isGuaranteed } from "../kernel/monitor.ts";
-import type { Network } from "../kernel/network.ts";
-import { formatIntervention } from "../kernel/script-text.ts";
-import type { Branch, Run } from "../kernel/run.ts";
+import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
+import { isLargeCluster } from "../sim/large-cluster.ts";
+import type { UndoHistory } from "../sim/undo-history.ts";
+import type { BreakReason } from "../sim/journal.ts";
+import { isGuaranteed } from "../sim/monitor.ts";
+import type { Network } from "../sim/network.ts";
+import { formatIntervention } from "../sim/script-text.ts";
+import type { Branch, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import type { EventId } from "../kernel/trace.ts";
+import type { EventId } from "../sim/trace.ts";
 import type { NodeView } from "../sdk/view/view.ts";
-import type { InFlightMessage, NodeState, Timer, World } from "../kernel/world.ts";
+import type { InFlightMessage, NodeState, Timer, World } from "../sim/world.ts";
 import type {
   BreakReasonFrame,
   Caption,
@@ -24,7 +24,7 @@ import type {
   NodeFrame,
   StallsFrame,
   TraceRow,
-} from "../wire/frame.ts";
+} from "./messages/frame.ts";
 import { Rows } from "./rows.ts";
 
 /** At most so many rows go to the page in one frame; the newest. */

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { randomFaults } from "../kernel/random-faults.ts";
+import { randomFaults } from "../sim/random-faults.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatScript, formatStep } from "../kernel/script-text.ts";
+import { formatScript, formatStep } from "../sim/script-text.ts";
 import type { VisualMetric } from "../sdk/view/visual-meter.ts";
 import type { Plot } from "../sdk/view/plot.ts";
 import { chatterLesson, chosenLesson } from "../sdk/testing/chatter-lesson.ts";
-import { SECOND } from "../kernel/time.ts";
-import { scenario } from "../scenarios/raft-election/scenario.ts";
-import type { PacketFrame, Frame, NodeFrame, TraceRow } from "../wire/frame.ts";
-import type { Reply, Request } from "../wire/sentences.ts";
+import { SECOND } from "../sim/time.ts";
+import { scenario } from "../lessons/raft-election/scenario.ts";
+import type { PacketFrame, Frame, NodeFrame, TraceRow } from "./messages/frame.ts";
+import type { Reply, Request } from "./messages/index.ts";
 import { Host } from "./host.ts";
 
 const library = {

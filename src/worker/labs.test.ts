@@ -1,18 +1,18 @@
 /** What must be true of every lab: it opens alive, reacts to faults, and its guide matches its scenario. */
 import { describe, expect, test } from "vitest";
-import { testSize } from "../../build/test-tiers.ts";
+import { testSize } from "../../tools/vite/test-tiers.ts";
 import type { SceneLesson } from "../sdk/teaching/scenes.ts";
 import { stretchesOf } from "../sdk/teaching/stops.ts";
-import { parseActions } from "../kernel/script.ts";
-import { SECOND } from "../kernel/time.ts";
-import { scriptSchemaOf } from "../kernel/vocabulary.ts";
-import { rowsIn } from "../wire/activity.ts";
-import { nextRequest } from "../wire/click-request.ts";
-import { nextSuggestion } from "../wire/situation.ts";
+import { parseActions } from "../sim/script.ts";
+import { SECOND } from "../sim/time.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
+import { rowsIn } from "./messages/activity.ts";
+import { nextRequest } from "./messages/click-request.ts";
+import { nextSuggestion } from "./messages/situation.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
-const lessonFiles = import.meta.glob<SceneLesson>("/src/scenarios/*/lesson.md", {
+const lessonFiles = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", {
   import: "default",
 });
 
@@ -90,7 +90,7 @@ describe.each(labIds)("the %s lab", (id) => {
   });
 
   test("is alive when it's entered from the start, middle, or end of any scene", async () => {
-    const lesson = await lessonFiles[`/src/scenarios/${id}/lesson.md`]!();
+    const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();
     for (const [i, scene] of lesson.scenes.entries())
       for (const { script, opens } of stretchesOf(scene)) {
         const scenario = (await loadScenario(/^scenario (\S+)/m.exec(script)![1]!))!;

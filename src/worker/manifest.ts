@@ -1,10 +1,10 @@
-import { isLargeCluster } from "../kernel/crowd.ts";
-import { topicInfos } from "../kernel/lies.ts";
+import { isLargeCluster } from "../sim/large-cluster.ts";
+import { topicInfos } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { USAGE } from "../kernel/script.ts";
+import { USAGE } from "../sim/script.ts";
 import { recordsOf } from "../sdk/teaching/record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
-import type { Chart, Manifest } from "../wire/manifest.ts";
+import type { Chart, Manifest } from "./messages/manifest.ts";
 
 /** What the page needs to know of a scenario when it opens. */
 export function manifestOf(scenario: LessonScenario): Manifest {

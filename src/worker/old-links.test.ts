@@ -1,8 +1,8 @@
 /** Links and script files that carry a hash in the earlier format (no prefix) still play, without a warning. */
 import { expect, test } from "vitest";
-import { scenario as quorum } from "../scenarios/quorum/scenario.ts";
-import { scenario as raftElection } from "../scenarios/raft-election/scenario.ts";
-import { scenario as twoPhaseCommit } from "../scenarios/two-phase-commit/scenario.ts";
+import { scenario as quorum } from "../lessons/quorum/scenario.ts";
+import { scenario as raftElection } from "../lessons/raft-election/scenario.ts";
+import { scenario as twoPhaseCommit } from "../lessons/two-phase-commit/scenario.ts";
 import { Host } from "./host.ts";
 
 /** Scripts exactly as an earlier release wrote them. Never regenerate their hashes. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { recordingText, SMALL } from "../recording/testing/small.ts";
-import { recordingOfTrace } from "../recording/traces.ts";
-import type { Reply, Request } from "../wire/sentences.ts";
+import { recordingText, SMALL } from "../recordings/testing/small.ts";
+import { recordingOfTrace } from "../recordings/traces.ts";
+import type { Reply, Request } from "./messages/index.ts";
 import { Host } from "./host.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 

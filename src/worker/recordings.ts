@@ -1,7 +1,7 @@
 /** Recordings in the worker. This is fetched when the first one opens, and each recording is a chunk of its own. */
-import { openRecording } from "../recording/open.ts";
+import { openRecording } from "../recordings/open.ts";
 
-const shelf = import.meta.glob<string>("/src/scenarios/*/recordings/*.{jsonl,txt}", {
+const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{jsonl,txt}", {
   query: "?raw",
   import: "default",
 });

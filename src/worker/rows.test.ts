@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Outcome } from "../kernel/behavior.ts";
+import type { Outcome } from "../sim/behavior.ts";
 import { chatterLesson } from "../sdk/testing/chatter-lesson.ts";
-import type { TraceEvent } from "../kernel/trace.ts";
+import type { TraceEvent } from "../sim/trace.ts";
 import { Rows } from "./rows.ts";
 
 /** The label of an operation's end. @param answered as the client says it; left out where it says nothing. */

@@ -1,16 +1,16 @@
 /** Trace events as lines that people read: a few words, and a sentence at both levels. */
-import type { Message } from "../kernel/behavior.ts";
-import type { Intervention } from "../kernel/intervention.ts";
-import type { CheckResult } from "../kernel/monitor.ts";
-import { describeOperation, formatValue } from "../kernel/operation.ts";
+import type { Message } from "../sim/behavior.ts";
+import type { Intervention } from "../sim/intervention.ts";
+import type { CheckResult } from "../sim/monitor.ts";
+import { describeOperation, formatValue } from "../sim/operation.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatIntervention } from "../kernel/script-text.ts";
-import { formatSpan } from "../kernel/time.ts";
-import type { DropReason, TraceEvent, TraceEventOf } from "../kernel/trace.ts";
+import { formatIntervention } from "../sim/script-text.ts";
+import { formatSpan } from "../sim/time.ts";
+import type { DropReason, TraceEvent, TraceEventOf } from "../sim/trace.ts";
 import type { MessageView, Narration, NodeRenderer } from "../sdk/view/view.ts";
-import { plural } from "../text/plural.ts";
-import { timerName } from "../text/timer-name.ts";
-import type { TraceRow } from "../wire/frame.ts";
+import { plural } from "../sim/text/plural.ts";
+import { timerName } from "../sim/text/timer-name.ts";
+import type { TraceRow } from "./messages/frame.ts";
 import { describeIntervention } from "./describe-intervention.ts";
 
 /** The longest line of script that a sentence quotes, in characters. */

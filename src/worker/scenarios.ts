@@ -1,7 +1,7 @@
 /** The scenarios by id. Each is a chunk of its own, fetched when its lesson opens. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 
-const found = import.meta.glob<LessonScenario>("/src/scenarios/*/scenario.ts", {
+const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
 });
 

@@ -1,5 +1,5 @@
 /** One of the search's workers: orders in, replies out. Between its slices it receives a request to end. */
-import type { SearchCall, SearchReply } from "../wire/searching.ts";
+import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 import { carryOut, explain, usual } from "./searching.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { neutralFaultBudget } from "../search/allowance.ts";
-import { scenario as election } from "../scenarios/raft-election/scenario.ts";
-import type { SearchCall, SearchReply } from "../wire/searching.ts";
+import { neutralFaultBudget } from "../search/fault-budget.ts";
+import { scenario as election } from "../lessons/raft-election/scenario.ts";
+import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import type { Library } from "./host.ts";
 import { Host } from "./host.ts";
 import { carryOut, usual, type Runner } from "./searching.ts";

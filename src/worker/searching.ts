@@ -1,16 +1,16 @@
 /** The search's side of the page: an order in, replies out, in slices. What runs it (a worker, a test) does not matter. */
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { parseScript, scenarioOf, ScriptError } from "../kernel/script.ts";
-import { scenarioAt } from "../kernel/variant.ts";
-import { scriptSchemaOf } from "../kernel/vocabulary.ts";
-import { unknownWord } from "../kernel/words.ts";
-import { neutralFaultBudget, SearchError } from "../search/allowance.ts";
+import { parseScript, scenarioOf, ScriptError } from "../sim/script.ts";
+import { scenarioAt } from "../sim/variant.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
+import { unknownWord } from "../sim/suggest.ts";
+import { neutralFaultBudget, SearchError } from "../search/fault-budget.ts";
 import type { Explored, Found, Outcome, Report } from "../search/request.ts";
 import { search } from "../search/search.ts";
-import type { SearchCall, SearchReply } from "../wire/searching.ts";
+import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import type { Library } from "./host.ts";
 import { explanationOf } from "./explanation.ts";
-import { describeCounterexample } from "./story.ts";
+import { describeCounterexample } from "./describe-counterexample.ts";
 
 /** What a search needs of what runs it. */
 export interface Runner {

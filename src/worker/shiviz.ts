@@ -1,7 +1,7 @@
-import type { Run } from "../kernel/run.ts";
+import type { Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { formatSeconds } from "../kernel/time.ts";
-import { vectorClocks } from "../wire/happened-before.ts";
+import { formatSeconds } from "../sim/time.ts";
+import { vectorClocks } from "./messages/happened-before.ts";
 import { Rows } from "./rows.ts";
 
 /** What was done to a message, before its name. */

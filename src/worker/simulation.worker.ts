@@ -1,5 +1,5 @@
 /** The simulation's worker: requests in, replies out, one at a time and in order. */
-import type { Numbered, Progress, Reply, Request, Stop } from "../wire/sentences.ts";
+import type { Numbered, Progress, Reply, Request, Stop } from "./messages/index.ts";
 import { Host } from "./host.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
 

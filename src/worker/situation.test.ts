@@ -1,9 +1,9 @@
 /** The explanation pane and the headline metrics, checked against runs of the CAP lesson whose outcome is known. */
 import { beforeEach, expect, test } from "vitest";
-import { SECOND } from "../kernel/time.ts";
-import { scenario } from "../scenarios/cap/scenario.ts";
-import { scenario as bank } from "../scenarios/event-sourcing/scenario.ts";
-import { nextSuggestion } from "../wire/situation.ts";
+import { SECOND } from "../sim/time.ts";
+import { scenario } from "../lessons/cap/scenario.ts";
+import { scenario as bank } from "../lessons/event-sourcing/scenario.ts";
+import { nextSuggestion } from "./messages/situation.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
 const SPLIT = "partition n1 n2 c1 | n3 n4 n5 c2";

@@ -1,9 +1,9 @@
 /** Makes sure that something is happening when the lab opens. Everything it does is an ordinary line in the run's script. */
-import { ActionError, Run } from "../kernel/run.ts";
+import { ActionError, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { parseActions, ScriptError } from "../kernel/script.ts";
-import { SECOND } from "../kernel/time.ts";
-import { scriptSchemaOf } from "../kernel/vocabulary.ts";
+import { parseActions, ScriptError } from "../sim/script.ts";
+import { SECOND } from "../sim/time.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
 
 /** A run that stays silent for this long has nothing left to show, in simulated µs. */
 const MAX_SILENCE = 5 * SECOND;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { TraceData, TraceEvent, TraceEventType } from "../kernel/trace.ts";
+import type { TraceData, TraceEvent, TraceEventType } from "../sim/trace.ts";
 import { toExportedEvent } from "./trace-format.ts";
 
 function exported<K extends TraceEventType>(type: K, data: TraceData[K]): string {

@@ -2,7 +2,7 @@
  * Converts trace events to version 1 of the exported trace format. Other programs read these files, so the format keeps its own
  * field names and event types, whatever the simulator calls them.
  */
-import type { TraceEvent, TraceEventType } from "../kernel/trace.ts";
+import type { TraceEvent, TraceEventType } from "../sim/trace.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -8,7 +8,7 @@ import {
   type ChangeRefused,
   type MemberChange,
   type Membership,
-} from "../../src/structures/configuration.ts";
+} from "../../src/sdk/structures/configuration.ts";
 import { listCases, readCase } from "./cases.ts";
 import { casesIn } from "./datadriven.ts";
 

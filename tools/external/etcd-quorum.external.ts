@@ -5,7 +5,7 @@ import {
   jointVote,
   majorityCommitted,
   majorityVote,
-} from "../../src/structures/joint-quorum.ts";
+} from "../../src/sdk/structures/joint-quorum.ts";
 import { readCase } from "./cases.ts";
 import { casesIn, type DataDrivenCase } from "./datadriven.ts";
 

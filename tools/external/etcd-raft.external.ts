@@ -1,12 +1,12 @@
 /** Checks Raft against the tables in etcd's `raft_paper_test.go` and `raft_test.go` (etcd-io/raft, Apache-2.0). */
 import { describe, expect, test } from "vitest";
-import type { Snapshot } from "../../src/protocols/machine.ts";
-import { type Boot, type Disk, type Effect } from "../../src/kernel/behavior.ts";
-import { Run } from "../../src/kernel/run.ts";
+import type { Snapshot } from "../../src/sdk/protocol/machine.ts";
+import { type Boot, type Disk, type Effect } from "../../src/sim/behavior.ts";
+import { Run } from "../../src/sim/run.ts";
 import type { LessonScenario } from "../../src/sdk/lesson-scenario.ts";
-import { parseScript } from "../../src/kernel/script.ts";
+import { parseScript } from "../../src/sim/script.ts";
 import { bareLesson } from "../../src/sdk/testing/bare-lesson.ts";
-import { SECOND } from "../../src/kernel/time.ts";
+import { SECOND } from "../../src/sim/time.ts";
 import {
   appendAfter,
   compactTo,
@@ -17,11 +17,11 @@ import {
   probeAfterHint,
   termAt,
   type Log,
-} from "../../src/structures/log.ts";
+} from "../../src/sdk/structures/log.ts";
 import { raftClient, type RaftClientConfig } from "../../src/protocols/raft/client.ts";
 import { raftServer } from "../../src/protocols/raft/machine.ts";
 import type { Command, Entry } from "../../src/protocols/raft/messages.ts";
-import { clientRenderer } from "../../src/protocols/client-view.ts";
+import { clientRenderer } from "../../src/sdk/clients/client-view.ts";
 import { committable } from "../../src/protocols/raft/replication.ts";
 import { startState, type RaftConfig, type RaftContext } from "../../src/protocols/raft/state.ts";
 import { serverRenderer, viewMessage } from "../../src/protocols/raft/view.ts";

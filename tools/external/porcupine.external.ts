@@ -1,11 +1,11 @@
 /** Checks histories with known answers: Jepsen's etcd logs and Porcupine's key-value tests (anishathalye/porcupine, MIT). */
 import { describe, expect, test } from "vitest";
-import { check } from "../../src/judge/check.ts";
-import { readHistory } from "../../src/judge/formats/read-history.ts";
-import { modelNamed } from "../../src/judge/models/index.ts";
-import type { History } from "../../src/judge/operation.ts";
-import { allKeys } from "../../src/judge/sequential/all-keys.ts";
-import { bruteForce } from "../../src/judge/testing/oracle.ts";
+import { check } from "../../src/checker/offline/check.ts";
+import { readHistory } from "../../src/checker/formats/read-history.ts";
+import { modelNamed } from "../../src/checker/models/index.ts";
+import type { History } from "../../src/checker/operation.ts";
+import { allKeys } from "../../src/checker/offline/sequential/all-keys.ts";
+import { bruteForce } from "../../src/checker/testing/oracle.ts";
 import { listCases, readCase } from "./cases.ts";
 
 const expected = readCase("linearizability/expected.tsv")

@@ -1,6 +1,6 @@
 /** Runs other projects' test suites. See `npm run test:external` in docs/testing.md. */
 import { defineConfig } from "vitest/config";
-import { noSkips } from "../../build/no-skips.ts";
+import { noSkips } from "../vite/no-skips.ts";
 
 export default defineConfig({
   test: {

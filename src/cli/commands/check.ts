@@ -1,4 +1,4 @@
-import type { Micros } from "../../kernel/time.ts";
+import type { Micros } from "../../sim/time.ts";
 import { examples, type DefineCommand } from "../command.ts";
 import { duration, integer, invalidValue, oneOf, single, type Parser } from "../options.ts";
 

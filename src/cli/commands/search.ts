@@ -1,7 +1,7 @@
 import { Option } from "commander";
-import type { Micros } from "../../kernel/time.ts";
-import { unknownWord } from "../../kernel/words.ts";
-import { MAX_ALLOWED, type FaultBudget } from "../../search/allowance.ts";
+import type { Micros } from "../../sim/time.ts";
+import { unknownWord } from "../../sim/suggest.ts";
+import { MAX_ALLOWED, type FaultBudget } from "../../search/fault-budget.ts";
 import type { Method } from "../../search/request.ts";
 import { examples, type DefineCommand } from "../command.ts";
 import {

@@ -1,8 +1,8 @@
-import { streamOf } from "../../kernel/chance.ts";
-import type { Script } from "../../kernel/intervention.ts";
+import { streamOf } from "../../sim/random.ts";
+import type { Script } from "../../sim/intervention.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { Rng } from "../../search/dice.ts";
-import { drawParameters } from "../../search/draw-knobs.ts";
+import { Rng } from "../../search/rng.ts";
+import { drawParameters } from "../../search/draw-parameters.ts";
 
 /** One of the searches that the fuzzer runs. */
 export interface Attempt {

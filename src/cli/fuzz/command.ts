@@ -1,4 +1,4 @@
-import { lessons } from "../../catalog/lessons.ts";
+import { lessons } from "../../lessons/catalog/lessons.ts";
 import { EXIT, type CommandResult } from "../command.ts";
 import type { FuzzOptions } from "../commands/fuzz.ts";
 import { scenarioNamed } from "../lessons.ts";

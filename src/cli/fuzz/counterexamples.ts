@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Script } from "../../kernel/intervention.ts";
+import type { Script } from "../../sim/intervention.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import type { Found } from "../../search/request.ts";
 import type { Attempt } from "./attempts.ts";
 

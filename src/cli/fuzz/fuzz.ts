@@ -1,4 +1,4 @@
-import { emptyScript } from "../../kernel/intervention.ts";
+import { emptyScript } from "../../sim/intervention.ts";
 import type { SearchRequest } from "../../search/request.ts";
 import type { PoolResult } from "../search-pool.ts";
 import { generateAttempts, type Attempt } from "./attempts.ts";

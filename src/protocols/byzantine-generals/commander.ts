@@ -3,12 +3,9 @@
  * does itself what it orders. A commander that is a traitor runs this program, too; what goes out in place of its words, `treacheries.ts`
  * says.
  */
-import type { Boot, NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { happens } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { listProtocol } from "../program.ts";
+import { happens, listProtocol, type Boot, type NodeEvent, type NodeId, type Settings } from "#sdk";
 import type { Plan, GeneralsMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { isNewOrderDue, nearestNumber, untilNextOrder, type Schedule } from "./schedule.ts";
 
 export interface CommanderContext {

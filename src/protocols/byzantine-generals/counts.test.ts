@@ -1,8 +1,8 @@
 /** Messages of OM(m) as published, beside those that are sent. */
 import { describe, expect, test } from "vitest";
-import { emptyScript } from "../../kernel/intervention.ts";
-import { Run } from "../../kernel/run.ts";
-import { SECOND } from "../../kernel/time.ts";
+import { SECOND } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
 import { bearable, messagesOf } from "./counts.ts";
 import { camp } from "./testing/camp.ts";
 import fixture from "./counts.fixture.json";

@@ -1,13 +1,10 @@
 /** What each loyal lieutenant was told, side by side: where the rows are alike, all do the same. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Table, TableCell } from "../../sdk/view/figure.ts";
-import type { World } from "../../kernel/world.ts";
-import { picture } from "../judging.ts";
+import { picture, type NodeId, type Table, type TableCell, type World } from "#sdk";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import type { Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
 import { plans } from "./view.ts";
-import { lieutenants } from "./world.ts";
+import { lieutenants } from "./selectors.ts";
 
 /** Everybody’s order, as each lieutenant knows it. */
 export const told = figure("told", (all) => {

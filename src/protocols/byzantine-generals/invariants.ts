@@ -1,11 +1,23 @@
 /** What interactive consistency is (Lamport, Shostak & Pease 1982, §1), judged for each order when all loyal lieutenants have decided. */
-import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
-import type { World } from "../../kernel/world.ts";
-import { defineChecks, type InvariantInfo, type Proof } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
-import { BEFORE_THE_FIRST, resultOf, isCommanderLoyal, loyalDecisions, proceed } from "./trial.ts";
-import type { OrderOutcome } from "./trial.ts";
-import { commanders } from "./world.ts";
+import {
+  defineChecks,
+  HOLDS,
+  type CheckResult,
+  type InvariantInfo,
+  type Monitor,
+  type Proof,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts } from "./text.ts";
+import {
+  BEFORE_THE_FIRST,
+  isCommanderLoyal,
+  loyalDecisions,
+  proceed,
+  resultOf,
+  type OrderOutcome,
+} from "./trial.ts";
+import { commanders } from "./selectors.ts";
 
 const { defineMonitor } = defineChecks();
 

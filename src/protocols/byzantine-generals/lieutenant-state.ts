@@ -1,7 +1,5 @@
 /** What a lieutenant knows of the order under way, and the pure functions that move it. */
-import type { Boot, NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { Received } from "../machine.ts";
+import { ruleOn, type Boot, type NodeEvent, type NodeId, type Received, type Settings } from "#sdk";
 import { bearable } from "./counts.ts";
 import { RETREAT, type GeneralsMessage, type Plan, type Relay } from "./messages.ts";
 import * as relayTree from "./relay-tree.ts";

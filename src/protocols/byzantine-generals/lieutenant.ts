@@ -6,13 +6,11 @@
  *
  * Rounds are ended by the clock (§6). Nothing outlives a crash: who restarts waits for the next order.
  */
-import type { NodeEvent } from "../../kernel/behavior.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, type NodeEvent } from "#sdk";
 import * as state from "./lieutenant-state.ts";
 import { relays, verdictOf, type LieutenantContext } from "./lieutenant-state.ts";
-import { RETREAT } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
-import type { GeneralsMessage } from "./messages.ts";
+import { RETREAT, type GeneralsMessage } from "./messages.ts";
+import type { logEvents } from "./text.ts";
 import { endOfRound, isNewOrderDue, untilNextOrder } from "./schedule.ts";
 
 const { assign, machine, log, restart, sendEach } = listProtocol<

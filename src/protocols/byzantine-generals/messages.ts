@@ -2,7 +2,7 @@
  * What generals send to each other (Lamport, Shostak & Pease 1982, §3): oral messages. The receiver of one knows who has sent it, and
  * nothing proves what it says of others.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 
 /** What a general may do. */
 export type Plan = "attack" | "retreat";

@@ -2,7 +2,7 @@
  * What a lieutenant has collected, as the tree of who said that who said what, and what algorithm OM(m) makes of it (Lamport, Shostak
  * & Pease 1982, §3).
  */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 import { RETREAT, type Plan } from "./messages.ts";
 
 /** What has come on one path: of the commander at the root, of the last one who passed it on below. */

@@ -3,7 +3,7 @@
  * everybody must know when it should have spoken: orders and rounds begin at times that are agreed beforehand, by clocks that agree
  * (Lamport, Shostak & Pease 1982, §6).
  */
-import type { Micros } from "../../kernel/time.ts";
+import type { Micros } from "#sdk";
 
 /** Times by everybody's clock, in local µs. */
 export interface Schedule {

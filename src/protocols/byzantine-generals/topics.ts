@@ -1,8 +1,8 @@
 /** What a general can be made to lie about. It can change the plan in what it sends, but not whose message that is (A2). */
-import type { Topic } from "../../kernel/lies.ts";
+import type { Topic } from "#sdk";
 import type { GeneralsMessage } from "./messages.ts";
-import { saying } from "./treacheries.ts";
-import { COMMANDER, LIEUTENANT } from "./world.ts";
+import { saying } from "./byzantine-behaviors.ts";
+import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
 const claims = (["attack", "retreat"] as const).map((plan) => ({
   id: plan,

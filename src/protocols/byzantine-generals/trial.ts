@@ -6,17 +6,24 @@
  * fails cannot be told from a general that does): who is down, frozen or slow, whose clock is off, whose timer rings at another time
  * than was agreed, and whose word is lost or late, is not loyal for that order.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { offsetOf, TRUE_RATE } from "../../kernel/clock.ts";
-import { HOLDS, type CheckResult, type StepView } from "../../kernel/monitor.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import type { NodeState, World } from "../../kernel/world.ts";
-import type { Proof } from "../judging.ts";
-import { verdicts } from "./en/promises.ts";
+import {
+  HOLDS,
+  offsetOf,
+  TRUE_RATE,
+  type CheckResult,
+  type EventId,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type Proof,
+  type StepView,
+  type TraceEvent,
+  type World,
+} from "#sdk";
+import { verdicts } from "./text.ts";
 import type { GeneralsMessage, Plan } from "./messages.ts";
 import { beginOf, endOfRound, numberAt, type Schedule } from "./schedule.ts";
-import { commanders, LIEUTENANT, lieutenants } from "./world.ts";
+import { commanders, LIEUTENANT, lieutenants } from "./selectors.ts";
 
 /** What a general does about an order, and the event that shows it. */
 export interface Decision {

@@ -1,14 +1,22 @@
 /** How generals and their words show: what a lieutenant has collected as cells, one for each voice, and as the whole tree in its fields. */
-import type { Message, NodeId } from "../../kernel/behavior.ts";
-import type { Cell, Field, MessageView, NodeRenderer } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, rendererOf, type StateStyle } from "../look.ts";
+import {
+  inMemory,
+  legendOf,
+  rendererOf,
+  type Cell,
+  type Field,
+  type Message,
+  type MessageView,
+  type NodeId,
+  type NodeRenderer,
+  type StateStyle,
+} from "#sdk";
 import type { CommanderContext } from "./commander.ts";
-import { help, rowHelp } from "./en/help.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 import { countVotes, type LieutenantContext } from "./lieutenant-state.ts";
 import type { GeneralsMessage, Plan } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { valueOf, type RelayTree } from "./relay-tree.ts";
-import { COMMANDER, LIEUTENANT } from "./world.ts";
+import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
 /** A plan in messages, and in cells. */
 export const plans = {

@@ -11,10 +11,8 @@
  * There is no way to cancel a call, so the server also works on requests that their callers have abandoned.
  */
 import { raise } from "xstate";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import { protocol } from "../../sdk/protocol/protocol.ts";
-import { exponentialTime, type Request, type Response } from "../request-queue.ts";
-import type { logEvents } from "./en/notes.ts";
+import { exponentialTime, protocol, type ProtocolNode, type Request, type Response } from "#sdk";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { BREAKER, opOf, REJECTED, RETRY_BUDGET, type Call, type CallerContext } from "./state.ts";
 

@@ -1,15 +1,21 @@
 /** What a caller promises that breaks the circuit, spreads its retries and keeps to a budget of them. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type CheckResult } from "../../kernel/monitor.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { defineChecks, violated } from "../judging.ts";
-import type { LogEvents } from "../notes.ts";
-import type { Request } from "../request-queue.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  defineChecks,
+  HOLDS,
+  SECOND,
+  violated,
+  type CheckResult,
+  type EventId,
+  type LogEvents,
+  type Micros,
+  type NodeId,
+  type Request,
+  type Settings,
+  type TraceEvent,
+} from "#sdk";
+import { invariantInfo, verdicts } from "./text.ts";
 import { BREAKER, CALLER, JITTER, RETRY_BUDGET, type CallerConfig } from "./state.ts";
-import { isCalm } from "./world.ts";
+import { isCalm } from "./selectors.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<LogEvents, Request>();
 

@@ -1,8 +1,5 @@
 /** Callers and their server, as the lesson and tests put them together. */
-import type { NodeSpec } from "../../kernel/scenario.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { group } from "../lesson.ts";
-import type { QueueConfig } from "../request-queue.ts";
+import { group, MILLISECOND, SECOND, type NodeSpec, type QueueConfig } from "#sdk";
 import { callerNode } from "./caller.ts";
 import { serverNode } from "./server.ts";
 import { CALLER, SERVER, type CallerConfig } from "./state.ts";

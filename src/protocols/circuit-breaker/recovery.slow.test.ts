@@ -3,10 +3,10 @@
  * seconds at a load of 70 %; the server is back when of the requests that ended in a second nine tenths were answered, and stays so.
  */
 import { describe, expect, test } from "vitest";
-import { Run } from "../../kernel/run.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { expectedAttempts, loadAndGoodput, type Tally } from "./meters.ts";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { expectedAttempts, loadAndGoodput, type Tally } from "./metrics.ts";
 import { calling } from "./testing/calling.ts";
 
 const RULES = ["breaker", "jitter", "retry-budget"];

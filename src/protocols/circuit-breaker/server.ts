@@ -1,5 +1,5 @@
 /** The server that everybody calls: its workers slow down when the lesson's knob says so. */
-import { queueNode, type QueueContext } from "../request-queue.ts";
+import { queueNode, type QueueContext } from "#sdk";
 
 /** The share of its full speed at which it works now. */
 export function speedOf({ parameters }: Pick<QueueContext, "parameters">): number {

@@ -1,8 +1,13 @@
 /** A caller's configuration and context, and the pure functions that read them. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
+import {
+  between,
+  drawAgain,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type RandomValue,
+  type Settings,
+} from "#sdk";
 
 /** After failures in a row nobody is called for a while. */
 export const BREAKER = "breaker";

@@ -1,13 +1,24 @@
 /** How callers, their breakers, the server and what goes between them show. */
-import type { Badge, Cell, NodeRenderer } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { lengthOf } from "../request-queue.ts";
-import type { Job, QueueContext, Request, Reset, Response } from "../request-queue.ts";
-import * as queueView from "../request-queue-view.ts";
-import { help, rowHelp } from "./en/help.ts";
-import { logEvents } from "./en/notes.ts";
+import {
+  inMemory,
+  legendOf,
+  lengthOf,
+  messageView,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Job,
+  type MessageStyles,
+  type NodeRenderer,
+  type QueueContext,
+  type Request,
+  type Reset,
+  type Response,
+  type StateStyle,
+} from "#sdk";
+import * as queueView from "../../sdk/request-queue-view.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 import { speedOf } from "./server.ts";
 import { BREAKER, CALLER, failures, RETRY_BUDGET, SERVER, type CallerContext } from "./state.ts";
 

@@ -4,14 +4,18 @@
  * know of each other take effect in the order in which they come, which may be another one at another replica: nobody has promised that
  * copies converge. (COPS, Lloyd et al. 2011, adds that promise.)
  */
-import { ruleOn } from "../../kernel/settings.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
+import {
+  listProtocol,
+  ruleOn,
+  type ClientReply,
+  type ClientRequest,
+  type Received,
+  type Started,
+} from "#sdk";
 import * as causality from "./causality.ts";
 import { readiness, unacknowledged, type CausalContext } from "./causality.ts";
 import type { CausalUpdate, ReplicaMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { answering, CAUSAL_DELIVERY, isRead, replyTo, requestGuards } from "./store.ts";
 
 const isEarly = ({ seen }: CausalContext, update: CausalUpdate) =>

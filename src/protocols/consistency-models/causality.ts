@@ -2,14 +2,26 @@
  * Causal broadcast, as pure functions: a write bears what its origin had seen, by version vector, and takes effect after all of that
  * (Ahamad, Neiger, Burns, Kohli & Hutto 1995, figure 3; the delivery rule is that of Birman, Schiper & Stephenson 1991).
  */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import { advance, covers, join, type VersionVector } from "../../structures/version-vector.ts";
-import type { ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
+import {
+  advance,
+  covers,
+  join,
+  ruleOn,
+  type Boot,
+  type ClientRequest,
+  type NodeId,
+  type Received,
+  type VersionVector,
+} from "#sdk";
 import type { Acknowledge, CausalUpdate, Copies } from "./messages.ts";
-import { answering, CAUSAL_DELIVERY, EMPTY, selfOf } from "./store.ts";
-import type { StoreContext, StoreDisk } from "./store.ts";
+import {
+  answering,
+  CAUSAL_DELIVERY,
+  EMPTY,
+  selfOf,
+  type StoreContext,
+  type StoreDisk,
+} from "./store.ts";
 
 /** An update whose causes are missing. */
 interface Waiting {

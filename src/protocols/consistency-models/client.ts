@@ -2,10 +2,14 @@
  * Somebody who uses the replica at hand, and no other. What it thinks of depends on the seed and on how much it has asked before, and on nothing
  * that a store does: so the same seed asks the same of every store. An unanswered request is sent again, under its number.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { drawAgain, type RandomValue } from "../../kernel/chance.ts";
-import { defineClient, type ClientConfig } from "../client.ts";
-import { nextDataOperation } from "../workload.ts";
+import {
+  defineClient,
+  drawAgain,
+  nextDataOperation,
+  type ClientConfig,
+  type NodeId,
+  type RandomValue,
+} from "#sdk";
 
 export interface StoreClientConfig extends ClientConfig {
   /** The replica at hand. */

@@ -6,15 +6,21 @@
  * replica compares all that it has with another one, drawn by lot, so that what was lost is made up for (Demers et al. 1987).
  * **Weak**: neither. Whatever comes last stays, and what is lost is lost.
  */
-import { between, drawAgain, pick } from "../../kernel/chance.ts";
-import { compareTags } from "../../structures/siblings.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
+import {
+  between,
+  compareTags,
+  drawAgain,
+  listProtocol,
+  pick,
+  type ClientReply,
+  type ClientRequest,
+  type Received,
+  type Started,
+} from "#sdk";
 import * as gossip from "./gossip.ts";
 import type { GossipContext } from "./gossip.ts";
 import type { Compare, Newer, Update, ReplicaMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { answering, isRead, replyTo, requestGuards } from "./store.ts";
 
 const kit = listProtocol<

@@ -1,12 +1,14 @@
 /** Gossip, as pure functions: writes stamped by a Lamport clock, of which the later one stays; and copies that are compared (Demers et al. 1987). */
-import type { Boot } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import { compareTags, type Tag } from "../../structures/siblings.ts";
-import type { ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
+import { compareTags, ruleOn, type Boot, type ClientRequest, type Received, type Tag } from "#sdk";
 import type { Copies, Copy, Update } from "./messages.ts";
-import { ANTI_ENTROPY, answering, EMPTY, selfOf } from "./store.ts";
-import type { StoreContext, StoreDisk } from "./store.ts";
+import {
+  answering,
+  ANTI_ENTROPY,
+  EMPTY,
+  selfOf,
+  type StoreContext,
+  type StoreDisk,
+} from "./store.ts";
 
 export interface GossipContext extends StoreContext {
   /** What the last message changed here, key by key. */

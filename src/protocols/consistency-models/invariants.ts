@@ -1,9 +1,6 @@
 /** What the stores promise beside linearizability and convergence, which the judge has for all stores. */
-import { disksSurvive } from "../../kernel/assumptions.ts";
-import type { Monitor } from "../../kernel/monitor.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import { defineChecks, violated } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { defineChecks, disksSurvive, formatValue, violated, type Monitor } from "#sdk";
+import { invariantInfo, verdicts } from "./text.ts";
 import { contradicts, observed, proofOf, type Access, type Question } from "./observed.ts";
 
 const { defineInvariant } = defineChecks();

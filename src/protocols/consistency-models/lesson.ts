@@ -1,5 +1,5 @@
 /** What a lesson on the five stores is made of: which machine keeps which store, its timers, the knob, the rules. */
-import { clientTimers } from "../workload.ts";
+import { clientTimers } from "#sdk";
 import { causalReplica } from "./causal-machine.ts";
 import { gossipReplica } from "./gossip-machine.ts";
 import { orderedReplica } from "./ordered-machine.ts";

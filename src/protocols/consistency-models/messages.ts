@@ -1,7 +1,5 @@
 /** What replicas send to each other, store by store. */
-import type { NodeId, Operation } from "../../kernel/behavior.ts";
-import type { Tag } from "../../structures/siblings.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
+import type { NodeId, Operation, Tag, VersionVector } from "#sdk";
 
 /** What a replica holds of a key. No two writes have the same stamp, in no store. */
 export interface Copy {

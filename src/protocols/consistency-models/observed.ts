@@ -8,8 +8,7 @@
  * (Gibbons & Korach 1997). A cycle among these proves that there is no order. Without one there nearly always is an order, but to know takes a
  * search (the problem is NP-complete): so a run is accused with proof, and acquitted for want of it.
  */
-import type { NodeId, Outcome } from "../../kernel/behavior.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
+import type { EventId, NodeId, Outcome, TraceEvent } from "#sdk";
 
 /** One read or write. */
 export interface Access {

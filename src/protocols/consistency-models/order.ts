@@ -3,12 +3,17 @@
  * order of numbers. Attiya & Welch (1994) build both stores on such a broadcast: ordering reads too makes it linearizable, answering
  * them at once makes it sequentially consistent.
  */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Received } from "../machine.ts";
+import { ruleOn, type Boot, type NodeId, type Received } from "#sdk";
 import type { Copies, Delivered, Entry, Ordered, Submit } from "./messages.ts";
-import { answering, EMPTY, replyTo, selfOf, TOTAL_ORDER } from "./store.ts";
-import type { StoreContext, StoreDisk } from "./store.ts";
+import {
+  answering,
+  EMPTY,
+  replyTo,
+  selfOf,
+  TOTAL_ORDER,
+  type StoreContext,
+  type StoreDisk,
+} from "./store.ts";
 
 /** An entry that came before its turn. */
 interface Early {

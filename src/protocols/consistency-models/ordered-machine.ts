@@ -8,12 +8,16 @@
  * The sequencer is fixed and keeps its log on disk. While it is down nobody's operation is ordered; a group that elects another one is the
  * subject of the lessons on consensus. What is lost is sent again: by the client as far as the sequencer, by the sequencer from there on.
  */
-import { describeOperation } from "../../kernel/operation.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import { listProtocol, type Started } from "../program.ts";
+import {
+  describeOperation,
+  listProtocol,
+  ruleOn,
+  type ClientReply,
+  type ClientRequest,
+  type Started,
+} from "#sdk";
 import type { Entry, Ordered, Submit, ReplicaMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as order from "./order.ts";
 import { unacknowledged, type OrderContext } from "./order.ts";
 import { answering, isRead, ORDERED_READS, replyTo, requestGuards, TOTAL_ORDER } from "./store.ts";

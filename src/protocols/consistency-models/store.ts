@@ -1,9 +1,14 @@
 /** The five stores: their names, their rules, and what every replica of any of them keeps and answers. */
-import type { Boot, NodeId, Operation } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
+import type {
+  Boot,
+  ClientReply,
+  ClientRequest,
+  Micros,
+  NodeId,
+  Operation,
+  Received,
+  Settings,
+} from "#sdk";
 import type { Copies } from "./messages.ts";
 
 /** The knob that chooses the store, and its values from the strongest on. */

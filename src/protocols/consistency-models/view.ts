@@ -1,15 +1,28 @@
 /** How replicas of the five stores show, and what goes between them. Copies of one write have one colour everywhere. */
-import type { Message, NodeId, Operation } from "../../kernel/behavior.ts";
-import { fingerprint } from "../../kernel/chance.ts";
-import { describeOperation, formatValue } from "../../kernel/operation.ts";
-import type { Cell, LegendEntry, NodeView, NodeRenderer } from "../../sdk/view/view.ts";
-import type { Tag } from "../../structures/siblings.ts";
-import { plural } from "../../text/plural.ts";
-import { clientRenderer } from "../client-view.ts";
-import { legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle, Row } from "../look.ts";
+import {
+  clientRenderer,
+  describeOperation,
+  fingerprint,
+  formatValue,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Cell,
+  type LegendEntry,
+  type Message,
+  type MessageStyles,
+  type NodeId,
+  type NodeRenderer,
+  type NodeView,
+  type Operation,
+  type Row,
+  type StateStyle,
+  type Tag,
+} from "#sdk";
 import type { CausalContext, CausalDisk } from "./causality.ts";
-import { help, rowHelp } from "./en/help.ts";
+import { formatVector, help, logEvents, rowHelp } from "./text.ts";
 import type { GossipContext } from "./gossip.ts";
 import type {
   Acknowledge,
@@ -21,10 +34,9 @@ import type {
   Submit,
   Update,
 } from "./messages.ts";
-import { logEvents, formatVector } from "./en/notes.ts";
 import { isSequencer, type OrderContext, type OrderDisk } from "./order.ts";
 import type { Store, StoreDisk } from "./store.ts";
-import { REPLICA } from "./world.ts";
+import { REPLICA } from "./selectors.ts";
 
 const replica = { role: "replica", tone: "follower", shape: "circle" } as const;
 const unsettled = { role: "replica", tone: "candidate", shape: "dashed" } as const;

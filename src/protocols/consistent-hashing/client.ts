@@ -4,30 +4,30 @@
  *
  * It also passes on what a hand wants of the members: a node joins, a node leaves.
  */
-import type {
-  Boot,
-  EffectParams,
-  NodeId,
-  Operation,
-  Outcome,
-  NodeEvent,
-} from "../../kernel/behavior.ts";
-import { drawAgain, happens, pick } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
 import {
+  drawAgain,
   enqueue,
+  happens,
   idleState,
   lastOp,
+  listProtocol,
+  pick,
   thinkTime,
+  type Boot,
   type ClosedLoop,
   type Completed,
+  type EffectParams,
   type NextOperation,
+  type NodeEvent,
+  type NodeId,
+  type Operation,
+  type Outcome,
+  type Settings,
+  type StepInput,
   type ThinkTime,
-} from "../client-parts.ts";
-import type { StepInput } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+} from "#sdk";
 import type { Answer, Change, HashingMessage, Moved, NewView } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { keysUpTo, tableOf } from "./placement.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
 

@@ -1,23 +1,29 @@
 /** The hash ring as it is now: who answers for which arc and which key, and what the last change of members moves. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { fingerprint } from "../../kernel/chance.ts";
-import type { Figure, Owned, Ring, RingKey, RingPoint, Table } from "../../sdk/view/figure.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import type { TraceEventType } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
 import {
   clockwiseFrom,
+  fingerprint,
+  numeral,
   ownerAt,
+  plural,
   ringOf,
   virtualNodes,
+  type Figure,
   type HashRing,
-} from "../../structures/hash-ring.ts";
-import { numeral, plural } from "../../text/plural.ts";
+  type NodeId,
+  type Owned,
+  type Ring,
+  type RingKey,
+  type RingPoint,
+  type Table,
+  type TraceEventType,
+  type VisualMetric,
+  type World,
+} from "#sdk";
 import type { Change, View } from "./messages.ts";
 import type { NodeContext } from "./node-state.ts";
 import { keysUpTo, PLACEMENT_NAMES, sameWay, tableOf } from "./placement.ts";
 import { colorOf } from "./view.ts";
-import { changeIn, keysIn } from "./world.ts";
+import { changeIn, keysIn } from "./selectors.ts";
 
 interface Memory {
   /** The last event that may have changed the picture. */

@@ -1,19 +1,26 @@
 /** What a service of consistent hashing promises while nodes come and go. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type CheckResult } from "../../kernel/monitor.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { formatSeconds } from "../../kernel/time.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { capacityOf } from "../../structures/bounded-loads.ts";
-import { outOfModel, defineChecks, violated, type Happened, type Violation } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  capacityOf,
+  defineChecks,
+  formatSeconds,
+  HOLDS,
+  outOfModel,
+  violated,
+  type CheckResult,
+  type EventId,
+  type Happened,
+  type NodeId,
+  type Settings,
+  type TraceEvent,
+  type Violation,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { MEMBERSHIP } from "./membership.ts";
 import type { Change, HashingMessage, Transfer } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
 import { NODE } from "./node-state.ts";
 import { keysUpTo, PLACEMENT_NAMES, sameWay } from "./placement.ts";
-import { changeIn, keysIn, nodesIn, storeOf, traveling, unsettledIn } from "./world.ts";
+import { changeIn, keysIn, nodesIn, storeOf, traveling, unsettledIn } from "./selectors.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, HashingMessage>();
 

@@ -7,15 +7,18 @@
  * Another placement, or another number of virtual nodes, is a change of view, too. Now and then it lets a node come or go by itself, as an
  * autoscaler would.
  */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { Received } from "../machine.ts";
+import {
+  between,
+  protocol,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type ProtocolNode,
+  type Received,
+  type Settings,
+} from "#sdk";
 import type { Agreed, Change, Join, Leave, Settled, HashingMessage, CanLeave } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { NODE } from "./node-state.ts";
 import { layoutIn, sameWay } from "./placement.ts";
 import { changeAtStart, concerned, type ServiceConfig } from "./views.ts";

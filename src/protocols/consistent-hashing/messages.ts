@@ -1,5 +1,5 @@
 /** What clients, nodes and the membership service say to each other. */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 import type { Layout } from "./placement.ts";
 
 /** The members, as far as somebody knows (Karger et al. 1997: a view). Each has a higher epoch than the one before. */

@@ -2,10 +2,15 @@
  * What a node keeps, and what it does with views, keys and those who ask for them. Of each key exactly one node may answer
  * at any time. The old node answers until it knows the new view; from then on it sends, and the new node answers once it has received.
  */
-import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import type { Received as Delivered } from "../machine.ts";
+import {
+  ruleOn,
+  type Boot,
+  type Disk,
+  type NodeId,
+  type ProtocolNode,
+  type Received as Delivered,
+  type Settings,
+} from "#sdk";
 import type {
   Answer,
   Change,
@@ -17,7 +22,7 @@ import type {
   Transfer,
   HashingMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { tableOf, type Table } from "./placement.ts";
 import { changeAtStart, isNewer, type ServiceConfig } from "./views.ts";
 

@@ -8,9 +8,9 @@
  *
  * There is one copy of each key and no replica, so a node that is down takes its keys along until it restarts.
  */
-import { protocol } from "../../sdk/protocol/protocol.ts";
+import { protocol } from "#sdk";
 import type { CanYouLeave, HashingMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./node-state.ts";
 import { isMember, isMoving, type NodeContext } from "./node-state.ts";
 

@@ -1,8 +1,5 @@
 /** A service of consistent hashing as lessons and tests put it together. */
-import type { NodeSpec, OperationSpec } from "../../kernel/scenario.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { group } from "../lesson.ts";
-import { dataOperations } from "../workload.ts";
+import { dataOperations, group, type Micros, type NodeSpec, type OperationSpec } from "#sdk";
 import { hashClient, type ClientConfig } from "./client.ts";
 import { MEMBERSHIP, membershipNode, type MembershipConfig } from "./membership.ts";
 import { hashNode } from "./node.ts";

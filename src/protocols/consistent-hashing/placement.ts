@@ -1,11 +1,15 @@
 /** Which node keeps a key: five ways to say so, each a pure function of the members, so that a client that knows them asks nobody. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { fingerprint } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { boundedOwners, capacityOf } from "../../structures/bounded-loads.ts";
-import { ownerAt, virtualNodes } from "../../structures/hash-ring.ts";
-import { jumpHash } from "../../structures/jump-hash.ts";
-import { rendezvous } from "../../structures/rendezvous-hash.ts";
+import {
+  boundedOwners,
+  capacityOf,
+  fingerprint,
+  jumpHash,
+  ownerAt,
+  rendezvous,
+  virtualNodes,
+  type NodeId,
+  type Settings,
+} from "#sdk";
 
 export const PLACEMENTS = ["ring", "mod", "jump", "rendezvous", "bounded"] as const;
 

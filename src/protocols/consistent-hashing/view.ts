@@ -1,15 +1,22 @@
 /** How nodes, the membership service, clients and what goes between them show. */
-import { describeOperation } from "../../kernel/operation.ts";
-import type { Cell, NodeRenderer } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { clientStyle } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
+import {
+  clientStyle,
+  describeOperation,
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Cell,
+  type MessageStyles,
+  type NodeRenderer,
+  type StateStyle,
+} from "#sdk";
 import type { ClientContext } from "./client.ts";
-import { help } from "./en/help.ts";
+import { help, logEvents } from "./text.ts";
 import { MEMBERSHIP, type MembershipContext } from "./membership.ts";
 import type { Change, HashingMessage, Stored } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { awaitedFrom, NODE, type NodeContext } from "./node-state.ts";
 import { PLACEMENT_NAMES, tableOf } from "./placement.ts";
 

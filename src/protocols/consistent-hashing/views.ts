@@ -1,5 +1,5 @@
 /** Views as everybody keeps them: the first one, a newer one, and who is concerned by a change. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
+import type { Boot, NodeId } from "#sdk";
 import type { Change } from "./messages.ts";
 import { layoutIn } from "./placement.ts";
 

@@ -2,12 +2,10 @@
  * Somebody who uses the replica at hand, and no other. A request is sent once: repeated, an increment would be two, and at another replica
  * anything would. When nobody answers in time, it may have been done or not.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { defineClient, type ClientConfig } from "../client.ts";
+import { defineClient, type ClientConfig, type Micros, type NodeId } from "#sdk";
 import { thinkOf, type Schema } from "./objects.ts";
 import { OBJECT } from "./state.ts";
-import { REPLICA } from "./world.ts";
+import { REPLICA } from "./selectors.ts";
 
 export interface CrdtClientConfig extends ClientConfig {
   readonly schema: Schema;

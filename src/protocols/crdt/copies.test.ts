@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { emptyScript } from "../../kernel/intervention.ts";
-import { randomFaults } from "../../kernel/random-faults.ts";
-import { Run } from "../../kernel/run.ts";
-import { brokenInvariant } from "../../kernel/testing/troubled.ts";
-import { SECOND } from "../../kernel/time.ts";
+import { SECOND } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { randomFaults } from "../../sim/random-faults.ts";
+import { Run } from "../../sim/run.ts";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
 import { DEDUPE_OPS, OP_BASED, SPREAD, STATE_BASED } from "./state.ts";
 import { replicasOn } from "./testing/replicas.ts";
 

@@ -1,15 +1,17 @@
 /** What the copies of an object hold, in columns that belong together: entries of a counter, tags of a set, letters of a text. */
-import type { TableCell } from "../../sdk/view/figure.ts";
-import type { LWWRegister } from "../../structures/lww-register.ts";
-import type { ORSet } from "../../structures/or-set.ts";
-import type { PNCounter } from "../../structures/pn-counter.ts";
-import type { RGA } from "../../structures/rga.ts";
-import type { Tag } from "../../structures/siblings.ts";
-import { picture } from "../judging.ts";
+import {
+  picture,
+  type LWWRegister,
+  type ORSet,
+  type PNCounter,
+  type RGA,
+  type TableCell,
+  type Tag,
+} from "#sdk";
 import { mergePayloads, payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
 import { OBJECT } from "./state.ts";
 import { countedBy, formatTag } from "./view.ts";
-import { knownTo, replicasOf, schemaOf } from "./world.ts";
+import { knownTo, replicasOf, schemaOf } from "./selectors.ts";
 
 /** What one copy holds, by columns. */
 type Held = ReadonlyMap<string, TableCell>;

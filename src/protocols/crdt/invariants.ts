@@ -3,19 +3,27 @@
  * its source had seen), and what a replica must answer follows from the set of updates that it has seen alone, whatever the order
  * and the way in which they came (Burckhardt et al. 2014).
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { StepView } from "../../kernel/monitor.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { NodeState, World } from "../../kernel/world.ts";
-import { elementsOf, type ORSet, type SetOperation } from "../../structures/or-set.ts";
-import type { Count } from "../../structures/pn-counter.ts";
-import { covers, formatVector, type VersionVector } from "../../structures/version-vector.ts";
-import { defineChecks, violated, type Violation } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  covers,
+  defineChecks,
+  elementsOf,
+  formatVector,
+  violated,
+  type Count,
+  type EventId,
+  type NodeId,
+  type NodeState,
+  type ORSet,
+  type SetOperation,
+  type StepView,
+  type VersionVector,
+  type Violation,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { nameOf, type Update } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
 import type { ObjectType } from "./objects.ts";
-import { changedReplica, knownTo, replicasOf, schemaOf, valuesHeld } from "./world.ts";
+import { changedReplica, knownTo, replicasOf, schemaOf, valuesHeld } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 

@@ -10,16 +10,30 @@
  * In both ways the payloads hold the first so many updates of each replica, and with each its causes; that is why one may take
  * over from the other. All that is told to anybody is on disk before.
  */
-import { between, drawAgain, pick } from "../../kernel/chance.ts";
-import { covers, type VersionVector } from "../../structures/version-vector.ts";
-import type { ClientRequest, ClientReply } from "../client.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
-import { nameOf, type Acknowledge, type Downstream, type State, type Update } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import {
+  between,
+  covers,
+  drawAgain,
+  listProtocol,
+  pick,
+  type ClientReply,
+  type ClientRequest,
+  type Received,
+  type Started,
+  type StepInput,
+  type VersionVector,
+} from "#sdk";
+import {
+  nameOf,
+  type Acknowledge,
+  type Downstream,
+  type ReplicaMessage,
+  type State,
+  type Update,
+} from "./messages.ts";
+import type { logEvents } from "./text.ts";
 import { valueOf } from "./objects.ts";
 import * as state from "./state.ts";
-import type { ReplicaMessage } from "./messages.ts";
 import { isOpBased, isSpreading, standingOf, type ReplicaContext } from "./state.ts";
 
 const stands =

@@ -1,6 +1,5 @@
 /** What replicas say to each other. In the literature's words: payloads are merged, operations take effect. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
+import type { NodeId, VersionVector } from "#sdk";
 import type { Payloads } from "./objects.ts";
 
 /** An update as it left its source. */

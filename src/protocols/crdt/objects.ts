@@ -1,12 +1,28 @@
 /** The objects that replicas share: of which type each is, what clients may ask of it, and how it reads. */
-import type { Operation } from "../../kernel/behavior.ts";
-import { between, drawAgain, happens, pick, type RandomValue } from "../../kernel/chance.ts";
-import { gCounter, total, type GCounter } from "../../structures/g-counter.ts";
-import { lwwRegister, type LWWRegister } from "../../structures/lww-register.ts";
-import { elementsOf, orSet, type ORSet } from "../../structures/or-set.ts";
-import { balance, pnCounter, type PNCounter } from "../../structures/pn-counter.ts";
-import type { ReplicatedType } from "../../structures/replicated-type.ts";
-import { rga, textOf, type RGA, type TextUpdate } from "../../structures/rga.ts";
+import {
+  balance,
+  between,
+  drawAgain,
+  elementsOf,
+  gCounter,
+  happens,
+  lwwRegister,
+  orSet,
+  pick,
+  pnCounter,
+  rga,
+  textOf,
+  total,
+  type GCounter,
+  type LWWRegister,
+  type Operation,
+  type ORSet,
+  type PNCounter,
+  type RandomValue,
+  type ReplicatedType,
+  type RGA,
+  type TextUpdate,
+} from "#sdk";
 
 export type ObjectType = "g-counter" | "pn-counter" | "lww-register" | "or-set" | "rga";
 

@@ -1,5 +1,5 @@
 /** What hands may ask of replicated data types. */
-import type { OperationSpec } from "../../kernel/scenario.ts";
+import type { OperationSpec } from "#sdk";
 
 /** For a text, the value of an insert is a letter and the place after which it is put (`a@2`; at the end without), of a delete a place. */
 export const crdtOperations: readonly OperationSpec[] = [

@@ -1,14 +1,30 @@
 /** What a replica knows, and the pure functions that move it. */
-import type { Boot, Disk, NodeId, Operation } from "../../kernel/behavior.ts";
-import { describeOperation } from "../../kernel/operation.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { advance, covers, join, type VersionVector } from "../../structures/version-vector.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
+import {
+  advance,
+  covers,
+  describeOperation,
+  join,
+  type Boot,
+  type ClientReply,
+  type ClientRequest,
+  type Disk,
+  type Micros,
+  type NodeId,
+  type Operation,
+  type Received,
+  type Settings,
+  type VersionVector,
+} from "#sdk";
 import { nameOf, type State, type Update } from "./messages.ts";
-import { answerOf, mergePayloads, payloadOf, typeOf, updateOf } from "./objects.ts";
-import type { Payloads, Schema } from "./objects.ts";
+import {
+  answerOf,
+  mergePayloads,
+  payloadOf,
+  typeOf,
+  updateOf,
+  type Payloads,
+  type Schema,
+} from "./objects.ts";
 
 /** A replica's parameters. Times are local µs. */
 export interface ReplicaConfig {

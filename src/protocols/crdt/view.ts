@@ -1,23 +1,33 @@
 /** How replicas and what goes between them show: the object that is chosen stands under each replica, its parts in their makers’ colours. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Badge, Cell, NodeRenderer } from "../../sdk/view/view.ts";
-import type { GCounter } from "../../structures/g-counter.ts";
-import type { LWWRegister } from "../../structures/lww-register.ts";
-import type { ORSet } from "../../structures/or-set.ts";
-import type { PNCounter } from "../../structures/pn-counter.ts";
-import { lettersOf, type RGA } from "../../structures/rga.ts";
-import type { Tag } from "../../structures/siblings.ts";
-import { formatVector } from "../../structures/version-vector.ts";
-import { plural } from "../../text/plural.ts";
-import { clientStyle, clientRenderer } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { help, rowHelp } from "./en/help.ts";
+import {
+  clientRenderer,
+  clientStyle,
+  formatVector,
+  inMemory,
+  legendOf,
+  lettersOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type GCounter,
+  type LWWRegister,
+  type MessageStyles,
+  type NodeId,
+  type NodeRenderer,
+  type ORSet,
+  type PNCounter,
+  type RGA,
+  type StateStyle,
+  type Tag,
+} from "#sdk";
+import { help, logEvents, rowHelp } from "./text.ts";
 import { nameOf, type ReplicaMessage } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
 import { behind, isOpBased, OBJECT, type ReplicaContext, type ReplicaDisk } from "./state.ts";
-import { REPLICA } from "./world.ts";
+import { REPLICA } from "./selectors.ts";
 
 /** What a replica needs no words for, and one that is down cannot tell. */
 export interface Cast {

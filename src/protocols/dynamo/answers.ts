@@ -1,11 +1,17 @@
 /** What a coordinator answers its client, and what it sends to those whose copies a read has shown to be old. */
-import type { Message, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { ClientReply } from "../client.ts";
+import { ruleOn, type ClientReply, type Message, type NodeId, type Params } from "#sdk";
 import type { ReadRepair, ReadResponse, Version, DynamoMessage } from "./messages.ts";
-import { READ_REPAIR, REMEMBERED, isNewer, tagOf, store } from "./state.ts";
-import type { Operation, FinishedRead, DynamoContext, Change } from "./state.ts";
-import type { Params } from "../program.ts";
+import {
+  isNewer,
+  READ_REPAIR,
+  REMEMBERED,
+  store,
+  tagOf,
+  type Change,
+  type DynamoContext,
+  type FinishedRead,
+  type Operation,
+} from "./state.ts";
 
 /** What a client is told of its operation beside the value. */
 function about(context: DynamoContext): Readonly<Record<string, unknown>> {

@@ -3,10 +3,17 @@
  * for a few operations a node that has not answered it; when nobody of a key's home is left, it asks any other node. It never repeats a
  * request: another coordinator would do a write a second time, as something newer.
  */
-import type { NodeId, Operation } from "../../kernel/behavior.ts";
-import { drawAgain, pick, type RandomValue } from "../../kernel/chance.ts";
-import { defineClient, type ClientConfig, type ClientContext } from "../client.ts";
-import { nextDataOperation } from "../workload.ts";
+import {
+  defineClient,
+  drawAgain,
+  nextDataOperation,
+  pick,
+  type ClientConfig,
+  type ClientContext,
+  type NodeId,
+  type Operation,
+  type RandomValue,
+} from "#sdk";
 import { homeOf } from "./ring.ts";
 
 export interface DynamoClientConfig extends ClientConfig {

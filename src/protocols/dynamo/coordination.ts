@@ -1,9 +1,15 @@
 /** A coordinator’s operations, one at a time: whom it asks, who has answered, and whom it asks further. */
-import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ClientRequest } from "../client.ts";
+import {
+  between,
+  drawAgain,
+  ruleOn,
+  type ClientRequest,
+  type Micros,
+  type NodeEvent,
+  type NodeId,
+  type Params,
+  type RandomValue,
+} from "#sdk";
 import type {
   ReadRequest,
   ReadResponse,
@@ -17,7 +23,6 @@ import { homeOf, preferenceList } from "./ring.ts";
 import * as state from "./state.ts";
 import type { Hint, Hints, Request, Asked, Operation, DynamoContext, Change } from "./state.ts";
 import { withHint } from "./hints.ts";
-import type { Params } from "../program.ts";
 
 /** The coordinator's clocks: the wall clock stamps writes, the monotonic one measures how long things take. */
 type Clocks = Pick<NodeEvent, "now" | "monotonic">;

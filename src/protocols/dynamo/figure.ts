@@ -1,12 +1,8 @@
 /** The two quorums of the last write and the last read, as they grow. */
-import type { Snapshot } from "../machine.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Outline } from "../../sdk/view/figure.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import { logEventIn } from "../notes.ts";
-import type { logEvents } from "./en/notes.ts";
+import { logEventIn, type NodeId, type Outline, type Snapshot, type VisualMetric } from "#sdk";
+import type { logEvents } from "./text.ts";
 import type { DynamoContext, Operation, Request } from "./state.ts";
-import { REPLICA } from "./world.ts";
+import { REPLICA } from "./selectors.ts";
 
 interface Group {
   readonly nodes: readonly NodeId[];

@@ -1,11 +1,15 @@
 /** Hinted handoff (§4.6): what a node keeps for others that have not acknowledged it. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Tag } from "../../structures/siblings.ts";
+import type { Micros, NodeId, Params, Tag } from "#sdk";
 import type { Handoff, HandoffAck, WriteRequest, DynamoMessage } from "./messages.ts";
-import { mapHints, isNewer, store } from "./state.ts";
-import type { Hint, Hints, DynamoContext, Change } from "./state.ts";
-import type { Params } from "../program.ts";
+import {
+  isNewer,
+  mapHints,
+  store,
+  type Change,
+  type DynamoContext,
+  type Hint,
+  type Hints,
+} from "./state.ts";
 
 export function withHint(hints: Hints, node: NodeId, key: string, hint: Hint): Hints {
   const before = hints[node]?.[key];

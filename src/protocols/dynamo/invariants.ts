@@ -1,25 +1,31 @@
 /** What a Dynamo-style store promises, as monitors. Convergence is judged by the judge that all stores share. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { assuming, clocksAgree, disksSurvive } from "../../kernel/assumptions.ts";
-import { faultlessWhen } from "../../kernel/faultless.ts";
-import type { CheckResult, Monitor } from "../../kernel/monitor.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import { MILLISECOND, formatSpan, type Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { compareTags, type Tag } from "../../structures/siblings.ts";
 import {
+  assuming,
+  clocksAgree,
+  compareTags,
   defineChecks,
+  disksSurvive,
+  faultlessWhen,
+  formatSpan,
+  formatValue,
+  MILLISECOND,
   violated,
-  type InvariantInfo,
+  type CheckResult,
+  type EventId,
   type Happened,
+  type InvariantInfo,
+  type LogEvents,
+  type Micros,
+  type Monitor,
+  type NodeId,
+  type Tag,
   type Violation,
-} from "../judging.ts";
-import type { LogEvents } from "../notes.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts } from "./text.ts";
 import type { DynamoMessage } from "./messages.ts";
 import { isNewer } from "./state.ts";
-import { tagAt } from "./world.ts";
+import { tagAt } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<LogEvents, DynamoMessage>();
 

@@ -1,10 +1,8 @@
 /** What lessons on the store share: their nodes' looks, and why a choice of N, R and W cannot work. */
-import type { NodeRenderer } from "../../sdk/view/view.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { clientRenderer } from "../client-view.ts";
+import { clientRenderer, type NodeRenderer, type Settings } from "#sdk";
 import { quorumsOf } from "./state.ts";
 import { replicaRenderer, viewMessage } from "./view.ts";
-import { REPLICA } from "./world.ts";
+import { REPLICA } from "./selectors.ts";
 
 export const dynamoRenderers: Readonly<Record<string, NodeRenderer>> = {
   [REPLICA]: replicaRenderer,

@@ -12,11 +12,15 @@
  * hints itself and writes them to disk before it sends anything, where Dynamo leaves a write that its coordinator did not survive to
  * Merkle trees. It coordinates one operation at a time, so that the chart shows which; it acknowledges others meanwhile.
  */
-import type { NodeEvent } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { ClientRequest } from "../client.ts";
-import type { CommonEvent, Received } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
+import {
+  listProtocol,
+  ruleOn,
+  type ClientRequest,
+  type CommonEvent,
+  type NodeEvent,
+  type Received,
+  type Started,
+} from "#sdk";
 import * as answering from "./answers.ts";
 import * as coordination from "./coordination.ts";
 import { hasQuorum, isAboutCurrent, requestOf, requests, writeAck } from "./coordination.ts";
@@ -29,7 +33,7 @@ import type {
   WriteRequest,
   DynamoMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import type { DynamoContext } from "./state.ts";
 

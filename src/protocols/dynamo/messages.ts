@@ -2,9 +2,7 @@
  * Dynamo's messages (DeCandia 2007 §4.5, §4.6 and §5). The four of an operation are the W, A, R and S of PBS (Bailis 2012 §4): write
  * request, acknowledgement, read request, response.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Tag } from "../../structures/siblings.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
+import type { ClientReply, ClientRequest, NodeId, Tag } from "#sdk";
 
 /** A value and its place among all writes of its key: by its coordinator's clock, then by who that was. */
 export interface Version {

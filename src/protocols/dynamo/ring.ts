@@ -2,8 +2,7 @@
  * Who keeps a key: a walk around the ring of nodes from the key's place gives its preference list (DeCandia 2007 §4.2 and §4.3). The first N
  * are its home; the others stand in for those of them that do not answer.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { fingerprint } from "../../kernel/chance.ts";
+import { fingerprint, type NodeId } from "#sdk";
 
 export function preferenceList(key: string, ring: readonly NodeId[]): readonly NodeId[] {
   const start = (fingerprint(key) >>> 0) % ring.length;

@@ -1,11 +1,10 @@
 /** What the store's promises stand on: a copy never goes back, hints end when their node has as much, and refusals say what is known. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Run } from "../../kernel/run.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
-import { compareTags, type Tag } from "../../structures/siblings.ts";
+import { compareTags, SECOND, type Tag } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { homeOf, preferenceList } from "./ring.ts";
 import { dropHint, keepsHints, takeHint } from "./hints.ts";
 import { store, type DynamoContext } from "./state.ts";

@@ -1,8 +1,5 @@
 /** A node's state, and what it makes of versions. What moves it further is in `hints.ts`, `coordination.ts` and `answers.ts`; control flow in `machine.ts`. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { compareTags, type Tag } from "../../structures/siblings.ts";
+import { compareTags, type Boot, type Micros, type NodeId, type Settings, type Tag } from "#sdk";
 import type { Ticket, Version } from "./messages.ts";
 
 /** A node's parameters. Times are local µs. */

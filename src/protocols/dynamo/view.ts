@@ -1,25 +1,29 @@
 /** How a node of the store and what it sends show. */
-import type { Snapshot } from "../machine.ts";
-import type { Message } from "../../kernel/behavior.ts";
-import { fingerprint } from "../../kernel/chance.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import { formatSeconds } from "../../kernel/time.ts";
-import type {
-  Badge,
-  Cell,
-  Field,
-  MessageView,
-  NodeView,
-  NodeRenderer,
-} from "../../sdk/view/view.ts";
-import type { Tag } from "../../structures/siblings.ts";
-import { clientStyle } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk } from "../look.ts";
-import type { MessageStyles, StateStyle, Row } from "../look.ts";
-import { narrator } from "../notes.ts";
-import { help, rowHelp } from "./en/help.ts";
+import {
+  clientStyle,
+  fingerprint,
+  formatSeconds,
+  formatValue,
+  inMemory,
+  legendOf,
+  messageView,
+  narrator,
+  onDisk,
+  type Badge,
+  type Cell,
+  type Field,
+  type Message,
+  type MessageStyles,
+  type MessageView,
+  type NodeRenderer,
+  type NodeView,
+  type Row,
+  type Snapshot,
+  type StateStyle,
+  type Tag,
+} from "#sdk";
+import { help, logEvents, rowHelp } from "./text.ts";
 import type { DynamoMessage, Version } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import type { Copies, DynamoContext, DynamoDisk, Hints, Operation } from "./state.ts";
 
 const legend: Readonly<Record<string, StateStyle>> = {

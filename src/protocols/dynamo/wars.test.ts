@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { between } from "../../kernel/chance.ts";
-import { missProbability } from "../../structures/partial-quorum.ts";
+import { between } from "#sdk";
+import { missProbability } from "../../sdk/structures/partial-quorum.ts";
 import { predictConsistency, type Wars } from "./wars.ts";
 
 const TRIALS = 2_000;

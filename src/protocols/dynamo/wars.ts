@@ -6,9 +6,7 @@
  *
  * Here coordinators are replicas themselves, and what they ask of themselves takes no time.
  */
-import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { QuorumSizes } from "../../structures/partial-quorum.ts";
+import { between, drawAgain, type Micros, type QuorumSizes, type RandomValue } from "#sdk";
 
 export interface Wars extends QuorumSizes {
   /** A coordinator asks all N, or as few as have to answer, drawn at random. */

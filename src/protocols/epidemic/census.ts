@@ -2,11 +2,9 @@
  * How many know the newest update, as a fold over steps: each looks at the node that has reacted, never at all of them. Only after a
  * hand's action everybody is counted again.
  */
-import type { StepView } from "../../kernel/monitor.ts";
-import type { TraceEvent } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
+import type { StepView, TraceEvent, World } from "#sdk";
 import { isNewer, isSame, type EpidemicMessage, type News } from "./messages.ts";
-import { isInfective, newsOf } from "./world.ts";
+import { isInfective, newsOf } from "./selectors.ts";
 
 export interface Census {
   /** The update that counts most of all that were ever made; null before the first. */

@@ -1,16 +1,21 @@
 /** Pictures of how an update spreads: from whom each member has it, and how many lack it, tell it or are silent. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import type { Series } from "../../sdk/view/plot.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
-import type { World } from "../../kernel/world.ts";
-import { axis, measured, published } from "../readings.ts";
+import {
+  axis,
+  measured,
+  published,
+  SECOND,
+  type Micros,
+  type NodeId,
+  type Series,
+  type VisualMetric,
+  type World,
+} from "#sdk";
 import { startCensus, takeCensus, type Census } from "./census.ts";
 import type { News } from "./messages.ts";
-import { settingIn } from "./meters.ts";
+import { settingIn } from "./metrics.ts";
 import { modelCurve } from "./published.ts";
 import { limitIn, toneOf } from "./state.ts";
-import { configIn, newsOf } from "./world.ts";
+import { configIn, newsOf } from "./selectors.ts";
 
 /** The last time that somebody was told, and what was before. */
 interface Told {

@@ -1,16 +1,21 @@
 /** What rumour mongering with anti-entropy behind it promises, as monitors. */
-import { TRUE_RATE } from "../../kernel/clock.ts";
-import { longestOf } from "../../kernel/conditions.ts";
-import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
-import type { Link, Network } from "../../kernel/network.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
+import {
+  HOLDS,
+  longestOf,
+  TRUE_RATE,
+  type CheckResult,
+  type EventId,
+  type Link,
+  type Micros,
+  type Monitor,
+  type Network,
+  type World,
+} from "#sdk";
 import { startCensus, takeCensus, type Census } from "./census.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./text.ts";
 import { isSame, type News } from "./messages.ts";
 import { ANTI_ENTROPY } from "./state.ts";
-import { configIn, newsOf, newsOnDisk } from "./world.ts";
+import { configIn, newsOf, newsOnDisk } from "./selectors.ts";
 
 /** So many nodes at most are named as proof. */
 const NAMED = 12;

@@ -16,11 +16,19 @@
  * Left out: databases of many items with their checksums and recent update lists, death certificates, connection limits and
  * hunting, spatial distributions.
  */
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
-import { isNewer, isSame } from "./messages.ts";
-import type { Ask, Compare, EpidemicMessage, Known, Learned, Rumor, Update } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import { listProtocol, type Received, type StepInput } from "#sdk";
+import {
+  isNewer,
+  isSame,
+  type Ask,
+  type Compare,
+  type EpidemicMessage,
+  type Known,
+  type Learned,
+  type Rumor,
+  type Update,
+} from "./messages.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { mayTell, untilNextRound, type EpidemicContext } from "./state.ts";
 

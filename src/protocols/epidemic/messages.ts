@@ -1,6 +1,5 @@
 /** What members tell each other. An update is one object, shared by all who know it. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { Micros, NodeId } from "#sdk";
 
 /** An update of the one item that everybody keeps a copy of. Of two updates the one with the larger timestamp counts. */
 export interface News {

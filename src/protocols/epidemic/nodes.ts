@@ -1,8 +1,5 @@
 /** Members as lessons and tests put them together: `n1`, `n2`, …, one of which has news first. */
-import type { LinkConditions } from "../../kernel/conditions.ts";
-import type { NodeSpec } from "../../kernel/scenario.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { uniformMs } from "../lesson.ts";
+import { MILLISECOND, SECOND, uniformMs, type LinkConditions, type NodeSpec } from "#sdk";
 import { epidemicNode } from "./machine.ts";
 import { MEMBER, type EpidemicConfig } from "./state.ts";
 

@@ -1,5 +1,4 @@
-import type { NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, type RandomValue } from "../../kernel/chance.ts";
+import { between, drawAgain, type NodeId, type RandomValue } from "#sdk";
 
 /** More draws than these are not made in search of one who has not been drawn yet. */
 const TRIES = 8;

@@ -5,11 +5,10 @@
  * standard errors, as they scatter among themselves, and what the papers’ figures are rounded by.
  */
 import { describe, expect, test } from "vitest";
-import { emptyScript } from "../../kernel/intervention.ts";
-import { Run } from "../../kernel/run.ts";
-import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { spreading } from "./meters.ts";
+import { SECOND, type LessonScenario } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
+import { spreading } from "./metrics.ts";
 import {
   DEMERS_PUSH,
   modelCurve,

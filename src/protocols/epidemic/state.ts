@@ -1,12 +1,18 @@
 /** What a member knows, and the pure functions that decide whom it tells and when it loses interest. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, happens, type RandomValue } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { StepInput } from "../machine.ts";
+import {
+  between,
+  drawAgain,
+  happens,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type Params,
+  type RandomValue,
+  type Settings,
+  type StepInput,
+} from "#sdk";
 import type { Compare, News, EpidemicMessage } from "./messages.ts";
 import { Peers } from "./peers.ts";
-import type { Params } from "../program.ts";
 
 /** The kind of node that gossips. */
 export const MEMBER = "member";

@@ -3,8 +3,8 @@
  * them anew.
  */
 import { expect, test } from "vitest";
+import { MILLISECOND } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
 import { TOWN } from "./nodes.ts";
 import { town } from "./testing/town.ts";
 

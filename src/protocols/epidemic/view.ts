@@ -1,11 +1,19 @@
 /** How a member and what it says show. */
-import { SECOND } from "../../kernel/time.ts";
-import type { Badge, NodeRenderer, Tone } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { help } from "./en/help.ts";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  SECOND,
+  type Badge,
+  type MessageStyles,
+  type NodeRenderer,
+  type StateStyle,
+  type Tone,
+} from "#sdk";
+import { help, logEvents } from "./text.ts";
 import type { EpidemicMessage, News } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { limitIn, losingIn, toneOf, type EpidemicContext, type EpidemicDisk } from "./state.ts";
 
 /** Every message bears the number of its news, where it has any. */

@@ -7,9 +7,9 @@
  * This variant writes debit, credit and record in one transaction, so that a crash leaves all of it or nothing, and keeps the table
  * on disk beside the accounts, so that a crash does not make copies new again. Requests without an id are done as often as they come.
  */
-import { listProtocol, type Started } from "../program.ts";
+import { listProtocol, type Started } from "#sdk";
 import type { Answer, BankMessage } from "./messages.ts";
-import type { bankLogEvents, Part } from "./en/notes.ts";
+import type { bankLogEvents, Part } from "./text.ts";
 import * as state from "./state.ts";
 import type { BankConfig, BankContext, Request } from "./state.ts";
 

@@ -6,14 +6,25 @@
  * - at least once: it asks until it is answered, and gives the request no id. “Refused” tells it of one copy only: another may have been done.
  * - effectively once: it asks until it is answered, with the same id each time.
  */
-import type { NodeId, Operation, Outcome, NodeEvent } from "../../kernel/behavior.ts";
-import { drawAgain, pick } from "../../kernel/chance.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import { parseDuration, type Micros } from "../../kernel/time.ts";
-import { enqueue, lastOp, thinkTime, type ThinkTime } from "../client-parts.ts";
-import { listProtocol, type ManualRequest } from "../program.ts";
+import {
+  drawAgain,
+  enqueue,
+  formatValue,
+  lastOp,
+  listProtocol,
+  parseDuration,
+  pick,
+  thinkTime,
+  type ManualRequest,
+  type Micros,
+  type NodeEvent,
+  type NodeId,
+  type Operation,
+  type Outcome,
+  type ThinkTime,
+} from "#sdk";
 import type { Answer, Guarantee, BankMessage } from "./messages.ts";
-import type { payerLogEvents } from "./en/notes.ts";
+import type { payerLogEvents } from "./text.ts";
 
 /** A client's parameters. Times are local µs. */
 export interface PayerConfig extends ThinkTime {

@@ -1,11 +1,8 @@
 /** What became of each transfer, as an onlooker knows it who sees the bank and its clients at once: nobody among them does. */
-import type { NodeId, Outcome } from "../../kernel/behavior.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { defineChecks } from "../judging.ts";
+import { defineChecks, type EventId, type NodeId, type Outcome, type World } from "#sdk";
 import type { Guarantee } from "./messages.ts";
-import type { bankLogEvents, payerLogEvents } from "./en/notes.ts";
-import { bankOf } from "./world.ts";
+import type { bankLogEvents, payerLogEvents } from "./text.ts";
+import { bankOf } from "./selectors.ts";
 
 /** One transfer, whatever number of copies of its request there are. */
 export interface TransferEffects {

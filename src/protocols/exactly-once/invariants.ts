@@ -2,17 +2,24 @@
  * What must hold of transfers. The first is what a bank's auditors look at, the others are what its clients care for, and the first says
  * nothing of them: money that is moved twice is still all there.
  */
-import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { causeOf, defineChecks, violated, type InvariantInfo } from "../judging.ts";
+import {
+  assuming,
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  HOLDS,
+  violated,
+  type CheckResult,
+  type EventId,
+  type InvariantInfo,
+  type Monitor,
+  type World,
+} from "#sdk";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts, type bankLogEvents } from "./text.ts";
 import type { Guarantee } from "./messages.ts";
-import type { bankLogEvents } from "./en/notes.ts";
 import { totalOf } from "./state.ts";
-import { accountsOf, bankIn, bankOf, openingOf } from "./world.ts";
+import { accountsOf, bankIn, bankOf, openingOf } from "./selectors.ts";
 
 // ── Money ─────────────────────────────────────────────────────────────────────────────────────────────────────
 

@@ -1,6 +1,5 @@
 /** What the bank knows, and the pure functions that move it. */
-import type { Disk, NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { Disk, Micros, NodeId } from "#sdk";
 import type { Answer, Transfer } from "./messages.ts";
 
 /** The bank's parameters. What its accounts hold at the beginning is on its disk. */

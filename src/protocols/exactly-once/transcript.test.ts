@@ -3,16 +3,13 @@
  * `npx vitest run src/protocols/exactly-once --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import type { NodeSpec } from "../../kernel/scenario.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
+import { lesson, MILLISECOND, workloadParameter, type NodeSpec } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { lesson } from "../lesson.ts";
-import { workloadParameter } from "../workload.ts";
 import { bankNode } from "./bank.ts";
 import { payerNode, type PayerConfig } from "./client.ts";
 import { atLeastOnce, atMostOnce, moneyConserved } from "./invariants.ts";
 import { bankRenderer, payerRenderer } from "./view.ts";
-import { bareParameter, bareRule } from "../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../sim/testing/bare.ts";
 
 const accounts = ["alice", "bob"];
 

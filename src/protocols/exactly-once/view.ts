@@ -1,13 +1,23 @@
 /** How the bank, its clients and what goes between them show. */
-import type { Badge, Cell, Field, Glyph, LegendEntry } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { inMemory, messageFields, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
+import {
+  inMemory,
+  messageFields,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Field,
+  type Glyph,
+  type LegendEntry,
+  type MessageStyles,
+  type StateStyle,
+} from "#sdk";
 import type { PayerContext } from "./client.ts";
-import { help, rowHelp } from "./en/help.ts";
+import { bankLogEvents, help, payerLogEvents, rowHelp } from "./text.ts";
 import type { BankMessage, Guarantee } from "./messages.ts";
 import { named } from "./names.ts";
-import { bankLogEvents, payerLogEvents } from "./en/notes.ts";
 import type { Accounts, BankContext, BankDisk, Job, Request } from "./state.ts";
 
 export const bankLegend: readonly LegendEntry[] = [

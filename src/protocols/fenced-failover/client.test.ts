@@ -1,9 +1,9 @@
 /** What the shared client says of an operation that nobody has done until its patience ended. */
 import { expect, test } from "vitest";
-import { Run } from "../../kernel/run.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { failoverCluster } from "./testing/cluster.ts";
 
 const cluster = failoverCluster();

@@ -1,6 +1,5 @@
 /** A client of the primary. */
-import { defineClient, type ClientConfig } from "../client.ts";
-import { nextDataOperation, type DataWorkload } from "../workload.ts";
+import { defineClient, nextDataOperation, type ClientConfig, type DataWorkload } from "#sdk";
 
 export interface FailoverClientConfig extends ClientConfig {
   readonly workload: DataWorkload;

@@ -4,10 +4,7 @@
  * Chubby's sequencers (Burrows 2006) and SCSI-3 persistent reservations have it. It compares numbers and nothing else: of two
  * servers with the same epoch it takes both for the primary.
  */
-import type { Disk, NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, type Disk, type Micros, type NodeId, type Received } from "#sdk";
 import type {
   Blocks,
   DiskAnswer,
@@ -17,7 +14,7 @@ import type {
   Fenced,
   FailoverMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 /** Off: requests of any epoch are served. */
 export const FENCING = "fencing";

@@ -2,16 +2,18 @@
  * What fenced failover promises: of all servers that believe to be primary at most one changes anything, and no acknowledged write is
  * lost. What believes and what takes effect are two things: the disk alone tells the second.
  */
-import { disksSurvive } from "../../kernel/assumptions.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Monitor } from "../../kernel/monitor.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { defineChecks, violated } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  defineChecks,
+  disksSurvive,
+  violated,
+  type EventId,
+  type Monitor,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts, type logEvents, type Served } from "./text.ts";
 import type { Epoch } from "./messages.ts";
-import type { logEvents, Served } from "./en/notes.ts";
-import { blocksOf } from "./world.ts";
+import { blocksOf } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 

@@ -1,6 +1,5 @@
 /** What servers say to each other and to the disk that they share. Every request to the disk bears the epoch of its sender: its fencing token. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
+import type { ClientReply, ClientRequest, NodeId } from "#sdk";
 
 /** Counts the primaries. The first is 1. */
 export type Epoch = number;

@@ -9,11 +9,14 @@
  * Two that do so write over each other. This variant: a primary that the disk does not answer resigns; a tie within an epoch, which
  * the rules exclude, goes to the lower name.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { between } from "../../kernel/chance.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import {
+  between,
+  listProtocol,
+  type ClientReply,
+  type ClientRequest,
+  type NodeId,
+  type Received,
+} from "#sdk";
 import type {
   Claimed,
   FailoverMessage,
@@ -25,7 +28,7 @@ import type {
   VoteRequest,
   Written,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { heardBy, known, MAJORITY, type ServerContext } from "./state.ts";
 

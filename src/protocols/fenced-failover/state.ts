@@ -1,10 +1,16 @@
 /** What a server knows, and the pure functions that move it. */
-import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
-import { between, type RandomValue } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { parseDuration, type Micros } from "../../kernel/time.ts";
-import { majority } from "../../structures/quorum.ts";
-import type { ClientRequest } from "../client.ts";
+import {
+  between,
+  majority,
+  parseDuration,
+  type Boot,
+  type ClientRequest,
+  type Disk,
+  type Micros,
+  type NodeId,
+  type RandomValue,
+  type Settings,
+} from "#sdk";
 import type { Blocks, DiskRequest, Entry, Epoch, Heartbeat, VoteRequest } from "./messages.ts";
 
 /** Off: a server that hears no primary takes over without asking anybody. */

@@ -1,17 +1,27 @@
 /** How servers, their disk and their messages show. An epoch has a colour: a badge, a block, a line of a primary’s own notes. */
-import { formatValue } from "../../kernel/operation.ts";
-import { formatSeconds } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, NodeView, NodeRenderer } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { clientRenderer } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
+import {
+  clientRenderer,
+  formatSeconds,
+  formatValue,
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Field,
+  type MessageStyles,
+  type NodeRenderer,
+  type NodeView,
+  type StateStyle,
+} from "#sdk";
 import { FENCING, type DiskContext } from "./disk.ts";
-import { diskHelp, help } from "./en/help.ts";
+import { diskHelp, help, logEvents } from "./text.ts";
 import type { Blocks, Epoch, FailoverMessage } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import type { ServerContext } from "./state.ts";
-import { DISK, SERVER } from "./world.ts";
+import { DISK, SERVER } from "./selectors.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 

@@ -4,28 +4,30 @@
  * on the cluster time). Without an answer it asks the same replica the same again; when its patience ends a read has had no
  * effect, and a write’s outcome is unknown.
  */
-import type { Behavior, Command, NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
 import {
   enqueue,
+  formatValue,
   idleState,
+  listProtocol,
+  nextDataOperation,
   thinkTime,
   timeoutOutcome,
+  type Behavior,
   type ClosedLoop,
+  type Command,
   type Completed,
+  type Micros,
   type NextOperation,
+  type NodeEvent,
+  type NodeId,
+  type Params,
+  type Settings,
   type ThinkTime,
-} from "../client-parts.ts";
-import { listProtocol } from "../program.ts";
-import { nextDataOperation } from "../workload.ts";
+} from "#sdk";
 import { later, type HLC } from "./clock.ts";
-import { writeOf, type Read, type Reply, type Write } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
-import type { StoreMessage } from "./messages.ts";
+import { writeOf, type Read, type Reply, type StoreMessage, type Write } from "./messages.ts";
+import type { logEvents } from "./text.ts";
 import { CLIENT_STAMP } from "./state.ts";
-import type { Params } from "../program.ts";
 
 /** A client’s parameters. Times are local µs. */
 export interface ClientConfig extends ThinkTime {

@@ -76,7 +76,7 @@ describe("published", () => {
 
   test("what the lesson shows of that table is that table", () => {
     const text = readFileSync(
-      new URL("../../scenarios/clock-skew/en/expert.mdx", import.meta.url),
+      new URL("../../lessons/clock-skew/reference.mdx", import.meta.url),
       "utf8",
     );
     const rows = [

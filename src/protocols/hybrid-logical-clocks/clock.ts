@@ -3,7 +3,7 @@
  * of, its own clock’s included; `c` counts events for as long as `l` stands still. So (l, c), compared in this order, is a logical clock,
  * and `l` alone stays as close to physical time as the clocks are to each other.
  */
-import { MILLISECOND, type Micros } from "../../kernel/time.ts";
+import { MILLISECOND, type Micros } from "#sdk";
 
 /** A timestamp. */
 export interface HLC {

@@ -1,9 +1,7 @@
 /** Each write on a line of real time, and below it where its timestamp puts it. If two lines cross, the later write has the earlier timestamp. */
-import type { Spacetime } from "../../sdk/view/figure.ts";
-import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
-import { defineChecks } from "../judging.ts";
+import { defineChecks, MILLISECOND, SECOND, type Micros, type Spacetime } from "#sdk";
 import { compare, describeHLC, type HLC } from "./clock.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 interface Write {
   readonly value: string;

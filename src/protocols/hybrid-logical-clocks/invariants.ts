@@ -1,16 +1,22 @@
 /** What must hold of the register, and of hybrid logical clocks, by the theorems of their paper. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { readClock } from "../../kernel/clock.ts";
-import type { StepView } from "../../kernel/monitor.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { defineChecks, violated, type InvariantInfo, type Violation } from "../judging.ts";
+import {
+  defineChecks,
+  readClock,
+  violated,
+  type EventId,
+  type InvariantInfo,
+  type NodeId,
+  type StepView,
+  type TraceEvent,
+  type Violation,
+  type World,
+} from "#sdk";
 import { compare, physicalTime, formatHLC, START, type HLC } from "./clock.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts } from "./text.ts";
 import { afterStep, NOTHING_KNOWN, type Knowledge } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
 import { HYBRID_CLOCK } from "./state.ts";
-import { REPLICA } from "./world.ts";
+import { REPLICA } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks();
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { TraceData, TraceEvent, TraceEventType } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
+import type { TraceEvent, TraceEventType, World } from "#sdk";
+import type { TraceData } from "../../sim/trace.ts";
 import { afterStep, NOTHING_KNOWN } from "./lost-updates.ts";
 
 /** The losses after these events, each as `later < earlier`; with a question mark where the later one’s client did not know. */

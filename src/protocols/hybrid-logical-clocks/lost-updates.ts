@@ -2,12 +2,17 @@
  * Which acknowledged write has lost to an earlier one: what each client knew when it wrote, read off the calls and returns of all of them,
  * against what replicas keep. No timestamp is asked. Where a client did not know of the earlier write, true time tells which was earlier.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { MILLISECOND, type Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import { defineChecks, remember, type Happened } from "../judging.ts";
+import {
+  defineChecks,
+  MILLISECOND,
+  remember,
+  type EventId,
+  type Happened,
+  type Micros,
+  type NodeId,
+} from "#sdk";
 import { writeOf } from "./messages.ts";
-import type { Compared, logEvents, Receipt } from "./en/notes.ts";
+import type { Compared, logEvents, Receipt } from "./text.ts";
 
 type NoteEvent = Happened<"log">;
 

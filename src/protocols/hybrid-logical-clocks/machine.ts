@@ -9,10 +9,9 @@
  * Everything is on disk before anybody is told of it. What is not confirmed goes again; a client’s request is done once however often it
  * comes, so that a late copy of an old write is no new write with a new timestamp.
  */
-import type { CommonEvent, Received } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
+import { listProtocol, type CommonEvent, type Received, type Started } from "#sdk";
 import type { Read, Replicate, StoreMessage, Write } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { HYBRID_CLOCK, isHybrid, replicateOf, unconfirmed, type ReplicaContext } from "./state.ts";
 

@@ -1,5 +1,5 @@
 /** What clients and replicas of the register say to each other. Every message bears the timestamp of its sending. */
-import type { Assignment } from "../../structures/lww-register.ts";
+import type { Assignment } from "#sdk";
 import type { HLC } from "./clock.ts";
 
 /** A value with the timestamp of its write, and whose write it is. */

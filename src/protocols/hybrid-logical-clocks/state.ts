@@ -1,14 +1,27 @@
 /** What a replica holds and how late it takes it to be, and the pure functions that move it. */
-import type { Boot, Disk, NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { compareTags } from "../../structures/siblings.ts";
-import { lwwRegister } from "../../structures/lww-register.ts";
-import type { Received } from "../machine.ts";
+import {
+  compareTags,
+  lwwRegister,
+  type Boot,
+  type Disk,
+  type Micros,
+  type NodeEvent,
+  type NodeId,
+  type Received,
+} from "#sdk";
 import * as hlc from "./clock.ts";
 import type { HLC, Leader } from "./clock.ts";
-import { writeOf } from "./messages.ts";
-import type { Ack, Read, Replicate, Reply, StoreMessage, Version, Write } from "./messages.ts";
-import type { Compared } from "./en/notes.ts";
+import {
+  writeOf,
+  type Ack,
+  type Read,
+  type Replicate,
+  type Reply,
+  type StoreMessage,
+  type Version,
+  type Write,
+} from "./messages.ts";
+import type { Compared } from "./text.ts";
 
 /** Off: writes are stamped with the physical clock alone. */
 export const HYBRID_CLOCK = "hybrid-clock";

@@ -1,15 +1,26 @@
 /** How replicas, clients and what goes between them show. Under each replica stand its register, and pt, l and c of its last event. */
-import type { Message } from "../../kernel/behavior.ts";
-import { describeOperation, formatValue } from "../../kernel/operation.ts";
-import type { Badge, Cell, Field, MessageView, NodeRenderer } from "../../sdk/view/view.ts";
-import { workloadLabel } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
+import {
+  describeOperation,
+  formatValue,
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  workloadLabel,
+  type Badge,
+  type Cell,
+  type Field,
+  type Message,
+  type MessageStyles,
+  type MessageView,
+  type NodeRenderer,
+  type StateStyle,
+} from "#sdk";
 import type { ClientContext } from "./client.ts";
 import { formatHLC, formatTime, describeHLC, unpack, type HLC } from "./clock.ts";
-import { help, rowHelp } from "./en/help.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 import type { StoreMessage, Version } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { isHybrid, unconfirmed, type ReplicaContext, type ReplicaDisk } from "./state.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────

@@ -1,5 +1,5 @@
 /** Lamport's logical clock and the total order that it makes, as pure functions (Lamport 1978). */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 import type { Update } from "./messages.ts";
 
 /** IR1: the clock goes on between any two events of a process. */

@@ -2,15 +2,20 @@
  * What must hold of logical clocks and of the order that they make. Happened-before is the simulator's own: which event follows which on
  * a process, and which receipt belongs to which sending, is read from the trace and not from what processes say of it.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { StepView } from "../../kernel/monitor.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { forget, defineChecks, violated, type Violation } from "../judging.ts";
-import { logEventIn } from "../notes.ts";
+import {
+  defineChecks,
+  forget,
+  logEventIn,
+  violated,
+  type EventId,
+  type NodeId,
+  type StepView,
+  type TraceEvent,
+  type Violation,
+} from "#sdk";
 import { nameOf } from "./clock.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { keyOf, type ProcessMessage, type Update } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
 
 const noted = logEventIn<typeof logEvents>();
 const { defineInvariant } = defineChecks<typeof logEvents, ProcessMessage>();

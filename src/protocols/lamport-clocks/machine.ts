@@ -10,12 +10,17 @@
  *
  * For exercises, a hand that rings `nextUpdate` may name a receiver: instead of an update there is then a plain letter, or a local event.
  */
-import { between } from "../../kernel/chance.ts";
-import type { StepInput, Received, TimerEvent } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
+import {
+  between,
+  listProtocol,
+  type Received,
+  type Started,
+  type StepInput,
+  type TimerEvent,
+} from "#sdk";
 import { nameOf, tick } from "./clock.ts";
 import type { Acknowledge, Letter, ProcessMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { lastMade, multicastOf, overdue, standingOf, type ProcessContext } from "./state.ts";
 

@@ -1,5 +1,5 @@
 /** What processes say to each other. Every message bears the logical clock of its sending (Lamport 1978, IR2). */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 
 /** An update that every process is to apply, at the same place among all updates. */
 export interface Update {

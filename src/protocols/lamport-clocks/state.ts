@@ -1,8 +1,5 @@
 /** What a process knows, and the pure functions that move it. */
-import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { StepInput, Received } from "../machine.ts";
+import type { Boot, Disk, Micros, NodeId, Received, Settings, StepInput } from "#sdk";
 import { atLeast, compare, merge, tick } from "./clock.ts";
 import type { Multicast, ProcessMessage, Update } from "./messages.ts";
 

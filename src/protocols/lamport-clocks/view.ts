@@ -1,14 +1,24 @@
 /** How processes and what goes between them show. The clock stands in the badge and in front of every message's label. */
-import type { Message, NodeId } from "../../kernel/behavior.ts";
-import type { Badge, Cell, Field, MessageView } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyle, MessageStyles, StateStyle } from "../look.ts";
+import {
+  formatVector,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Field,
+  type Message,
+  type MessageStyle,
+  type MessageStyles,
+  type MessageView,
+  type NodeId,
+  type StateStyle,
+} from "#sdk";
 import { nameOf } from "./clock.ts";
-import { help } from "./en/help.ts";
+import { help, logEvents } from "./text.ts";
 import type { Letter, Multicast, ProcessMessage, Update } from "./messages.ts";
-import { formatVector } from "../../structures/version-vector.ts";
-import { logEvents } from "./en/notes.ts";
 import { waitsFor, type ProcessContext, type ProcessDisk } from "./state.ts";
 
 /** So many of the updates applied are drawn. */

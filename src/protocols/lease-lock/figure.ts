@@ -1,11 +1,15 @@
 /** To whom the lock is lent, and who believes to hold it: trouble begins where two bars overlap. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Color, TimeLine } from "../../sdk/view/figure.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
-import { logEventIn } from "../notes.ts";
-import type { logEvents } from "./en/notes.ts";
-import { believes, HOLDER, serviceOf } from "./world.ts";
+import {
+  logEventIn,
+  SECOND,
+  type Color,
+  type Micros,
+  type NodeId,
+  type TimeLine,
+  type VisualMetric,
+} from "#sdk";
+import type { logEvents } from "./text.ts";
+import { believes, HOLDER, serviceOf } from "./selectors.ts";
 
 interface Turn {
   readonly client: NodeId;

@@ -1,7 +1,5 @@
 /** A client of the lock: its state and the pure functions that move it. */
-import type { NodeId, Outcome } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { parseDuration, SECOND, type Micros } from "../../kernel/time.ts";
+import { parseDuration, SECOND, type Micros, type NodeId, type Outcome, type Settings } from "#sdk";
 import type { Grant } from "./messages.ts";
 
 /** A client's parameters. Times are local µs. */

@@ -6,16 +6,20 @@
  * Between that look and the arrival of its write time passes all the same: here the last step, in which the request is made and sent.
  * A client that stands still in it does not know. No look at a clock closes that gap; the storage does, by the token.
  */
-import type { Outcome } from "../../kernel/behavior.ts";
-import { between } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { atWorkload, lastOp } from "../client-parts.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import {
+  atWorkload,
+  between,
+  lastOp,
+  listProtocol,
+  type Outcome,
+  type Received,
+  type Settings,
+  type StepInput,
+} from "#sdk";
 import * as state from "./holder-state.ts";
 import type { HolderConfig, HolderContext } from "./holder-state.ts";
 import type { Contents, Grant, LeaseMessage, Refused, StorageAnswer } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 const kit = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
   guards: {

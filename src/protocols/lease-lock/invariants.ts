@@ -2,17 +2,21 @@
  * What must hold of a lock that protects a storage. The first two speak of the storage, and hold whatever clocks and processes do. The next
  * two speak of the service’s books alone: they say nothing of who believes to hold the lock. The last says that nobody is locked out.
  */
-import { readMonotonic, TRUE_RATE } from "../../kernel/clock.ts";
-import { MILLISECOND, type Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { World } from "../../kernel/world.ts";
-import { defineChecks, violated } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  defineChecks,
+  MILLISECOND,
+  readMonotonic,
+  TRUE_RATE,
+  violated,
+  type EventId,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts, type logEvents, type Served } from "./text.ts";
 import { named } from "./names.ts";
-import type { logEvents, Served } from "./en/notes.ts";
 import type { Lease } from "./service-state.ts";
-import { lockNode, serviceOf } from "./world.ts";
+import { lockNode, serviceOf } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 

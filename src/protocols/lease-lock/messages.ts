@@ -1,5 +1,5 @@
 /** What clients of the lock say to the lock service and to the storage, and what these answer. */
-import type { Micros } from "../../kernel/time.ts";
+import type { Micros } from "#sdk";
 
 /** A client wants the lock. Sent again until it is granted; the first copy keeps the place in the queue. */
 export interface Acquire {

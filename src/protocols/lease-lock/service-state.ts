@@ -1,7 +1,5 @@
 /** The lock service's state and the pure functions that move it. */
-import type { Disk, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { parseDuration, type Micros } from "../../kernel/time.ts";
+import { parseDuration, type Disk, type Micros, type NodeId, type Settings } from "#sdk";
 import { LEASE_EXPIRY } from "./rules.ts";
 
 /** The lock as it is lent. Times are the service's own monotonic clock. */

@@ -7,13 +7,16 @@
  * etcd replicate both, so that somebody answers while one of them is down; what clients may rely on is the same. Leases are not
  * renewed. Those who wait ask again, so the queue is kept in memory only.
  */
-import type { EffectParams } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import {
+  listProtocol,
+  type EffectParams,
+  type Micros,
+  type Received,
+  type Settings,
+  type StepInput,
+} from "#sdk";
 import type { Acquire, Grant, Release, LeaseMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { DURABLE_LEASE } from "./rules.ts";
 import * as state from "./service-state.ts";
 import { expires, isOver, type ServiceContext, type Waiting } from "./service-state.ts";

@@ -1,7 +1,7 @@
 /** The pure parts: what the fence lets through, the queue, and what a holder may believe. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { SECOND } from "../../kernel/time.ts";
+import { SECOND } from "#sdk";
 import { believedUntil, type HolderConfig } from "./holder-state.ts";
 import {
   enqueue,

@@ -1,7 +1,5 @@
 /** The storage's state and the pure functions that move it. */
-import type { Disk, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { Disk, Micros, NodeId, Settings } from "#sdk";
 import type { StorageAnswer, StorageRequest } from "./messages.ts";
 import { FENCING_TOKEN } from "./rules.ts";
 

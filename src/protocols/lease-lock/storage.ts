@@ -6,9 +6,9 @@
  * and what it writes rests on what still stands there; with tokens on writes alone, an older holder’s write could still fall between the two.
  * The fence is on disk. A copy of a write that was taken is answered and not taken again.
  */
-import { listProtocol } from "../program.ts";
+import { listProtocol } from "#sdk";
 import type { LeaseMessage } from "./messages.ts";
-import type { logEvents, Served } from "./en/notes.ts";
+import type { logEvents, Served } from "./text.ts";
 import { serve, initialContext, type StorageConfig, type StorageContext } from "./storage-state.ts";
 
 const { assign, machine, log, persist, send } = listProtocol<

@@ -3,19 +3,17 @@
  * rule off. `npx vitest run src/protocols/lease-lock --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import type { NodeSpec } from "../../kernel/scenario.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
+import { lesson, MILLISECOND, type NodeSpec } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { lesson } from "../lesson.ts";
 import type { HolderConfig } from "./holder-state.ts";
 import { holderNode } from "./holder.ts";
 import { boundedWait, fencing, noLostUpdate, oneLease, tokensGrow } from "./invariants.ts";
-import { lockTally } from "./meters.ts";
+import { lockTally } from "./metrics.ts";
 import { serviceNode } from "./service.ts";
 import { storageNode } from "./storage.ts";
 import { holderRenderer, serviceRenderer, storageRenderer } from "./view.ts";
-import { HOLDER, LOCK, STORAGE } from "./world.ts";
-import { bareParameter, bareRule } from "../../kernel/testing/bare.ts";
+import { HOLDER, LOCK, STORAGE } from "./selectors.ts";
+import { bareParameter, bareRule } from "../../sim/testing/bare.ts";
 
 const holder: HolderConfig = {
   lock: "lock",

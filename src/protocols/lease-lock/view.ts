@@ -1,17 +1,33 @@
 /** How the lock service, its clients, the storage and what goes between them show. */
-import type { Message } from "../../kernel/behavior.ts";
-import { formatSpan } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, MessageView, NodeView } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageFields, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { help } from "./en/help.ts";
+import {
+  formatSpan,
+  inMemory,
+  legendOf,
+  messageFields,
+  messageView,
+  onDisk,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Field,
+  type Message,
+  type MessageStyles,
+  type MessageView,
+  type NodeView,
+  type StateStyle,
+} from "#sdk";
+import { help, logEvents } from "./text.ts";
 import type { HolderContext } from "./holder-state.ts";
 import type { LeaseMessage } from "./messages.ts";
 import { named } from "./names.ts";
-import { logEvents } from "./en/notes.ts";
 import { DURABLE_LEASE, FENCING_TOKEN } from "./rules.ts";
-import { expires, termOf } from "./service-state.ts";
-import type { Lease, ServiceContext, ServiceDisk } from "./service-state.ts";
+import {
+  expires,
+  termOf,
+  type Lease,
+  type ServiceContext,
+  type ServiceDisk,
+} from "./service-state.ts";
 import type { StorageContext, StorageDisk, Taken } from "./storage-state.ts";
 
 const messages: MessageStyles<LeaseMessage> = {

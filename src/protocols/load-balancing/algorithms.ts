@@ -2,7 +2,7 @@
  * Which server gets the next request. Each algorithm is a pure function of the servers that may be chosen, of what it remembers and of
  * one draw of chance.
  */
-import { drawAgain, pick, type RandomValue } from "../../kernel/chance.ts";
+import { drawAgain, pick, type RandomValue } from "#sdk";
 
 export const ALGORITHMS = [
   "round-robin",

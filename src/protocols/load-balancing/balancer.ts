@@ -8,15 +8,20 @@
  *
  * When no server is up, requests are refused immediately. (Some balancers “fail open” instead and try every server.)
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { drawAgain } from "../../kernel/chance.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { Received } from "../machine.ts";
-import type { Alive, Request, Response } from "../request-queue.ts";
+import {
+  drawAgain,
+  protocol,
+  ruleOn,
+  type Alive,
+  type NodeId,
+  type ProtocolNode,
+  type Received,
+  type Request,
+  type Response,
+  type Settings,
+} from "#sdk";
 import { choose, type Algorithm } from "./algorithms.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import type { BalancerMessage } from "./messages.ts";
 import {
   HEALTH_CHECK,
@@ -25,8 +30,9 @@ import {
   REDISPATCH,
   REQUEST_TIMEOUT,
   weightOf,
+  type BalancerContext,
+  type Dispatched,
 } from "./state.ts";
-import type { BalancerContext, Dispatched } from "./state.ts";
 
 type BalancerNode = ProtocolNode<BalancerMessage, typeof logEvents, BalancerContext>;
 

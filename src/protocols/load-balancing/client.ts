@@ -3,13 +3,17 @@
  * an open-loop client: it keeps sending at the same rate however slow the service gets. A user who waits too long leaves, and the servers
  * aren't told.
  */
-import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import { protocol } from "../../sdk/protocol/protocol.ts";
-import { exponentialTime, type Response } from "../request-queue.ts";
+import {
+  exponentialTime,
+  protocol,
+  type Micros,
+  type NodeEvent,
+  type NodeId,
+  type ProtocolNode,
+  type Response,
+} from "#sdk";
 import type { Refused, BalancerMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { SERVER } from "./state.ts";
 
 /** Times in local µs. */

@@ -2,20 +2,26 @@
  * What a balancer that checks its servers' health promises. The first two promises are bounded by the time that a check takes to notice:
  * a server that dies right after an answer has `fall` probes to fail, each until the next one.
  */
-import { disksSurvive } from "../../kernel/assumptions.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import { TRUE_RATE } from "../../kernel/clock.ts";
-import type { Network } from "../../kernel/network.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { EventId, TraceEvent, TraceEventType } from "../../kernel/trace.ts";
-import type { NodeState, World } from "../../kernel/world.ts";
-import { defineChecks, violated, type Happened } from "../judging.ts";
-import type { Request } from "../request-queue.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  defineChecks,
+  disksSurvive,
+  TRUE_RATE,
+  violated,
+  type EventId,
+  type Happened,
+  type Micros,
+  type Network,
+  type NodeId,
+  type NodeState,
+  type Request,
+  type TraceEvent,
+  type TraceEventType,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { BalancerMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
 import { HEALTH_CHECK, type BalancerConfig, type Dispatched } from "./state.ts";
-import { balancerIn, balancerOf, isOpen, isServer, queueOf, serversIn } from "./world.ts";
+import { balancerIn, balancerOf, isOpen, isServer, queueOf, serversIn } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, BalancerMessage>();
 

@@ -1,6 +1,5 @@
 /** A balanced service as lessons and tests put it together: so many servers, a balancer and the clients. */
-import type { NodeSpec, OperationSpec } from "../../kernel/scenario.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { Micros, NodeSpec, OperationSpec } from "#sdk";
 import { balancerNode } from "./balancer.ts";
 import { crowdNode, type CrowdConfig } from "./client.ts";
 import { serverNode, type ServerConfig } from "./server.ts";

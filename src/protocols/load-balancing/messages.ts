@@ -1,5 +1,5 @@
 /** What clients, the balancer and its servers say to each other. */
-import type { Alive, Probe, Request, Response } from "../request-queue.ts";
+import type { Alive, Probe, Request, Response } from "#sdk";
 
 /** The balancer knows no server that is up: “503 Service Unavailable”. */
 export interface Refused {

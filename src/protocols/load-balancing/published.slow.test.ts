@@ -7,10 +7,10 @@
  * the limit for very many. How far 100 servers are from it is of the order of 1/n, which is allowed beside the scatter.
  */
 import { describe, expect, test } from "vitest";
-import { emptyScript } from "../../kernel/intervention.ts";
-import { Run } from "../../kernel/run.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { measuredTail, queueLengths, timeAtServer } from "./meters.ts";
+import { SECOND } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
+import { measuredTail, queueLengths, timeAtServer } from "./metrics.ts";
 import { mm1Time, supermarketTime, tailOf } from "./published.ts";
 import { balanced, SMALL } from "./testing/balanced.ts";
 import fixture from "./published.fixture.json";

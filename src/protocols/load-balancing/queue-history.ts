@@ -1,9 +1,14 @@
 /** How long the queues were when: the longest, and the average of all servers. */
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
-import type { World } from "../../kernel/world.ts";
-import { axis, measured } from "../readings.ts";
-import { queueAt, serversIn } from "./world.ts";
+import {
+  axis,
+  measured,
+  MILLISECOND,
+  SECOND,
+  type Micros,
+  type VisualMetric,
+  type World,
+} from "#sdk";
+import { queueAt, serversIn } from "./selectors.ts";
 
 /** So often it is looked at. */
 const EVERY = 250 * MILLISECOND;

@@ -1,6 +1,5 @@
 /** A server behind the balancer: one worker, and a speed that the lesson's knob takes from one of them. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { queueNode, type QueueConfig, type QueueContext } from "../request-queue.ts";
+import { queueNode, type NodeId, type QueueConfig, type QueueContext } from "#sdk";
 
 export interface ServerConfig extends QueueConfig {
   /** The server that the knob slows down. */

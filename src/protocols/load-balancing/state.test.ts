@@ -1,8 +1,6 @@
 /** Drives the balancer directly, to test orderings that a simulated run would reach only by coincidence. */
 import { expect, test } from "vitest";
-import type { Boot } from "../../kernel/behavior.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { contextOf } from "../machine.ts";
+import { contextOf, SECOND, type Boot } from "#sdk";
 import { balancerNode } from "./balancer.ts";
 import type { BalancerContext } from "./state.ts";
 

@@ -1,7 +1,5 @@
 /** The balancer's configuration and context, and the pure functions that read them. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { Boot, Micros, NodeId, Settings } from "#sdk";
 import { FRESH_ROTA, type Rota } from "./algorithms.ts";
 
 /** Servers that do not answer are taken out. */

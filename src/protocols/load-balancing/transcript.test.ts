@@ -3,8 +3,8 @@
  * writes them anew.
  */
 import { expect, test } from "vitest";
+import { MILLISECOND } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
 import { balanced, SMALL } from "./testing/balanced.ts";
 
 const scenario = balanced(

@@ -1,16 +1,25 @@
 /** How the clients, the balancer, its servers and what goes between them show. */
-import type { Cell, NodeRenderer } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle, Row } from "../look.ts";
-import { lengthOf, type Job, type QueueContext } from "../request-queue.ts";
-import * as queueView from "../request-queue-view.ts";
+import {
+  inMemory,
+  legendOf,
+  lengthOf,
+  messageView,
+  plural,
+  rendererOf,
+  type Cell,
+  type Job,
+  type MessageStyles,
+  type NodeRenderer,
+  type QueueContext,
+  type Row,
+  type StateStyle,
+} from "#sdk";
+import * as queueView from "../../sdk/request-queue-view.ts";
 import type { Algorithm } from "./algorithms.ts";
 import type { CrowdContext } from "./client.ts";
-import { help, rowHelp } from "./en/help.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 import type { BalancerMessage } from "./messages.ts";
-import { ALGORITHM_NAMES } from "./meters.ts";
-import { logEvents } from "./en/notes.ts";
+import { ALGORITHM_NAMES } from "./metrics.ts";
 import { speedOf } from "./server.ts";
 import {
   BALANCER,

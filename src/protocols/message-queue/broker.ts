@@ -7,8 +7,7 @@
  * This variant receives as Amazon SQS does (long polling, a receipt handle for each receive, `maxReceiveCount`) and is bounded as RabbitMQ
  * is (`max-length` with `reject-publish`). Everything is on disk before it is answered; only the requests that wait are in memory.
  */
-import type { Received } from "../machine.ts";
-import { listProtocol, type Started } from "../program.ts";
+import { listProtocol, type Received, type Started } from "#sdk";
 import type {
   ConsumerAck,
   PublisherAck,
@@ -16,7 +15,7 @@ import type {
   QueueMessage,
   SendMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { exhausted, firstDue, nextOffer, type BrokerContext, type StoredMessage } from "./state.ts";
 

@@ -1,8 +1,6 @@
 /** Which worker each job was given to, for how long it was hidden from the others, and when it was done. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
-import { defineChecks } from "../judging.ts";
-import type { logEvents } from "./en/notes.ts";
+import { defineChecks, SECOND, type Micros, type NodeId } from "#sdk";
+import type { logEvents } from "./text.ts";
 
 /** The lines get longer by so much at a time. */
 const STEP = 5 * SECOND;

@@ -1,12 +1,9 @@
 /** What must hold of a work queue: nothing that was accepted is lost, nothing goes round for ever, and there is never too much of it. */
-import { disksSurvive } from "../../kernel/assumptions.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import { defineChecks, violated } from "../judging.ts";
-import type { logEvents } from "./en/notes.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { defineChecks, disksSurvive, violated, type EventId } from "#sdk";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { after, isOpen, type Outcomes } from "./outcomes.ts";
 import { capacityOf } from "./state.ts";
-import { brokerIn, deadOf, isAround, maxReceiveCountIn, queueOf } from "./world.ts";
+import { brokerIn, deadOf, isAround, maxReceiveCountIn, queueOf } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 

@@ -1,5 +1,5 @@
 /** What became of each job, as an onlooker knows it who sees everybody at once: nobody among them does. */
-import type { EventId } from "../../kernel/trace.ts";
+import type { EventId } from "#sdk";
 
 /** One job, whatever number of messages there are of it. */
 export interface JobOutcome {

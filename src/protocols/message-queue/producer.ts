@@ -3,14 +3,22 @@
  * it; only then does it forget it and think of the next. When the queue is full it is told so, waits, and tries again: so the broker's
  * workload comes back to its source.
  */
-import type { NodeId, Operation, NodeEvent } from "../../kernel/behavior.ts";
-import { between, drawAgain, happens } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { lastOp, MAX_WAITING } from "../client-parts.ts";
-import { listProtocol, type ManualRequest } from "../program.ts";
+import {
+  between,
+  drawAgain,
+  happens,
+  lastOp,
+  listProtocol,
+  MAX_WAITING,
+  type ManualRequest,
+  type Micros,
+  type NodeEvent,
+  type NodeId,
+  type Operation,
+  type Settings,
+} from "#sdk";
 import type { Job, PublisherAck, QueueMessage, ConsumerAck } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 /** A producer's parameters. Times are local µs. */
 export interface ProducerConfig {

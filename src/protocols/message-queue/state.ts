@@ -1,8 +1,13 @@
 /** What the broker knows, and the pure functions that move it. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { parseDuration, type Micros } from "../../kernel/time.ts";
-import type { StepInput, Received } from "../machine.ts";
+import {
+  parseDuration,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type Received,
+  type Settings,
+  type StepInput,
+} from "#sdk";
 import type { ConsumerAck, Delivery, Job, ReceiveMessage, SendMessage } from "./messages.ts";
 
 /** The broker's parameters. Times are local µs. */

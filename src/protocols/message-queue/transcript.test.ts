@@ -3,17 +3,15 @@
  * `npx vitest run src/protocols/message-queue --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import type { NodeSpec } from "../../kernel/scenario.ts";
+import { lesson, MILLISECOND, SECOND, type NodeSpec } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { lesson } from "../lesson.ts";
 import { brokerNode } from "./broker.ts";
 import { queueInvariants } from "./invariants.ts";
 import { producerNode, type ProducerConfig } from "./producer.ts";
 import { ACK_AFTER_WORK, BACKPRESSURE, DEAD_LETTER, type BrokerConfig } from "./state.ts";
 import { queueRenderers } from "./view.ts";
 import { workerNode, type WorkerConfig } from "./worker.ts";
-import { bareParameter, bareRule } from "../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../sim/testing/bare.ts";
 
 const broker: BrokerConfig = {
   maxReceiveCount: 3,

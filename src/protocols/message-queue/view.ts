@@ -1,16 +1,30 @@
 /** How the broker, its workers and producers and what goes between them show. */
-import type { Cell, Field, NodeRenderer } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { help } from "./en/help.ts";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Cell,
+  type Field,
+  type MessageStyles,
+  type NodeRenderer,
+  type StateStyle,
+} from "#sdk";
+import { help, logEvents } from "./text.ts";
 import type { Job, QueueMessage } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import type { ProducerContext } from "./producer.ts";
-import { capacityOf, isFull, visibilityOf } from "./state.ts";
-import type { BrokerContext, BrokerDisk, StoredMessage } from "./state.ts";
+import {
+  capacityOf,
+  isFull,
+  visibilityOf,
+  type BrokerContext,
+  type BrokerDisk,
+  type StoredMessage,
+} from "./state.ts";
 import type { WorkerContext } from "./worker.ts";
-import { BROKER, PRODUCER, WORKER } from "./world.ts";
+import { BROKER, PRODUCER, WORKER } from "./selectors.ts";
 
 const messages: MessageStyles<QueueMessage> = {
   SendMessage: {

@@ -3,13 +3,9 @@
  * memory only; if it crashes nobody hears of it, and the broker's visibility timeout gives the jobs to somebody else. A job that cannot
  * be done keeps it busy until its time limit and is then left unacknowledged.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { between } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { listProtocol } from "../program.ts";
+import { between, listProtocol, type Micros, type NodeId, type Settings } from "#sdk";
 import type { Delivery, QueueMessage, ReceiveMessageResult } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 /** A worker's parameters. Times are local µs. */
 export interface WorkerConfig {

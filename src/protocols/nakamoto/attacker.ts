@@ -6,13 +6,11 @@
  *
  * It relays what it hears like any other peer, and breaks no rule that others could check.
  */
-import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, type NodeEvent, type NodeId, type Settings } from "#sdk";
 import { heightOf, mined, spendingOf } from "./chain.ts";
 import { intervalIn, shareIn } from "./lesson.ts";
 import type { Block, Goods, Payment, NakamotoMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as peer from "./peer.ts";
 import { resultTime, type PeerConfig, type PeerContext } from "./peer.ts";
 

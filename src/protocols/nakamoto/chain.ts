@@ -1,7 +1,5 @@
 /** The tree of blocks that a peer knows, and which of its branches the peer follows. Pure. */
-import { fingerprint } from "../../kernel/chance.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
+import { fingerprint, type Micros, type NodeId } from "#sdk";
 import type { Block, BlockId, Transaction } from "./messages.ts";
 
 /** The parent of the first block. */

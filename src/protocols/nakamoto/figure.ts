@@ -1,19 +1,21 @@
 /** The tree of blocks: all that were found, who follows which branch, and what only the attacker knows. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { TreeBlock } from "../../sdk/view/figure.ts";
-import type { World } from "../../kernel/world.ts";
-import { plural } from "../../text/plural.ts";
-import { defineChecks } from "../judging.ts";
-import { contextOf } from "../machine.ts";
-import { nodesOf } from "../world.ts";
+import {
+  contextOf,
+  defineChecks,
+  nodesOf,
+  plural,
+  type NodeId,
+  type TreeBlock,
+  type World,
+} from "#sdk";
 import type { AttackerContext } from "./attacker.ts";
 import { confirmationsOf, GENESIS, spendingOf } from "./chain.ts";
 import { awaitedIn, shareIn } from "./lesson.ts";
 import type { Block, BlockId } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import type { PeerContext } from "./peer.ts";
 import { colorOf, markOf } from "./view.ts";
-import { ATTACKER, chainIn, shops } from "./world.ts";
+import { ATTACKER, chainIn, shops } from "./selectors.ts";
 
 const attackers = nodesOf<AttackerContext>(ATTACKER);
 

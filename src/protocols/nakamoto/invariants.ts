@@ -3,18 +3,25 @@
  * race, however deep, only ever less likely. So they are promised from a depth of 8 on, and where they fail less than once in 10,000 (`riskIn`),
  * by the exact odds and with every fork of the honest counted as a loss; elsewhere a violation is told and stops nobody.
  */
-import type { Latency } from "../../kernel/conditions.ts";
-import { HOLDS, type CheckResult, type StepView } from "../../kernel/monitor.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { causeOf, outOfModel, defineChecks, violated } from "../judging.ts";
+import {
+  causeOf,
+  defineChecks,
+  HOLDS,
+  outOfModel,
+  violated,
+  type CheckResult,
+  type EventId,
+  type Latency,
+  type Micros,
+  type StepView,
+  type TraceEvent,
+  type World,
+} from "#sdk";
 import { branches, heightOf, spendingOf, type Chain } from "./chain.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { depthIn, intervalIn, isDeepEnough } from "./lesson.ts";
-import type { logEvents } from "./en/notes.ts";
 import type { ShopContext } from "./shop.ts";
-import { chainIn, honestChains, isHonest, shops } from "./world.ts";
+import { chainIn, honestChains, isHonest, shops } from "./selectors.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 

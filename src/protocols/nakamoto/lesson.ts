@@ -1,7 +1,6 @@
 /** What the settings of a lesson mean, and what may be promised under them. */
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import { MILLISECOND, parseDuration, type Micros } from "../../kernel/time.ts";
-import { effectiveShare, forkOdds, rosenfeldOdds } from "./odds.ts";
+import { MILLISECOND, parseDuration, ruleOn, type Micros, type Settings } from "#sdk";
+import { effectiveShare, forkOdds, rosenfeldOdds } from "./probabilities.ts";
 
 /** Off: a peer stays on the branch that it saw first, whatever others have. */
 export const LONGEST_CHAIN = "longest-chain";

@@ -1,5 +1,5 @@
 /** What peers send to each other: blocks and transactions flood from neighbour to neighbour (Nakamoto 2008 §5). */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 
 /** A block's fingerprint; what a hash is in Bitcoin. */
 export type BlockId = string;

@@ -7,9 +7,9 @@
  * is a fingerprint of what it holds. All blocks are equally hard, so the longest chain is the one with the most work. Blocks are sent
  * unasked; Bitcoin today announces them first.
  */
-import { listProtocol } from "../program.ts";
+import { listProtocol } from "#sdk";
 import { mined } from "./chain.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as peer from "./peer.ts";
 import { resultTime, honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
 import type { NakamotoMessage } from "./messages.ts";

@@ -2,17 +2,29 @@
  * What every peer does, whether it mines or not: it floods what is new to its neighbours, asks for blocks that it has missed, and
  * follows a branch. A peer that meets a block whose parent it lacks asks its sender for the way there (Nakamoto 2008 §5).
  */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { exponential, type RandomValue } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
-import { between, EMPTY, grown, heightOf, knows, locator } from "./chain.ts";
-import type { Chain, Growth } from "./chain.ts";
+import {
+  exponential,
+  listProtocol,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type RandomValue,
+  type Received,
+  type Settings,
+} from "#sdk";
+import {
+  between,
+  EMPTY,
+  grown,
+  heightOf,
+  knows,
+  locator,
+  type Chain,
+  type Growth,
+} from "./chain.ts";
 import { followsMostWork, intervalIn, shareIn } from "./lesson.ts";
 import type { Block, Blocks, GetBlocks, PeerMessage, Payment, Transaction } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 /** A peer's parameters. */
 export interface PeerConfig {

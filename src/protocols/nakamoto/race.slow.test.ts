@@ -3,11 +3,10 @@
  * and the attacker hardly ever gives up, as in Rosenfeld's model. The tolerance is the statistics' own: four standard errors.
  */
 import { expect, test } from "vitest";
-import { emptyScript } from "../../kernel/intervention.ts";
-import type { MetricValue } from "../../kernel/monitor.ts";
-import { Run } from "../../kernel/run.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { impatientOdds, whitepaperOdds } from "./odds.ts";
+import { SECOND, type MetricValue } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
+import { impatientOdds, whitepaperOdds } from "./probabilities.ts";
 import { networkOf } from "./testing/network.ts";
 import vectors from "./odds.fixture.json";
 

@@ -2,12 +2,11 @@
  * A shop: a peer that mines nothing. It follows the chain, and hands over what was paid for once the payment's block is buried deep
  * enough: z confirmations are that block and z - 1 on top of it (Nakamoto 2008 §11). What it has handed over does not come back.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, type NodeId } from "#sdk";
 import { downFrom, heightOf } from "./chain.ts";
 import { awaitedIn } from "./lesson.ts";
 import type { NakamotoMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as peer from "./peer.ts";
 import type { PeerConfig, PeerContext, PeerDisk } from "./peer.ts";
 

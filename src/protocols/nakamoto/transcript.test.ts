@@ -3,7 +3,7 @@
  * win and that are given up, and each rule off. `npx vitest run src/protocols/nakamoto --update` writes them anew.
  */
 import { expect, test } from "vitest";
-import { MILLISECOND } from "../../kernel/time.ts";
+import { MILLISECOND } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { networkOf } from "./testing/network.ts";
 

@@ -1,19 +1,35 @@
 /** How peers and what goes between them show: the newest blocks of the chain that a peer follows, coloured by who found them. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Cell, MessageView, NodeRenderer } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle, Row } from "../look.ts";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Cell,
+  type MessageStyles,
+  type MessageView,
+  type NodeId,
+  type NodeRenderer,
+  type Row,
+  type StateStyle,
+} from "#sdk";
 import { leadOf, type AttackerContext } from "./attacker.ts";
-import { confirmationsOf, EMPTY, GENESIS, heightOf, newest, spendingOf } from "./chain.ts";
-import type { Chain } from "./chain.ts";
-import { help, rowHelp } from "./en/help.ts";
+import {
+  confirmationsOf,
+  EMPTY,
+  GENESIS,
+  heightOf,
+  newest,
+  spendingOf,
+  type Chain,
+} from "./chain.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 import { awaitedIn, shareIn } from "./lesson.ts";
 import type { Block, NakamotoMessage, Transaction } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { honestShare, type PeerContext, type PeerDisk } from "./peer.ts";
 import type { Sale, ShopContext } from "./shop.ts";
-import { ATTACKER, MINER, SHOP } from "./world.ts";
+import { ATTACKER, MINER, SHOP } from "./selectors.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 

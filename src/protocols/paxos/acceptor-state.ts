@@ -1,9 +1,6 @@
 /** What an acceptor knows, what of it is on its disk, and the pure functions that move it. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
+import { ruleOn, type Boot, type Micros, type NodeId, type Params } from "#sdk";
 import type { Ballot, Proposal, PaxosMessage } from "./messages.ts";
-import type { Params } from "../program.ts";
 
 /** An acceptor's parameters. Times are local µs. */
 export interface AcceptorConfig {

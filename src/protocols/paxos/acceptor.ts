@@ -5,10 +5,14 @@
  * promised and what it has accepted go to disk before it answers anybody (§2.5), learners that ask included, and the answer
  * leaves only when the disk is done; meanwhile it serves others.
  */
-import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import {
+  listProtocol,
+  ruleOn,
+  type NodeEvent,
+  type NodeId,
+  type Params,
+  type Received,
+} from "#sdk";
 import * as state from "./acceptor-state.ts";
 import type { AcceptorContext } from "./acceptor-state.ts";
 import type {
@@ -20,8 +24,7 @@ import type {
   Proposal,
   PaxosMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
-import type { Params } from "../program.ts";
+import type { logEvents } from "./text.ts";
 
 const kit = listProtocol<AcceptorContext, typeof logEvents, PaxosMessage>()({
   guards: {

@@ -1,6 +1,5 @@
 /** Proposals by their numbers, and the majorities that answer to them. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { majority } from "../../structures/quorum.ts";
+import { majority, type NodeId } from "#sdk";
 import type { Proposal } from "./messages.ts";
 
 /** The proposal with the highest number; null when there is none. */

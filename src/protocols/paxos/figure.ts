@@ -1,11 +1,8 @@
 /** The ballot table: what each acceptor has promised and accepted under each number. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
-import { majority } from "../../structures/quorum.ts";
-import { defineChecks } from "../judging.ts";
+import { defineChecks, majority, type NodeId, type TableCell, type TableRow } from "#sdk";
 import type { Ballot, PaxosMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
-import { acceptors } from "./world.ts";
+import type { logEvents } from "./text.ts";
+import { acceptors } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, PaxosMessage>();
 

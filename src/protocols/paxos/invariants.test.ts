@@ -4,12 +4,11 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Behavior, Effect, EffectParams } from "../../kernel/behavior.ts";
-import { Run } from "../../kernel/run.ts";
-import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { brokenInvariant } from "../../kernel/testing/troubled.ts";
-import { SECOND } from "../../kernel/time.ts";
+import { SECOND, type Behavior, type EffectParams, type LessonScenario } from "#sdk";
+import type { Effect } from "../../sim/behavior.ts";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
 import { isSafe } from "./invariants.ts";
 import type { Proposal } from "./messages.ts";
 import { paxosCluster } from "./testing/cluster.ts";

@@ -3,18 +3,24 @@
  * invariant by which the paper proves that only one value is chosen. A proposal is chosen when a majority of the acceptors have
  * accepted it, each at some time; whether anybody knows is another matter.
  */
-import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Monitor, StepView } from "../../kernel/monitor.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { majority } from "../../structures/quorum.ts";
-import { causeOf, defineChecks, violated } from "../judging.ts";
+import {
+  assuming,
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  majority,
+  SECOND,
+  violated,
+  type EventId,
+  type Micros,
+  type Monitor,
+  type NodeId,
+  type StepView,
+  type World,
+} from "#sdk";
 import { highestOf } from "./ballots.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { Proposal } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
 import {
   acceptanceIn,
   acceptors,
@@ -25,7 +31,7 @@ import {
   proposalIn,
   proposers,
   willPropose,
-} from "./world.ts";
+} from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 

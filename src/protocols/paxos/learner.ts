@@ -2,13 +2,10 @@
  * Single-decree Paxos, a learner (Lamport 2001, §2.3). Every acceptor tells every learner what it accepts; when more than half
  * have accepted the same proposal, its value is chosen, and the learner knows it. What it may have missed it asks for.
  */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, type Boot, type Micros, type NodeId, type Received } from "#sdk";
 import { completes } from "./ballots.ts";
 import type { Accepted, Proposal, PaxosMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 /** A learner's parameters. Times are local µs. */
 export interface LearnerConfig {

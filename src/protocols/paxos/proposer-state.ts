@@ -1,9 +1,13 @@
 /** What a proposer knows, what of it is on its disk, and the pure functions that move it. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, type RandomValue } from "../../kernel/chance.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { nextBallot } from "../../structures/ballots.ts";
+import {
+  between,
+  nextBallot,
+  ruleOn,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type RandomValue,
+} from "#sdk";
 import { highestOf } from "./ballots.ts";
 import type { Ballot, Promised, Proposal } from "./messages.ts";
 

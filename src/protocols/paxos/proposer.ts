@@ -9,13 +9,10 @@
  * longer with each failure. Requests go to all acceptors and not to some majority only. A proposer whose round came through
  * proposes again later, as one does to find out what is chosen (§2.3).
  */
-import { between } from "../../kernel/chance.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import { between, listProtocol, ruleOn, type Received } from "#sdk";
 import { completes } from "./ballots.ts";
 import type { Accepted, Nack, Promised, PaxosMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./proposer-state.ts";
 import { binding, type ProposerContext } from "./proposer-state.ts";
 

@@ -1,7 +1,7 @@
 /** The pure parts: proposers' numbers, and the whole of both phases on any network that loses, repeats and reorders. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Boot } from "../../kernel/behavior.ts";
+import { nextBallot, type Boot } from "#sdk";
 import {
   accept,
   acceptorDisk,
@@ -11,7 +11,6 @@ import {
   startAcceptor,
   type AcceptorContext,
 } from "./acceptor-state.ts";
-import { nextBallot } from "../../structures/ballots.ts";
 import { completes, highestOf } from "./ballots.ts";
 import { isSafe } from "./invariants.ts";
 import type { Proposal } from "./messages.ts";

@@ -3,8 +3,8 @@
  * shows as a diff of these files; `npx vitest run <path> --update` writes them anew.
  */
 import { expect, test } from "vitest";
+import { MILLISECOND, SECOND } from "#sdk";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
 import { paxosCluster } from "./testing/cluster.ts";
 
 const NEVER = 1_000 * SECOND;

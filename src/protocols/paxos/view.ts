@@ -1,15 +1,23 @@
 /** How proposers, acceptors and learners show: a number is an epoch, so a round has one colour wherever it is seen. */
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Badge, Cell, NodeRenderer } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  ruleOn,
+  type Badge,
+  type Cell,
+  type MessageStyles,
+  type NodeRenderer,
+  type StateStyle,
+} from "#sdk";
 import type { AcceptorContext, AcceptorDisk } from "./acceptor-state.ts";
-import { help } from "./en/help.ts";
+import { help, logEvents } from "./text.ts";
 import type { LearnerContext, LearnerDisk } from "./learner.ts";
 import type { Ballot, PaxosMessage, Proposal } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { binding, type ProposerContext } from "./proposer-state.ts";
-import { ACCEPTOR, LEARNER, PROPOSER } from "./world.ts";
+import { ACCEPTOR, LEARNER, PROPOSER } from "./selectors.ts";
 
 const messages: MessageStyles<PaxosMessage> = {
   Prepare: {

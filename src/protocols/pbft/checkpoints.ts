@@ -1,5 +1,5 @@
 /** Garbage collection (§4.3): a state that 2f + 1 replicas have signed takes the place of the log before it. */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 import { checkpointText, sign, stateDigest, type Checkpoint, type Stable } from "./messages.ts";
 import {
   above,

@@ -2,14 +2,23 @@
  * A client of PBFT (§4.1). It signs a request, sends it to all replicas, and repeats it until f + 1 of them have replied alike. The
  * paper’s client asks the primary alone at first.
  */
-import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { enqueue, idleState, lastOp, thinkTime } from "../client-parts.ts";
-import type { ClosedLoop, NextOperation } from "../client-parts.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
-import { nextDataOperation } from "../workload.ts";
+import {
+  enqueue,
+  idleState,
+  lastOp,
+  listProtocol,
+  MILLISECOND,
+  nextDataOperation,
+  ruleOn,
+  SECOND,
+  thinkTime,
+  type ClosedLoop,
+  type NextOperation,
+  type NodeEvent,
+  type NodeId,
+  type Received,
+  type Settings,
+} from "#sdk";
 import { signRequest, type Reply, type Request } from "./messages.ts";
 import { faultsOf, MATCHING_REPLIES, REPLICA } from "./state.ts";
 

@@ -1,13 +1,10 @@
 /** Who has counted which votes, and which replies a client has. */
-import type { TableCell, TableRow } from "../../sdk/view/figure.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import { picture } from "../judging.ts";
-import { nodesOf } from "../world.ts";
+import { formatValue, nodesOf, picture, type TableCell, type TableRow } from "#sdk";
 import type { Client } from "./client.ts";
 import { nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import type { Replica, Slot } from "./state.ts";
-import { replicas } from "./world.ts";
+import { replicas } from "./selectors.ts";
 
 function tally(replica: Replica, type: Vote["type"], slot: Slot): TableCell {
   const [has, needs] = [matching(replica, type, slot).length, needed(replica, type)];

@@ -1,20 +1,20 @@
 /** What PBFT promises of its correct replicas (§3, §4.5.1), while at most f replicas have ever been traitors. */
-import { disksSurvive, type Assumption } from "../../kernel/assumptions.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Intervention } from "../../kernel/intervention.ts";
-import { TRUTH } from "../../kernel/lies.ts";
-import type { Monitor } from "../../kernel/monitor.ts";
-import type { EventId } from "../../kernel/trace.ts";
 import {
   defineChecks,
+  disksSurvive,
   remember,
+  TRUTH,
   violated,
+  type Assumption,
+  type EventId,
   type Happened,
+  type Intervention,
+  type Monitor,
+  type NodeId,
   type Proof,
   type Violation,
-} from "../judging.ts";
-import type { logEvents } from "./en/notes.ts";
-import { invariantInfo, tooManyTraitors, verdicts } from "./en/promises.ts";
+} from "#sdk";
+import { invariantInfo, tooManyTraitors, verdicts, type logEvents } from "./text.ts";
 import { clientOf, sign, type PbftMessage } from "./messages.ts";
 import { WINDOW } from "./state.ts";
 

@@ -2,9 +2,7 @@
  * The messages of PBFT (Castro & Liskov 1999, §4), and their signatures. A receiver knows who has sent it a message. What a message
  * reports of others, it can believe only by their signatures.
  */
-import type { NodeId, Operation } from "../../kernel/behavior.ts";
-import { fingerprint } from "../../kernel/chance.ts";
-import { formatValue } from "../../kernel/operation.ts";
+import { fingerprint, formatValue, type NodeId, type Operation } from "#sdk";
 
 /** Stands in for a digital signature: it fits one signer and one text. Every program, a traitor’s too, signs in its own name only. */
 export type Signature = number;

@@ -1,9 +1,18 @@
 /** The normal case (§4.2): a request is pre-prepared, prepared, committed and executed. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
+import { ruleOn, type NodeId } from "#sdk";
 import { takeCheckpoint } from "./checkpoints.ts";
-import { assignmentText, digestOf, nameOf, prePrepareOf, voteOf } from "./messages.ts";
-import type { PrePrepare, Reply, Request, Signatures, Vote } from "./messages.ts";
+import {
+  assignmentText,
+  digestOf,
+  nameOf,
+  prePrepareOf,
+  voteOf,
+  type PrePrepare,
+  type Reply,
+  type Request,
+  type Signatures,
+  type Vote,
+} from "./messages.ts";
 import {
   believes,
   CHECKPOINT_PERIOD,

@@ -5,21 +5,20 @@
  * Beside the paper: lost messages are repeated (`status.ts`), and the primary runs the timer too. Otherwise it would wait for ever when
  * one backup has executed a request, one has left the view and the third is silent.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
-import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { Received } from "../machine.ts";
+import { MILLISECOND, protocol, SECOND, type Micros, type NodeId, type Received } from "#sdk";
 import { adopt, countCheckpoint, isProven } from "./checkpoints.ts";
-import type { logEvents } from "./en/notes.ts";
-import { assignmentText, digestOf, nameOf } from "./messages.ts";
-import type {
-  NewView,
-  PbftMessage,
-  PrePrepare,
-  Request,
-  State,
-  ViewChange,
-  Vote,
+import type { logEvents } from "./text.ts";
+import {
+  assignmentText,
+  digestOf,
+  nameOf,
+  type NewView,
+  type PbftMessage,
+  type PrePrepare,
+  type Request,
+  type State,
+  type ViewChange,
+  type Vote,
 } from "./messages.ts";
 import {
   accept,

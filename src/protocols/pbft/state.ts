@@ -1,22 +1,20 @@
 /** What a replica remembers, and what follows from it. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import type { logEvents } from "./en/notes.ts";
-import { sign } from "./messages.ts";
-import type {
-  Certificate,
-  Checkpoint,
-  NewView,
-  PbftMessage,
-  PrePrepare,
-  Request,
-  Service,
-  Signature,
-  Signatures,
-  Stable,
-  ViewChange,
-  Vote,
+import { ruleOn, type Boot, type NodeId, type ProtocolNode, type Settings } from "#sdk";
+import type { logEvents } from "./text.ts";
+import {
+  sign,
+  type Certificate,
+  type Checkpoint,
+  type NewView,
+  type PbftMessage,
+  type PrePrepare,
+  type Request,
+  type Service,
+  type Signature,
+  type Signatures,
+  type Stable,
+  type ViewChange,
+  type Vote,
 } from "./messages.ts";
 
 export const REPLICA = "replica";

@@ -1,5 +1,5 @@
 /** Retransmission: a replica that makes no progress says how far it is, and each of the others repeats what it lacks. */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 import { ownCheckpoint } from "./checkpoints.ts";
 import type { Status } from "./messages.ts";
 import { ownVote } from "./ordering.ts";

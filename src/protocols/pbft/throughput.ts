@@ -1,9 +1,6 @@
 /** Requests a second under each stall of the primary, beside what can be computed. */
-import { MILLISECOND, SECOND, type Micros } from "../../kernel/time.ts";
-import type { World } from "../../kernel/world.ts";
-import { defineChecks } from "../judging.ts";
-import { metricValue } from "../readings.ts";
-import type { logEvents } from "./en/notes.ts";
+import { defineChecks, metricValue, MILLISECOND, SECOND, type Micros, type World } from "#sdk";
+import type { logEvents } from "./text.ts";
 import { stallOf } from "./replica.ts";
 
 /** The requests that began and ended under one stall. Times are simulated µs. */

@@ -9,8 +9,12 @@ import {
   sign,
   signViewChange,
   viewChangeText,
+  type Assignment,
+  type Certificate,
+  type NewView,
+  type Stable,
+  type ViewChange,
 } from "./messages.ts";
-import type { Assignment, Certificate, NewView, Stable, ViewChange } from "./messages.ts";
 import { accept, isAuthentic, needed } from "./ordering.ts";
 import {
   believes,

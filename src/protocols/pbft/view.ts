@@ -1,14 +1,25 @@
 /** How replicas, clients and their messages show. */
-import type { Message } from "../../kernel/behavior.ts";
-import { describeOperation, formatValue } from "../../kernel/operation.ts";
-import type { Cell, Field, MessageView, NodeView } from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { clientStyle, outcomeOf } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
+import {
+  clientStyle,
+  describeOperation,
+  formatValue,
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  outcomeOf,
+  plural,
+  rendererOf,
+  type Cell,
+  type Field,
+  type Message,
+  type MessageStyles,
+  type MessageView,
+  type NodeView,
+  type StateStyle,
+} from "#sdk";
 import type { Client } from "./client.ts";
-import { help } from "./en/help.ts";
-import { logEvents } from "./en/notes.ts";
+import { help, logEvents } from "./text.ts";
 import { digestOf, nameOf, type Assignment, type PbftMessage } from "./messages.ts";
 import { NEW_DISK, quorumOf, REPLICA, WINDOW, type Durable, type Replica } from "./state.ts";
 import { supporters } from "./view-change.ts";

@@ -1,7 +1,12 @@
 /** A client of a primary and its backups: reads and writes at the primary, and calls the operator when a hand has it ask for a failover. */
-import type { OperationSpec } from "../../kernel/scenario.ts";
-import { defineClient, type ClientConfig } from "../client.ts";
-import { dataOperations, nextDataOperation, type DataWorkload } from "../workload.ts";
+import {
+  dataOperations,
+  defineClient,
+  nextDataOperation,
+  type ClientConfig,
+  type DataWorkload,
+  type OperationSpec,
+} from "#sdk";
 
 export interface CallerConfig extends ClientConfig {
   readonly workload: DataWorkload;

@@ -2,16 +2,24 @@
  * What primary–backup replication promises: that no acknowledged write is lost when a backup takes over, and that there is one
  * primary at a time (Budhiraja et al. 1993, Pb1), which the epochs bring about.
  */
-import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type CheckResult, type Monitor, type StepView } from "../../kernel/monitor.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import type { ClientReply } from "../client.ts";
-import { causeOf, defineChecks, violated } from "../judging.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  assuming,
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  HOLDS,
+  violated,
+  type CheckResult,
+  type ClientReply,
+  type EventId,
+  type Monitor,
+  type NodeId,
+  type StepView,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts } from "./text.ts";
 import type { Epoch } from "./messages.ts";
-import { isKept, logOf, newPrimary, SERVER, type Present } from "./world.ts";
+import { isKept, logOf, newPrimary, SERVER, type Present } from "./selectors.ts";
 
 // ── What clients were told ────────────────────────────────────────────────────────────────────────────────────
 

@@ -3,8 +3,7 @@
  * (1976); how a failover is decided they leave to error recovery, and here an operator does it, as in installations of MySQL
  * and PostgreSQL.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
+import type { ClientReply, ClientRequest, NodeId } from "#sdk";
 
 /** Counts the primaries: each failover begins another. The first is 1. */
 export type Epoch = number;

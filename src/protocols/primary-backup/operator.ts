@@ -7,13 +7,16 @@
  * It is the only one to count epochs, and keeps them on disk; so two primaries never share one. While it is down nobody fails over, and
  * everything else goes on. Several operators that have to agree are another lesson.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { majority } from "../../structures/quorum.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import {
+  listProtocol,
+  majority,
+  type ClientReply,
+  type ClientRequest,
+  type Micros,
+  type NodeId,
+  type Received,
+  type Settings,
+} from "#sdk";
 import type {
   Epoch,
   Ping,
@@ -24,7 +27,7 @@ import type {
   LogPosition,
   ReplicationMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { LONGEST_LOG } from "./state.ts";
 
 /** Times are local µs. */

@@ -9,9 +9,7 @@
  * gives up what it had beside that; from then on it holds a beginning of it. Updates that nobody waits for leave in batches,
  * as a log is shipped; what is waited for leaves at once.
  */
-import type { ClientRequest } from "../client.ts";
-import type { Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, type ClientRequest, type Received } from "#sdk";
 import type {
   Ping,
   Promote,
@@ -21,10 +19,15 @@ import type {
   UpdateAck,
   ReplicationMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
-import { answerable, backupsWaitedFor, isPrimary } from "./state.ts";
-import type { ServerContext, Shipment } from "./state.ts";
+import {
+  answerable,
+  backupsWaitedFor,
+  isPrimary,
+  type ServerContext,
+  type Shipment,
+} from "./state.ts";
 
 const kit = listProtocol<ServerContext, typeof logEvents, ReplicationMessage>()({
   guards: {

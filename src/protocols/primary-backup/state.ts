@@ -1,8 +1,5 @@
 /** What a server knows, and the pure functions that move it. */
-import type { Boot, Disk, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
+import type { Boot, ClientReply, ClientRequest, Disk, Micros, NodeId, Settings } from "#sdk";
 import type { Epoch, Entry, LogPosition, Update } from "./messages.ts";
 
 /** Off: the primary answers before any backup has the write. */

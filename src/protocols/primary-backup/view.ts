@@ -1,26 +1,35 @@
 /** How servers, their operator and their messages show: logs as cells in the colour of the epoch in which a write was accepted. */
-import type { Message } from "../../kernel/behavior.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import type {
-  Badge,
-  Cell,
-  Field,
-  MessageView,
-  NodeView,
-  NodeRenderer,
-} from "../../sdk/view/view.ts";
-import { plural } from "../../text/plural.ts";
-import { clientRenderer } from "../client-view.ts";
-import type { ClientRequest } from "../client.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { help, operatorHelp } from "./en/help.ts";
+import {
+  clientRenderer,
+  formatValue,
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type ClientRequest,
+  type Field,
+  type Message,
+  type MessageStyles,
+  type MessageView,
+  type NodeRenderer,
+  type NodeView,
+  type StateStyle,
+} from "#sdk";
+import { help, logEvents, operatorHelp } from "./text.ts";
 import type { Entry, Epoch, ReplicationMessage } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import type { OperatorContext } from "./operator.ts";
-import { backupsWaitedFor, isPrimary, safeLength } from "./state.ts";
-import type { ServerContext, ServerDisk } from "./state.ts";
-import { OPERATOR, SERVER } from "./world.ts";
+import {
+  backupsWaitedFor,
+  isPrimary,
+  safeLength,
+  type ServerContext,
+  type ServerDisk,
+} from "./state.ts";
+import { OPERATOR, SERVER } from "./selectors.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 

@@ -1,5 +1,5 @@
 /** What several of a Raft server's transitions do: messages, writes to disk, notes. What one alone does stands in the chart. */
-import type { Received } from "../machine.ts";
+import type { Received } from "#sdk";
 import { castVote, durableVote, logEnd, voteRefusal } from "./elections.ts";
 import type {
   ClientRequest,

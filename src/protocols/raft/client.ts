@@ -3,10 +3,15 @@
  * which the cluster knows what it has done already (Ongaro 2014, §6.3). A write whose answer never came may be in a log,
  * or a copy of its request on its way, and be committed later.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { drawAgain, pick } from "../../kernel/chance.ts";
-import { defineClient, type ClientConfig, type ClientStrategy } from "../client.ts";
-import { nextDataOperation } from "../workload.ts";
+import {
+  defineClient,
+  drawAgain,
+  nextDataOperation,
+  pick,
+  type ClientConfig,
+  type ClientStrategy,
+  type NodeId,
+} from "#sdk";
 import { nextChange, type Workload } from "./workload.ts";
 
 export interface RaftClientConfig extends ClientConfig {

@@ -1,6 +1,5 @@
 /** Which configuration a server uses: always the latest in its log, committed or not (§6). */
-import type { Configuration } from "../../structures/configuration.ts";
-import type { Log } from "../../structures/log.ts";
+import type { Configuration, Log } from "#sdk";
 import type { Command } from "./messages.ts";
 
 /** A configuration and the index of its entry; 0 for the one that the cluster began with. */

@@ -1,11 +1,16 @@
 /** Who may be elected, and by whom (Ongaro & Ousterhout 2014, §5.2, §5.4.1; Ongaro 2014, §4.2, §9.6). */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { isVoter, votersOf } from "../../structures/configuration.ts";
-import { jointVote } from "../../structures/joint-quorum.ts";
-import { isUpToDate, lastIndex, lastTerm } from "../../structures/log.ts";
-import type { Received } from "../machine.ts";
+import {
+  isUpToDate,
+  isVoter,
+  jointVote,
+  lastIndex,
+  lastTerm,
+  ruleOn,
+  votersOf,
+  type Micros,
+  type NodeId,
+  type Received,
+} from "#sdk";
 import type { LogEnd, PreVote, PreVoteReply, RequestVote, RequestVoteReply } from "./messages.ts";
 import { adoptTerm, readsOf, type Patch, type RaftContext } from "./state.ts";
 

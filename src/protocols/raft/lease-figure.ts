@@ -1,11 +1,16 @@
 /** How long the leader may answer reads alone, beside how long the others have promised to elect nobody else: in true time. */
-import { readMonotonic, TRUE_RATE, type Clock } from "../../kernel/clock.ts";
-import type { TimeLine } from "../../sdk/view/figure.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { NodeState, World } from "../../kernel/world.ts";
+import {
+  readMonotonic,
+  TRUE_RATE,
+  type Clock,
+  type Micros,
+  type NodeState,
+  type TimeLine,
+  type VisualMetric,
+  type World,
+} from "#sdk";
 import { leaseEnd } from "./reads.ts";
-import { became, raftOf, serversOf } from "./world.ts";
+import { became, raftOf, serversOf } from "./selectors.ts";
 
 /** When each server was elected last. */
 type Elected = Readonly<Record<string, Micros>>;

@@ -1,9 +1,11 @@
 /** What every lesson on Raft shares: its nodes' looks, the names of its timers, what clients may be asked by hand. */
-import type { OperationSpec } from "../../kernel/scenario.ts";
-import type { NodeRenderer } from "../../sdk/view/view.ts";
-import { clientRenderer } from "../client-view.ts";
-import { USUAL_FAULTS } from "../lesson.ts";
-import { clientTimers } from "../workload.ts";
+import {
+  clientRenderer,
+  clientTimers,
+  USUAL_FAULTS,
+  type NodeRenderer,
+  type OperationSpec,
+} from "#sdk";
 import { serverRenderer, viewMessage } from "./view.ts";
 
 export const raftTimers: readonly string[] = [

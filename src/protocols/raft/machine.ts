@@ -17,9 +17,7 @@
  * What costs time is heartbeats: at the follower one internal transition that restarts the election timer without
  * re-entering the state, at the leader none at all when the answer says nothing new.
  */
-import { describeOperation } from "../../kernel/operation.ts";
-import { isJoint, type Configuration } from "../../structures/configuration.ts";
-import type { Received } from "../machine.ts";
+import { describeOperation, isJoint, type Configuration, type Received } from "#sdk";
 import {
   acknowledged,
   advance,

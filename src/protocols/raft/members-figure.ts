@@ -1,12 +1,19 @@
 /** By which list of members each server goes, and which majorities the leaders have by theirs. */
-import type { Outline, TableCell, TableRow } from "../../sdk/view/figure.ts";
-import type { NodeState, World } from "../../kernel/world.ts";
-import { isVoter, type Configuration } from "../../structures/configuration.ts";
-import { lastIndex, termAt } from "../../structures/log.ts";
-import { majority } from "../../structures/quorum.ts";
-import { picture } from "../judging.ts";
+import {
+  isVoter,
+  lastIndex,
+  majority,
+  picture,
+  termAt,
+  type Configuration,
+  type NodeState,
+  type Outline,
+  type TableCell,
+  type TableRow,
+  type World,
+} from "#sdk";
 import type { RaftContext } from "./state.ts";
-import { logIn, raftOf, serversOf } from "./world.ts";
+import { logIn, raftOf, serversOf } from "./selectors.ts";
 
 /** A row of seats for each list of members that is in use: who votes by it, and who has stored it. */
 export const members = picture("members", (world) => ({

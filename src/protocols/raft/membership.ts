@@ -3,20 +3,22 @@
  * by joint consensus. A new server first catches up without a vote (§4.2.1 of the dissertation). A leader changes nothing
  * before it has committed an entry of its own term (Ongaro, raft-dev, July 2015) and the change before.
  */
-import type { NodeId, Operation } from "../../kernel/behavior.ts";
 import {
   enterJointTo,
+  entriesAfter,
+  formatValue,
   isJoint,
   isVoter,
+  lastIndex,
   leaveJointOf,
   membersOf,
+  ruleOn,
   votersOnly,
   type Configuration,
-} from "../../structures/configuration.ts";
-import { formatValue } from "../../kernel/operation.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import { entriesAfter, lastIndex } from "../../structures/log.ts";
-import type { Received } from "../machine.ts";
+  type NodeId,
+  type Operation,
+  type Received,
+} from "#sdk";
 import type { Answer, ChangeRefusal, ClientRequest, Request } from "./messages.ts";
 import { appendCommand, ownTermCommitted } from "./replication.ts";
 import type { CatchingUp, Patch, RaftContext } from "./state.ts";

@@ -2,10 +2,7 @@
  * Raft's messages by the names of the paper (Ongaro & Ousterhout 2014, Figures 2 and 13; PreVote: Ongaro 2014, §9.6),
  * and what its log replicates.
  */
-import type { NodeId, Operation } from "../../kernel/behavior.ts";
-import type { Configuration } from "../../structures/configuration.ts";
-import type { LogEntry } from "../../structures/log.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
+import type { ClientReply, ClientRequest, Configuration, LogEntry, NodeId, Operation } from "#sdk";
 
 /** Who asked for an entry, to be answered once it is committed. `op` numbers the client's requests (§8). */
 export interface Request {

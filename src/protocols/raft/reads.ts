@@ -3,15 +3,25 @@
  * majority whether it still leads, and answers from its state. Lease: it has been told so lately that nobody else can have
  * been elected meanwhile, if clocks are as good as promised. A follower that answers by itself may be behind.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { jointCommitted } from "../../structures/joint-quorum.ts";
-import type { StepInput, Received } from "../machine.ts";
+import {
+  jointCommitted,
+  ruleOn,
+  type Micros,
+  type NodeId,
+  type Received,
+  type Settings,
+  type StepInput,
+} from "#sdk";
 import type { ClientReply, ClientRequest, ProgressReply } from "./messages.ts";
 import { ownTermCommitted } from "./replication.ts";
-import { numbersRounds, readsOf, type Patch } from "./state.ts";
-import type { PendingRead, RaftContext, ServedRead } from "./state.ts";
+import {
+  numbersRounds,
+  readsOf,
+  type Patch,
+  type PendingRead,
+  type RaftContext,
+  type ServedRead,
+} from "./state.ts";
 
 /** More rounds than these are not remembered; who has no majority for so long has no lease. */
 const ROUNDS = 32;

@@ -1,10 +1,6 @@
 /** How the log is replicated, repaired and committed (Ongaro & Ousterhout 2014, §5.3, §5.4.2). */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import { membersOf } from "../../structures/configuration.ts";
-import { jointCommitted } from "../../structures/joint-quorum.ts";
-import * as logs from "../../structures/log.ts";
-import type { Received } from "../machine.ts";
+import { jointCommitted, membersOf, ruleOn, type NodeId, type Received } from "#sdk";
+import * as logs from "../../sdk/structures/log.ts";
 import { configurationIn } from "./configurations.ts";
 import type {
   Answer,

@@ -1,8 +1,5 @@
 /** What Raft's chart speaks of: by name, what is asked of a server, and how long it waits. */
-import { between } from "../../kernel/chance.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import { between, listProtocol, ruleOn, type Received, type StepInput } from "#sdk";
 import * as elections from "./elections.ts";
 import * as membership from "./membership.ts";
 import type {
@@ -16,7 +13,7 @@ import type {
   RequestVoteReply,
   RaftMessage,
 } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { leaseHolds, trustsItself } from "./reads.ts";
 import { agrees, asksForMore } from "./replication.ts";
 import { decidedBefore } from "./state-machine.ts";

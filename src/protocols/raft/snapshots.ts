@@ -1,6 +1,5 @@
 /** Log compaction (Ongaro & Ousterhout 2014, §7; Ongaro 2014, §5.1). */
-import { compactTo, logOf, termAt } from "../../structures/log.ts";
-import type { Received } from "../machine.ts";
+import { compactTo, logOf, termAt, type Received } from "#sdk";
 import { configurationAt, configurationIn } from "./configurations.ts";
 import type { InstallSnapshotReply, InstallSnapshot } from "./messages.ts";
 import { adoptTerm, baseConfiguration, type Patch, type RaftContext } from "./state.ts";

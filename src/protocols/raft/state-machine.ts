@@ -1,6 +1,5 @@
 /** What a Raft log is replicated for: a deterministic state machine, here a key-value store with client sessions (§8). */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { isJoint } from "../../structures/configuration.ts";
+import { isJoint, type NodeId } from "#sdk";
 import type { Answer, Command, Request, StateMachine } from "./messages.ts";
 
 export const EMPTY_MACHINE: StateMachine = { store: {}, sessions: {} };

@@ -1,9 +1,14 @@
 /** A Raft server's state (Figures 2 and 13) and how it starts. What moves it is in the files beside this one, by topic. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { EMPTY_LOG, type Log } from "../../structures/log.ts";
-import { votersOnly, type Configuration } from "../../structures/configuration.ts";
+import {
+  EMPTY_LOG,
+  votersOnly,
+  type Boot,
+  type Configuration,
+  type Log,
+  type Micros,
+  type NodeId,
+  type Settings,
+} from "#sdk";
 import { configurationIn, type Located } from "./configurations.ts";
 import type { Command, Request, Snapshot, StateMachine } from "./messages.ts";
 import { EMPTY_MACHINE, type Applied } from "./state-machine.ts";

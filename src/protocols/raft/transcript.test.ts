@@ -3,12 +3,10 @@
  * behaviour shows as a diff of these files; `npx vitest run -u` writes them anew.
  */
 import { expect, test } from "vitest";
-import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import { dataOperations, SECOND, type LessonScenario } from "#sdk";
 import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
-import { SECOND } from "../../kernel/time.ts";
 import { raftClient, type RaftClientConfig } from "./client.ts";
-import { dataOperations } from "../workload.ts";
 import { membershipOperations, raftRenderers, raftTimers } from "./lesson.ts";
 import { raftServer } from "./machine.ts";
 import type { RaftConfig } from "./state.ts";

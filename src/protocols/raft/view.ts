@@ -1,16 +1,33 @@
 /** How Raft's servers and their messages show. */
-import { describeOperation, formatValue } from "../../kernel/operation.ts";
-import { formatSeconds } from "../../kernel/time.ts";
-import type { Badge, Cell, Field, LegendEntry } from "../../sdk/view/view.ts";
-import { isJoint, isVoter, type Configuration } from "../../structures/configuration.ts";
-import { EMPTY_LOG, lastIndex, lastTerm, type Log } from "../../structures/log.ts";
-import { majority } from "../../structures/quorum.ts";
-import { plural } from "../../text/plural.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle, NodeStyle, Rows } from "../look.ts";
-import { help } from "./en/help.ts";
+import {
+  describeOperation,
+  EMPTY_LOG,
+  formatSeconds,
+  formatValue,
+  inMemory,
+  isJoint,
+  isVoter,
+  lastIndex,
+  lastTerm,
+  legendOf,
+  majority,
+  messageView,
+  onDisk,
+  plural,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Configuration,
+  type Field,
+  type LegendEntry,
+  type Log,
+  type MessageStyles,
+  type NodeStyle,
+  type Rows,
+  type StateStyle,
+} from "#sdk";
+import { help, logEvents } from "./text.ts";
 import type { Command, RaftMessage } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { leaseEnd } from "./reads.ts";
 import { numbersRounds, type RaftContext, type RaftDisk } from "./state.ts";
 

@@ -1,7 +1,13 @@
 /** What the clients of a Raft cluster may think of asking beside data. */
-import type { NodeId, Operation } from "../../kernel/behavior.ts";
-import { drawAgain, happens, pick, type RandomValue } from "../../kernel/chance.ts";
-import type { DataWorkload } from "../workload.ts";
+import {
+  drawAgain,
+  happens,
+  pick,
+  type DataWorkload,
+  type NodeId,
+  type Operation,
+  type RandomValue,
+} from "#sdk";
 
 /** Changes of the cluster's members. */
 export interface MembershipWorkload {

@@ -3,27 +3,33 @@
  * that may have got lost is sent again to the same replica, which knows it for a copy; never to another one, which
  * would do it a second time. When its patience ends, a write may or may not have happened: the outcome is unknown.
  */
-import type { Behavior, NodeId, Operation, NodeEvent } from "../../kernel/behavior.ts";
-import { drawAgain, happens, pick } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import { compareTags, type Tag } from "../../structures/siblings.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
 import {
   atWorkload,
+  compareTags,
+  drawAgain,
   enqueue,
+  happens,
   idleState,
   lastOp,
+  listProtocol,
+  pick,
   thinkTime,
   timeoutOutcome,
+  type Behavior,
   type ClosedLoop,
   type Completed,
+  type Micros,
   type NextOperation,
+  type NodeEvent,
+  type NodeId,
+  type Operation,
+  type Settings,
+  type Tag,
   type ThinkTime,
-} from "../client-parts.ts";
-import { listProtocol } from "../program.ts";
+  type VersionVector,
+} from "#sdk";
 import type { ClientMessage, Reply } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 
 export interface StoreClientConfig extends ThinkTime {
   /** Replicas, nearest first. */

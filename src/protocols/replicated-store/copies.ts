@@ -1,6 +1,5 @@
 /** What is anywhere in a running store, for the judges: read off disks and off messages under way. */
-import type { NodeState, World } from "../../kernel/world.ts";
-import type { Siblings } from "../../structures/siblings.ts";
+import type { NodeState, Siblings, World } from "#sdk";
 import type { Copies, StoreMessage } from "./messages.ts";
 import type { ReplicaContext } from "./state.ts";
 

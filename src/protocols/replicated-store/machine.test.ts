@@ -4,10 +4,19 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Boot, Disk, Effect, Message, NodeEvent } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { compareTags, highestCounter, type Siblings, type Tag } from "../../structures/siblings.ts";
+import {
+  compareTags,
+  SECOND,
+  type Boot,
+  type Disk,
+  type Message,
+  type NodeEvent,
+  type Settings,
+  type Siblings,
+  type Tag,
+} from "#sdk";
+import type { Effect } from "../../sim/behavior.ts";
+import { highestCounter } from "../../sdk/structures/siblings.ts";
 import { replica } from "./machine.ts";
 import type { Mode, StoreMessage } from "./messages.ts";
 import type { ReplicaContext, StoreTimes } from "./state.ts";

@@ -15,7 +15,7 @@
  * Answering as a participant (`Query`, `Store`, `Replicate`, `Sync`) needs no phase and goes on in every mode, from one
  * durable representation of a key in all of them. What a crash must not undo is on disk before anybody is told of it.
  */
-import type { Received } from "../machine.ts";
+import type { Action, Received } from "#sdk";
 import * as merging from "./merging.ts";
 import type { Conflict } from "./merging.ts";
 import type { ForwardReply, Replicate, Result, Sync } from "./messages.ts";
@@ -27,7 +27,6 @@ import type { Asking } from "./requests.ts";
 import { learnSettings } from "./settings.ts";
 import { store } from "./setup.ts";
 import { startState, type ReplicaContext } from "./state.ts";
-import type { Action } from "../chart.ts";
 
 const { broadcast, assign, log, persist, restart, send } = store;
 

@@ -1,7 +1,6 @@
 /** A replica’s copies: what others’ versions make of them, and which writes did not know of each other. */
-import * as siblings from "../../structures/siblings.ts";
-import type { Merge, Siblings, Tag, Version } from "../../structures/siblings.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
+import type { Merge, Siblings, Tag, Version, VersionVector } from "#sdk";
+import * as siblings from "../../sdk/structures/siblings.ts";
 import type { Replicate, Sync } from "./messages.ts";
 import type { ReplicaContext, Change, Request } from "./state.ts";
 

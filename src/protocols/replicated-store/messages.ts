@@ -1,7 +1,5 @@
 /** The replicated store's messages, by the field's names (Attiya, Bar-Noy & Dolev 1995; DeCandia 2007; Alsberg & Day 1976). */
-import type { NodeId, Outcome } from "../../kernel/behavior.ts";
-import type { Siblings, Tag } from "../../structures/siblings.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
+import type { NodeId, Outcome, Siblings, Tag, VersionVector } from "#sdk";
 
 /** Which two of consistency, availability and tolerance of partitions the store is set to. */
 export type Mode = "CP" | "AP" | "CA";

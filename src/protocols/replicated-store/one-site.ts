@@ -1,7 +1,5 @@
 /** **CA**: one site, whose copies are written together, through its primary. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { newest, sameVersions } from "../../structures/siblings.ts";
-import type { StepInput, Received } from "../machine.ts";
+import { newest, sameVersions, type NodeId, type Received, type StepInput } from "#sdk";
 import type { Forward, Sync, SyncReply } from "./messages.ts";
 import type { ReplicaContext, Change } from "./state.ts";
 import { takeAll, written } from "./merging.ts";

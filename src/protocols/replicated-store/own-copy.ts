@@ -1,8 +1,5 @@
 /** **AP**: the own copy first; the others hear of it afterwards, from hints on disk until they have acknowledged it. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import { compareTags, newest } from "../../structures/siblings.ts";
-import type { Received } from "../machine.ts";
+import { compareTags, newest, ruleOn, type NodeId, type Received } from "#sdk";
 import type { Ack, Replicate } from "./messages.ts";
 import type { Change, ReplicaContext } from "./state.ts";
 import { copyOf, written } from "./merging.ts";

@@ -1,9 +1,13 @@
 /** **CP**: the register of Attiya, Bar-Noy & Dolev, which asks a majority first and stores at a majority then. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { majority } from "../../structures/quorum.ts";
-import { lastWriteWins, overwrite, sameVersions } from "../../structures/siblings.ts";
-import type { Siblings } from "../../structures/siblings.ts";
-import type { Received } from "../machine.ts";
+import {
+  lastWriteWins,
+  majority,
+  overwrite,
+  sameVersions,
+  type NodeId,
+  type Received,
+  type Siblings,
+} from "#sdk";
 import type { Query, QueryReply, Store, StoreReply, Ticket } from "./messages.ts";
 import type { Coordination, ReplicaContext, Change } from "./state.ts";
 import { mergeOf, copyOf, nextTag } from "./merging.ts";

@@ -1,7 +1,5 @@
 /** Operations as they are taken, coordinated one at a time, and answered. */
-import type { NodeId, Outcome } from "../../kernel/behavior.ts";
-import { newest, seenBy, type Siblings } from "../../structures/siblings.ts";
-import type { Received } from "../machine.ts";
+import { newest, seenBy, type NodeId, type Outcome, type Received, type Siblings } from "#sdk";
 import type { ClientMessage, Forward, Result, StoreMessage } from "./messages.ts";
 import type { Request, Coordination, ReplicaContext, Change } from "./state.ts";
 

@@ -1,7 +1,5 @@
 /** What new settings make of a replica. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { lastWriteWins } from "../../structures/siblings.ts";
+import { lastWriteWins, type NodeId, type Settings } from "#sdk";
 import { type ReplicaContext, type Change, settingsOf } from "./state.ts";
 import type { Mode } from "./messages.ts";
 import { inOrder } from "./one-site.ts";

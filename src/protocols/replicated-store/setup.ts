@@ -1,9 +1,8 @@
 /** What the store's chart asks of a replica, by name, and how long it waits. */
-import { ruleOn } from "../../kernel/settings.ts";
-import { listProtocol } from "../program.ts";
+import { listProtocol, ruleOn } from "#sdk";
 import { bringsNews, conflictBetween, conflictsBetween } from "./merging.ts";
 import type { StoreMessage, SyncReply } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { givesUp, primaryOf, storedByView, syncSettled, viewAnsweredSync } from "./one-site.ts";
 import { owed, settlesHint } from "./own-copy.ts";
 import { behind, isAboutCurrent, queryAnswered, storedByMajority } from "./register.ts";

@@ -2,11 +2,7 @@
  * A replica's state. The pure functions that move it stand beside, by what they are for: `requests.ts`, `merging.ts`, `settings.ts`, and a
  * file for each mode (`register.ts` for CP, `own-copy.ts` for AP, `one-site.ts` for CA). Control flow is in `machine.ts`.
  */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Siblings } from "../../structures/siblings.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
+import type { Boot, Micros, NodeId, Settings, Siblings, VersionVector } from "#sdk";
 import type { Copies, Mode, Result } from "./messages.ts";
 
 /** How long things take, in local µs. */

@@ -1,16 +1,31 @@
 /** How the store's replicas, clients and messages show. */
-import type { Message } from "../../kernel/behavior.ts";
-import { describeOperation, formatValue } from "../../kernel/operation.ts";
-import type { Cell, Field, LegendEntry, MessageView, NodeView, Tone } from "../../sdk/view/view.ts";
-import type { Siblings, Tag } from "../../structures/siblings.ts";
-import type { VersionVector } from "../../structures/version-vector.ts";
-import { workloadLabel } from "../client-view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyle, MessageStyles, StateStyle, Row } from "../look.ts";
+import {
+  describeOperation,
+  formatValue,
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  workloadLabel,
+  type Cell,
+  type Field,
+  type LegendEntry,
+  type Message,
+  type MessageStyle,
+  type MessageStyles,
+  type MessageView,
+  type NodeView,
+  type Row,
+  type Siblings,
+  type StateStyle,
+  type Tag,
+  type Tone,
+  type VersionVector,
+} from "#sdk";
 import type { StoreClientContext } from "./client.ts";
-import { help, rowHelp } from "./en/help.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 import type { Copies, ForwardReply, Mode, Reply, StoreMessage } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import { owed } from "./own-copy.ts";
 import { primaryOf } from "./one-site.ts";
 import type { Coordination, ReplicaContext, Request } from "./state.ts";

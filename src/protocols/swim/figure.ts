@@ -1,9 +1,7 @@
 /** What each member thinks of the one that was first suspected, and since when. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
+import { SECOND, type Micros, type NodeId, type VisualMetric } from "#sdk";
 import type { Status } from "./messages.ts";
-import { memoryOf } from "./world.ts";
+import { memoryOf } from "./selectors.ts";
 
 /** The lines get longer by so much at a time. */
 const STEP = 5 * SECOND;

@@ -3,19 +3,32 @@
  * nobody else is. No detector has both for certain in a network that may be slow; what is promised here holds as far as the disturbances
  * that the onlooker has seen (`disturbances.ts`) leave the protocol a chance that its rules secure.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import { HOLDS, type CheckResult, type Monitor, type StepView } from "../../kernel/monitor.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import type { World } from "../../kernel/world.ts";
-import { logEventIn, type LogDataOf } from "../notes.ts";
-import { afterStep, calm, calmSince, linkOf, longestCalm, spoiltWays } from "./disturbances.ts";
-import type { Disturbances } from "./disturbances.ts";
-import type { logEvents } from "./en/notes.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  HOLDS,
+  logEventIn,
+  ruleOn,
+  type CheckResult,
+  type EventId,
+  type LogDataOf,
+  type Micros,
+  type Monitor,
+  type NodeId,
+  type Settings,
+  type StepView,
+  type World,
+} from "#sdk";
+import {
+  afterStep,
+  calm,
+  calmSince,
+  linkOf,
+  longestCalm,
+  spoiltWays,
+  type Disturbances,
+} from "./faults.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import * as parameters from "./parameters.ts";
-import { standingOf } from "./world.ts";
+import { standingOf } from "./selectors.ts";
 
 interface Checked {
   readonly disturbances: Disturbances;

@@ -11,11 +11,9 @@
  * round one of those confirmed as failed is pinged (Serf's reconnect): two halves of a group find each other again. Everybody's name is
  * known from the start.
  */
-import { ruleOn } from "../../kernel/settings.ts";
-import { protocol } from "../../sdk/protocol/protocol.ts";
-import type { Received } from "../machine.ts";
+import { protocol, ruleOn, type Received } from "#sdk";
 import type { Ack, SwimMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { INCARNATION, INDIRECT_PROBE, protocolPeriod, SUSPICION } from "./parameters.ts";
 import * as state from "./state.ts";
 import { isAwaited, isSilent, type MemberContext } from "./state.ts";

@@ -1,5 +1,5 @@
 /** What members say to each other, by the paper's names (Das, Gupta & Motivala 2002, Figure 1 and §4). */
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "#sdk";
 
 /** What one member holds of another. `confirm`: confirmed as failed. */
 export type Status = "alive" | "suspect" | "confirm";

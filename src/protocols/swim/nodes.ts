@@ -1,9 +1,8 @@
 /** The group as lessons and tests put it together: members that all know each other's names. */
-import type { NodeSpec } from "../../kernel/scenario.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
+import { MILLISECOND, type NodeSpec } from "#sdk";
 import { memberNode } from "./machine.ts";
 import type { MemberConfig } from "./state.ts";
-import { MEMBER } from "./world.ts";
+import { MEMBER } from "./selectors.ts";
 
 /** Two slowest messages, and a little. */
 const config: MemberConfig = { ackTimeout: 120 * MILLISECOND };

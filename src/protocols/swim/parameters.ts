@@ -1,6 +1,5 @@
 /** What the protocol's numbers come to under the settings: times in local µs. */
-import type { Settings } from "../../kernel/settings.ts";
-import { parseDuration, type Micros } from "../../kernel/time.ts";
+import { parseDuration, type Micros, type Settings } from "#sdk";
 
 export const SUSPICION = "suspicion";
 export const INDIRECT_PROBE = "indirect-probe";

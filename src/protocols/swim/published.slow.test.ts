@@ -5,11 +5,11 @@
  * themselves.
  */
 import { describe, expect, test } from "vitest";
-import { emptyScript } from "../../kernel/intervention.ts";
-import { Run } from "../../kernel/run.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
+import { MILLISECOND, SECOND } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
 import type { Ping } from "./messages.ts";
-import { firstPings } from "./meters.ts";
+import { firstPings } from "./metrics.ts";
 import { retransmitLimit } from "./parameters.ts";
 import {
   expectedFirstDetection,

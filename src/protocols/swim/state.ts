@@ -1,13 +1,20 @@
 /** A member's context, and its actions. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { between, drawAgain, pick, type RandomValue } from "../../kernel/chance.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ProtocolNode } from "../../sdk/protocol/node.ts";
-import type { Received } from "../machine.ts";
-import type { Logged } from "../notes.ts";
+import {
+  between,
+  drawAgain,
+  pick,
+  ruleOn,
+  type Boot,
+  type Logged,
+  type Micros,
+  type NodeId,
+  type ProtocolNode,
+  type RandomValue,
+  type Received,
+  type Settings,
+} from "#sdk";
 import type { Ack, MemberStatus, SwimMessage, Update } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import type { logEvents } from "./text.ts";
 import { overrides } from "./overrides.ts";
 import * as parameters from "./parameters.ts";
 

@@ -1,11 +1,19 @@
 /** How a member and what goes between members show. */
-import type { Message } from "../../kernel/behavior.ts";
-import type { Cell, MessageView, Tone } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyles, StateStyle } from "../look.ts";
-import { help } from "./en/help.ts";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  type Cell,
+  type Message,
+  type MessageStyles,
+  type MessageView,
+  type StateStyle,
+  type Tone,
+} from "#sdk";
+import { help, logEvents } from "./text.ts";
 import type { Status, SwimMessage, Update } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
 import type { MemberContext, MemberDisk } from "./state.ts";
 
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────

@@ -2,8 +2,7 @@
  * A client of two-phase commit: has the coordinator book or cancel a day at all participants at once, and looks at one
  * participant's free places by itself. A request is repeated under its number, by which the coordinator knows it.
  */
-import { drawAgain, happens, pick } from "../../kernel/chance.ts";
-import { defineClient, type ClientConfig } from "../client.ts";
+import { defineClient, drawAgain, happens, pick, type ClientConfig } from "#sdk";
 
 export interface BookingClientConfig extends ClientConfig {
   readonly days: readonly string[];

@@ -1,8 +1,5 @@
 /** What a coordinator knows, what of it is on its disk, and the pure functions that move it. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { ClientRequest } from "../client.ts";
+import { ruleOn, type Boot, type ClientRequest, type Micros, type NodeId } from "#sdk";
 import type { Decision, Refusal, Tx, Work } from "./messages.ts";
 
 /** A coordinator's parameters, in local µs. All times here are its monotonic clock's. */

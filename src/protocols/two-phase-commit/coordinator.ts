@@ -12,15 +12,28 @@
  * before that, a node that is silent is asked again. Several transactions may be under way; each is numbered. The work travels
  * with the question, as in Sinfonia's minitransactions (Aguilera et al. 2007).
  */
-import type { NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
+import {
+  listProtocol,
+  type ClientReply,
+  type ClientRequest,
+  type NodeEvent,
+  type NodeId,
+  type Received,
+  type StepInput,
+} from "#sdk";
 import * as state from "./coordinator-state.ts";
 import { decide, type CoordinatorContext, type Transaction } from "./coordinator-state.ts";
-import { decisionMessage } from "./messages.ts";
-import type { Ack, CommitMessage, Decision, DecisionReq, No, VoteReq, Yes } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import {
+  decisionMessage,
+  type Ack,
+  type CommitMessage,
+  type Decision,
+  type DecisionReq,
+  type No,
+  type VoteReq,
+  type Yes,
+} from "./messages.ts";
+import type { logEvents } from "./text.ts";
 
 const define = listProtocol<CoordinatorContext, typeof logEvents, CommitMessage>();
 

@@ -1,11 +1,8 @@
 /** How long a day is locked: what it costs to wait for the coordinator. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { TimeLine } from "../../sdk/view/figure.ts";
-import type { VisualMetric } from "../../sdk/view/visual-meter.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
+import { SECOND, type Micros, type NodeId, type TimeLine, type VisualMetric } from "#sdk";
 import type { Tx } from "./messages.ts";
 import { isPrepared } from "./participant-state.ts";
-import { participantIn, participantsOf } from "./world.ts";
+import { participantIn, participantsOf } from "./selectors.ts";
 
 interface Lock {
   readonly node: NodeId;

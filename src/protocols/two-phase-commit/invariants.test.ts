@@ -3,13 +3,11 @@
  * that misses a vote, a participant that misses the decision.
  */
 import { expect, test } from "vitest";
-import type { Behavior } from "../../kernel/behavior.ts";
-import { Run } from "../../kernel/run.ts";
-import { parseScript } from "../../kernel/script.ts";
-import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import { brokenInvariant } from "../../kernel/testing/troubled.ts";
-import { SECOND } from "../../kernel/time.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
+import { SECOND, type Behavior, type LessonScenario } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { commitCluster } from "./testing/cluster.ts";
 
 function play(scenario: LessonScenario, lines: readonly string[]): Run {

@@ -3,14 +3,22 @@
  * coordinator or a participant; it reaches a decision when it commits or aborts a transaction, in its log or, where a rule
  * is off, in its memory.
  */
-import { assuming, disksSurvive } from "../../kernel/assumptions.ts";
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Monitor, StepView } from "../../kernel/monitor.ts";
-import { SECOND, type Micros } from "../../kernel/time.ts";
-import type { EventId } from "../../kernel/trace.ts";
-import { causeOf, defineChecks, remember, violated } from "../judging.ts";
-import type { LogEvents } from "../notes.ts";
-import { invariantInfo, verdicts } from "./en/promises.ts";
+import {
+  assuming,
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  remember,
+  SECOND,
+  violated,
+  type EventId,
+  type LogEvents,
+  type Micros,
+  type Monitor,
+  type NodeId,
+  type StepView,
+} from "#sdk";
+import { invariantInfo, verdicts } from "./text.ts";
 import type { CommitMessage, Decision, Tx, Yes } from "./messages.ts";
 import {
   coordinatorIn,
@@ -20,7 +28,7 @@ import {
   participantsOf,
   positionsOf,
   preparedOf,
-} from "./world.ts";
+} from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<LogEvents, CommitMessage>();
 

@@ -1,7 +1,5 @@
 /** What lessons on two-phase commit share: their nodes' looks, and what clients may be asked by hand. */
-import type { OperationSpec } from "../../kernel/scenario.ts";
-import type { NodeRenderer } from "../../sdk/view/view.ts";
-import { clientRenderer } from "../client-view.ts";
+import { clientRenderer, type NodeRenderer, type OperationSpec } from "#sdk";
 import { coordinatorRenderer, message, participantRenderer } from "./view.ts";
 
 export const commitRenderers: Readonly<Record<string, NodeRenderer>> = {

@@ -2,7 +2,7 @@
  * The messages of two-phase commit by the names of Bernstein, Hadzilacos and Goodman (1987, §7.4), with the acknowledgement
  * by which Gray's coordinator (1978) knows that it may forget.
  */
-import type { ClientReply, ClientRequest } from "../client.ts";
+import type { ClientReply, ClientRequest } from "#sdk";
 
 /** A transaction's number, given by the coordinator: `T3` where people read it. */
 export type Tx = number;

@@ -1,7 +1,7 @@
 /** The pure parts of a participant, whatever it has been asked and told, in whatever order. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Boot } from "../../kernel/behavior.ts";
+import type { Boot } from "#sdk";
 import type { Decision, Work } from "./messages.ts";
 import {
   abortAlone,

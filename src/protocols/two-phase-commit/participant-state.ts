@@ -1,7 +1,5 @@
 /** What a participant knows, what of it is on its disk, and the pure functions that move it. */
-import type { Boot, NodeId } from "../../kernel/behavior.ts";
-import { ruleOn, type Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
+import { ruleOn, type Boot, type Micros, type NodeId, type Settings } from "#sdk";
 import type { Decision, Refusal, Tx, Work } from "./messages.ts";
 
 /** A participant's parameters. Times are local µs, here and below its monotonic clock's. */

@@ -7,13 +7,24 @@
  *
  * Locks are not waited for: who finds one votes No.
  */
-import { ruleOn } from "../../kernel/settings.ts";
-import type { ClientReply, ClientRequest } from "../client.ts";
-import type { StepInput, Received } from "../machine.ts";
-import { listProtocol } from "../program.ts";
-import { decisionMessage } from "./messages.ts";
-import type { Abort, Commit, Decision, DecisionReq, VoteReq, CommitMessage } from "./messages.ts";
-import type { logEvents } from "./en/notes.ts";
+import {
+  listProtocol,
+  ruleOn,
+  type ClientReply,
+  type ClientRequest,
+  type Received,
+  type StepInput,
+} from "#sdk";
+import {
+  decisionMessage,
+  type Abort,
+  type Commit,
+  type CommitMessage,
+  type Decision,
+  type DecisionReq,
+  type VoteReq,
+} from "./messages.ts";
+import type { logEvents } from "./text.ts";
 import * as state from "./participant-state.ts";
 import type { ParticipantContext } from "./participant-state.ts";
 

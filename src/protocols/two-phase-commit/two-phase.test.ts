@@ -5,13 +5,12 @@
  * here, and their published numbers of states check the transcription.
  */
 import { expect, test } from "vitest";
-import { seedCount, testSize } from "../../../build/test-tiers.ts";
-import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
-import { brokenInvariant, FAULT_DURATION, runWithFaults } from "../../kernel/testing/troubled.ts";
-import { SECOND } from "../../kernel/time.ts";
+import { HOLDS, SECOND, type CheckResult, type Monitor } from "#sdk";
+import { seedCount, testSize } from "../../../tools/vite/test-tiers.ts";
+import { brokenInvariant, FAULT_DURATION, runWithFaults } from "../../sim/testing/faulty-run.ts";
 import type { Tx } from "./messages.ts";
 import { commitCluster } from "./testing/cluster.ts";
-import { coordinatorIn, participantIn } from "./world.ts";
+import { coordinatorIn, participantIn } from "./selectors.ts";
 
 const SEEDS = Math.min(200, seedCount(200));
 

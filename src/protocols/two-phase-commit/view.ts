@@ -1,13 +1,30 @@
 /** How the coordinator, the participants and what they send show: their logs as cells, one column for each transaction. */
-import type { Badge, Cell, Field, Glyph, Tone } from "../../sdk/view/view.ts";
-import { inMemory, legendOf, messageView, onDisk, rendererOf } from "../look.ts";
-import type { MessageStyle, MessageStyles, StateStyle, NodeStyle } from "../look.ts";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  type Badge,
+  type Cell,
+  type Field,
+  type Glyph,
+  type MessageStyle,
+  type MessageStyles,
+  type NodeStyle,
+  type StateStyle,
+  type Tone,
+} from "#sdk";
 import type { CoordinatorContext, CoordinatorRecord, Transaction } from "./coordinator-state.ts";
-import { help, participantHelp } from "./en/help.ts";
+import { help, logEvents, participantHelp } from "./text.ts";
 import type { CommitMessage, Tx, Work } from "./messages.ts";
-import { logEvents } from "./en/notes.ts";
-import { holderOf, isPrepared } from "./participant-state.ts";
-import type { Entry, ParticipantContext, ParticipantRecord } from "./participant-state.ts";
+import {
+  holderOf,
+  isPrepared,
+  type Entry,
+  type ParticipantContext,
+  type ParticipantRecord,
+} from "./participant-state.ts";
 
 export const messages: MessageStyles<CommitMessage> = {
   VoteReq: style("square", "leader", "your vote?"),

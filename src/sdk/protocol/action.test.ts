@@ -1,10 +1,10 @@
 /** The effects that an action produces. Every step runs on the compiled chart and is checked against XState's interpreter. */
 import { expect, expectTypeOf, test } from "vitest";
-import type { Boot } from "../../kernel/behavior.ts";
-import type { MachineBehavior } from "../../protocols/machine.ts";
-import type { LogEvent } from "../../protocols/notes.ts";
-import { compile } from "../../statechart/compile.ts";
-import { checkedByXState } from "../../statechart/testing/oracle.ts";
+import type { Boot } from "../../sim/behavior.ts";
+import type { MachineBehavior } from "./machine.ts";
+import type { LogEvent } from "../logs.ts";
+import { compile } from "../../sim/statechart/compile.ts";
+import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
 import type { ProtocolNode } from "./node.ts";
 import { protocol } from "./protocol.ts";
 

@@ -1,13 +1,13 @@
 /** Turns a sequential function into a statechart action, and writes durable fields to disk ahead of its messages. */
 import { enqueueActions } from "xstate";
-import type { Effect, Message, NodeId, Operation, ReturnParams } from "../../kernel/behavior.ts";
-import type { RandomValue } from "../../kernel/chance.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Action } from "../../protocols/chart.ts";
-import { randomOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
-import type { LogEvents } from "../../protocols/notes.ts";
-import { Draft } from "../../statechart/draft.ts";
-import type { ActionFrame } from "../../statechart/stepper.ts";
+import type { Effect, Message, NodeId, Operation, ReturnParams } from "../../sim/behavior.ts";
+import type { RandomValue } from "../../sim/random.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { Action } from "./chart.ts";
+import { randomOf, monotonicOf, nowOf } from "./machine.ts";
+import type { LogEvents } from "../logs.ts";
+import { Draft } from "../../sim/statechart/draft.ts";
+import type { ActionFrame } from "../../sim/statechart/stepper.ts";
 import type { ProtocolNode, TimerOptions } from "./node.ts";
 import { currentEvent, evaluateDelay, type Delays } from "./setup.ts";
 

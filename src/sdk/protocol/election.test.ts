@@ -1,15 +1,15 @@
 /** A complete protocol written with `protocol()`: leader election with one vote per term (Ongaro & Ousterhout 2014, §5.2). */
 import { expect, test } from "vitest";
-import type { Behavior, NodeId } from "../../kernel/behavior.ts";
-import { between } from "../../kernel/chance.ts";
-import { emptyScript, type TimedIntervention } from "../../kernel/intervention.ts";
-import { Run } from "../../kernel/run.ts";
-import { ruleOn } from "../../kernel/settings.ts";
-import { bareRule, bareScenario } from "../../kernel/testing/bare.ts";
-import { MILLISECOND, SECOND } from "../../kernel/time.ts";
-import { contextOf, type MachineBehavior, type Received } from "../../protocols/machine.ts";
-import { logEventIn, type LogEvent } from "../../protocols/notes.ts";
-import { checkedByXState } from "../../statechart/testing/oracle.ts";
+import type { Behavior, NodeId } from "../../sim/behavior.ts";
+import { between } from "../../sim/random.ts";
+import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
+import { ruleOn } from "../../sim/settings.ts";
+import { bareRule, bareScenario } from "../../sim/testing/bare.ts";
+import { MILLISECOND, SECOND } from "../../sim/time.ts";
+import { contextOf, type MachineBehavior, type Received } from "./machine.ts";
+import { logEventIn, type LogEvent } from "../logs.ts";
+import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
 import { protocol } from "./protocol.ts";
 
 type RequestVote = { readonly type: "RequestVote"; readonly term: number };

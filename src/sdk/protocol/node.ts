@@ -1,8 +1,8 @@
 /** The `node` that every action receives: everything a protocol can read or do while it handles one event. */
-import type { Message, NodeId, Operation, ReturnParams } from "../../kernel/behavior.ts";
-import type { RandomValue } from "../../kernel/chance.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { LogDataOf, LogEvents } from "../../protocols/notes.ts";
+import type { Message, NodeId, Operation, ReturnParams } from "../../sim/behavior.ts";
+import type { RandomValue } from "../../sim/random.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { LogDataOf, LogEvents } from "../logs.ts";
 
 /** The arguments of `log` after the event's name. An event whose text takes no data needs none. */
 export type LogData<T> = unknown extends LogDataOf<T> ? [data?: object] : [data: LogDataOf<T>];

@@ -1,8 +1,8 @@
 /** The entry point for writing a protocol. Start with {@link protocol}. */
-import type { Behavior, Boot, Message, NodeId } from "../../kernel/behavior.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Action, Chart } from "../../protocols/chart.ts";
-import type { LogEvents } from "../../protocols/notes.ts";
+import type { Behavior, Boot, Message, NodeId } from "../../sim/behavior.ts";
+import type { Settings } from "../../sim/settings.ts";
+import type { Action, Chart } from "./chart.ts";
+import type { LogEvents } from "../logs.ts";
 import { createAction } from "./action.ts";
 import type { ProtocolNode } from "./node.ts";
 import { setupMachine, type Delays, type Guards } from "./setup.ts";

@@ -1,12 +1,12 @@
 /** Connects guards, delays, and settings to XState. Both `protocol()` and the older `program()` build on this. */
 import { assign, setup, type AnyEventObject } from "xstate";
-import type { Behavior, Boot, Message, NodeEvent } from "../../kernel/behavior.ts";
-import type { RandomValue } from "../../kernel/chance.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { Action, Chart } from "../../protocols/chart.ts";
-import { defineNode, randomOf, monotonicOf, nowOf } from "../../protocols/machine.ts";
-import { effects } from "../../statechart/stepper.ts";
+import type { Behavior, Boot, Message, NodeEvent } from "../../sim/behavior.ts";
+import type { RandomValue } from "../../sim/random.ts";
+import type { Settings } from "../../sim/settings.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { Action, Chart } from "./chart.ts";
+import { defineNode, randomOf, monotonicOf, nowOf } from "./machine.ts";
+import { effects } from "../../sim/statechart/stepper.ts";
 
 /** Conditions for transitions, keyed by the names that learners see in the statechart. */
 export type Guards<C> = Readonly<Record<string, (context: C, event: never) => boolean>>;

@@ -2,15 +2,15 @@
  * Follows a run as an attempt to bring something about: one's own turn in a lesson's scenes, or a promise broken by hand.
  * Judged is the trace alone, so that a run that was shared is told what the run that was played was told.
  */
-import type { Script } from "../../kernel/intervention.ts";
-import { ActionError, type Branch, type Run } from "../../kernel/run.ts";
+import type { Script } from "../../sim/intervention.ts";
+import { ActionError, type Branch, type Run } from "../../sim/run.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { formatIntervention } from "../../kernel/script-text.ts";
-import { parseScript } from "../../kernel/script.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { EventId, TraceEvent } from "../../kernel/trace.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
-import { unknownWord } from "../../kernel/words.ts";
+import { formatIntervention } from "../../sim/script-text.ts";
+import { parseScript } from "../../sim/script.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { EventId, TraceEvent } from "../../sim/trace.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { unknownWord } from "../../sim/suggest.ts";
 import { breaksInvariant, type Goal, type Watch } from "./goal.ts";
 import { recordsOf } from "./record.ts";
 import type { Task } from "./scenes.ts";

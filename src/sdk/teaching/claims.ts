@@ -13,15 +13,15 @@
  * A claim's words must stand together in the line that it is compared with. Parts between commas, and the fields of a note, may stand
  * anywhere in it. “# ” and a capital begin a comment that claims nothing.
  */
-import type { Script, TimedIntervention } from "../../kernel/intervention.ts";
-import { Run } from "../../kernel/run.ts";
+import type { Script, TimedIntervention } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
 import { formatEvent, formatTime, standingIn } from "../view/run-text.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { formatIntervention, formatScript } from "../../kernel/script-text.ts";
-import { parseActions, parseScript, ScriptError } from "../../kernel/script.ts";
-import { parseDuration, SECOND, type Micros } from "../../kernel/time.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
-import { unknownWord } from "../../kernel/words.ts";
+import { formatIntervention, formatScript } from "../../sim/script-text.ts";
+import { parseActions, parseScript, ScriptError } from "../../sim/script.ts";
+import { parseDuration, SECOND, type Micros } from "../../sim/time.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { unknownWord } from "../../sim/suggest.ts";
 
 /** A claim and what the run says of it. */
 export interface CheckedClaim {

@@ -1,5 +1,5 @@
-import type { Micros } from "../../kernel/time.ts";
-import type { TraceEvent } from "../../kernel/trace.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { TraceEvent } from "../../sim/trace.ts";
 
 /** Watches a run, event by event, for what is to be brought about. */
 export interface Watch {

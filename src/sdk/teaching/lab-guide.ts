@@ -1,6 +1,6 @@
 /** What a lesson's lab puts on its first screen, and what its explanation pane says. This is plain data. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { NodeId } from "../../sim/behavior.ts";
+import type { Micros } from "../../sim/time.ts";
 
 /**
  * The same thought at each explanation level. Experts read the student text unless they have their own.

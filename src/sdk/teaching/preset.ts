@@ -1,4 +1,4 @@
-import type { World } from "../../kernel/world.ts";
+import type { World } from "../../sim/world.ts";
 
 interface PresetInfo {
   readonly id: string;

@@ -2,9 +2,9 @@
  * The shortest bad run that the search has found without a rule: the record for who breaks a promise without that rule by
  * hand.
  */
-import type { Scenario } from "../../kernel/scenario.ts";
+import type { Scenario } from "../../sim/scenario.ts";
 
-/** What the search has found with something switched off, as a lesson's `convictions.json` keeps it. */
+/** What the search has found with something switched off, as a lesson's `counterexamples.json` keeps it. */
 export interface Counterexample {
   /** The rule that was off, or `mode AP`: a setting. */
   readonly off: string;

@@ -1,9 +1,9 @@
 /**
  * A lesson as a sequence of scenes. Each scene has one idea and a quiet run of its own; its beats play a stretch of that run and
- * stop at what matters. Written as `lesson.md`, read by `build/lessons.ts`.
+ * stop at what matters. Written as `lesson.md`, read by `tools/vite/lessons.ts`.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { NodeId } from "../../sim/behavior.ts";
+import type { Micros } from "../../sim/time.ts";
 
 /**
  * Figures that every lesson has: what each node holds, who had which role when, what clients asked; and a space–time diagram with

@@ -1,9 +1,9 @@
 /** Judges a task of a lesson's scenes: what has to happen is told in the words in which the terminal prints events. */
 import { formatEvent } from "../view/run-text.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { parseScript } from "../../kernel/script.ts";
-import type { Settings } from "../../kernel/settings.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
+import { parseScript } from "../../sim/script.ts";
+import type { Settings } from "../../sim/settings.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { tells } from "./claims.ts";
 import type { Goal } from "./goal.ts";
 import type { Task } from "./scenes.ts";

@@ -1,4 +1,4 @@
-import { bareScenario } from "../../kernel/testing/bare.ts";
+import { bareScenario } from "../../sim/testing/bare.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 
 /** Returns a lesson's scenario for tests: the given fields, default links, and nothing else. */

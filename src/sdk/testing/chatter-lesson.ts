@@ -1,7 +1,7 @@
 /** The simulator's test scenarios with a presenter and a layout, for tests of code that shows a run. */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { NodeSpec } from "../../kernel/scenario.ts";
-import { chatterScenario, chosenScenario } from "../../kernel/testing/chatter.ts";
+import type { NodeId } from "../../sim/behavior.ts";
+import type { NodeSpec } from "../../sim/scenario.ts";
+import { chatterScenario, chosenScenario } from "../../sim/testing/chatter.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
 import type { NodeView, NodeRenderer } from "../view/view.ts";
 import { bareLesson } from "./bare-lesson.ts";

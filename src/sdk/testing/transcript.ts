@@ -1,11 +1,11 @@
 /** A run as text that people review: what was delivered and lost, what nodes said and became, and how all ended. */
-import { Run } from "../../kernel/run.ts";
+import { Run } from "../../sim/run.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { parseScript } from "../../kernel/script.ts";
-import { scriptSchemaOf } from "../../kernel/vocabulary.ts";
-import { formatIntervention } from "../../kernel/script-text.ts";
-import { SECOND } from "../../kernel/time.ts";
-import type { TraceEvent } from "../../kernel/trace.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { formatIntervention } from "../../sim/script-text.ts";
+import { SECOND } from "../../sim/time.ts";
+import type { TraceEvent } from "../../sim/trace.ts";
 
 /** @param lines a script's lines after its scenario. */
 export function transcriptOf(

@@ -2,8 +2,8 @@
  * Pictures of a lesson's idea, drawn live beside its scenes. A protocol gives data only: who has confirmed, what each server has
  * voted, when which lease ran. Cells and spans are coloured as everything on the stage is: by role, or by term.
  */
-import type { NodeId } from "../../kernel/behavior.ts";
-import type { Micros } from "../../kernel/time.ts";
+import type { NodeId } from "../../sim/behavior.ts";
+import type { Micros } from "../../sim/time.ts";
 import type { Tone } from "./view.ts";
 
 export type Figure =

@@ -1,11 +1,11 @@
 /** A run as text: each event in a line, and what stands at each node at a moment. For the terminal and for claims about prepared runs. */
-import type { Message, NodeId } from "../../kernel/behavior.ts";
-import { describeOperation, formatValue } from "../../kernel/operation.ts";
+import type { Message, NodeId } from "../../sim/behavior.ts";
+import { describeOperation, formatValue } from "../../sim/operation.ts";
 import type { LessonScenario } from "../lesson-scenario.ts";
-import { formatIntervention } from "../../kernel/script-text.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { TraceEvent, TraceEventOf } from "../../kernel/trace.ts";
-import { progressAt, type NodeState, type World } from "../../kernel/world.ts";
+import { formatIntervention } from "../../sim/script-text.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { TraceEvent, TraceEventOf } from "../../sim/trace.ts";
+import { progressAt, type NodeState, type World } from "../../sim/world.ts";
 
 /** The event in one line without its time: `n2 gets “write x Oslo” from n1`, `c1 RETURNS write Oslo: ok (by n1)`. */
 export function formatEvent(event: TraceEvent, scenario: LessonScenario): string {

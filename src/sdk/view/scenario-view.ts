@@ -1,4 +1,4 @@
-import type { NodeId } from "../../kernel/behavior.ts";
+import type { NodeId } from "../../sim/behavior.ts";
 import type { LegendEntry, NodeRenderer } from "./view.ts";
 import type { VisualMetric } from "./visual-meter.ts";
 

@@ -2,8 +2,8 @@
  * How protocols show themselves: plain data that crosses to the page. A protocol's `view.ts` makes it; stage and
  * panels draw it without knowing the protocol.
  */
-import type { Message, NodeId } from "../../kernel/behavior.ts";
-import type { Chart, ChartState } from "../../kernel/chart.ts";
+import type { Message, NodeId } from "../../sim/behavior.ts";
+import type { Chart, ChartState } from "../../sim/chart.ts";
 
 /** A role's colour family in the look's tokens. */
 export type Tone = "leader" | "follower" | "candidate" | "crashed" | "traitor" | "client" | "plain";

@@ -1,5 +1,5 @@
-import type { Metric } from "../../kernel/monitor.ts";
-import type { World } from "../../kernel/world.ts";
+import type { Metric } from "../../sim/monitor.ts";
+import type { World } from "../../sim/world.ts";
 import type { Figure } from "./figure.ts";
 import type { Plot } from "./plot.ts";
 

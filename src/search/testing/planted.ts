@@ -2,11 +2,11 @@
  * A lesson for the search's own tests, without a protocol: a sender counts aloud, three receivers write down what they hear.
  * Each rule switched off plants one bug, and it is known how many interventions that one takes.
  */
-import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../../kernel/behavior.ts";
-import { HOLDS, type CheckResult, type Monitor } from "../../kernel/monitor.ts";
+import type { Behavior, Boot, Effect, NodeId, NodeEvent } from "../../sim/behavior.ts";
+import { HOLDS, type CheckResult, type Monitor } from "../../sim/monitor.ts";
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
 import { bareLesson } from "../../sdk/testing/bare-lesson.ts";
-import { MILLISECOND } from "../../kernel/time.ts";
+import { MILLISECOND } from "../../sim/time.ts";
 import type { NodeRenderer } from "../../sdk/view/view.ts";
 
 const NUMBERS = 4;

@@ -1,13 +1,13 @@
 /** A lab without a browser: the real worker host, and what the page would show for its run. */
 import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
-import type { Micros } from "../../kernel/time.ts";
-import type { RunSnapshot } from "../../wire/activity.ts";
-import type { Frame, TraceRow } from "../../wire/frame.ts";
-import { headlineMetrics, type MetricCard } from "../../wire/headline-metrics.ts";
-import type { Level } from "../../wire/level.ts";
-import type { LabGuide, Manifest } from "../../wire/manifest.ts";
-import type { Reply, Request } from "../../wire/sentences.ts";
-import { describeSituation, type Situation } from "../../wire/situation.ts";
+import type { Micros } from "../../sim/time.ts";
+import type { RunSnapshot } from "../messages/activity.ts";
+import type { Frame, TraceRow } from "../messages/frame.ts";
+import { headlineMetrics, type MetricCard } from "../messages/headline-metrics.ts";
+import type { Level } from "../messages/level.ts";
+import type { LabGuide, Manifest } from "../messages/manifest.ts";
+import type { Reply, Request } from "../messages/index.ts";
+import { describeSituation, type Situation } from "../messages/situation.ts";
 import { Host } from "../host.ts";
 
 /** The page updates its panels about this often at normal speed, in simulated µs. */

@@ -1,16 +1,13 @@
 /** As many generals as a test wants, for the tests of this protocol. */
-import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
+import { lesson, MILLISECOND, SECOND, type LessonScenario, type LinkConditions } from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { commander } from "../commander.ts";
 import { interactiveConsistency } from "../invariants.ts";
 import { ENOUGH_LOYAL } from "../lieutenant-state.ts";
 import { lieutenant } from "../lieutenant.ts";
-import { messagesPerOrder } from "../meters.ts";
+import { messagesPerOrder } from "../metrics.ts";
 import type { Schedule } from "../schedule.ts";
-import { byzantineBehaviors } from "../treacheries.ts";
+import { byzantineBehaviors } from "../byzantine-behaviors.ts";
 import { generalsRenderers } from "../view.ts";
 
 /** Orders at 1 s, 2 s, …; rounds of 100 ms. */

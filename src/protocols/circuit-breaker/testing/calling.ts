@@ -1,10 +1,8 @@
 /** Callers and their server without a lesson, for tests. */
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
-import { workloadParameter } from "../../workload.ts";
+import { lesson, MILLISECOND, workloadParameter } from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { goodputReturns, retriesBounded, retriesSpread } from "../invariants.ts";
-import { loadAndGoodput } from "../meters.ts";
+import { loadAndGoodput } from "../metrics.ts";
 import { callingNodes, callingTimers } from "../nodes.ts";
 import { BREAKER, JITTER, RETRY_BUDGET } from "../state.ts";
 import { callingRenderers } from "../view.ts";

@@ -1,14 +1,11 @@
 /** Three replicas of a store and a client at each, who ask by hand, for the tests of this protocol. n1 is the sequencer. */
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
-import { dataOperations } from "../../workload.ts";
+import { dataOperations, lesson, MILLISECOND, SECOND, type LessonScenario } from "#sdk";
 import { storeClient, type StoreClientConfig } from "../client.ts";
 import { consistency } from "../invariants.ts";
-import { rules } from "../en/rules.ts";
+import { rules } from "../text.ts";
 import { stores } from "../lesson.ts";
 import type { ReplicaConfig, Store } from "../store.ts";
-import { REPLICA } from "../world.ts";
+import { REPLICA } from "../selectors.ts";
 
 /** Messages take 10 ms. */
 export function clusterOf(store: Store): LessonScenario {

@@ -1,10 +1,8 @@
 /** A service of consistent hashing without a lesson, for tests: so many nodes and keys, a fixed delay. */
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
-import { serviceLinks, workloadParameter } from "../../workload.ts";
+import { lesson, MILLISECOND, serviceLinks, workloadParameter } from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { loadBound, lookupsFind, monotone, noKeyLost } from "../invariants.ts";
-import { keysMoved, loadSpread } from "../meters.ts";
+import { keysMoved, loadSpread } from "../metrics.ts";
 import { HANDOFF, KEEP_UNTIL_RECEIVED, SAME_VIEW } from "../node-state.ts";
 import { hashingNodes, hashingOperations, type HashingService } from "../nodes.ts";
 import { keysUpTo, PLACEMENTS } from "../placement.ts";

@@ -1,18 +1,21 @@
 /** Three replicas that share an object of each type, and two clients, for tests. */
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson, USUAL_FAULTS } from "../../lesson.ts";
-import { workloadParameter } from "../../workload.ts";
+import {
+  lesson,
+  MILLISECOND,
+  SECOND,
+  USUAL_FAULTS,
+  workloadParameter,
+  type LessonScenario,
+} from "#sdk";
 import { clientConfig, crdtClient } from "../client.ts";
 import { addWins, causalDelivery, countedOnce, strongConvergence } from "../invariants.ts";
-import { spreadParameter } from "../en/knobs.ts";
-import { rules } from "../en/rules.ts";
+import { rules, spreadParameter } from "../text.ts";
 import { crdtOperations } from "../operations.ts";
 import { replicaNode } from "../machine.ts";
 import type { Schema } from "../objects.ts";
 import type { ReplicaConfig } from "../state.ts";
 import { crdtLegend, crdtRenderers } from "../view.ts";
-import { REPLICA } from "../world.ts";
+import { REPLICA } from "../selectors.ts";
 
 const schema: Schema = {
   likes: "g-counter",

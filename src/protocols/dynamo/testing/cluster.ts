@@ -1,17 +1,20 @@
 /** Five nodes and three clients that ask by hand, for the tests of this protocol. x belongs to n1, n2, n3; y to n3, n4, n5. */
-import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareRule } from "../../../kernel/testing/bare.ts";
+import {
+  dataOperations,
+  MILLISECOND,
+  SECOND,
+  type LessonScenario,
+  type LinkConditions,
+} from "#sdk";
+import { bareRule } from "../../../sim/testing/bare.ts";
 import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { dataOperations } from "../../workload.ts";
 import { dynamoClient, type DynamoClientConfig } from "../client.ts";
 import { dynamoInvariants } from "../invariants.ts";
 import { dynamoRenderers, validateQuorums } from "../lesson.ts";
 import { dynamoNode } from "../machine.ts";
-import { staleness } from "../meters.ts";
+import { staleness } from "../metrics.ts";
 import { HINTED_HANDOFF, READ_REPAIR, STRICT_QUORUM, type DynamoConfig } from "../state.ts";
-import { REPLICA } from "../world.ts";
+import { REPLICA } from "../selectors.ts";
 
 const RING = ["n2", "n3", "n4", "n5", "n1"];
 

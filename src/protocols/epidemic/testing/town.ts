@@ -1,9 +1,8 @@
 /** Members without a lesson, for tests: so many, everyone linked with everyone. */
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
+import { lesson, SECOND } from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { everyoneHears, nothingForgotten } from "../invariants.ts";
-import { spreading } from "../meters.ts";
+import { spreading } from "../metrics.ts";
 import { members, TOWN, WAYS } from "../nodes.ts";
 import { ANTI_ENTROPY, MEMBER, STABLE_STORAGE } from "../state.ts";
 import { memberRenderer } from "../view.ts";

@@ -1,14 +1,18 @@
 /** Three servers, their disk and two clients that ask by hand, for the tests of this protocol. */
-import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
-import { dataOperations, workloadParameter } from "../../workload.ts";
+import {
+  dataOperations,
+  lesson,
+  MILLISECOND,
+  SECOND,
+  workloadParameter,
+  type LessonScenario,
+  type LinkConditions,
+} from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { failoverClient, type FailoverClientConfig } from "../client.ts";
 import { disk, FENCING, type DiskConfig } from "../disk.ts";
 import { failoverInvariants } from "../invariants.ts";
-import { crowns, refusals } from "../meters.ts";
+import { crowns, refusals } from "../metrics.ts";
 import { server } from "../server.ts";
 import { MAJORITY, type ServerConfig } from "../state.ts";
 import { failoverRenderers } from "../view.ts";

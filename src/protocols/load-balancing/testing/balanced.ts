@@ -1,9 +1,12 @@
 /** A balanced service without a lesson, for tests: so many servers, links as wished. */
-import type { Latency } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
-import { workloadParameter } from "../../workload.ts";
+import {
+  lesson,
+  MILLISECOND,
+  SECOND,
+  workloadParameter,
+  type Latency,
+  type LessonScenario,
+} from "#sdk";
 import { ALGORITHMS } from "../algorithms.ts";
 import { balancingInvariants } from "../invariants.ts";
 import {
@@ -12,10 +15,10 @@ import {
   balancedTimers,
   type BalancedService,
 } from "../lesson.ts";
-import { latencyPercentiles, queueLengths } from "../meters.ts";
+import { latencyPercentiles, queueLengths } from "../metrics.ts";
 import { HEALTH_CHECK, REDISPATCH, REQUEST_TIMEOUT } from "../state.ts";
 import { balancingRenderers } from "../view.ts";
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 
 export const SMALL: BalancedService = {
   servers: 3,

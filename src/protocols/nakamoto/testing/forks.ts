@@ -1,6 +1,6 @@
-import type { World } from "../../../kernel/world.ts";
+import type { World } from "#sdk";
 import { branches } from "../chain.ts";
-import { honestChains } from "../world.ts";
+import { honestChains } from "../selectors.ts";
 
 /** How many blocks deep the deepest fork between two honest peers is. */
 export function deepestFork(world: World): number {

@@ -1,18 +1,22 @@
 /** A small network of miners, a shop and an attacker, for tests. */
-import type { NodeSpec } from "../../../kernel/scenario.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND, type Micros } from "../../../kernel/time.ts";
-import { lesson, USUAL_FAULTS } from "../../lesson.ts";
+import {
+  lesson,
+  MILLISECOND,
+  USUAL_FAULTS,
+  type LessonScenario,
+  type Micros,
+  type NodeSpec,
+} from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { attackerNode, type AttackerConfig } from "../attacker.ts";
 import { commonPrefix, paymentsStay } from "../invariants.ts";
 import { CONFIRMATIONS, LONGEST_CHAIN } from "../lesson.ts";
-import { attackMetric, chainMetric } from "../meters.ts";
+import { attackMetric, chainMetric } from "../metrics.ts";
 import { minerNode } from "../miner.ts";
 import type { PeerConfig } from "../peer.ts";
 import { shopNode, type ShopConfig } from "../shop.ts";
 import { nakamotoRenderers } from "../view.ts";
-import { ATTACKER, MINER, SHOP } from "../world.ts";
+import { ATTACKER, MINER, SHOP } from "../selectors.ts";
 
 /**
  * So many miners in a line with equal power, the attacker at the first, the shop at the last.

@@ -1,9 +1,13 @@
 /** Two proposers (or three), five acceptors and two learners, for the tests of this protocol. */
-import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson, USUAL_FAULTS } from "../../lesson.ts";
+import {
+  lesson,
+  MILLISECOND,
+  SECOND,
+  USUAL_FAULTS,
+  type LessonScenario,
+  type LinkConditions,
+} from "#sdk";
+import { bareRule } from "../../../sim/testing/bare.ts";
 import type { AcceptorConfig } from "../acceptor-state.ts";
 import { acceptor } from "../acceptor.ts";
 import { consensus, p2c } from "../invariants.ts";

@@ -1,13 +1,16 @@
 /** Three servers, their operator and two clients that ask by hand, for the tests of this protocol. */
-import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
-import { workloadParameter } from "../../workload.ts";
+import {
+  lesson,
+  MILLISECOND,
+  SECOND,
+  workloadParameter,
+  type LessonScenario,
+  type LinkConditions,
+} from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { caller, replicationOperations, type CallerConfig } from "../client.ts";
 import { replicationInvariants } from "../invariants.ts";
-import { recovery, writeLatency } from "../meters.ts";
+import { recovery, writeLatency } from "../metrics.ts";
 import { operator, type OperatorConfig } from "../operator.ts";
 import { server } from "../server.ts";
 import { LONGEST_LOG, WAIT_FOR_BACKUP, type ServerConfig } from "../state.ts";

@@ -1,9 +1,7 @@
 /** What the empty entry at the beginning of a term is for (Ongaro & Ousterhout 2014, §5.4.2, §8). */
-import { jointCommitted } from "../../../structures/joint-quorum.ts";
-import { lastIndex, lastTerm } from "../../../structures/log.ts";
-import { causeOf, defineChecks, violated } from "../../judging.ts";
-import { invariantInfo, verdicts } from "../en/promises.ts";
-import { raftOf } from "../world.ts";
+import { causeOf, defineChecks, jointCommitted, lastIndex, lastTerm, violated } from "#sdk";
+import { invariantInfo, verdicts } from "../text.ts";
+import { raftOf } from "../selectors.ts";
 
 /** A leader that knows its whole log to be on a majority has committed all of it: no entry waits for a client to come. */
 export const storedIsCommitted = defineChecks().defineInvariant<null>({

@@ -1,16 +1,26 @@
 /** What must hold of Raft's elections, each folded incrementally over the run. */
-import type { NodeId } from "../../../kernel/behavior.ts";
-import { disksSurvive, timersRing } from "../../../kernel/assumptions.ts";
-import { readClock, readMonotonic } from "../../../kernel/clock.ts";
-import type { StepView } from "../../../kernel/monitor.ts";
-import { SECOND, type Micros } from "../../../kernel/time.ts";
-import type { EventId } from "../../../kernel/trace.ts";
-import type { NodeState, World } from "../../../kernel/world.ts";
-import { majority } from "../../../structures/quorum.ts";
-import { causeOf, forget, defineChecks, violated, type Violation } from "../../judging.ts";
-import { invariantInfo, verdicts } from "../en/promises.ts";
+import {
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  forget,
+  majority,
+  readClock,
+  readMonotonic,
+  SECOND,
+  timersRing,
+  violated,
+  type EventId,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type StepView,
+  type Violation,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts } from "../text.ts";
 import type { RaftContext } from "../state.ts";
-import { became, raftBefore, raftOf, SERVER } from "../world.ts";
+import { became, raftBefore, raftOf, SERVER } from "../selectors.ts";
 
 const { defineInvariant } = defineChecks();
 

@@ -1,14 +1,22 @@
 /** What must hold of Raft's logs (Ongaro & Ousterhout 2014, Figure 3), each folded incrementally over the run. */
-import type { NodeId } from "../../../kernel/behavior.ts";
-import { disksSurvive } from "../../../kernel/assumptions.ts";
-import type { EventId } from "../../../kernel/trace.ts";
-import type { World } from "../../../kernel/world.ts";
-import { entryAt, lastIndex, termAt, type Log } from "../../../structures/log.ts";
-import { causeOf, defineChecks, violated, type Violation } from "../../judging.ts";
-import { invariantInfo, verdicts } from "../en/promises.ts";
+import {
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  entryAt,
+  lastIndex,
+  termAt,
+  violated,
+  type EventId,
+  type Log,
+  type NodeId,
+  type Violation,
+  type World,
+} from "#sdk";
+import { invariantInfo, verdicts } from "../text.ts";
 import type { Command } from "../messages.ts";
 import type { RaftContext } from "../state.ts";
-import { appliedIn, became, logIn, raftBefore, raftOf, SERVER, serversOf } from "../world.ts";
+import { appliedIn, became, logIn, raftBefore, raftOf, SERVER, serversOf } from "../selectors.ts";
 
 const { defineInvariant } = defineChecks();
 

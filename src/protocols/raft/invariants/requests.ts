@@ -1,9 +1,7 @@
 /** What client sessions are for (Ongaro & Ousterhout 2014, §8; Ongaro 2014, §6.3), folded incrementally over the run. */
-import type { NodeId } from "../../../kernel/behavior.ts";
-import { disksSurvive } from "../../../kernel/assumptions.ts";
-import { causeOf, defineChecks, violated } from "../../judging.ts";
-import { invariantInfo, verdicts } from "../en/promises.ts";
-import { appliedIn } from "../world.ts";
+import { causeOf, defineChecks, disksSurvive, violated, type NodeId } from "#sdk";
+import { invariantInfo, verdicts } from "../text.ts";
+import { appliedIn } from "../selectors.ts";
 
 interface Effect {
   readonly op: number;

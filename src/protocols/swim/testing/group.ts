@@ -1,13 +1,13 @@
 /** A bare group for tests of the protocol: members, knobs and promises, nothing that a lesson adds. */
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareRule } from "../../../kernel/testing/bare.ts";
+import type { LessonScenario } from "#sdk";
+import { bareRule } from "../../../sim/testing/bare.ts";
 import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../invariants.ts";
-import { parameters } from "../en/knobs.ts";
+import { parameters } from "../text.ts";
 import { groupOf, swimLatency, swimTimers } from "../nodes.ts";
 import { INCARNATION, INDIRECT_PROBE, SUSPICION } from "../parameters.ts";
 import { memberRenderer } from "../view.ts";
-import { MEMBER } from "../world.ts";
+import { MEMBER } from "../selectors.ts";
 
 export function group(members: number, more: Partial<LessonScenario> = {}): LessonScenario {
   return bareLesson({

@@ -1,15 +1,12 @@
 /** A coordinator, three participants and two clients that ask by hand, for the tests of this protocol. */
-import type { LinkConditions } from "../../../kernel/conditions.ts";
-import type { LessonScenario } from "../../../sdk/lesson-scenario.ts";
-import { bareParameter, bareRule } from "../../../kernel/testing/bare.ts";
-import { MILLISECOND, SECOND } from "../../../kernel/time.ts";
-import { lesson } from "../../lesson.ts";
+import { lesson, MILLISECOND, SECOND, type LessonScenario, type LinkConditions } from "#sdk";
+import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { bookingClient, type BookingClientConfig } from "../client.ts";
 import type { CoordinatorConfig } from "../coordinator-state.ts";
 import { coordinator } from "../coordinator.ts";
 import { atomicCommitment } from "../invariants.ts";
 import { bookingOperations, commitRenderers } from "../lesson.ts";
-import { blocking, messagesPerCommit } from "../meters.ts";
+import { blocking, messagesPerCommit } from "../metrics.ts";
 import type { ParticipantConfig } from "../participant-state.ts";
 import { participant } from "../participant.ts";
 

@@ -1,8 +1,0 @@
-/** The engine on a thousand members who never lose interest in news: some 30,000 messages a round. Baseline: `--against COMMIT`. */
-import { emptyScript } from "../src/kernel/intervention.ts";
-import { SECOND } from "../src/kernel/time.ts";
-import { scenario } from "../src/scenarios/gossip/scenario.ts";
-import { reportThroughput } from "./throughput.ts";
-
-const script = { ...emptyScript(scenario.id, 7), parameters: { members: "1000", k: "never" } };
-reportThroughput("1,000 members", scenario, script, 20 * SECOND);

@@ -1,2 +1,0 @@
-/** Clean: a file of the same layer. */
-export const later = Math.max(1, 2);

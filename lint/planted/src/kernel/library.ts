@@ -1,2 +1,0 @@
-/** Breach: a test is nobody's library. */
-export * from "./time.test.ts"; // refused: boundaries/dependencies

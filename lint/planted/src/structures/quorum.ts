@@ -1,2 +1,0 @@
-/** Clean. */
-export const quorum = 3;

@@ -1,1 +1,0 @@
-export const anything = 1; // refused: boundaries/no-unknown-files

@@ -1,0 +1,173 @@
+/**
+ * How well clients are served: availability on each side of a partition, and latency, also side by side for each
+ * setting under which it was measured (the "else" of PACELC, Abadi 2012: what consistency costs when nothing is broken).
+ */
+import type { NodeId } from "../sim/behavior.ts";
+import type { Metric, MetricValue } from "../sim/monitor.ts";
+import type { Network } from "../sim/network.ts";
+import { MILLISECOND, SECOND, type Micros } from "../sim/time.ts";
+import type { World } from "../sim/world.ts";
+import { returnIn, type Return } from "./online/history.ts";
+
+// ── Availability ──────────────────────────────────────────────────────────────────────────────────────────────
+
+/** Operations older than this do not count, and of each client no more than so many. */
+const WINDOW: Micros = 6 * SECOND;
+const MAX_COUNT = 8;
+
+interface Outcome {
+  readonly at: Micros;
+  readonly ok: boolean;
+}
+
+interface Service {
+  readonly outcomes: ReadonlyMap<NodeId, readonly Outcome[]>;
+  /** Kept here, so that the memory changes when the network does, and the page sees that they are new. */
+  readonly sides: Sides;
+}
+
+/** Each node's horizontal position, from 0 to 1. It orders the sides of a partition from left to right. */
+type Positions = Readonly<Record<NodeId, { readonly x: number }>>;
+
+/** The share of operations that were answered, on each side of what is cut; one reading while nothing is. */
+export function availability(clientKind: string, layout: Positions): Metric<Service> {
+  return {
+    id: "availability",
+    start: (world) => ({ outcomes: new Map(), sides: sidesOf(world.network, world) }),
+    observe(state, step, world) {
+      const sides = sidesOf(world.network, world);
+      let next = sides === state.sides ? state : { ...state, sides };
+      for (const event of step.events) {
+        if (event.type !== "return" || event.node === null) continue;
+        const before = next.outcomes.get(event.node) ?? [];
+        const outcome = { at: event.time, ok: event.data.outcome === "ok" };
+        const outcomes = new Map(next.outcomes).set(
+          event.node,
+          [...before, outcome].slice(-MAX_COUNT),
+        );
+        next = { ...next, outcomes };
+      }
+      return next;
+    },
+    read(state, world) {
+      const sides = state.sides
+        .filter((side) => side.some((id) => world.node(id).spec.kind === clientKind))
+        .toSorted((a, b) => middle(a, layout) - middle(b, layout));
+      return sides.map((side, i): MetricValue => {
+        const recent = side
+          .flatMap((id) => state.outcomes.get(id) ?? [])
+          .filter((outcome) => world.time - outcome.at <= WINDOW);
+        const share = recent.filter((outcome) => outcome.ok).length / recent.length;
+        const value = recent.length === 0 ? null : Math.round(100 * share);
+        return {
+          id: sides.length === 1 ? "available" : `available-${i + 1}`,
+          label: answeredOn(i, sides, clientKind, world),
+          value,
+          unit: "%",
+          tone: value === null ? "plain" : value >= 90 ? "good" : value < 50 ? "bad" : "plain",
+          ...(sides.length === 1 ? {} : { nodes: side }),
+        };
+      });
+    },
+  };
+}
+
+function answeredOn(
+  i: number,
+  sides: readonly (readonly NodeId[])[],
+  clientKind: string,
+  world: World,
+): string {
+  if (sides.length === 1) return "answered";
+  if (sides.length === 2) return i === 0 ? "answered, left side" : "answered, right side";
+  const clients = sides[i]!.filter((id) => world.node(id).spec.kind === clientKind);
+  return `answered, ${clients.join(" ")}`;
+}
+
+function middle(side: readonly NodeId[], layout: Positions): number {
+  return side.reduce((sum, id) => sum + (layout[id]?.x ?? 0.5), 0) / side.length;
+}
+
+type Sides = readonly (readonly NodeId[])[];
+
+/** Networks are immutable, so each is looked at once. */
+const known = new WeakMap<Network, Sides>();
+
+/** Groups of nodes that can still reach each other, both ways and through others. */
+function sidesOf(network: Network, world: World): Sides {
+  let sides = known.get(network);
+  if (sides === undefined) {
+    const group = world.nodes.map((_, i) => i);
+    const root = (i: number): number => (group[i] === i ? i : root(group[i]!));
+    for (const [from, to] of network.directions()) {
+      if (from > to || network.link(from, to)?.cut || (network.link(to, from)?.cut ?? true))
+        continue;
+      group[root(to)] = root(from);
+    }
+    const members = new Map<number, NodeId[]>();
+    world.nodes.forEach((node, i) => {
+      const at = root(i);
+      members.set(at, [...(members.get(at) ?? []), node.spec.id]);
+    });
+    known.set(network, (sides = [...members.values()]));
+  }
+  return sides;
+}
+
+// ── Latency ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** A median is over so many of the last operations. */
+const SAMPLE = 5;
+
+interface Latencies {
+  /** By series, the last durations. */
+  readonly series: ReadonlyMap<string, readonly Micros[]>;
+}
+
+export interface LatencySeries {
+  readonly id: string;
+  readonly label: string;
+  /** Whether an answered operation belongs to it. */
+  counts(op: Return): boolean;
+}
+
+/** Medians of the latest answered operations, one reading for each series; a series that has none says so. */
+export function latencies(id: string, series: readonly LatencySeries[]): Metric<Latencies> {
+  return {
+    id,
+    start: () => ({ series: new Map() }),
+    observe(state, step) {
+      let next = state;
+      for (const event of step.events) {
+        if (event.type !== "return" || event.data.outcome !== "ok") continue;
+        const op = returnIn(event)!;
+        for (const other of series) {
+          if (!other.counts(op)) continue;
+          const before = next.series.get(other.id) ?? [];
+          next = {
+            series: new Map(next.series).set(
+              other.id,
+              [...before, op.ended - op.began].slice(-SAMPLE),
+            ),
+          };
+        }
+      }
+      return next;
+    },
+    read: (state) =>
+      series.map((other) => ({
+        id: `${id}-${other.id}`,
+        label: other.label,
+        value: median(state.series.get(other.id) ?? []),
+        unit: "ms",
+        tone: "plain",
+      })),
+  };
+}
+
+/** In whole milliseconds; null of nothing. */
+function median(durations: readonly Micros[]): number | null {
+  if (durations.length === 0) return null;
+  const sorted = durations.toSorted((a, b) => a - b);
+  return Math.round(sorted[Math.floor(sorted.length / 2)]! / MILLISECOND);
+}

@@ -1,0 +1,73 @@
+/** What Jepsen's events mean, in any notation. */
+import { HistoryError } from "../history-error.ts";
+import type { History } from "../operation.ts";
+import type { ParseOptions } from "../parse-options.ts";
+import { withMissingAccounts } from "./bank-events.ts";
+import { inHistoryOrder } from "./event-order.ts";
+import { NEMESIS, operationsOf, type HistoryEvent } from "./events.ts";
+import { mayHaveKeys, withIndependentKeys } from "./independent.ts";
+import { withTransactions } from "./transaction-events.ts";
+
+/** Maelstrom's workloads that no model describes, by a function that each has. */
+const WITHOUT_MODEL = new Map([
+  ["poll", "kafka"],
+  ["echo", "echo"],
+  ["generate", "unique-ids"],
+]);
+
+/** The history, and what its reader should know about how it was read. @throws HistoryError */
+export function historyOfEvents(
+  written: readonly HistoryEvent[],
+  reading: ParseOptions,
+): { readonly history: History; readonly remark: string } {
+  const ordered = inHistoryOrder(written);
+  let events = withTransactions(ordered.events);
+  const clients = events.filter(({ process }) => process !== NEMESIS);
+  const remarks = [ordered.remark];
+  if (clients.length === 0)
+    throw new HistoryError(0, "no line of it is a client's operation, like “0 :invoke :write 3”");
+  const foreign = clients.find(({ f }) => WITHOUT_MODEL.has(f));
+  if (foreign)
+    throw new HistoryError(
+      foreign.line,
+      `there is no model for the ${WITHOUT_MODEL.get(foreign.f)} workload, so see its verdict in results.edn; Maelstrom's lin-kv, txn, broadcast, set and counter workloads can be judged`,
+    );
+  if (!clients.some(({ type }) => type === "invoke")) {
+    if (reading.withoutCalls !== true)
+      throw new HistoryError(
+        0,
+        "there are no :invoke lines, so it is not known when operations began; each can be taken to begin as soon as its process was free",
+        { withoutCalls: true },
+      );
+    events = withEarliestCalls(events);
+    remarks.push("Without calls, a stale read may go unnoticed.");
+  }
+  if (clients.some(({ f }) => f === "broadcast")) {
+    events = events.map((event) => (event.f === "broadcast" ? { ...event, f: "add" } : event));
+    remarks.push("A broadcast counts as an add; Maelstrom asks only for eventual consistency.");
+  }
+  events = withIndependentKeys(events);
+  if (mayHaveKeys(events))
+    remarks.push(
+      "Each pair counts as one value. If it means [key value], a read's :invoke line must say [key nil].",
+    );
+  const filled = withMissingAccounts(events);
+  if (filled) remarks.push("An account that a read leaves out counts as 0.");
+  if (!clients.some(({ type }) => type === "ok"))
+    remarks.push("No operation succeeded, so a yes says nothing about the system.");
+  return { history: operationsOf(filled ?? events, reading), remark: remarks.join(" ").trim() };
+}
+
+/** Gives each end the earliest call that it can have had, so that a "no" holds whenever the real calls were. */
+function withEarliestCalls(ends: readonly HistoryEvent[]): readonly HistoryEvent[] {
+  const start: HistoryEvent[] = [];
+  const afterLast = new Map<string, HistoryEvent[]>();
+  const groups = ends.map((end) => {
+    const group: HistoryEvent[] = [{ ...end, time: null }];
+    if (end.process !== NEMESIS)
+      (afterLast.get(end.process) ?? start).push({ ...end, type: "invoke", time: null });
+    afterLast.set(end.process, group);
+    return group;
+  });
+  return [start, ...groups].flat();
+}

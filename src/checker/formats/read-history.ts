@@ -1,0 +1,139 @@
+/**
+ * Other people's histories. What a file is, is found out from how it begins; what it means, from its functions.
+ */
+import { unknownWord } from "../../sim/suggest.ts";
+import { HistoryError } from "../history-error.ts";
+import { modelFor } from "../models/for-history.ts";
+import { modelNamed, MODELS } from "../models/index.ts";
+import type { AnyModel } from "../models/model.ts";
+import type { History } from "../operation.ts";
+import type { ParseOptions } from "../parse-options.ts";
+import { readClientOperations } from "./client-operations.ts";
+import { looksLikeCsv, readCsv } from "./csv.ts";
+import { EdnReader } from "./edn.ts";
+import { ETCD_REMARK, readEtcd } from "./etcd.ts";
+import type { HistoryEvent } from "./events.ts";
+import { withInitial } from "./initial.ts";
+import { looksLikeLog, readLog } from "./jepsen-log.ts";
+import { eventOf } from "./jepsen-maps.ts";
+import { historyOfEvents } from "./jepsen.ts";
+import { fieldsOf, readJson } from "./json.ts";
+import { keyValueExchange, readPorcupine } from "./porcupine.ts";
+
+export interface ReadHistory {
+  readonly history: History;
+  /** What the file was taken for. */
+  readonly format: string;
+  readonly model: AnyModel;
+  /** One sentence: how the model was guessed; empty when it was chosen. */
+  readonly note: string;
+  /** What else its reader should know about how it was read; mostly empty. */
+  readonly remark: string;
+}
+
+type Parsed = Pick<ReadHistory, "history" | "format" | "remark">;
+
+/** Larger files are refused. In characters. */
+export const LARGEST = 50_000_000;
+const MAX_LINES = 1_000_000;
+
+export const FORMATS =
+  "Jepsen's and Maelstrom's logs, EDN, JSON and CSV, Elle's transactions, Porcupine's key–value histories, etcd's robustness reports, and Netsplit's JSON";
+
+/** @throws HistoryError in one sentence, with the line where it is about one. */
+export function readHistory(text: string, reading: ParseOptions = {}): ReadHistory {
+  if (text.length > LARGEST)
+    throw new HistoryError(
+      0,
+      `the history has ${text.length} characters; at most ${LARGEST} are read`,
+    );
+  if (text.trim() === "")
+    throw new HistoryError(0, `there is nothing in it; understood are ${FORMATS}`);
+  const lines = text.split("\n");
+  if (lines.length > MAX_LINES)
+    throw new HistoryError(
+      0,
+      `the history has ${lines.length} lines; at most ${MAX_LINES} are read`,
+    );
+  const { history, format, remark } = readAs(text, lines, reading);
+  const { model, note } =
+    reading.model === undefined
+      ? modelFor(history)
+      : { model: chosenModel(reading.model), note: "" };
+  return {
+    history: { ...withInitial(history, model, reading.initial ?? ""), model: model.id },
+    format,
+    model,
+    note,
+    remark,
+  };
+}
+
+function chosenModel(id: string): AnyModel {
+  const model = modelNamed(id);
+  if (model) return model;
+  throw new HistoryError(
+    0,
+    unknownWord(
+      "model",
+      id,
+      MODELS.map((other) => other.id),
+    ),
+  );
+}
+
+function readAs(text: string, lines: readonly string[], reading: ParseOptions): Parsed {
+  const first = lines.find((line) => line.trim() !== "")!;
+  if (/^\s*(\{\s*"|\[\s*(\{\s*"|\]\s*$))/.test(text)) return readAsJson(text, reading);
+  if (looksLikeLog(text, first))
+    return { ...historyOfEvents(readLog(lines), reading), format: "Jepsen log" };
+  if (/^\s*[[({#;]/.test(first)) {
+    const events = readEdn(text);
+    const read = historyOfEvents(events, reading);
+    return { ...read, format: dialectOf(events, read.history) };
+  }
+  if (looksLikeCsv(first)) return { ...historyOfEvents(readCsv(lines), reading), format: "CSV" };
+  throw new HistoryError(
+    lines.indexOf(first) + 1,
+    `this is no history that is understood; understood are ${FORMATS}`,
+  );
+}
+
+function readAsJson(text: string, reading: ParseOptions): Parsed {
+  const json = readJson(text);
+  const { items, lines } = json;
+  const first = fieldsOf(items[0]);
+  if ("type" in first || "valid?" in first) {
+    const events = items.map((item, i) => eventOf(item, lines[i] ?? 0));
+    return { ...historyOfEvents(events, reading), format: "Jepsen JSON" };
+  }
+  if ("Type" in fieldsOf(first["Input"]))
+    return { history: readEtcd(json), format: "etcd robustness report", remark: ETCD_REMARK };
+  if ("Input" in first)
+    return { history: readPorcupine(json, keyValueExchange), format: "Porcupine JSON", remark: "" };
+  return { history: readClientOperations(items, lines), format: "Netsplit JSON", remark: "" };
+}
+
+/** Maps one after another, or all of them in one vector or list. */
+function readEdn(text: string): HistoryEvent[] {
+  const reader = new EdnReader(text);
+  const events: HistoryEvent[] = [];
+  const close = reader.takes("[") ? "]" : reader.takes("(") ? ")" : null;
+  while (reader.more()) {
+    if (close !== null && reader.takes(close)) {
+      if (reader.more())
+        throw new HistoryError(reader.line, "something follows the end of the history");
+      return events;
+    }
+    const { line } = reader;
+    events.push(eventOf(reader.value(), line));
+  }
+  if (close !== null) throw new HistoryError(reader.line, `“${close}” is missing at the end`);
+  return events;
+}
+
+function dialectOf(events: readonly HistoryEvent[], { operations }: History): string {
+  if (operations.some(({ f }) => f === "txn")) return "Elle EDN";
+  if (events.some(({ key }) => key !== null)) return "Porcupine key–value EDN";
+  return "Jepsen EDN";
+}

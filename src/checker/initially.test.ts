@@ -1,0 +1,157 @@
+/** An object that was not empty when its history began. */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { check } from "./offline/check.ts";
+import { readHistory } from "./formats/read-history.ts";
+import { fitModel } from "./models/for-history.ts";
+import { modelNamed } from "./models/index.ts";
+import type { HistoryOperation } from "./operation.ts";
+import { smallHistory } from "./testing/histories.ts";
+import type { Consistency } from "./verdict.ts";
+
+/** The same operations after others, which one process did before anybody else asked. */
+function after(
+  first: readonly HistoryOperation[],
+  then: readonly HistoryOperation[],
+): HistoryOperation[] {
+  const before = first.map((op, id) => ({
+    ...op,
+    id,
+    process: "before",
+    called: 2 * id,
+    returned: 2 * id + 1,
+  }));
+  const later = (place: number) => place + 2 * first.length;
+  return [
+    ...before,
+    ...then.map((op, i) => ({
+      ...op,
+      id: first.length + i,
+      called: later(op.called),
+      returned: op.returned === null ? null : later(op.returned),
+    })),
+  ];
+}
+
+const CHANGES: Readonly<Record<string, readonly Partial<HistoryOperation>[]>> = {
+  register: [{ f: "write", input: 1 }],
+  "cas-register": [{ f: "write", input: 2 }],
+  "key-value": [{ f: "put", input: "a" }],
+  queue: [
+    { f: "enqueue", input: 2 },
+    { f: "enqueue", input: 1 },
+  ],
+  lock: [{ f: "acquire" }],
+  counter: [{ f: "add", input: 1 }],
+  set: [{ f: "add", input: 1 }],
+};
+
+test.each(Object.entries(CHANGES))(
+  "%s: what it was at first counts as if it had been done before anybody asked",
+  (id, changes) => {
+    const model = modelNamed(id)!;
+    const seen = { yes: 0, no: 0, unknown: 0 };
+    fc.assert(
+      fc.property(smallHistory(id), (operations) => {
+        const keys = [...new Set(operations.map((op) => op.key))];
+        const initially = keys.flatMap((key) =>
+          changes.map((change, i): HistoryOperation => ({
+            id: i,
+            process: "before",
+            f: "",
+            key,
+            input: null,
+            output: undefined,
+            outcome: "ok",
+            called: -1,
+            returned: -1,
+            ...change,
+          })),
+        );
+        const { answer } = check({ operations, initially }, { model });
+        seen[answer]++;
+        assert.equal(answer, check({ operations: after(initially, operations) }, { model }).answer);
+      }),
+      { numRuns: 500 },
+    );
+    expect(Math.min(seen.yes, seen.no)).toBeGreaterThan(0);
+  },
+);
+
+/** Netsplit's JSON: what was there before, then what clients asked, one after another. */
+function checked(consistency: Consistency, before: object, ...operations: readonly object[]) {
+  const items = [before, ...operations].map((item, i) => ({
+    client: i === 0 ? null : "c1",
+    called: 10 * i,
+    returned: 10 * i + 5,
+    outcome: "ok",
+    ...item,
+  }));
+  const { history } = readHistory(JSON.stringify(items));
+  const model = modelNamed(history.model!)!;
+  fitModel(history, model);
+  return check(history, { model, consistency }).answer;
+}
+
+const START = { operation: { f: "write", key: "x", value: "first" } };
+const WRITE = { operation: { f: "write", key: "x", value: "next" } };
+const read = (value: unknown) => ({ operation: { f: "read", key: "x" }, value });
+
+test.each<Consistency>([
+  "linearizable",
+  "sequential",
+  "causal-memory",
+  "causal-convergence",
+  "pram",
+  "read-your-writes",
+  "eventual",
+])("%s: the first value can be read until it is overwritten", (consistency) => {
+  expect(checked(consistency, START, read("first"), WRITE, read("next"))).toBe("yes");
+  expect(checked(consistency, START, WRITE, read("first"))).toBe("no");
+});
+
+test("nothing is read where something was", () => {
+  expect(checked("linearizable", START, read(null))).toBe("no");
+  expect(checked("causal-memory", START, read(null))).toBe("no");
+});
+
+test("nobody pays more than an account held at first", () => {
+  const accounts = { operation: { f: "balance", key: "alice" }, value: 10 };
+  const pay = (amount: number) => ({
+    operation: { f: "transfer", value: { from: "alice", to: "bob", amount } },
+  });
+  expect(checked("linearizable", accounts, pay(6), pay(4))).toBe("yes");
+  expect(checked("linearizable", accounts, pay(6), pay(5))).toBe("no");
+});
+
+test("a beginning that no object can have is refused", () => {
+  const taken = { operation: { f: "dequeue" }, value: 1 };
+  expect(() => checked("linearizable", taken, { operation: { f: "enqueue", value: 1 } })).toThrow(
+    "a queue cannot begin with this dequeue",
+  );
+});
+
+test("a client that asks several things at once counts as several processes", () => {
+  const operation = (called: number, returned: number) => ({
+    client: "c1",
+    operation: { f: "write", value: called },
+    called,
+    returned,
+    outcome: "ok",
+  });
+  const { history } = readHistory(
+    JSON.stringify([operation(0, 20), operation(10, 30), operation(20, 40), operation(35, 50)]),
+  );
+  expect(history.operations.map(({ process }) => process)).toEqual(["c1", "c1/2", "c1", "c1/2"]);
+});
+
+test("a write that answers nothing is told with what it wrote", () => {
+  const one = { client: "c1", called: 1, returned: 2, outcome: "ok" };
+  const items = [
+    { ...one, operation: { f: "write", key: "x", value: "new" }, value: null },
+    { ...one, operation: { f: "read", key: "x" }, called: 3, returned: 4, value: null },
+  ];
+  const { eli5 } = check(readHistory(JSON.stringify(items)).history);
+  expect(eli5).toMatch(/^c1 read nil \(x\).*its write of new was done\.$/);
+});

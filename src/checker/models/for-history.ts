@@ -1,0 +1,101 @@
+import { nearest } from "../../sim/suggest.ts";
+import { HistoryError } from "../history-error.ts";
+import type { History, HistoryOperation } from "../operation.ts";
+import { isMap } from "../value.ts";
+import { MODELS } from "./index.ts";
+import type { AnyModel } from "./model.ts";
+
+/**
+ * The model that a history means, and a sentence that says how that was found out.
+ *
+ * @throws HistoryError when no model knows its functions.
+ */
+export function modelFor(history: History): { readonly model: AnyModel; readonly note: string } {
+  const all = allIn(history);
+  const functions = functionsOf(all);
+  const model = modelThatFits(history);
+  if (!model) {
+    const [best] = [...MODELS].sort((a, b) => knownTo(b, functions) - knownTo(a, functions));
+    const op = all.find(({ f }) => !best!.functions.includes(f))!;
+    const others = list(functions.filter((f) => f !== op.f));
+    const known = MODELS.flatMap((other) => [...other.functions]);
+    const near = known.includes(op.f) ? null : nearest(op.f, known, 1);
+    const why =
+      others === ""
+        ? `no model knows the function “${op.f}”`
+        : `no model knows the function “${op.f}” beside ${others}`;
+    const instead =
+      near === null
+        ? `there are models of these: ${list(MODELS.map(({ id }) => id))}`
+        : `did you mean “${near}”?`;
+    throw new HistoryError(op.line ?? 0, `${why}; ${instead}`);
+  }
+  return { model, note: noteOf(model, functions) };
+}
+
+function allIn({ initially = [], operations }: History): readonly HistoryOperation[] {
+  return [...initially, ...operations];
+}
+
+function functionsOf(all: readonly HistoryOperation[]): readonly string[] {
+  return [...new Set(all.map((op) => op.f))];
+}
+
+/** The model that a history means; null when none knows its functions. */
+export function modelThatFits(history: History): AnyModel | null {
+  const functions = functionsOf(allIn(history));
+  const able = MODELS.filter((model) => functions.every((f) => model.functions.includes(f)));
+  return (
+    able.find(({ id }) => id === history.model) ??
+    // An “add” and a “read” are a set's or a counter's; the answers tell which.
+    (looksLikeSet(history.operations) ? able.find(({ id }) => id === "set") : undefined) ??
+    (looksLikeBank(history.operations) ? able.find(({ id }) => id === "bank") : undefined) ??
+    able[0] ??
+    null
+  );
+}
+
+function noteOf({ id }: AnyModel, functions: readonly string[]): string {
+  if (functions.length === 0) return "The history is empty.";
+  if (id === "transactions" || id === "etcd" || (id !== "register" && functions.join() === "read"))
+    return `Taken as “${id}”, by the shape of its values.`;
+  return functions.length === 1
+    ? `Taken as “${id}”, because its function is ${functions[0]}.`
+    : `Taken as “${id}”, because its functions are ${list(functions)}.`;
+}
+
+/** @throws HistoryError naming the first operation that the model does not understand. */
+export function fitModel(history: History, model: AnyModel): void {
+  for (const op of [...(history.initially ?? []), ...history.operations]) {
+    if (!model.functions.includes(op.f))
+      throw new HistoryError(
+        op.line ?? 0,
+        `a ${model.id} has no function “${op.f}”; it has ${list(model.functions)}`,
+      );
+    const error = model.validate?.(op) ?? null;
+    if (error !== null) throw new HistoryError(op.line ?? 0, error);
+  }
+}
+
+function knownTo(model: AnyModel, functions: readonly string[]): number {
+  return functions.filter((f) => model.functions.includes(f)).length;
+}
+
+function looksLikeSet(operations: readonly HistoryOperation[]): boolean {
+  return operations.some(({ f, output }) => f === "read" && Array.isArray(output));
+}
+
+function looksLikeBank(operations: readonly HistoryOperation[]): boolean {
+  return operations.some(
+    ({ f, output }) =>
+      f === "read" &&
+      isMap(output) &&
+      Object.values(output).every((item) => typeof item === "number"),
+  );
+}
+
+function list(words: readonly string[]): string {
+  return words.length < 2
+    ? words.join("")
+    : `${words.slice(0, -1).join(", ")} and ${words.at(-1)!}`;
+}

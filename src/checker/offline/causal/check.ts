@@ -1,0 +1,95 @@
+/** A condition over registers with known sources, made into a checker: sources are found, culprits named and told. */
+import type { Checker } from "../checker.ts";
+import { orderOfAll } from "../linearizable/check.ts";
+import { startingAs } from "../../models/starting.ts";
+import { BudgetTracker } from "../order/budget.ts";
+import { outOfBudget } from "../../describe.ts";
+import type { Consistency, Verdict } from "../../verdict.ts";
+import { accessesOf, whyNotRegisters, NOBODY, type Accesses } from "./accesses.ts";
+import { evidenceOf } from "./witness.ts";
+import { Limits } from "./limits.ts";
+import type { Pattern, Sources } from "./pattern.ts";
+import { explain, type Condition } from "./sources.ts";
+import { describe } from "./describe.ts";
+
+/** More accesses than this and views, whose cost grows with the square, are not looked at. */
+const MAX_ACCESSES = 20_000;
+/** Beyond so many accesses, finding the sources of repeated values is costly. */
+const LONG = 500;
+/** States for each operation in the attempt to find a linearization. */
+const SHORTCUT = 10;
+
+export function checker(consistency: Consistency, condition: Condition): Checker {
+  const nothingFromThinAir: Condition = (accesses, sources, limits) =>
+    thinAirRead(accesses, sources) ?? condition(accesses, sources, limits);
+  return {
+    consistency,
+    applies: (history) => whyNotRegisters(history),
+    check: (history, model, budget) => {
+      const accesses = accessesOf(history);
+      if (isCostly(accesses)) {
+        // Linearizability implies every condition here, and real time makes it quick to confirm.
+        const tracker = new BudgetTracker(budget).atMost(SHORTCUT * history.operations.length);
+        if (orderOfAll(history.operations, startingAs(model, history), tracker))
+          return { consistency, answer: "yes", eli5: "", expert: "", explored: tracker.explored };
+      }
+      if (accesses.list.length > MAX_ACCESSES) return tooLong(consistency, accesses);
+      const limits = new Limits(budget);
+      const explained = explain(accesses, nothingFromThinAir, limits);
+      const { answer } = explained;
+      const { explored } = limits;
+      if (answer === "yes") return { consistency, answer, eli5: "", expert: "", explored };
+      if (answer === "unknown") return spent(consistency, accesses, limits);
+      const evidence = evidenceOf(history, accesses, explained, nothingFromThinAir, budget);
+      return {
+        consistency,
+        answer,
+        evidence: evidence.ids,
+        ...describe(history, consistency, evidence),
+        explored,
+      };
+    },
+  };
+}
+
+/** A read of what nobody wrote: no model of consistency allows it. */
+function thinAirRead({ list }: Accesses, sources: Sources): Pattern | null {
+  const read = list.findIndex((access, place) => !access.writes && sources[place] === NOBODY);
+  return read < 0 ? null : { name: "ThinAirRead", accesses: [read], read };
+}
+
+function tooLong(consistency: Consistency, { list }: Accesses): Verdict {
+  return {
+    consistency,
+    answer: "unknown",
+    eli5: "The story is too long to be judged.",
+    expert: `${list.length} reads and writes are more than the ${MAX_ACCESSES} that ${consistency} is judged over.`,
+    explored: 0,
+  };
+}
+
+function repeatsValues({ list }: Accesses): boolean {
+  return list.some(({ candidates }) => candidates.length > 1);
+}
+
+function isCostly(accesses: Accesses): boolean {
+  return accesses.list.length > (repeatsValues(accesses) ? LONG : MAX_ACCESSES);
+}
+
+function spent(
+  consistency: Consistency,
+  accesses: Accesses,
+  { explored, reached }: Limits,
+): Verdict {
+  const { eli5, expert } = outOfBudget(reached === "memory");
+  const hint = repeatsValues(accesses)
+    ? " Values were written more than once; unique values make this check much cheaper."
+    : "";
+  return {
+    consistency,
+    answer: "unknown",
+    eli5,
+    expert: expert + hint,
+    explored,
+  };
+}

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { check } from "../check.ts";
+import { readHistory } from "../../formats/read-history.ts";
+import { inTurn } from "../../testing/logs.ts";
+import { DEFAULT_BUDGET, type Budget } from "../../verdict.ts";
+import { accessesOf } from "./accesses.ts";
+
+/** Twenty processes take turns to write a value and read it. */
+function historyOf(writes: number, values: number) {
+  const turns = Array.from({ length: writes }, (_, i) =>
+    inTurn(`${i % 20} write ${i % values}`, `${i % 20} read ${i % values}`),
+  );
+  return readHistory(turns.join("")).history;
+}
+
+test.each([
+  "causal",
+  "causal-convergence",
+  "causal-memory",
+  "pram",
+  "monotonic-writes",
+  "writes-follow-reads",
+] as const)("%s keeps to its memory, and can be stopped midway", (consistency) => {
+  const within = (limit: Partial<Budget>) =>
+    check(historyOf(200, 200), { consistency, budget: { ...DEFAULT_BUDGET, ...limit } });
+  let asked = 0;
+  expect(within({}).answer).toBe("yes");
+  expect(within({ memory: 10_000 }).expert).toContain("The memory limit was reached");
+  expect(within({ stop: () => ++asked > 1 }).expert).toContain("The budget was spent");
+});
+
+test("reads of one value share their candidates", () => {
+  const reads = accessesOf(historyOf(100, 5)).list.filter(({ writes }) => !writes);
+  expect(new Set(reads.map(({ candidates }) => candidates)).size).toBe(5);
+});
+
+test("a linearizable history is causal, however long it is", () => {
+  expect(check(historyOf(10_001, 5), { consistency: "causal" }).answer).toBe("yes");
+});

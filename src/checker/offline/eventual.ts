@@ -1,0 +1,185 @@
+/**
+ * Eventual consistency of a history that has ended: once the last write has returned, do the last reads of all processes
+ * agree, for each key, on a value that was written? (Vogels 2009; "quiescent consistency" of replicas: Terry et al. 1995.)
+ * A history is finite, so that this can only be asked of what was read after the writes were over.
+ */
+import { formatValue } from "../../sim/operation.ts";
+import { formatSeconds } from "../../sim/time.ts";
+import {
+  lastingWrites,
+  readsInitial,
+  readsOf,
+  valueOf,
+  whyNotRegisters,
+} from "./causal/accesses.ts";
+import type { Checker } from "./checker.ts";
+import type { AnyModel } from "../models/model.ts";
+import { elementsOf } from "../models/set.ts";
+import { initialState, startingAs } from "../models/starting.ts";
+import { outOfBounds } from "./prechecks/counter.ts";
+import { completed, verdictOf } from "./prechecks/anomaly.ts";
+import { missingElement, onlyGrows, strangeElement } from "./prechecks/set.ts";
+import type { History, HistoryOperation } from "../operation.ts";
+import { nameOf } from "../describe.ts";
+import type { Verdict } from "../verdict.ts";
+
+const consistency = "eventual";
+
+export const eventual: Checker = {
+  consistency,
+  applies: (history, model) => (accumulates(history, model) ? null : whyNotRegisters(history)),
+  check(history, model) {
+    const sums = accumulates(history, model) ? startingAs(model, history) : null;
+    let asked = false;
+    let unsure: Verdict | null = null;
+    for (const [key, operations] of byKey(history)) {
+      const writes = sums
+        ? operations.filter((op) => op.f !== "read" && op.outcome !== "fail")
+        : lastingWrites(operations);
+      const end = writes.filter(isSure).reduce((latest, op) => Math.max(latest, op.returned!), -1);
+      const last = new Map<string, HistoryOperation>();
+      for (const op of sums ? completed(operations, "read") : readsOf(operations))
+        if (op.called > end) last.set(op.process, op);
+      const reads = [...last.values()];
+      if (reads.length === 0) continue;
+      asked = true;
+      const verdict = sums
+        ? checkSum(history, sums, writes, reads)
+        : checkKey(history, key, writes, reads);
+      if (verdict?.answer === "no") return verdict;
+      unsure ??= verdict;
+    }
+    if (unsure) return unsure;
+    if (!asked)
+      return unknown(
+        history,
+        "Nobody looked after the last change, so that nobody can tell.",
+        "No read was called after the last write had returned: the history does not reach quiescence.",
+      );
+    return {
+      consistency,
+      answer: "yes",
+      eli5: "",
+      expert: "",
+      explored: history.operations.length,
+    };
+  },
+};
+
+/** Counters and sets that only grow: their final value does not depend on the order of the changes. */
+function accumulates({ operations }: History, { id }: AnyModel): boolean {
+  return id === "counter" || (id === "set" && onlyGrows(operations));
+}
+
+/** Null: the last reads agree, and have every acknowledged change. */
+function checkSum(
+  history: History,
+  model: AnyModel,
+  changes: readonly HistoryOperation[],
+  reads: readonly HistoryOperation[],
+): Verdict | null {
+  const all = [...changes, ...reads].sort((a, b) => a.called - b.called);
+  const initial = initialState(model, reads[0]!.key);
+  const isSet = model.id === "set";
+  const anomaly = isSet
+    ? (strangeElement(all, initial) ?? missingElement(all, initial))
+    : outOfBounds(all, initial);
+  if (anomaly) return verdictOf(anomaly, consistency);
+  if (
+    new Set(reads.map(({ output }) => (isSet ? elementsOf(output).join() : (output ?? 0)))).size ===
+    1
+  )
+    return null;
+  const sentence =
+    "The last reads differ, but a change of unknown outcome may have taken effect between them.";
+  return unknown(history, sentence, sentence);
+}
+
+/** Null: the last reads agree. */
+function checkKey(
+  history: History,
+  key: string | null,
+  writes: readonly HistoryOperation[],
+  reads: readonly HistoryOperation[],
+): Verdict | null {
+  const written = (read: HistoryOperation) => writes.filter((op) => valueOf(op) === valueOf(read));
+  const isInitial = readsInitial(history);
+  const strange = reads.find(
+    (read) => written(read).length === 0 && (!isInitial(read) || writes.some(isSure)),
+  );
+  if (strange) {
+    const sure = isInitial(strange) ? writes.findLast(isSure) : undefined;
+    const said = told(key, strange);
+    if (!sure)
+      return no(history, [strange], "lost write", {
+        eli5: `In the end ${said}, which nobody wrote.`,
+        expert: `After the last write ${said}${when(strange)}, which nobody wrote.`,
+      });
+    const lost = formatValue(sure.input);
+    return no(history, [sure, strange], "lost write", {
+      eli5: `In the end ${said} although the write of ${lost} had been acknowledged.`,
+      expert: `After the last write ${said}${when(strange)} although the write of ${lost} had been acknowledged.`,
+    });
+  }
+  const first = reads[0]!;
+  const other = reads.find((read) => valueOf(read) !== valueOf(first));
+  if (!other) return null;
+  // A write of unknown outcome may have taken effect between the two reads.
+  const late = writes.find(
+    (op) => !isSure(op) && [first, other].some((read) => valueOf(read) === valueOf(op)),
+  );
+  if (late)
+    return unknown(
+      history,
+      `${told(key, first)} and ${told(key, other)}, but ${nameOf(late.process)}'s write may just have arrived in between.`,
+      `${told(key, first)} and ${told(key, other)}; ${nameOf(late.process)}'s write of ${formatValue(late.input)} has an unknown outcome and may have taken effect between them.`,
+    );
+  const sources = [first, other].flatMap((read) => written(read).slice(-1));
+  return no(history, [...sources, first, other], "divergence", {
+    eli5: `In the end ${told(key, first)} and ${told(key, other)}: they never came to agree.`,
+    expert: `After the last write had returned ${told(key, first)}${when(first)} and ${told(key, other)}${when(other)}, and neither read again: the replicas have not converged.`,
+  });
+}
+
+function byKey(history: History): ReadonlyMap<string | null, readonly HistoryOperation[]> {
+  const keys = new Map<string | null, HistoryOperation[]>();
+  for (const op of history.operations.toSorted((a, b) => a.called - b.called)) {
+    const known = keys.get(op.key);
+    if (known) known.push(op);
+    else keys.set(op.key, [op]);
+  }
+  return keys;
+}
+
+function isSure(op: HistoryOperation): boolean {
+  return op.outcome === "ok";
+}
+
+function told(key: string | null, read: HistoryOperation): string {
+  const value = formatValue(read.output);
+  return `${nameOf(read.process)} read ${key === null ? value : `${key} = ${value}`}`;
+}
+
+function when({ time }: HistoryOperation): string {
+  return time === undefined ? "" : ` at ${formatSeconds(time.returned ?? time.called)}`;
+}
+
+function no(
+  history: History,
+  evidence: readonly HistoryOperation[],
+  anomaly: string,
+  sentences: { eli5: string; expert: string },
+): Verdict {
+  return {
+    consistency,
+    answer: "no",
+    evidence: evidence.toSorted((a, b) => a.called - b.called).map((op) => op.id),
+    anomaly,
+    ...sentences,
+    explored: history.operations.length,
+  };
+}
+
+function unknown(history: History, eli5: string, expert: string): Verdict {
+  return { consistency, answer: "unknown", eli5, expert, explored: history.operations.length };
+}

@@ -1,0 +1,191 @@
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { propertyRuns } from "../../../../tools/vite/test-tiers.ts";
+import { check } from "../check.ts";
+import { MODELS } from "../../models/index.ts";
+import { anomalyIn } from "../prechecks/index.ts";
+import type { HistoryOperation } from "../../operation.ts";
+import { unheard } from "../order/parts.ts";
+import { allKeys } from "../sequential/all-keys.ts";
+import { bruteForce, isWitness } from "../../testing/oracle.ts";
+import { smallHistory } from "../../testing/histories.ts";
+import { SEARCHES } from "../../testing/searches.ts";
+import { DEFAULT_BUDGET, type Verdict } from "../../verdict.ts";
+
+const RUNS = propertyRuns(3_000);
+const QUESTIONS = [
+  { consistency: "linearizable", keeps: "real time" },
+  { consistency: "sequential", keeps: "programs" },
+] as const;
+
+const drawn = new Map<string, readonly (readonly HistoryOperation[])[]>();
+
+/** Random histories of a model, drawn once for both searches. Short ones repeat often, and are taken once. */
+function historiesOf(id: string): readonly (readonly HistoryOperation[])[] {
+  const histories = drawn.get(id) ?? [
+    ...new Map(
+      fc
+        .sample(smallHistory(id), RUNS)
+        .map((item) => [item.length > 3 ? item : JSON.stringify(item), item]),
+    ).values(),
+  ];
+  drawn.set(id, histories);
+  return histories;
+}
+
+/** Names the history if the check fails. */
+function about(operations: readonly HistoryOperation[], check: () => void): void {
+  try {
+    check();
+  } catch (cause) {
+    throw new Error(`Counterexample: ${JSON.stringify(operations)}`, { cause });
+  }
+}
+
+/** Operations by themselves, as a history of their own. */
+function alone(
+  operations: readonly HistoryOperation[],
+  ids: readonly number[],
+): HistoryOperation[] {
+  return operations.filter((op) => ids.includes(op.id)).map((op, id) => ({ ...op, id }));
+}
+
+describe.each(QUESTIONS)("$consistency", ({ consistency, keeps }) => {
+  describe.each(MODELS.map((model) => ({ id: model.id, model })))("$id", ({ id, model }) => {
+    const ask = (operations: readonly HistoryOperation[], as = model): Verdict =>
+      SEARCHES[consistency]({ operations }, as, DEFAULT_BUDGET);
+
+    test("agrees with trying all orders, and proves what it says", () => {
+      const seen = { yes: 0, no: 0, unknown: 0 };
+      for (const operations of historiesOf(id))
+        about(operations, () => {
+          const verdict = ask(operations);
+          seen[verdict.answer]++;
+          assert.equal(verdict.answer, bruteForce(operations, model, keeps) ? "yes" : "no");
+          const anomaly = anomalyIn({ operations }, model, keeps === "real time");
+          if (verdict.answer === "yes") {
+            assert.equal(anomaly, null);
+            assert.equal(verdict.eli5 + verdict.expert, "");
+            assert.equal(
+              isWitness(operations, verdict.witness!, model, keeps === "real time"),
+              true,
+            );
+            return;
+          }
+          assert.match(verdict.eli5, /\.$/);
+          assert.equal(bruteForce(alone(operations, verdict.evidence!), model, keeps), false);
+          // Whatever the others did there is none; and none of them can be left out, but what answers come from.
+          const { sources = [] } = verdict;
+          const evidence = new Set(verdict.evidence!.filter((value) => !sources.includes(value)));
+          const heard = (some: ReadonlySet<number>) =>
+            operations.map((op) => (some.has(op.id) ? op : unheard(op)));
+          assert.equal(bruteForce(heard(evidence), model, keeps), false);
+          for (const value of evidence) {
+            const others = new Set([...evidence].filter((other) => other !== value));
+            assert.equal(bruteForce(heard(others), model, keeps), true);
+          }
+        });
+      expect(Math.min(seen.yes, seen.no)).toBeGreaterThan(RUNS / 20);
+      expect(seen.unknown).toBe(0);
+    });
+
+    test("an operation of unknown outcome never turns yes into no", () => {
+      fc.assert(
+        fc.property(smallHistory(id), smallHistory(id, 1), (operations, more) => {
+          if (!bruteForce(operations, model, keeps)) return;
+          const extra = more.map((op) => ({
+            ...unheard(op),
+            process: "c9",
+            id: operations.length,
+          }));
+          assert.equal(ask([...operations, ...extra]).answer, "yes");
+        }),
+        { numRuns: propertyRuns(300) },
+      );
+    });
+
+    test("other names of processes change nothing, nor does holding all keys in one object", () => {
+      for (const operations of historiesOf(id).slice(0, 500))
+        about(operations, () => {
+          const answer = bruteForce(operations, model, keeps) ? "yes" : "no";
+          const renamed = operations.map((op) => ({ ...op, process: `other ${op.process}` }));
+          assert.equal(ask(renamed, allKeys(model)).answer, answer);
+        });
+    });
+  });
+});
+
+describe("between the two", () => {
+  test.each(MODELS.map((model) => ({ id: model.id, model })))(
+    "$id: linearizable is sequential",
+    ({ id, model }) => {
+      fc.assert(
+        fc.property(smallHistory(id, 8), (operations) => {
+          const history = { operations };
+          if (check(history, { model, consistency: "linearizable" }).answer === "yes")
+            assert.equal(check(history, { model, consistency: "sequential" }).answer, "yes");
+        }),
+        { numRuns: propertyRuns(500) },
+      );
+    },
+  );
+});
+
+describe("the smallest prefix", () => {
+  test("ends with the first return that leaves no order", () => {
+    const model = MODELS[0]!;
+    fc.assert(
+      fc.property(smallHistory("register"), (operations) => {
+        const verdict = SEARCHES.linearizable({ operations }, model, DEFAULT_BUDGET);
+        if (verdict.answer !== "no") return;
+        const places = operations
+          .filter((op) => op.outcome !== "unknown" && op.returned !== null)
+          .map((op) => op.returned!)
+          .sort((a, b) => a - b);
+        const first = places.find((place) => {
+          const known = operations
+            .filter((op) => op.called < place)
+            .map((op) =>
+              op.outcome === "fail" || (op.returned ?? Infinity) <= place ? op : unheard(op),
+            );
+          return !bruteForce(known, model, "real time");
+        });
+        assert.equal(operations[verdict.last!]!.returned, first);
+      }),
+      { numRuns: RUNS },
+    );
+  });
+});
+
+describe("a budget that is too small", () => {
+  test("is spent, and nothing is guessed", () => {
+    const operations = Array.from({ length: 24 }, (_, i): HistoryOperation => {
+      const read = i === 23;
+      return {
+        id: i,
+        process: `c${i}`,
+        f: read ? "read" : "add",
+        key: null,
+        input: read ? null : 2 ** (i + 1),
+        output: read ? 2 ** 24 - 3 : undefined,
+        outcome: "ok",
+        called: i,
+        returned: 24 + i,
+      };
+    });
+    const model = MODELS.find(({ id }) => id === "counter")!;
+    const verdict = check({ operations }, { model, budget: { states: 5_000 } });
+    expect(verdict.answer).toBe("unknown");
+    expect(verdict.explored).toBe(5_000);
+    expect(
+      check({ operations }, { model, budget: { states: Infinity, memory: 500_000 } }).expert,
+    ).toContain("The memory limit was reached");
+    let asked = 0;
+    const stopped = check(
+      { operations },
+      { model, budget: { states: 1e9, stop: () => ++asked > 2 } },
+    );
+    expect([stopped.answer, asked]).toEqual(["unknown", 3]);
+  });
+});

@@ -1,0 +1,154 @@
+/** From "this prefix has no order" to the few operations that show a person why. */
+import { seenBy, writtenBy } from "../../models/cas-register.ts";
+import type { AnyModel } from "../../models/model.ts";
+import { initialState } from "../../models/starting.ts";
+import type { History, HistoryOperation } from "../../operation.ts";
+import { evidenceOf } from "../order/witness.ts";
+import { deadEndsOf, triedOrders } from "../order/dead-ends.ts";
+import type { BudgetTracker } from "../order/budget.ts";
+import { StateSpace } from "../order/space.ts";
+import { accuse, describePossible } from "../../describe.ts";
+import { equal, textOf } from "../../value.ts";
+import type { Verdict } from "../../verdict.ts";
+import { orderInRealTime, precedes } from "./intervals.ts";
+import { certainly, perhaps, windowFrom, type Window } from "./window.ts";
+
+/** Operations of one object that have no order. */
+export interface Violation {
+  readonly operations: readonly HistoryOperation[];
+  /** The last of them to return. */
+  readonly last: HistoryOperation;
+  /** Whether it is known that they have an order without its answer. */
+  readonly isFirst: boolean;
+  /** Null for a prefix that is short enough to be proved as a whole. */
+  readonly window: Window | null;
+}
+
+/** More values or operations than these are not worth listing. */
+const MAX_LISTED = 12;
+/** States for finding out what a register could hold. */
+const STATES = 50_000;
+
+export function proofOf(
+  violation: Violation,
+  history: History,
+  model: AnyModel,
+  tracker: BudgetTracker,
+): Verdict {
+  const { operations, last, isFirst, window } = violation;
+  const space = window?.space ?? new StateSpace(model);
+  const possible =
+    isFirst && model.id.endsWith("register")
+      ? possibleValues(window ?? windowFrom(null, operations, model), last, tracker.atMost(STATES))
+      : [];
+  const ids = evidenceOf(
+    window?.operations ?? operations,
+    new Set(isFirst ? [last.id] : []),
+    tracker,
+    (some, share) => orderInRealTime(some, space, share).answer === "no",
+    window ? (op) => perhaps(op, space.model) : undefined,
+  );
+  const needed = [...(window?.anchor ? [window.anchor.id] : []), ...ids].map(
+    (id) => history.operations[id]!,
+  );
+  const { sources, tried } = window
+    ? writersAround(needed, possible, violation, model)
+    : deadEndsOf(needed, history.operations, space, tracker, precedes);
+  const held = possible.length === 0 ? "" : describePossible(last, possible, seenBy(last));
+  const { eli5, expert } = accuse(history, needed, isFirst ? last : null, sources, held);
+  return {
+    consistency: "linearizable",
+    answer: "no",
+    evidence: [...needed.map((op) => op.id), ...(sources ?? [])].sort((a, b) => a - b),
+    ...(isFirst ? { last: last.id } : {}),
+    ...(sources === null ? {} : { sources }),
+    tried,
+    eli5: possible.length > 1 ? `${eli5} ${held}` : eli5,
+    expert,
+    explored: tracker.explored,
+  };
+}
+
+const asReadOf = (op: HistoryOperation, output: unknown): HistoryOperation => ({
+  ...op,
+  f: "read",
+  input: null,
+  output,
+});
+
+/** What a read in the place of the accused could have answered, at most. */
+function possibleValues(
+  { operations, space }: Window,
+  last: HistoryOperation,
+  tracker: BudgetTracker,
+): readonly unknown[] {
+  if (seenBy(last) === undefined) return [];
+  const written = [
+    initialState(space.model, last.key),
+    ...operations.map((op) => writtenBy(certainly(op))),
+  ];
+  const values = new Map(
+    written
+      .filter((value) => value !== undefined && !equal(value, seenBy(last)))
+      .map((value) => [textOf(value), value]),
+  );
+  if (values.size > MAX_LISTED) return [];
+  const possible = [...values.keys()]
+    .sort()
+    .map((text) => values.get(text))
+    .filter((value) => {
+      const changed = operations.map((op) => (op.id === last.id ? asReadOf(op, value) : op));
+      return orderInRealTime(changed, space, tracker).answer !== "no";
+    });
+  // A cas may have found its value, and be impossible for what it wrote.
+  const asRead = operations.map((op) => (op.id === last.id ? asReadOf(op, seenBy(last)) : op));
+  return last.f === "read" || orderInRealTime(asRead, space, tracker).answer === "no"
+    ? possible
+    : [];
+}
+
+/** The writers of what the culprits saw, and of what the accused could have seen. */
+function writersAround(
+  needed: readonly HistoryOperation[],
+  possible: readonly unknown[],
+  { operations, last, window }: Violation,
+  model: AnyModel,
+) {
+  if (needed.length > MAX_LISTED) return { sources: null, tried: [] };
+  const shown = new Map(needed.map((op) => [op.id, op]));
+  const current = new Set([window!.anchor?.id, ...window!.operations.map((op) => op.id)]);
+  for (const look of [...needed, ...possible.map((value) => asReadOf(last, value))]) {
+    const writers = operations.filter(
+      (op) =>
+        op.id !== look.id && op.called < look.returned! && model.isSource?.(op, look) === true,
+    );
+    // A value can be possible through an old write of unknown outcome, while its latest write is long overwritten.
+    const pending = needed.includes(look)
+      ? undefined
+      : writers.findLast((op) => current.has(op.id) && op.outcome !== "fail");
+    const latest = pending ?? writers.findLast((op) => op.outcome !== "fail") ?? writers.at(-1);
+    // A write of unknown outcome explains one appearance of its value, at any time.
+    const open =
+      look.id === last.id && needed.includes(look) && needed.length > 2
+        ? writers.findLast((op) => op.outcome === "unknown")
+        : undefined;
+    for (const op of [latest, open]) if (op) shown.set(op.id, op);
+  }
+  // Where no single operation is the source of an answer, as in a bank, every change since the anchor is.
+  const changes = model.isSource
+    ? []
+    : window!.operations.filter((op) => op.outcome !== "fail" && !model.readsOnly(certainly(op)));
+  if (changes.length > MAX_LISTED) return { sources: null, tried: [] };
+  for (const op of changes) shown.set(op.id, op);
+  const all = [...shown.values()];
+  // Only plain writes can be tried by hand without what came before them.
+  const tried =
+    model.id === "register" && all.length <= MAX_LISTED
+      ? triedOrders(
+          all.filter((op) => op.outcome !== "fail").sort((a, b) => a.id - b.id),
+          new StateSpace(model),
+          precedes,
+        )
+      : [];
+  return { sources: all.slice(needed.length).map((op) => op.id), tried };
+}

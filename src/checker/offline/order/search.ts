@@ -1,0 +1,473 @@
+/**
+ * Looks for an order of operations, one after another, that a model explains and that keeps what must be kept: depth
+ * first with every configuration visited once (Wing & Gong 1993; Lowe 2017). An operation is placed only when nothing
+ * that has to come before it is left (Lowe's just-in-time linearization).
+ *
+ * Some branches cannot lead where no other leads, and are left out:
+ * - what only looks, and may happen now with the answer it had, happens now;
+ * - of operations that do the same and may both happen now, the one that is due first goes first, and one that must
+ *   happen goes before one of unknown outcome;
+ * - an operation of unknown outcome that leaves the state as it is, or is undone by the next without having been seen,
+ *   may as well not happen;
+ * - a configuration that was visited before with fewer operations of unknown outcome used up;
+ * - what a model foresees ({@link PruningHints}): a state that is left while an answer needs it that nothing can bring back;
+ *   writes that nobody sees go along with the next one; a state out of which an answer that is still to come can never
+ *   follow; operations whose order can be told by others.
+ */
+import type { PruningHints } from "../../models/model.ts";
+import type { HistoryOperation } from "../../operation.ts";
+import type { Answer } from "../../verdict.ts";
+import { Demand } from "./demand.ts";
+import type { BudgetTracker } from "./budget.ts";
+import { SeenRows } from "./seen.ts";
+import type { StateSpace } from "./space.ts";
+
+/** What must be kept. */
+export interface Problem {
+  /** The model's states, shared by the searches that one verdict takes. */
+  readonly space: StateSpace;
+  /** Chains of operations that all must be placed, each chain in its order. */
+  readonly chains: readonly (readonly HistoryOperation[])[];
+  /** Operations that may be placed or not, in the order of their calls, each after so much of a chain. */
+  readonly optional: readonly {
+    readonly op: HistoryOperation;
+    readonly chain: number;
+    readonly after: number;
+  }[];
+  /** Whether what returned before another was called must be placed before it. */
+  readonly realTime: boolean;
+  /** Optional operations are tried only until so many places after their clients gave up. Then only a yes is certain. */
+  readonly grace?: number;
+}
+
+export interface Found {
+  readonly answer: Answer;
+  /** Operation ids; for yes. */
+  readonly order: readonly number[];
+  /** Everything that returned before has an order; for no, in real time. -1 where nothing is known to have one. */
+  readonly stuckAt: number;
+}
+
+/** A step of the search: an operation placed, and where the state stood before. */
+interface Placed {
+  readonly move: number;
+  readonly stateBefore: number;
+}
+
+/** A point where there is a choice. */
+interface Fork {
+  /** How long the path was. */
+  readonly depth: number;
+  /** Moves and the states they lead to, in pairs. */
+  readonly choices: readonly number[];
+  next: number;
+}
+
+export function findOrder(problem: Problem, tracker: BudgetTracker): Found {
+  return new OrderSearch(problem, tracker).run();
+}
+
+class OrderSearch {
+  private readonly space: StateSpace;
+  /** Moves: certain operations first, chain by chain; then optional ones. */
+  private readonly ops: HistoryOperation[] = [];
+  private readonly kinds: readonly number[];
+  private readonly called: readonly number[];
+  private readonly returned: readonly number[];
+  private readonly looks: readonly number[];
+  private readonly chainOf: number[] = [];
+  /** The first move of each chain, and the end of the last. */
+  private readonly starts = [0];
+  private readonly certain: number;
+  /** Of each certain move: the next in its chain, itself included, that looks; -1: none. */
+  private readonly nextLook: readonly number[];
+  /** Likewise the next that restarts; and the optional moves that do. */
+  private readonly nextRestart: readonly number[];
+  private readonly optionalRestarts: readonly number[];
+  /** Of each look, the move last found that may begin what it saw; -1: none. */
+  private readonly beginning: number[];
+  private readonly foresees: boolean;
+  private readonly eager: readonly number[];
+  /** Of each move, those that must come before it, beyond its chain. */
+  private readonly before: readonly (readonly number[] | undefined)[];
+  /** In which order moves are tried. */
+  private readonly rank: readonly number[];
+  private readonly demand: Demand | null;
+  private readonly wastes: ((state: unknown, op: HistoryOperation) => boolean) | undefined;
+  /** Optional moves that do the same, in the order of calls. */
+  private readonly alike: readonly (readonly number[])[];
+
+  /** The configuration: the state, the first move of each chain that is not placed, which optional ones are. */
+  private state: number;
+  private readonly heads: Int32Array;
+  private readonly used: Int32Array;
+  private readonly row: Int32Array;
+  private readonly path: Placed[] = [];
+  private readonly forks: Fork[] = [];
+  private readonly seen: SeenRows;
+  private placedCertain = 0;
+  /** How many numbers the choices of all forks hold. */
+  private waiting = 0;
+  private most = 0;
+  private stuckAt = -1;
+
+  constructor(
+    private readonly problem: Problem,
+    private readonly tracker: BudgetTracker,
+  ) {
+    const { space, chains, optional, realTime } = problem;
+    const { model } = space;
+    this.space = space;
+    chains.forEach((chain, i) => {
+      for (const op of chain) {
+        this.ops.push(op);
+        this.chainOf.push(i);
+      }
+      this.starts[i + 1] = this.ops.length;
+    });
+    this.certain = this.ops.length;
+    for (const { op } of optional) this.ops.push(op);
+    const { ops } = this;
+    this.kinds = ops.map((op) => space.classOf(op));
+    this.called = ops.map((op) => (realTime ? op.called : -1));
+    this.returned = ops.map((op) => (realTime ? (op.returned ?? Infinity) : Infinity));
+    this.looks = ops.map((_, move) => (space.readsOnly(this.kinds[move]!) ? 1 : 0));
+    const { pruningHints = {} } = model as { readonly pruningHints?: PruningHints<unknown> };
+    this.foresees = pruningHints.mayYet !== undefined;
+    const certainOps = ops.slice(0, this.certain);
+    const optionalOps = ops.slice(this.certain);
+    const isEager = realTime ? pruningHints.eager?.(certainOps, optionalOps) : undefined;
+    this.eager = ops.map((op) => (isEager?.(op) === true ? 1 : 0));
+    this.before = this.precedence(
+      realTime ? pruningHints.precedence?.(certainOps, optionalOps) : [],
+    );
+    const rank =
+      pruningHints.rank?.(certainOps) ?? ((op: HistoryOperation) => op.returned ?? Infinity);
+    this.rank = ops.map(rank);
+    this.wastes = pruningHints.wastes?.(certainOps, optionalOps);
+    this.demand = pruningHints.needs
+      ? new Demand(this.space, ops, this.certain, pruningHints)
+      : null;
+    this.nextLook = this.nextInChain((move) => this.looks[move] === 1);
+    const restarts = (move: number) => pruningHints.restarts?.(ops[move]!) === true;
+    this.nextRestart = this.nextInChain(restarts);
+    this.optionalRestarts = optional.map((_, i) => this.certain + i).filter(restarts);
+    this.beginning = certainOps.map(() => -1);
+    const alike = new Map<number, number[]>();
+    for (let move = this.certain; move < ops.length; move++) {
+      const same = alike.get(this.kinds[move]!);
+      if (same) same.push(move);
+      else alike.set(this.kinds[move]!, [move]);
+    }
+    this.alike = [...alike.values()];
+    this.state = this.space.initialOf(ops[0]?.key ?? null);
+    this.heads = new Int32Array(this.starts.slice(0, -1));
+    this.used = new Int32Array(Math.ceil(optional.length / 32));
+    this.row = new Int32Array(1 + this.heads.length + this.used.length);
+    // Where other moves wait for an optional one, having used it is not only a loss.
+    this.seen = new SeenRows(
+      this.row.length,
+      this.row.length - (this.before.length === 0 ? this.used.length : 0),
+    );
+  }
+
+  run(): Found {
+    if (this.isObstructed()) return this.found("no");
+    if (this.enter()) return this.found("yes");
+    for (let fork = this.forks.at(-1); fork; fork = this.forks.at(-1)) {
+      while (this.path.length > fork.depth) this.takeBack();
+      if (fork.next === fork.choices.length) {
+        this.forks.pop();
+        this.waiting -= fork.choices.length;
+        continue;
+      }
+      if (!this.tracker.pay() || this.bytes > this.tracker.memory) return this.found("unknown");
+      this.choose(fork.choices[fork.next]!, fork.choices[fork.next + 1]!);
+      fork.next += 2;
+      if (this.enter()) return this.found("yes");
+    }
+    return this.found("no");
+  }
+
+  /** While its tables grow, the old ones are still there: they count twice. */
+  private get bytes(): number {
+    return 2 * this.seen.bytes + this.space.bytes + 12 * this.waiting;
+  }
+
+  /** Whether what must come before what goes round in a circle, so that no state has to be looked at. */
+  private isObstructed(): boolean {
+    if (this.before.length === 0) return false;
+    const waiting = new Set(this.before.flatMap((firsts) => firsts ?? []));
+    const optional = [...waiting].filter((move) => move >= this.certain);
+    for (let placed = true; placed;) {
+      placed = false;
+      const due = this.due();
+      for (const move of optional) {
+        if (this.isUsed(move) || !this.isReady(move, due)) continue;
+        this.flip(move);
+        placed = true;
+      }
+      for (let chain = 0; chain < this.heads.length; chain++) {
+        while (
+          this.heads[chain]! < this.starts[chain + 1]! &&
+          this.isReady(this.heads[chain]!, due)
+        ) {
+          this.heads[chain]!++;
+          placed = true;
+        }
+      }
+    }
+    const due = this.due();
+    this.heads.set(this.starts.slice(0, -1));
+    this.used.fill(0);
+    return due < Infinity;
+  }
+
+  private found(answer: Answer): Found {
+    const order = answer === "yes" ? this.idsOnPath() : [];
+    return { answer, order, stuckAt: this.stuckAt };
+  }
+
+  /** Places what may go at once, and leaves a fork for the rest. True when everything that must be is placed. */
+  private enter(): boolean {
+    const due = this.settle();
+    if (this.placedCertain === this.certain) return true;
+    if (due > this.stuckAt && due < Infinity) this.stuckAt = due;
+    if (this.placedCertain > this.most) {
+      this.most = this.placedCertain;
+      this.tracker.progress(this.most, this.certain);
+    }
+    if (!this.firstVisit()) return false;
+    const choices = this.leadsNowhere() ? [] : this.choices(due);
+    this.waiting += choices.length;
+    if (choices.length > 0) this.forks.push({ depth: this.path.length, choices, next: 0 });
+    return false;
+  }
+
+  /** Places what may as well happen now. Returns when the first operation that is left must have happened. */
+  private settle(): number {
+    for (;;) {
+      const due = this.due();
+      let placed = false;
+      for (let chain = 0; chain < this.heads.length; chain++) {
+        for (;;) {
+          const move = this.heads[chain]!;
+          if (move === this.starts[chain + 1] || !this.isReady(move, due)) break;
+          if (this.looks[move] === 0 && this.eager[move] === 0) break;
+          const next = this.space.next(this.state, this.kinds[move]!);
+          if (next.length !== 1 || (next[0] !== this.state && this.eager[move] === 0)) break;
+          this.place(move, next[0]!);
+          placed = true;
+        }
+      }
+      if (!placed) return due;
+    }
+  }
+
+  /** Whether nothing that is not placed must come before the first of a chain. */
+  private isReady(move: number, due: number): boolean {
+    if (this.called[move]! > due) return false;
+    const before = this.before[move];
+    return before === undefined || before.every((value) => this.isPlaced(value));
+  }
+
+  private isPlaced(move: number): boolean {
+    return move < this.certain ? move < this.heads[this.chainOf[move]!]! : this.isUsed(move);
+  }
+
+  private due(): number {
+    let due = Infinity;
+    for (let chain = 0; chain < this.heads.length; chain++) {
+      const move = this.heads[chain]!;
+      if (move < this.starts[chain + 1]! && this.returned[move]! < due) due = this.returned[move]!;
+    }
+    return due;
+  }
+
+  private firstVisit(): boolean {
+    this.row[0] = this.state;
+    const { row, heads, used } = this;
+    for (let i = 0; i < heads.length; i++) row[1 + i] = heads[i]!;
+    for (let i = 0; i < used.length; i++) row[1 + heads.length + i] = used[i]!;
+    return this.seen.add(this.row);
+  }
+
+  /** What may be placed next: certain operations, the one that is due first in front; then optional ones. */
+  private choices(due: number): number[] {
+    const certain: number[] = [];
+    for (let chain = 0; chain < this.heads.length; chain++) {
+      const move = this.heads[chain]!;
+      if (move < this.starts[chain + 1]! && this.isReady(move, due)) certain.push(move);
+    }
+    certain.sort(
+      (a, b) => this.rank[a]! - this.rank[b]! || this.returned[a]! - this.returned[b]! || a - b,
+    );
+    const choices: number[] = [];
+    const kinds: number[] = [];
+    let unseen = false;
+    for (const move of certain) {
+      const kind = this.kinds[move]!;
+      // Others that nobody sees go along with the first.
+      if (this.demand?.isUnseen(move) === true) {
+        if (unseen) continue;
+        unseen = true;
+      }
+      // Without real time what follows in the process makes a difference between two that do the same.
+      if (this.problem.realTime && kinds.includes(kind)) continue;
+      kinds.push(kind);
+      this.addMoves(move, choices);
+    }
+    for (const same of this.alike) {
+      const move = same.find((value) => !this.isUsed(value) && this.isEnabled(value, due));
+      if (move === undefined || this.demand?.isUnseen(move) === true) continue;
+      if (this.wastes?.(this.space.stateOf(this.state), this.ops[move]!) === true) continue;
+      if (!this.standsIn(choices, move)) this.addMoves(move, choices);
+    }
+    return choices;
+  }
+
+  private addMoves(move: number, choices: number[]): void {
+    const kind = this.kinds[move]!;
+    const last = this.path.at(-1);
+    const unseen = last !== undefined && last.move >= this.certain ? last.stateBefore : null;
+    for (const next of this.space.next(this.state, kind)) {
+      if (move >= this.certain && next === this.state) continue;
+      if (this.demand?.losesForGood(move, this.state, next) === true) continue;
+      if (unseen !== null && this.space.next(unseen, kind).includes(next)) continue;
+      choices.push(move, next);
+    }
+  }
+
+  /** Whether an operation that must happen can do now what this one might. */
+  private standsIn(choices: readonly number[], move: number): boolean {
+    const nexts = this.space.next(this.state, this.kinds[move]!);
+    for (let i = 0; i < choices.length; i += 2) {
+      const other = choices[i]!;
+      if (other >= this.certain) return false;
+      if (
+        nexts.length === 1 &&
+        nexts[0] === choices[i + 1] &&
+        this.space.effectOf(this.kinds[other]!) === this.space.effectOf(this.kinds[move]!)
+      )
+        return true;
+    }
+    return false;
+  }
+
+  private isEnabled(move: number, due: number): boolean {
+    const { op, chain, after } = this.problem.optional[move - this.certain]!;
+    if (due > (op.returned ?? op.called) + (this.problem.grace ?? Infinity)) return false;
+    return this.isReady(move, due) && this.heads[chain]! - this.starts[chain]! >= after;
+  }
+
+  /** Whether an answer that is still to come cannot come any more. */
+  private leadsNowhere(): boolean {
+    if (!this.foresees) return false;
+    for (let chain = 0; chain < this.heads.length; chain++) {
+      const head = this.heads[chain]!;
+      if (head === this.starts[chain + 1]) continue;
+      const look = this.nextLook[head]!;
+      if (look < 0 || this.space.mayYet(this.state, this.kinds[look]!)) continue;
+      const known = this.beginning[look]!;
+      if (known >= 0 && !this.isPlaced(known)) continue;
+      this.beginning[look] = this.beginningOf(look);
+      if (this.beginning[look] < 0) return true;
+    }
+    return false;
+  }
+
+  /** Places a move; before one that sets a state whatever was before, all that nobody sees. */
+  private choose(move: number, next: number): void {
+    const { demand } = this;
+    if (demand?.isBlind(move) === true) {
+      const due = this.due();
+      for (let chain = 0; chain < this.heads.length; chain++) {
+        for (;;) {
+          const other = this.heads[chain]!;
+          if (other === this.starts[chain + 1] || other === move) break;
+          if (!demand.isUnseen(other) || !this.isReady(other, due)) break;
+          this.place(other, this.space.next(this.state, this.kinds[other]!)[0]!);
+        }
+      }
+    }
+    this.place(move, next);
+  }
+
+  private place(move: number, next: number): void {
+    this.path.push({ move, stateBefore: this.state });
+    this.state = next;
+    this.demand?.count(move, -1);
+    if (move < this.certain) {
+      this.heads[this.chainOf[move]!]!++;
+      this.placedCertain++;
+    } else this.flip(move);
+  }
+
+  private takeBack(): void {
+    const { move, stateBefore } = this.path.pop()!;
+    this.state = stateBefore;
+    this.demand?.count(move, 1);
+    if (move < this.certain) {
+      this.heads[this.chainOf[move]!]!--;
+      this.placedCertain--;
+    } else this.flip(move);
+  }
+
+  private flip(move: number): void {
+    const bit = move - this.certain;
+    this.used[bit >> 5]! ^= 1 << (bit & 31);
+  }
+
+  private isUsed(move: number): boolean {
+    const bit = move - this.certain;
+    return ((this.used[bit >> 5]! >> (bit & 31)) & 1) === 1;
+  }
+
+  /** A move that is not placed, may come before a look, and may begin what it saw; -1 when there is none. */
+  private beginningOf(look: number): number {
+    const begins = this.space.model.pruningHints?.begins?.(this.ops[look]!);
+    if (!begins) return -1;
+    const isInTime = (move: number) => this.called[move]! < this.returned[look]!;
+    for (let chain = 0; chain < this.heads.length; chain++) {
+      const end = chain === this.chainOf[look] ? look : this.starts[chain + 1]!;
+      let move = this.nextRestart[this.heads[chain]!]!;
+      for (; move >= 0 && move < end && isInTime(move); move = this.nextRestart[move + 1]!)
+        if (begins(this.ops[move]!)) return move;
+    }
+    return (
+      this.optionalRestarts.find(
+        (move) => !this.isUsed(move) && isInTime(move) && begins(this.ops[move]!),
+      ) ?? -1
+    );
+  }
+
+  /** What must come before each move, by moves. */
+  private precedence(
+    pairs: readonly (readonly [HistoryOperation, HistoryOperation])[] = [],
+  ): readonly (readonly number[] | undefined)[] {
+    if (pairs.length === 0) return [];
+    const moves = new Map(this.ops.map((op, move) => [op, move]));
+    const before: number[][] = [];
+    for (const [first, second] of pairs)
+      (before[moves.get(second)!] ??= []).push(moves.get(first)!);
+    return before;
+  }
+
+  private idsOnPath(): number[] {
+    return this.path.map(({ move }) => this.ops[move]!.id);
+  }
+
+  /** For each certain move, the first from it on in its chain of which something is true; -1 when there is none. */
+  private nextInChain(is: (move: number) => boolean): number[] {
+    if (!this.foresees) return [];
+    const next = [...this.chainOf.map(() => -1), -1];
+    for (let chain = 0; chain < this.starts.length - 1; chain++) {
+      let found = -1;
+      for (let move = this.starts[chain + 1]! - 1; move >= this.starts[chain]!; move--) {
+        if (is(move)) found = move;
+        next[move] = found;
+      }
+    }
+    return next;
+  }
+}

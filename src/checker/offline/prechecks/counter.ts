@@ -1,0 +1,96 @@
+import { changeOf } from "../../models/counter.ts";
+import type { HistoryOperation } from "../../operation.ts";
+import { describeHistoryOperation } from "../../describe.ts";
+import { byReturn, completed, type Pass } from "./anomaly.ts";
+
+/** A read counts every change that was acknowledged before its call, and at most those that began before its return. */
+export const outOfBounds: Pass = (operations, initial) => {
+  const changes = operations.filter((op) => op.f !== "read" && op.outcome !== "fail");
+  // Sums of fractions depend on their order.
+  if (![initial, ...changes.map(changeOf)].every(Number.isInteger)) return null;
+  const acknowledged = changes.filter((op) => op.outcome === "ok").sort(byReturn);
+  const reads = completed(operations, "read");
+  const sure = sumsBefore(reads, acknowledged, (change, read) => change.returned! < read.called);
+  const begun = sumsBefore(
+    reads.toSorted(byReturn),
+    changes,
+    (change, read) => change.called < read.returned!,
+  );
+  for (const accused of reads) {
+    const least = Number(initial) + sure.get(accused)!.up + begun.get(accused)!.down;
+    const most = Number(initial) + begun.get(accused)!.up + sure.get(accused)!.down;
+    const value = Number(accused.output ?? 0);
+    if (value >= least && value <= most) continue;
+    return {
+      anomaly: "count out of bounds",
+      accused,
+      others: acknowledged.filter((op) => op.returned! < accused.called).slice(-1),
+      sentence: `${describeHistoryOperation(accused, true)}, but by the sum of all changes until then the counter could hold only ${least === most ? least : `${least} to ${most}`}.`,
+    };
+  }
+  return null;
+};
+
+/** For each read, the sums of the increments and of the decrements before it. Both lists are sorted as `isBefore` needs. */
+function sumsBefore(
+  reads: readonly HistoryOperation[],
+  changes: readonly HistoryOperation[],
+  isBefore: (change: HistoryOperation, read: HistoryOperation) => boolean,
+) {
+  let [up, down, next] = [0, 0, 0];
+  return new Map(
+    reads.map((read) => {
+      for (; next < changes.length && isBefore(changes[next]!, read); next++) {
+        up += Math.max(0, changeOf(changes[next]!));
+        down += Math.min(0, changeOf(changes[next]!));
+      }
+      return [read, { up, down }];
+    }),
+  );
+}
+
+/**
+ * A linearization, as ids, of a counter that only goes up by 1; null for other counters and when there is none.
+ * An increment takes effect only when it returns or a read needs it, and then the one that returns first is taken.
+ * With other amounts a read poses a subset sum problem, which needs the search.
+ */
+export function orderOfIncrements(
+  operations: readonly HistoryOperation[],
+  initial: number,
+): number[] | null {
+  const relevant = operations.filter((op) =>
+    op.f === "read" ? op.outcome === "ok" : op.outcome !== "fail",
+  );
+  if (
+    relevant.some((op) => op.f !== "read" && (changeOf(op) !== 1 || typeof op.output === "number"))
+  )
+    return null;
+  const order = new Set<number>();
+  const running = new Set<HistoryOperation>();
+  const crashed: HistoryOperation[] = [];
+  let [count, next] = [initial, 0];
+  const place = (op: HistoryOperation) => {
+    running.delete(op);
+    order.add(op.id);
+    count += changeOf(op);
+  };
+  const placeReads = () => {
+    for (const op of running) if (op.f === "read" && (op.output ?? 0) === count) place(op);
+  };
+  for (const due of relevant.filter((op) => op.outcome === "ok").sort(byReturn)) {
+    while (next < relevant.length && relevant[next]!.called < due.returned!) {
+      const op = relevant[next++]!;
+      if (op.outcome === "ok") running.add(op);
+      else crashed.push(op);
+    }
+    placeReads();
+    while (!order.has(due.id)) {
+      const increment =
+        [...running].filter((op) => op.f !== "read").sort(byReturn)[0] ?? crashed.pop();
+      if (!increment) return null;
+      place(increment);
+      placeReads();
+    }
+  }
+  return [...order];
+}

@@ -1,0 +1,58 @@
+/** What one pass over a history shows. It comes before any search, for all keys, and needs no budget. */
+import type { Checker } from "../checker.ts";
+import type { AnyModel } from "../../models/model.ts";
+import { initialState, startingAs } from "../../models/starting.ts";
+import type { History } from "../../operation.ts";
+import { objectsOf } from "../order/parts.ts";
+import { negativeBalance, wrongBalances } from "./bank.ts";
+import { outOfBounds } from "./counter.ts";
+import { verdictOf, type Anomaly, type Pass } from "./anomaly.ts";
+import { lostInQueue, takenTooOften } from "./queue.ts";
+import { lostPut, revisionGoesBack } from "./revisions.ts";
+import { misorderedSet, missingElement, strangeElement } from "./set.ts";
+import { textFromNowhere, valueFromNowhere } from "./thin-air.ts";
+
+/** By model: what no order at all explains, and what no order in real time does. */
+const PASSES: Readonly<
+  Record<string, { readonly always?: Pass; readonly inRealTime?: readonly Pass[] }>
+> = {
+  register: { always: valueFromNowhere },
+  "cas-register": { always: valueFromNowhere },
+  "key-value": { always: textFromNowhere },
+  queue: { always: takenTooOften, inRealTime: [lostInQueue] },
+  "unordered-queue": { always: takenTooOften, inRealTime: [lostInQueue] },
+  set: { always: strangeElement, inRealTime: [missingElement, misorderedSet] },
+  counter: { inRealTime: [outOfBounds] },
+  bank: { always: (...object) => wrongBalances(...object) ?? negativeBalance(...object) },
+  "overdraft-bank": { always: wrongBalances },
+  etcd: { always: lostPut, inRealTime: [revisionGoesBack] },
+};
+
+/** Of the flaws found in all keys, the one that came first. */
+export function anomalyIn(history: History, kind: AnyModel, realTime: boolean): Anomaly | null {
+  const { always, inRealTime = [] } = PASSES[kind.id] ?? {};
+  const model = startingAs(kind, history);
+  let first: Anomaly | null = null;
+  for (const operations of objectsOf(history.operations, model)) {
+    const initial = initialState(model, operations[0]?.key ?? null);
+    let anomaly = always?.(operations, initial) ?? null;
+    if (realTime) for (const pass of inRealTime) anomaly ??= pass(operations, initial);
+    if (anomaly && (!first || anomaly.accused.called < first.accused.called)) first = anomaly;
+  }
+  return first;
+}
+
+/** A checker that searches only where one pass finds nothing. */
+export function afterOnePass(
+  consistency: "linearizable" | "sequential",
+  search: Checker["check"],
+): Checker {
+  return {
+    consistency,
+    applies: () => null,
+    check(history, model, budget) {
+      const anomaly = anomalyIn(history, model, consistency === "linearizable");
+      return anomaly ? verdictOf(anomaly, consistency) : search(history, model, budget);
+    },
+  };
+}

@@ -1,0 +1,49 @@
+/** What every queue promises, in order or not: what goes in comes out once. */
+import { takenBy } from "../../models/queue.ts";
+import type { HistoryOperation } from "../../operation.ts";
+import { describeHistoryOperation } from "../../describe.ts";
+import { textOf } from "../../value.ts";
+import { completed, type Pass } from "./anomaly.ts";
+import { fromNowhere } from "./thin-air.ts";
+
+export const takenTooOften: Pass = (operations, initial) => {
+  const enqueues = operations.filter((op) => op.f === "enqueue" && op.outcome !== "fail");
+  const left = new Map<string, number>();
+  for (const text of [...(initial as string[]), ...enqueues.map((op) => textOf(op.input))])
+    left.set(text, (left.get(text) ?? 0) + 1);
+  for (const accused of operations)
+    for (const text of takenBy(accused)) {
+      const count = left.get(text);
+      if (count === undefined) return fromNowhere(accused, `but ${text} was never enqueued`);
+      left.set(text, count - 1);
+      if (count > 0) continue;
+      return {
+        anomaly: "duplicate elements",
+        accused,
+        others: [
+          ...enqueues.filter((op) => textOf(op.input) === text),
+          ...operations.filter((op) => op.called < accused.called && takenBy(op).includes(text)),
+        ],
+        sentence: `${describeHistoryOperation(accused, true)}, so ${text} came out more often than it was enqueued.`,
+      };
+    }
+  return null;
+};
+
+const leavesEmpty = (op: HistoryOperation) =>
+  op.outcome === "ok" && (op.f === "drain" || (op.f === "dequeue" && takenBy(op).length === 0));
+
+export const lostInQueue: Pass = (operations) => {
+  // A dequeue without an answer may have taken any element.
+  if (operations.some((op) => op.f !== "enqueue" && op.outcome === "unknown")) return null;
+  const taken = new Set(operations.flatMap(takenBy));
+  const lost = completed(operations, "enqueue").find((op) => !taken.has(textOf(op.input)));
+  const accused = lost && operations.find((op) => op.called > lost.returned! && leavesEmpty(op));
+  if (!accused) return null;
+  return {
+    anomaly: "missing element",
+    accused,
+    others: [lost],
+    sentence: `The queue was empty once ${describeHistoryOperation(accused, true)}. But ${describeHistoryOperation(lost)} before, and that never came out.`,
+  };
+};

@@ -1,0 +1,91 @@
+/** What etcd's revisions show by themselves. */
+import {
+  NO_LEASE,
+  type EtcdAnswer,
+  type EtcdRange,
+  type EtcdRequest,
+  type EtcdStep,
+} from "../../models/etcd.ts";
+import type { HistoryOperation } from "../../operation.ts";
+import { nameOf, describeHistoryOperation } from "../../describe.ts";
+import { byReturn, type Pass } from "./anomaly.ts";
+
+const revisionOf = (op: HistoryOperation): number => (op.output as EtcdAnswer).revision;
+
+/** etcd's revision never decreases. */
+export const revisionGoesBack: Pass = (operations) => {
+  const answered = operations.filter((op) => op.outcome === "ok" && revisionOf(op) > 0);
+  const returns = answered.toSorted(byReturn);
+  let highest: HistoryOperation | undefined;
+  let next = 0;
+  for (const accused of answered) {
+    for (; returns[next]!.returned! < accused.called; next++)
+      if (!highest || revisionOf(returns[next]!) > revisionOf(highest)) highest = returns[next];
+    if (highest && revisionOf(accused) < revisionOf(highest))
+      return {
+        anomaly: "stale revision",
+        accused,
+        others: [highest],
+        sentence: `${nameOf(accused.process)} was told revision ${revisionOf(accused)}, although ${nameOf(highest.process)} had been told revision ${revisionOf(highest)} before.`,
+      };
+  }
+  return null;
+};
+
+/** What a request did; where its outcome is unknown, all that it may have done. */
+function stepsOf(op: HistoryOperation): readonly EtcdStep[] {
+  const { success, failure } = op.input as EtcdRequest;
+  if (op.outcome !== "ok") return [...success, ...failure];
+  return (op.output as EtcdAnswer).succeeded ? success : failure;
+}
+
+const isRange = (op: HistoryOperation): number => (op.f === "range" ? 1 : 0);
+
+/** In the order of revisions, no two puts share one, and a read of a key has its last put or something later. */
+export const lostPut: Pass = (operations) => {
+  const isPlaced = (op: HistoryOperation) => op.outcome === "ok" && revisionOf(op) > 0;
+  const mayRemove = operations
+    .filter((op) => !isPlaced(op))
+    .flatMap(stepsOf)
+    .some(({ type }) => type === "delete" || type === "revoke");
+  const puts = new Map<string, { readonly op: HistoryOperation; readonly value: string }>();
+  /** The revision of the last request that may have removed any key, or each key. */
+  const removed = new Map<string | null, number>();
+  let latest: HistoryOperation | undefined;
+  for (const op of operations
+    .filter(isPlaced)
+    .sort((a, b) => revisionOf(a) - revisionOf(b) || isRange(a) - isRange(b))) {
+    const anomaly = (anomaly: string, other: HistoryOperation) => ({
+      anomaly,
+      accused: op,
+      others: [other],
+      sentence: `${describeHistoryOperation(op)}, although ${describeHistoryOperation(other)}.`,
+    });
+    for (const step of stepsOf(op)) {
+      if (step.type === "delete" || step.type === "revoke")
+        removed.set(step.type === "delete" ? step.key : null, revisionOf(op));
+      // A put does nothing if its lease is gone.
+      else if (step.type === "put" && step.lease !== NO_LEASE) puts.delete(step.key);
+      else if (step.type === "put") {
+        if (latest && latest !== op && revisionOf(latest) === revisionOf(op))
+          return anomaly("duplicate revision", latest);
+        latest = op;
+        puts.set(step.key, { op, value: step.value });
+      } else if (
+        step.type === "range" &&
+        op.f === "range" &&
+        step.end === "" &&
+        puts.has(step.key)
+      ) {
+        const put = puts.get(step.key)!;
+        const since = revisionOf(put.op);
+        const [entry] = ((op.output as EtcdAnswer).results[0] as EtcdRange).found;
+        const fits = entry
+          ? entry[2] > since || (entry[2] === since && entry[1] === put.value)
+          : mayRemove || [step.key, null].some((key) => (removed.get(key) ?? 0) >= since);
+        if (!fits) return anomaly("lost write", put.op);
+      }
+    }
+  }
+  return null;
+};

@@ -1,0 +1,171 @@
+/**
+ * Sets without a search. In a set that only grows, the sizes of the reads give their order, and each add belongs just
+ * before the first read that has its element. So it is linearizable exactly if that order keeps real time.
+ */
+import { elementsOf } from "../../models/set.ts";
+import type { HistoryOperation } from "../../operation.ts";
+import { nameOf, describeHistoryOperation } from "../../describe.ts";
+import { textOf } from "../../value.ts";
+import { byReturn, completed, type Anomaly, type Pass } from "./anomaly.ts";
+import { fromNowhere } from "./thin-air.ts";
+
+/** An element that a read has twice, or that was never added. */
+export const strangeElement: Pass = (operations, initial) => {
+  const adds = addsOf(operations);
+  const atFirst = new Set(initial as string[]);
+  for (const accused of completed(operations, "read")) {
+    const elements = elementsOf(accused.output);
+    const twice = elements.find((element, i) => element === elements[i + 1]);
+    if (twice !== undefined)
+      return {
+        anomaly: "duplicate elements",
+        accused,
+        others: adds.get(twice)?.slice(0, 1) ?? [],
+        sentence: `${describeHistoryOperation(accused, true)}, which has ${twice} twice. A set has each element once.`,
+      };
+    const strange = elements.find((element) => !adds.has(element) && !atFirst.has(element));
+    if (strange === undefined) continue;
+    const failed = operations.find((op) => op.f === "add" && textOf(op.input) === strange);
+    return fromNowhere(
+      accused,
+      failed ? `although the add of ${strange} failed` : `but nobody added ${strange}`,
+      failed,
+    );
+  }
+  return null;
+};
+
+/** An element that was acknowledged before a read, is never removed, and is not in its answer. */
+export const missingElement: Pass = (operations) => {
+  const removed = new Set(
+    operations.filter((op) => op.f === "remove").map((op) => textOf(op.input)),
+  );
+  const lasting = new Map<string, HistoryOperation>();
+  for (const add of completed(operations, "add").sort(byReturn)) {
+    const element = textOf(add.input);
+    if (!removed.has(element) && !lasting.has(element)) lasting.set(element, add);
+  }
+  for (const accused of completed(operations, "read")) {
+    const elements = new Set(elementsOf(accused.output));
+    for (const [element, add] of lasting) {
+      if (add.returned! > accused.called) break;
+      if (!elements.has(element))
+        return {
+          anomaly: "missing element",
+          accused,
+          others: [add],
+          sentence: `${describeHistoryOperation(accused, true)}, without ${element}, although ${nameOf(add.process)}'s add of ${element} had been acknowledged.`,
+        };
+    }
+  }
+  return null;
+};
+
+/** Only asked where no element is strange. */
+export const misorderedSet: Pass = (operations, initial) => {
+  const found =
+    (initial as string[]).length === 0 && onlyGrows(operations) ? arrange(operations) : [];
+  return Array.isArray(found) ? null : found;
+};
+
+/** Operation ids in an order that keeps real time; null when there is none, or the set does not only grow from empty. */
+export function orderOfGrowingSet(
+  operations: readonly HistoryOperation[],
+): readonly number[] | null {
+  const found =
+    onlyGrows(operations) && !strangeElement(operations, []) ? arrange(operations) : null;
+  return Array.isArray(found) ? found : null;
+}
+
+export function onlyGrows(operations: readonly HistoryOperation[]): boolean {
+  return operations.every(
+    (op) => op.f === "read" || (op.f === "add" && typeof op.output !== "boolean"),
+  );
+}
+
+/** Of each element, the adds that did not fail, in the order of calls. */
+function addsOf(operations: readonly HistoryOperation[]): Map<string, HistoryOperation[]> {
+  const adds = new Map<string, HistoryOperation[]>();
+  for (const op of operations) {
+    if (op.f !== "add" || op.outcome === "fail") continue;
+    const known = adds.get(textOf(op.input));
+    if (known) known.push(op);
+    else adds.set(textOf(op.input), [op]);
+  }
+  return adds;
+}
+
+const sizeOf = (read: HistoryOperation): number =>
+  Array.isArray(read.output) ? read.output.length : 0;
+
+function arrange(operations: readonly HistoryOperation[]): number[] | Anomaly {
+  const adds = addsOf(operations);
+  const points: { id: number; point: number }[] = [];
+  let held = new Set<string>();
+  let previous: HistoryOperation | undefined;
+  /** Of all that must come before the next operation, the last to be called, and the read that shows that it must. */
+  let floor: { readonly op: HistoryOperation; readonly read: HistoryOperation } | undefined;
+  const place = (op: HistoryOperation): boolean => {
+    const point = Math.max(op.called, floor?.op.called ?? -1);
+    points.push({ id: op.id, point });
+    return op.outcome !== "ok" || point < op.returned!;
+  };
+  const raise = (op: HistoryOperation, read: HistoryOperation): void => {
+    if (!floor || op.called > floor.op.called) floor = { op, read };
+  };
+  const placeAdds = (elements: readonly string[]): Anomaly | undefined => {
+    const late = elements.flatMap((element) => adds.get(element)!).find((add) => !place(add));
+    return (
+      late &&
+      misordered(
+        floor!.read,
+        [late, floor!.op],
+        `without ${textOf(late.input)}, which was added before ${floor!.op.f === "add" ? textOf(floor!.op.input) : "it began"}`,
+      )
+    );
+  };
+  for (const read of completed(operations, "read").sort((a, b) => sizeOf(a) - sizeOf(b))) {
+    const elements = new Set(elementsOf(read.output));
+    const fresh = [...elements].filter((element) => !held.has(element));
+    const gone = [...held].find((item) => !elements.has(item));
+    if (gone !== undefined)
+      return misordered(
+        read,
+        [previous!, adds.get(gone)![0]!, adds.get(fresh[0]!)![0]!],
+        `with ${fresh[0]} and without ${gone}, but ${nameOf(previous!.process)} read ${gone} without ${fresh[0]}`,
+      );
+    const anomaly = placeAdds(fresh);
+    if (anomaly) return anomaly;
+    for (const element of fresh) raise(adds.get(element)![0]!, read);
+    if (!place(read)) {
+      const { op } = floor!;
+      if (op.f === "add") return misordered(read, [op], `before anybody added ${textOf(op.input)}`);
+      const later = new Set(elementsOf(op.output));
+      const lost = [...elements].find((element) => !later.has(element))!;
+      return misordered(
+        op,
+        [read, adds.get(lost)![0]!],
+        `without ${lost}, which ${nameOf(read.process)} had read before`,
+      );
+    }
+    raise(read, read);
+    [held, previous] = [elements, read];
+  }
+  return (
+    placeAdds([...adds.keys()].filter((key) => !held.has(key))) ??
+    points.sort((a, b) => a.point - b.point).map(({ id }) => id)
+  );
+}
+
+function misordered(
+  accused: HistoryOperation,
+  others: readonly HistoryOperation[],
+  why: string,
+): Anomaly {
+  return {
+    anomaly: "incompatible orders",
+    accused,
+    others,
+    sentence: `${describeHistoryOperation(accused, true)}, ${why}.`,
+  };
+}

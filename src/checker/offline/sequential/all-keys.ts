@@ -1,0 +1,61 @@
+import type { AnyModel, Model } from "../../models/model.ts";
+import { initialState } from "../../models/starting.ts";
+import type { HistoryOperation } from "../../operation.ts";
+
+/** What a key holds, and the text that says so. */
+interface Held {
+  readonly state: unknown;
+  readonly text: string;
+}
+
+/** Keys that have been changed, in the order of their names. */
+type States = ReadonlyMap<string, Held>;
+
+/** The objects of all keys as one: for what does not hold a key at a time. */
+export function allKeys(model: AnyModel): AnyModel {
+  if (model.partition === "whole") return model;
+  const holding = (state: unknown): Held => ({ state, text: String(model.fingerprint(state)) });
+  const untouched = new Map<string, Held>();
+  const untouchedOf = (key: string): Held => {
+    const held = untouched.get(key) ?? holding(initialState(model, key));
+    untouched.set(key, held);
+    return held;
+  };
+  const heldBy = (states: States, { key }: HistoryOperation): Held =>
+    states.get(key ?? "") ?? untouchedOf(key ?? "");
+  const { pruningHints, initialOf: _, stateAfter: _after, narrowedTo: _narrowed, ...rest } = model;
+  const { mayYet, restarts, begins, mayMatter } = pruningHints ?? {};
+  const whole: Model<States> = {
+    ...rest,
+    id: `${model.id} of all keys`,
+    initial: new Map(),
+    partition: "whole",
+    step(states, op) {
+      const { state, text } = heldBy(states, op);
+      return model.step(state, op).map((next: unknown) => {
+        const held = next === state ? null : holding(next);
+        return held === null || held.text === text ? states : withKey(states, op.key ?? "", held);
+      });
+    },
+    fingerprint(states) {
+      let text = "";
+      for (const [key, held] of states)
+        if (held.text !== untouchedOf(key).text)
+          text += `${key.length}:${key}=${held.text.length}:${held.text};`;
+      return text;
+    },
+    pruningHints: {
+      ...(mayYet && restarts && begins
+        ? { mayYet: (states, op) => mayYet(heldBy(states, op).state, op), restarts, begins }
+        : {}),
+      ...(mayMatter ? { mayMatter } : {}),
+    },
+  };
+  return whole;
+}
+
+function withKey(states: States, key: string, held: Held): States {
+  const next = new Map(states).set(key, held);
+  if (states.has(key)) return next;
+  return new Map([...next].sort(([a], [b]) => (a < b ? -1 : 1)));
+}

@@ -1,0 +1,113 @@
+/**
+ * Sequential consistency (Lamport 1979) of a whole history: one order of all operations explains every answer and keeps
+ * the order in which each process asked; when anything happened does not matter. It is not local: two keys that are
+ * each in order may not be so together, so that the history is never parted.
+ *
+ * An operation of unknown outcome may happen at any time after what its process did before, or never: it may still be
+ * on its way when its process goes on.
+ */
+import type { AnyModel } from "../../models/model.ts";
+import { startingAs } from "../../models/starting.ts";
+import { evidenceOf } from "../order/witness.ts";
+import { BudgetTracker } from "../order/budget.ts";
+import { StateSpace } from "../order/space.ts";
+import { findOrder, type Found } from "../order/search.ts";
+import type { History, HistoryOperation } from "../../operation.ts";
+import { deadEndsOf } from "../order/dead-ends.ts";
+import { accuseWithoutTime, outOfBudget } from "../../describe.ts";
+import type { Budget, Verdict } from "../../verdict.ts";
+import { objectsOf, partsOf } from "../order/parts.ts";
+import { orderOfAll } from "../linearizable/check.ts";
+import { allKeys } from "./all-keys.ts";
+
+/** Of the budget, for what may spare the search, and for the picture. */
+const SHORTCUT = 0.1;
+
+export function checkSequential(history: History, kind: AnyModel, budget: Budget): Verdict {
+  const model = startingAs(kind, history);
+  const tracker = new BudgetTracker(budget);
+  const { operations } = history;
+  // What keeps real time keeps the order of each process, and is mostly found sooner.
+  const strict = orderOfAll(operations, model, tracker.share(SHORTCUT));
+  if (strict !== null) return accepted(strict, tracker);
+  // A key that has no order by itself has none among others.
+  for (const own of objectsOf(operations, model)) {
+    if (own.length === operations.length) break;
+    const space = new StateSpace(model);
+    if (orderInPrograms(own, space, tracker.share(SHORTCUT)).answer === "no")
+      return reproduce(own, history, space, tracker);
+  }
+  const space = new StateSpace(allKeys(model));
+  const found = orderInPrograms(operations, space, tracker);
+  if (found.answer === "yes") return accepted(found.order, tracker);
+  if (found.answer === "no") return reproduce(operations, history, space, tracker);
+  return {
+    consistency: "sequential",
+    answer: "unknown",
+    ...outOfBudget(!tracker.isEmpty()),
+    explored: tracker.explored,
+  };
+}
+
+function accepted(witness: readonly number[], { explored }: BudgetTracker): Verdict {
+  return { consistency: "sequential", answer: "yes", witness, eli5: "", expert: "", explored };
+}
+
+function reproduce(
+  operations: readonly HistoryOperation[],
+  history: History,
+  space: StateSpace,
+  tracker: BudgetTracker,
+): Verdict {
+  const evidence = evidenceOf(
+    operations,
+    new Set(),
+    tracker,
+    (some, share) => orderInPrograms(some, space, share).answer === "no",
+  );
+  const alone = evidence.map((id) => history.operations[id]!);
+  const { sources, tried } = deadEndsOf(
+    alone,
+    history.operations,
+    space,
+    tracker,
+    (a, b) => a.outcome !== "unknown" && a.process === b.process && a.id < b.id,
+  );
+  return {
+    consistency: "sequential",
+    answer: "no",
+    evidence: [...evidence, ...(sources ?? [])].sort((a, b) => a - b),
+    ...(sources === null ? {} : { sources }),
+    tried,
+    ...accuseWithoutTime(history, alone, sources),
+    explored: tracker.explored,
+  };
+}
+
+function orderInPrograms(
+  operations: readonly HistoryOperation[],
+  space: StateSpace,
+  tracker: BudgetTracker,
+): Found {
+  const { certain, optional } = partsOf(operations, space.model);
+  const programs = new Map<string, { chain: number; ops: HistoryOperation[] }>();
+  const programOf = (process: string) => {
+    let program = programs.get(process);
+    if (!program) programs.set(process, (program = { chain: programs.size, ops: [] }));
+    return program;
+  };
+  let next = 0;
+  const placeUntil = (called: number) => {
+    for (; next < certain.length && certain[next]!.called < called; next++)
+      programOf(certain[next]!.process).ops.push(certain[next]!);
+  };
+  // Both are in the order of calls: what has been placed so far is what the process did before.
+  const placed = optional.map((op) => {
+    placeUntil(op.called);
+    const { chain, ops } = programOf(op.process);
+    return { op, chain, after: ops.length };
+  });
+  placeUntil(Infinity);
+  const chains = [...programs.values()].map(({ ops }) => ops);
+  return findOrder({ space, chains, optional: placed, realTime: false }, tracker);
+}

@@ -1,0 +1,76 @@
+/**
+ * Isolation of a bank. A transfer writes every account that it reads, so there is no write skew: under snapshot
+ * isolation transfers act as if one after another, and a read sees a prefix of them. The levels then differ only in what
+ * that order must keep: real time, each session's order, or nothing.
+ */
+import { checkLinearizable, orderOfAll } from "../linearizable/check.ts";
+import type { AnyModel } from "../../models/model.ts";
+import { startingAs } from "../../models/starting.ts";
+import { verdictOf } from "../prechecks/anomaly.ts";
+import { anomalyIn } from "../prechecks/index.ts";
+import type { History } from "../../operation.ts";
+import { BudgetTracker } from "../order/budget.ts";
+import { checkSequential } from "../sequential/check.ts";
+import type { Budget, Consistency, Verdict } from "../../verdict.ts";
+
+/** How old a snapshot is taken to be at most, in calls and returns, before all orders are tried. */
+const AGES = [0, 32, 512];
+/** States for each such attempt, for each operation. */
+const EACH = 100;
+
+export function checkBank(
+  history: History,
+  bank: AnyModel,
+  consistency: Consistency,
+  budget: Budget,
+): Verdict {
+  const anomaly = anomalyIn(history, bank, false);
+  if (anomaly) return verdictOf(anomaly, consistency);
+  const verdict =
+    consistency === "strict-serializable"
+      ? checkLinearizable(history, bank, budget)
+      : consistency === "strong-session-snapshot-isolation"
+        ? checkSequential(history, bank, budget)
+        : inAnyOrder(history, bank, budget);
+  if (verdict.answer !== "unknown") return { ...verdict, consistency };
+  const known = `No wrong total ${bank.id === "bank" ? "and no negative balance " : ""}was found.`;
+  return {
+    ...verdict,
+    consistency,
+    eli5: `${known} ${verdict.eli5}`,
+    expert: `${known} ${verdict.expert}`,
+  };
+}
+
+function inAnyOrder(
+  history: History,
+  bank: AnyModel,
+  budget: Budget,
+): Omit<Verdict, "consistency"> {
+  const { operations } = history;
+  const tracker = new BudgetTracker(budget);
+  for (const age of AGES) {
+    const earlier = operations.map((op) =>
+      bank.readsOnly(op) ? { ...op, called: op.called - age - 0.5 } : op,
+    );
+    const witness = orderOfAll(
+      earlier,
+      startingAs(bank, history),
+      tracker.atMost(EACH * operations.length),
+    );
+    if (witness)
+      return { answer: "yes", witness, eli5: "", expert: "", explored: tracker.explored };
+  }
+  const unrelated = operations.map((op) => ({ ...op, process: String(op.id) }));
+  const verdict = checkSequential({ ...history, operations: unrelated }, bank, {
+    ...budget,
+    states: budget.states - tracker.explored,
+  });
+  const sentence =
+    "No order of the transfers, whenever they took place, gives the balances that these operations need.";
+  return {
+    ...verdict,
+    explored: verdict.explored + tracker.explored,
+    ...(verdict.answer === "no" && { eli5: sentence, expert: sentence }),
+  };
+}

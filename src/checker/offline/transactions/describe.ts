@@ -1,0 +1,94 @@
+/** What is wrong with transactions, in sentences. */
+import { formatSeconds } from "../../../sim/time.ts";
+import { formatValue } from "../../describe.ts";
+import type { Arrow, Consistency } from "../../verdict.ts";
+import type { Dependency } from "./dependencies.ts";
+import type { AnomalyProof } from "./result.ts";
+import { nameOf } from "./phenomena.ts";
+import type { Transaction, Transactions } from "./transaction.ts";
+
+export interface Told {
+  readonly anomaly: string;
+  readonly eli5: string;
+  readonly expert: string;
+  readonly cycle?: readonly Arrow[];
+}
+
+const KINDS = { ww: "ww", wr: "wr", rw: "rw", rt: "real time", so: "session" } as const;
+
+export function describeAnomalyProof(
+  { list }: Transactions,
+  result: AnomalyProof | null,
+  level: Consistency,
+): Told {
+  if (!result) {
+    const names = [...list.map(nameOf)].join(", ");
+    return {
+      anomaly: "no order",
+      eli5: `No order of ${names} explains what they read.`,
+      expert: `All orders of ${names} were tried: none is ${level} with what they read.`,
+    };
+  }
+  const { anomaly, cycle } = result;
+  if (!cycle) return { anomaly, eli5: `${result.eli5}.`, expert: `${result.expert} (${anomaly}).` };
+  const names = [...new Set(cycle.map(({ from }) => from))].map((place) => nameOf(list[place]!));
+  const arrows = cycle.map((edge): Arrow => ({
+    from: list[edge.from]!.id,
+    to: list[edge.to]!.id,
+    kind: KINDS[edge.kind],
+    reason: describeEdge(list, edge),
+  }));
+  const edges = arrows.map(({ kind, reason }) => `${reason} (${kind})`).join("; ");
+  return {
+    anomaly,
+    cycle: arrows,
+    eli5: `${simply(anomaly, names)}.`,
+    expert: `${anomaly}, a cycle of dependencies: ${edges}. So each would have to come before itself.`,
+  };
+}
+
+/** Why one transaction comes after another, with the later one first. */
+function describeEdge(
+  list: readonly Transaction[],
+  { kind, from, to, key, old, value }: Dependency,
+): string {
+  const [earlier, later] = [list[from]!, list[to]!];
+  const wrote = later.actions.some(([f, other]) => f === "append" && other === key)
+    ? `${nameOf(later)} appended ${formatValue(value)} to ${key}`
+    : `${nameOf(later)} wrote ${key} = ${formatValue(value)}`;
+  switch (kind) {
+    case "ww":
+      return `${wrote} after ${nameOf(earlier)}'s ${formatValue(old)}`;
+    case "wr":
+      return `${nameOf(later)} read ${nameOf(earlier)}'s ${formatValue(old)} from ${key}`;
+    case "rw":
+      return `${wrote}, which ${nameOf(earlier)} did not see`;
+    case "so":
+    case "rt":
+      return earlier.operation.process === later.operation.process
+        ? `${nameOf(later)} came after ${nameOf(earlier)} in the same process`
+        : `${nameOf(later)} began${at(later.operation.time?.called)} after ${nameOf(earlier)} had returned${at(earlier.operation.time?.returned)}`;
+  }
+}
+
+function at(time: number | null | undefined): string {
+  return time === null || time === undefined ? "" : ` at ${formatSeconds(time)}`;
+}
+
+function simply(anomaly: string, names: readonly string[]): string {
+  const all = `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  if (anomaly.endsWith("-realtime"))
+    return `${all} fit no order in which what was done comes before what began later`;
+  if (anomaly.endsWith("-process"))
+    return `${all} fit no order in which each client sees its own earlier transactions`;
+  switch (anomaly) {
+    case "G0":
+      return `${all} wrote over each other in turns, so that none of them can have come first`;
+    case "G1c":
+      return `${all} each built on what another of them did, all around, so that none of them can have come first`;
+    case "G2-item":
+      return `${all} each missed what another of them wrote, so that none of them can have come last`;
+    default:
+      return `Among ${all}, one saw a part of what the others did and missed another part`;
+  }
+}

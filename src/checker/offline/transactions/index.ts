@@ -1,0 +1,138 @@
+import type { Checker } from "../checker.ts";
+import { isBank } from "../../models/bank.ts";
+import { actionsOf, type History } from "../../operation.ts";
+import type { Budget, Consistency, Verdict } from "../../verdict.ts";
+import { checkBank } from "./bank.ts";
+import type { Level } from "./result.ts";
+import { isolation, type Isolation } from "./isolation.ts";
+import { describeAnomalyProof } from "./describe.ts";
+import {
+  inSessions,
+  transactionsOf,
+  type Transactions,
+  whyNotTransactions,
+} from "./transaction.ts";
+
+interface Question {
+  readonly consistency: Consistency;
+  readonly level: Level;
+  /** Whether a transaction must see what its process committed before. */
+  readonly sessions?: boolean;
+}
+
+const QUESTIONS: readonly Question[] = [
+  { consistency: "strict-serializable", level: "strict-serializable" },
+  { consistency: "serializable", level: "serializable" },
+  { consistency: "strong-session-snapshot-isolation", level: "snapshot-isolation", sessions: true },
+  // Adya's PL-2.99 differs from serializability only in reads by predicate, and these histories have none.
+  { consistency: "repeatable-read", level: "serializable" },
+  { consistency: "snapshot-isolation", level: "snapshot-isolation" },
+  { consistency: "read-committed", level: "read-committed" },
+  { consistency: "read-uncommitted", level: "read-uncommitted" },
+];
+
+/** Isolation levels over transactions on lists, registers and bank accounts, strong ones first. */
+export const TRANSACTIONS: readonly Checker[] = QUESTIONS.map((question) => ({
+  consistency: question.consistency,
+  applies(history, model) {
+    if (!isBank(model)) return whyNotTransactions(history);
+    return question.level.startsWith("read-")
+      ? "Balances do not show this level; ask a bank for snapshot-isolation or a stronger one."
+      : null;
+  },
+  check: (history, model, budget) =>
+    isBank(model)
+      ? checkBank(history, model, question.consistency, budget)
+      : check(history, question, budget),
+}));
+
+function transactionsFor(
+  { sessions }: Question,
+  history: History,
+  only?: ReadonlySet<number>,
+): Transactions {
+  const transactions = transactionsOf(history, only);
+  return sessions === true ? inSessions(transactions) : transactions;
+}
+
+function check(history: History, question: Question, budget: Budget): Verdict {
+  const { consistency, level } = question;
+  if (history.operations.length === 0)
+    return { consistency, eli5: "", expert: "", answer: "yes", explored: 0 };
+  const whole = transactionsFor(question, history);
+  const checked = isolation(whole, level, budget);
+  const { answer, order, explored } = checked;
+  if (answer === "yes") {
+    const witness = order?.map((place) => whole.list[place]!.id);
+    return {
+      consistency,
+      eli5: "",
+      expert: "",
+      answer,
+      explored,
+      ...(witness ? { witness } : {}),
+    };
+  }
+  if (answer === "unknown")
+    return {
+      consistency,
+      answer,
+      eli5: "The reads do not tell in which order things were written, and trying all would take too long.",
+      expert: `No forbidden dependency was found, but the version orders are not known and no order that satisfies ${consistency} was found within the budget (${explored} states).`,
+      explored,
+    };
+  const { ids, alone, left } = smallest(history, question, budget, whole, checked);
+  const told = describeAnomalyProof(alone, left.result, consistency);
+  // The last answer completes the proof.
+  const last = alone.list
+    .filter(({ returned }) => returned < Infinity)
+    .sort((a, b) => b.returned - a.returned)[0];
+  return { consistency, answer, evidence: ids, ...(last && { last: last.id }), ...told, explored };
+}
+
+interface Smallest {
+  readonly ids: readonly number[];
+  readonly alone: Transactions;
+  readonly left: Isolation;
+}
+
+/** Leaves out transactions, with what others read of theirs, as long as the rest has the level's answer no. */
+function smallest(
+  history: History,
+  question: Question,
+  budget: Budget,
+  whole: Transactions,
+  checked: Isolation,
+): Smallest {
+  let near = checked.result ? around(history, new Set(checked.result.ids)) : history;
+  const fails = (only: ReadonlySet<number>): Smallest | null => {
+    const alone = transactionsFor(question, near, only);
+    const left = isolation(alone, question.level, budget);
+    return left.answer === "no" ? { ids: [...only], alone, left } : null;
+  };
+  const all = history.operations.map((op) => op.id);
+  let kept = checked.result && fails(new Set(checked.result.ids));
+  if (!kept) [kept, near] = [{ ids: all, alone: whole, left: checked }, history];
+  const candidates = kept.ids;
+  for (let size = 1 << (31 - Math.clz32(candidates.length)); size >= 1; size >>= 1) {
+    for (let i = 0; i < candidates.length; i += size) {
+      const out = new Set(candidates.slice(i, i + size));
+      const rest: Set<number> = new Set(kept.ids.filter((id) => !out.has(id)));
+      if (rest.size > 0 && rest.size < kept.ids.length) kept = fails(rest) ?? kept;
+    }
+  }
+  return { ...kept, ids: kept.ids.toSorted((a, b) => a - b) };
+}
+
+/** Some transactions, and all others that touch their keys. The rest has no bearing on them. */
+function around(history: History, ids: ReadonlySet<number>): History {
+  const keys = new Set<string>();
+  for (const op of history.operations)
+    if (ids.has(op.id)) for (const [, key] of actionsOf(op)) keys.add(key);
+  return {
+    ...history,
+    operations: history.operations.filter(
+      (op) => ids.has(op.id) || actionsOf(op).some(([, key]) => keys.has(key)),
+    ),
+  };
+}

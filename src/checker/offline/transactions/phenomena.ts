@@ -1,0 +1,154 @@
+/** What is wrong with single reads, before any order is looked at. */
+import { nameOf as processNamed, formatValue } from "../../describe.ts";
+import { equal, textOf } from "../../value.ts";
+import type { AnomalyProof, Level } from "./result.ts";
+import { isInitial, listOf, type Transaction, type Transactions } from "./transaction.ts";
+
+/** How sentences call a transaction. */
+export function nameOf({ id, operation }: Pick<Transaction, "id" | "operation">): string {
+  return `T${id} (${processNamed(operation.process)})`;
+}
+
+/**
+ * Values from nowhere and duplicate elements (no execution has them), G1a aborted read and G1b intermediate read (Adya,
+ * Liskov & O'Neil 2000), internal inconsistency (Cerone, Bernardi & Gotsman 2015), lost update (Berenson et al. 1995),
+ * and Elle's future read, a G1c cycle of one transaction.
+ */
+export function phenomena(transactions: Transactions): readonly AnomalyProof[] {
+  const results: AnomalyProof[] = [];
+  for (const transaction of transactions.list)
+    for (const find of [wrongValues, internal])
+      for (const result of find(transactions, transaction)) results.push(result);
+  return [...results, ...lostUpdates(transactions)];
+}
+
+function wrongValues(transactions: Transactions, transaction: Transaction): AnomalyProof[] {
+  const results: AnomalyProof[] = [];
+  const { id } = transaction;
+  const name = nameOf(transaction);
+  const add = (anomaly: string, level: Level, ids: number[], eli5: string, expert: string) =>
+    results.push({ anomaly, level, ids: [...new Set(ids)], eli5, expert });
+  for (const [at, [f, key, value]] of transaction.actions.entries()) {
+    if (f !== "r") continue;
+    const wroteBefore = (item: unknown) =>
+      transaction.actions.some(
+        ([g, other, own], i) => i < at && g !== "r" && other === key && equal(own, item),
+      );
+    const isList = transactions.lists.has(key);
+    const values = isList ? listOf(value) : isInitial(transactions, key, value) ? [] : [value];
+    const seen = new Set<string>();
+    values.forEach((other, i) => {
+      const writers = transactions.writersOf(key, other);
+      const what = () => `${formatValue(other)} from ${key}`;
+      if (seen.has(textOf(other)) && writers.length < 2)
+        add(
+          "duplicate elements",
+          "read-uncommitted",
+          [id, ...writers.map((writer) => writer.id)],
+          `${name} found ${formatValue(other)} in ${key} twice, although it was put there once`,
+          `${name} read ${key} = ${formatValue(value)}, with ${formatValue(other)} twice, which was appended once`,
+        );
+      seen.add(textOf(other));
+      if (writers.length === 0) {
+        add(
+          "value from nowhere",
+          "read-uncommitted",
+          [id],
+          `${name} read ${what()}, which nobody ever wrote`,
+          `${name} read ${what()}, which no transaction wrote`,
+        );
+        return;
+      }
+      if (writers.every((writer) => writer.place < 0))
+        add(
+          "G1a",
+          "read-committed",
+          [id, ...writers.map((writer) => writer.id)],
+          `${name} read ${what()}, which a transaction had written that failed`,
+          `${name} read ${what()}, which T${writers[0]!.id} had written, which aborted: an aborted read`,
+        );
+      if (writers.every((writer) => writer.id === id) && !wroteBefore(other))
+        add(
+          "future read",
+          "read-committed",
+          [id],
+          `${name} read ${what()} before it wrote that itself`,
+          `${name} read ${what()}, which only it writes, and only later`,
+        );
+      const last = !isList || i === values.length - 1;
+      if (last && writers.every((writer) => !writer.final && writer.id !== id && writer.place >= 0))
+        add(
+          "G1b",
+          "read-committed",
+          [id, ...writers.map((writer) => writer.id)],
+          `${name} read ${what()}, which its writer replaced before it was done`,
+          `${name} read ${what()}, which is not the last that T${writers[0]!.id} wrote there: an intermediate read`,
+        );
+    });
+  }
+  return results;
+}
+
+/** A transaction's reads agree with its own earlier reads and writes. */
+function internal({ lists }: Transactions, transaction: Transaction): AnomalyProof[] {
+  /** What the key must hold; of a list that was appended to unread, only its end is known. */
+  const held = new Map<string, { known: boolean; value: unknown }>();
+  for (const [f, key, value] of transaction.actions) {
+    const before = held.get(key);
+    if (f === "w") held.set(key, { known: true, value });
+    else if (f === "append")
+      held.set(key, { known: before?.known ?? false, value: [...listOf(before?.value), value] });
+    else {
+      const now = lists.has(key) ? listOf(value) : value;
+      const fits =
+        !before ||
+        (before.known
+          ? equal(before.value ?? null, now ?? null)
+          : equal(listOf(now).slice(-listOf(before.value).length), before.value));
+      if (!fits) {
+        const name = nameOf(transaction);
+        const expected = `${before.known ? "" : "… "}${formatValue(before.value)}`;
+        return [
+          {
+            anomaly: "internal",
+            level: "snapshot-isolation",
+            ids: [transaction.id],
+            eli5: `${name} read ${key} = ${formatValue(value)}, which does not fit what it had read or written there itself`,
+            expert: `${name} read ${key} = ${formatValue(value)} where its own earlier actions leave ${expected}`,
+          },
+        ];
+      }
+      held.set(key, { known: true, value: now });
+    }
+  }
+  return [];
+}
+
+/** Two transactions read the same version and both wrote: whichever came later did not build on the other. */
+function lostUpdates(transactions: Transactions): AnomalyProof[] {
+  const results: AnomalyProof[] = [];
+  const first = new Map<string, Transaction>();
+  for (const transaction of transactions.list) {
+    const writes = transaction.writes;
+    for (const [, key, value] of transaction.reads) {
+      if (!writes.has(key) || transaction.optional) continue;
+      const isList = transactions.lists.has(key);
+      const atFirst = isInitial(transactions, key, value);
+      const source = isList || atFirst ? [] : transactions.writersOf(key, value);
+      // Two reads of a value that was written twice may have read different versions.
+      if (source.length > 1 || (atFirst && transactions.writersOf(key, value).length > 0)) continue;
+      const version = `${key} ${textOf(isList ? listOf(value) : (value ?? null))}`;
+      const other = first.get(version);
+      if (!other) first.set(version, transaction);
+      else if (other !== transaction)
+        results.push({
+          anomaly: "lost update",
+          level: "snapshot-isolation",
+          ids: [other.id, transaction.id, ...source.map((writer) => writer.id)],
+          eli5: `${nameOf(other)} and ${nameOf(transaction)} both changed ${key} starting from ${formatValue(value)}: one of the changes was lost`,
+          expert: `${nameOf(other)} and ${nameOf(transaction)} both read ${key} = ${formatValue(value)} and wrote ${key}: whichever is later in its version order did not see the other`,
+        });
+    }
+  }
+  return results;
+}

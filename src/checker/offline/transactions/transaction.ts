@@ -1,0 +1,208 @@
+/** A history of transactions, as its judges see it. */
+import {
+  actionsOf,
+  type MicroOperation,
+  type History,
+  type HistoryOperation,
+} from "../../operation.ts";
+import { equal, textOf } from "../../value.ts";
+
+/** A transaction that took effect, or may have. */
+export interface Transaction {
+  /** Its operation's id in the history. */
+  readonly id: number;
+  readonly operation: HistoryOperation;
+  /** What it did. Reads whose answer nobody knows are left out. */
+  readonly actions: readonly MicroOperation[];
+  /** What it reads of others: a register before it has written it, of a list what stands before its own. */
+  readonly reads: readonly MicroOperation[];
+  /** The last that it writes to each register, and all that it appends to each list. */
+  readonly writes: ReadonlyMap<string, readonly unknown[]>;
+  /** Places among all calls and returns; Infinity where it may have taken effect at any time since the call. */
+  readonly called: number;
+  readonly returned: number;
+  /** Of unknown outcome, and nothing that it alone wrote was read: it may as well never have happened. */
+  readonly optional: boolean;
+}
+
+/** Who wrote a value of a key. */
+export interface Writer {
+  /** The place of the transaction in the list; -1 for one that failed. */
+  readonly place: number;
+  readonly id: number;
+  /** The last that the transaction wrote to the key: what others may see of it. */
+  readonly final: boolean;
+}
+
+export interface Transactions {
+  readonly list: readonly Transaction[];
+  /** Keys that hold lists; the others are registers. */
+  readonly lists: ReadonlySet<string>;
+  /** The writers of a value of a key, more than one where it was written more than once. */
+  writersOf(key: string, value: unknown): readonly Writer[];
+  /** What a register held at first. */
+  initialOf(this: void, key: string): unknown;
+  /** Where session order counts: for each transaction, the place of the last that its process committed before, or -1. */
+  readonly previous?: readonly number[];
+}
+
+/** The same transactions, each of which must see those that its process committed before. */
+export function inSessions(transactions: Transactions): Transactions {
+  const last = new Map<string, number>();
+  const previous = transactions.list.map(({ operation: { process, outcome } }, place) => {
+    const before = last.get(process) ?? -1;
+    if (outcome === "ok") last.set(process, place);
+    return before;
+  });
+  return { previous, ...transactions };
+}
+
+export function isInitial({ initialOf }: Transactions, key: string, value: unknown): boolean {
+  return equal(value ?? null, initialOf(key));
+}
+
+/** Why the history is none of transactions, as a sentence; null when it is one. */
+export function whyNotTransactions({ operations }: History): string | null {
+  const other = operations.find((op) => op.f !== "txn");
+  return other ? `This can only be asked of transactions; the history has “${other.f}”.` : null;
+}
+
+/**
+ * The history's transactions, or what is left of it with `only` some operations: of a list the others' elements are left
+ * out, and a read of a register that held another's value says nothing.
+ */
+export function transactionsOf(history: History, only?: ReadonlySet<number>): Transactions {
+  const all = history.operations.toSorted((a, b) => a.called - b.called);
+  const initial = new Map(
+    history.initially?.flatMap(actionsOf).map(([, key, value]) => [key, value]),
+  );
+  const initialOf = (key: string): unknown => initial.get(key) ?? null;
+  const lists = new Set<string>();
+  const unsureKeys = new Set<string>();
+  const authors = new Map<string, Set<number>>();
+  for (const op of all) {
+    for (const [f, key, value] of actionsOf(op)) {
+      if (f === "append" || (f === "r" && Array.isArray(value))) lists.add(key);
+      if (f === "r") continue;
+      if (op.outcome === "unknown") unsureKeys.add(key);
+      const slot = slotOf(key, value);
+      const known = authors.get(slot);
+      if (known) known.add(op.id);
+      else authors.set(slot, new Set([op.id]));
+    }
+  }
+  const left = (key: string, value: unknown) => {
+    if (!only) return true;
+    const by = authors.get(slotOf(key, value));
+    return !by || [...by].every((id) => only.has(id));
+  };
+  const authorsOf = (key: string, value: unknown) => authors.get(slotOf(key, value))?.size ?? 0;
+  /** What was read; only transactions of unknown outcome ask. */
+  const read = new Set<string>();
+  const chosen = all
+    .filter((op) => !only || only.has(op.id))
+    .map((operation) => {
+      const actions = actionsOf(operation).map((action): MicroOperation | null => {
+        const [f, key, value] = action;
+        if (f !== "r") return action;
+        if (operation.outcome !== "ok") return null;
+        if (lists.has(key)) {
+          const whole = listOf(value);
+          const elements = only ? whole.filter((element) => left(key, element)) : whole;
+          // Of equal elements nobody knows which was another's.
+          if (whole.some((item) => !left(key, item) && authorsOf(key, item) > 1)) return null;
+          if (unsureKeys.has(key)) for (const element of elements) read.add(slotOf(key, element));
+          return ["r", key, elements];
+        }
+        if (!left(key, value)) return null;
+        if (unsureKeys.has(key)) read.add(slotOf(key, value));
+        return action;
+      });
+      return { operation, actions: actions.filter((action) => action !== null) };
+    });
+
+  const writers = new Map<string, Map<string, Writer[]>>();
+  const list: Transaction[] = [];
+  const note = (id: number, place: number, actions: readonly MicroOperation[]) => {
+    actions.forEach(([f, key, value], i) => {
+      if (f === "r") return;
+      const final = !actions.some(([g, other], j) => j > i && g !== "r" && other === key);
+      const ofKey = writers.get(key) ?? new Map<string, Writer[]>();
+      writers.set(key, ofKey);
+      const known = ofKey.get(textOf(value));
+      if (known) known.push({ place, id, final });
+      else ofKey.set(textOf(value), [{ place, id, final }]);
+    });
+  };
+  const wrote = (actions: readonly MicroOperation[], which: (slot: string) => boolean) =>
+    actions.some(([f, key, value]) => f !== "r" && which(slotOf(key, value)));
+  for (const { operation, actions } of chosen) {
+    const { id, called, returned, outcome } = operation;
+    if (outcome === "fail") {
+      note(id, -1, actions);
+      continue;
+    }
+    const unsure = outcome === "unknown";
+    if (unsure && !wrote(actions, (slot) => read.has(slot))) continue;
+    note(id, list.length, actions);
+    const alone = (slot: string) => read.has(slot) && authors.get(slot)!.size === 1;
+    list.push({
+      id,
+      operation,
+      actions,
+      reads: outerReads(actions, lists),
+      writes: writesOf(actions),
+      called,
+      returned: unsure ? Infinity : (returned ?? Infinity),
+      optional:
+        unsure &&
+        !wrote(
+          actions.filter(([, key, value]) => !equal(value, initialOf(key))),
+          alone,
+        ),
+    });
+  }
+  return {
+    list,
+    lists,
+    initialOf,
+    writersOf: (key, value) => writers.get(key)?.get(textOf(value)) ?? [],
+  };
+}
+
+function outerReads(
+  actions: readonly MicroOperation[],
+  lists: ReadonlySet<string>,
+): readonly MicroOperation[] {
+  const own = new Map<string, number>();
+  const reads: MicroOperation[] = [];
+  for (const action of actions) {
+    const [f, key, value] = action;
+    const mine = own.get(key) ?? 0;
+    if (f !== "r") own.set(key, mine + 1);
+    else if (mine === 0) reads.push(action);
+    else if (lists.has(key)) reads.push(["r", key, listOf(value).slice(0, -mine)]);
+  }
+  return reads;
+}
+
+function writesOf(actions: readonly MicroOperation[]): ReadonlyMap<string, readonly unknown[]> {
+  const writes = new Map<string, readonly unknown[]>();
+  for (const [f, key, value] of actions) {
+    if (f === "append") writes.set(key, [...(writes.get(key) ?? []), value]);
+    else if (f === "w") writes.set(key, [value]);
+  }
+  return writes;
+}
+
+export function listOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : isNothing(value) ? [] : [value];
+}
+
+function isNothing(value: unknown): boolean {
+  return value === null || value === undefined;
+}
+
+function slotOf(key: string, value: unknown): string {
+  return `${textOf(value)} ${key}`;
+}

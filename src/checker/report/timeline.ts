@@ -1,0 +1,40 @@
+import type { Excerpt } from "../excerpt.ts";
+import type { HistoryOperation } from "../operation.ts";
+import { describeWithOutcome } from "../describe.ts";
+import type { Verdict } from "../verdict.ts";
+import { markup, type Html } from "./html.ts";
+
+/**
+ * Operations as bars, a row each, over the bands of faults. Calls and returns are evenly spaced, so that it fits a page
+ * however far apart they were. The accused operation is in the middle.
+ */
+export function timelineOf(
+  { operations, faults = [] }: Excerpt,
+  { evidence = [], witness = [], last }: Verdict,
+): Html {
+  const places = operations
+    .flatMap(({ called, returned }) => (returned === null ? [called] : [called, returned]))
+    .sort((a, b) => a - b);
+  const rankOf = (place: number): number => {
+    const rank = places.findLastIndex((candidate) => candidate <= place);
+    return places[rank] === place ? rank : rank + 0.5;
+  };
+  const accused = operations.find((op) => op.id === last);
+  const middle = accused
+    ? (rankOf(accused.called) + rankOf(accused.returned ?? Infinity)) / 2
+    : places.length / 2;
+  const half = Math.max(middle + 1, places.length - middle);
+  const percentOf = (place: number | null) =>
+    place === null ? 100 : 50 + (50 * (rankOf(place) - middle)) / half;
+  const span = (from: number, to: number | null) =>
+    `left:${percentOf(from).toFixed(2)}%;right:${(100 - percentOf(to)).toFixed(2)}%`;
+  const bands = faults
+    .filter(({ from, to }) => from < places.at(-1)! && (to ?? Infinity) > places[0]!)
+    .map(({ label, from, to }) => markup`<span style="${span(from, to)}">${label}</span>`);
+  const row = (op: HistoryOperation): Html => {
+    const number = (evidence.length > 0 ? evidence : witness).indexOf(op.id) + 1;
+    const role = op === accused ? "culprit accused" : evidence.includes(op.id) ? "culprit" : "";
+    return markup`<li class="${role} ${op.outcome}"><span><b>${number > 0 && number}</b>${describeWithOutcome(op)}</span><div><i style="${span(op.called, op.outcome === "unknown" ? null : op.returned)}"></i></div></li>`;
+  };
+  return markup`<div class="timeline"><div class="bands">${bands}</div><ol>${operations.map(row)}</ol></div>`;
+}

@@ -1,0 +1,49 @@
+import type { Run } from "../sim/run.ts";
+import type { TraceEvent } from "../sim/trace.ts";
+import { valueIn } from "./online/history.ts";
+import type { ClientOperation } from "./formats/client-operations.ts";
+
+/** What a run's clients have asked up to now, in the terms of the judges' models, after what their object was at first. */
+export function historyIn(run: Run): ClientOperation[] {
+  const { initially = [], asModeled } = run.scenario.object ?? {};
+  const before = initially.map((item): ClientOperation => ({
+    client: null,
+    ...item,
+    called: 0,
+    returned: 0,
+    outcome: "ok",
+  }));
+  const asked = operationsIn(run.history());
+  return [
+    ...before,
+    ...(asModeled
+      ? asked.map((op) => ({ ...op, operation: asModeled(op.operation, op.client!) }))
+      : asked),
+  ];
+}
+
+/** The client operations among a run's trace events, in the order of their calls, those that are still open too. */
+export function operationsIn(events: Iterable<TraceEvent>): ClientOperation[] {
+  const found = new Map<number, ClientOperation>();
+  for (const event of events) {
+    if (event.type === "call" && event.node !== null) {
+      found.set(event.id, {
+        client: event.node,
+        operation: event.data.operation,
+        called: event.time,
+        returned: null,
+        outcome: null,
+        events: [event.id, null],
+      });
+    } else if (event.type === "return") {
+      const { call, outcome } = event.data;
+      const value = valueIn(event.data);
+      const open = found.get(call);
+      if (!open) continue;
+      const answer = value === undefined ? {} : { value };
+      const events = [call, event.id] as const;
+      found.set(call, { ...open, returned: event.time, outcome, ...answer, events });
+    }
+  }
+  return [...found.values()];
+}

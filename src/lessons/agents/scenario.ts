@@ -1,0 +1,54 @@
+/** A manager and four agents of two companies: cards, bids, tasks, and work that is sometimes wrong. */
+import { lesson, SECOND, uniformMs, USUAL_FAULTS } from "#sdk";
+import { AGENT, agentNode, DELAYS } from "../../protocols/agents/agent.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/agents/text.ts";
+import { presets } from "./text.ts";
+import { lab } from "./lab.ts";
+import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
+import type { Card } from "../../protocols/agents/messages.ts";
+import { bids, lifeCycle, organisations, steps, tally } from "../../protocols/agents/metrics.ts";
+import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
+import { legend, renderers } from "../../protocols/agents/view.ts";
+
+const CARDS: Record<string, Card> = {
+  a1: { organisation: "company A", skill: SKILL },
+  a2: { organisation: "company A", skill: SKILL },
+  b1: { organisation: "company B", skill: SKILL },
+  b2: { organisation: "company B", skill: "draw" },
+};
+const latency = uniformMs(80, 120);
+
+export const scenario = lesson({
+  id: "agents",
+  nodes: [
+    { id: "c1", kind: MANAGER, behavior: managerNode },
+    ...Object.entries(CARDS).map(([id, config]) => ({
+      id,
+      kind: AGENT,
+      behavior: agentNode,
+      config,
+    })),
+  ],
+  links: (from, to) => (from.kind === to.kind ? null : { latency }),
+  layout: {
+    c1: { x: 0.5, y: 0.52 },
+    a1: { x: 0.16, y: 0.3 },
+    a2: { x: 0.16, y: 0.74 },
+    b1: { x: 0.84, y: 0.3 },
+    b2: { x: 0.84, y: 0.74 },
+  },
+  parameters,
+  lab,
+  rules,
+  monitors: [doneOnce, oneFinalState],
+  metrics: [tally, organisations, bids, lifeCycle, steps],
+  operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
+  timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
+  recovery: 10 * SECOND,
+  presets,
+  faults: { ...USUAL_FAULTS, stall: true },
+  renderers,
+  legend,
+  counterexamples,
+});

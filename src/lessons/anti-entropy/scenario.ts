@@ -1,0 +1,106 @@
+/** Two or three replicas of one table, and two clients that write, read and delete. */
+import {
+  after,
+  dataOperations,
+  defineClient,
+  drawAgain,
+  group,
+  happens,
+  lesson,
+  nextDataOperation,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type ClientConfig,
+  type NodeSpec,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/anti-entropy/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { metrics } from "../../protocols/anti-entropy/metrics.ts";
+import { monitors } from "../../protocols/anti-entropy/invariants.ts";
+import { REPLICA, replicaNode } from "../../protocols/anti-entropy/replica.ts";
+import { keys } from "../../protocols/anti-entropy/rows.ts";
+import { missedRows, SMALL } from "../../protocols/anti-entropy/table.ts";
+import { legend, renderers } from "../../protocols/anti-entropy/view.ts";
+
+const config: ClientConfig = {
+  servers: REPLICA,
+  thinkLow: SECOND,
+  thinkHigh: 3 * SECOND,
+  attempt: SECOND,
+  timeout: 3 * SECOND,
+  retry: SECOND / 10,
+};
+
+/** c1 asks n1 first, and c2 asks n2. */
+const client = defineClient<ClientConfig, object>({
+  remembers: () => ({}),
+  thinks({ op, id }, random) {
+    const next = nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id);
+    const deletes = next.f === "write" && happens(drawAgain(random, 3), 0.3);
+    return deletes ? { f: "delete", key: next.key! } : next;
+  },
+  asks: ({ id }) => id.replace("c", "n"),
+});
+
+const PLACES = { n1: { x: 0.3, y: 0.2 }, n2: { x: 0.7, y: 0.2 }, n3: { x: 0.5, y: 0.74 } };
+
+function cluster({ replicas = "3", table = "small", missed }: Choices, seed: number) {
+  const places = Object.entries(PLACES).slice(0, Number(replicas));
+  const current =
+    table === "small" ? SMALL : { ...SMALL, ...missedRows(missed === "together", seed) };
+  const nodes: NodeSpec[] = [
+    ...places.map(([id]) => ({
+      id,
+      kind: REPLICA,
+      behavior: replicaNode,
+      disk: { rows: id === "n2" ? SMALL : current },
+    })),
+    ...group(["c1", "c2"], { kind: "client", behavior: client, config }),
+  ];
+  const layout = { ...Object.fromEntries(places), c1: { x: 0.1, y: 0.6 }, c2: { x: 0.9, y: 0.6 } };
+  return { nodes, layout };
+}
+
+export const scenario = lesson({
+  id: "anti-entropy",
+  ...cluster({}, 1),
+  variant: cluster,
+  variantUsesSeed: true,
+  links: (from, to) =>
+    from.kind === REPLICA || to.kind === REPLICA ? { latency: uniformMs(80, 120) } : null,
+  // Timestamps order the writes and age the tombstones.
+  faults: { ...USUAL_FAULTS, stall: true, drift: 0 },
+  parameters,
+  rules,
+  monitors,
+  metrics,
+  dashboard: ["tree", "traffic"],
+  operations: [...dataOperations, { f: "delete", label: "delete", arguments: ["key"] }],
+  object: {
+    initially: Object.entries(SMALL).map(([key, { value }]) => ({
+      operation: { f: "write", key, value },
+    })),
+    asModeled: (asked) => (asked.f === "delete" ? { ...asked, f: "write", value: null } : asked),
+  },
+  keys: [...keys, "e", "n"],
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", after(world, 600, "heal")],
+    "flip-a-bit": () => ["fire n2 bitRot"],
+    "long-holiday": [
+      "set workload off",
+      "at 500ms crash n2",
+      "at 1s client c1 delete f",
+      "at 13s restart n2",
+    ],
+    "large-table": ["set table 3000", "set replicas 2", "set workload off"],
+  }),
+  counterexamples,
+  lab,
+});

@@ -1,0 +1,73 @@
+/** Two apps and a bot call a cinema’s services through one gateway, or two. */
+import {
+  clientTimers,
+  lesson,
+  MILLISECOND,
+  queueNode,
+  SECOND,
+  USUAL_FAULTS,
+  type NodeSpec,
+  type QueueConfig,
+} from "#sdk";
+import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
+import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/api-gateway/text.ts";
+import { presets } from "./text.ts";
+import { gatewayNode } from "../../protocols/api-gateway/gateway.ts";
+import { lab } from "./lab.ts";
+import { allowance, issued, routes, versions, worst } from "../../protocols/api-gateway/metrics.ts";
+import { onlyKnownClients, withinLimit } from "../../protocols/api-gateway/invariants.ts";
+import { legend, renderers } from "../../protocols/api-gateway/view.ts";
+
+const service = {
+  kind: "service",
+  behavior: queueNode((node) =>
+    node.id === CANARY && node.parameters["release"] === "buggy" ? 0.001 : 1,
+  ),
+  config: { workers: 1, service: 10 * MILLISECOND } satisfies QueueConfig,
+};
+const SERVICES = ["tickets", STABLE, CANARY];
+
+const column = (x: number, ids: readonly string[]) =>
+  Object.fromEntries(ids.map((id, i) => [id, { x, y: 0.46 + 0.32 * (i - (ids.length - 1) / 2) }]));
+
+const withGateways = (ids: readonly string[]) => ({
+  nodes: [
+    { id: "alice", kind: "client", behavior: appNode, config: appConfig(API_KEYS.alice) },
+    { id: "eve", kind: "client", behavior: appNode, config: appConfig("1234") },
+    { id: "bot", kind: "bot", behavior: botNode },
+    ...ids.map((id): NodeSpec => ({ id, kind: "gateway", behavior: gatewayNode })),
+    ...SERVICES.map((id): NodeSpec => ({ id, ...service })),
+  ],
+  layout: {
+    ...column(0.14, ["alice", "bot", "eve"]),
+    ...column(0.44, ids),
+    ...column(0.74, SERVICES),
+  },
+});
+
+export const scenario = lesson({
+  id: "api-gateway",
+  ...withGateways(["g1"]),
+  variant: ({ gateways }) => withGateways(gateways === "2" ? ["g1", "g2"] : ["g1"]),
+  links: (from, to) =>
+    (from.kind === "gateway") === (to.kind === "gateway")
+      ? null
+      : { latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
+  parameters,
+  lab,
+  rules,
+  presets,
+  monitors: [onlyKnownClients, withinLimit],
+  metrics: [worst, routes, issued, allowance, versions],
+  dashboard: ["allowance", "worst", "versions"],
+  operations: [{ f: "request", label: "request", arguments: ["key"] }],
+  keys: [...Object.keys(ROUTES), "admin"],
+  timers: [...clientTimers, "nextRequest", "timeout", "analysis", "serviceTime"],
+  recovery: 5 * SECOND,
+  faults: { ...USUAL_FAULTS, stall: true },
+  renderers,
+  legend,
+  counterexamples,
+});

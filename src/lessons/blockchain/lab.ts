@@ -1,0 +1,80 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Five friends each keep a copy of a book of payments. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
+    student:
+      "Five miners race to add [blocks](term:block) to a shared chain, with nobody in charge. Mallory pays the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
+  },
+  mainSetting: { rule: "longest-chain" },
+  window: 5 * SECOND,
+  metrics: [
+    { type: "count", events: ["found"], label: "blocks mined" },
+    { type: "gauge", metric: "apart", label: "nodes on other tips" },
+  ],
+  explanations: [
+    {
+      settings: { "longest-chain": "off" },
+      text: {
+        five: "Everyone sticks with the pages they saw first. Once two books are different, they stay different forever.",
+        student:
+          "Each node stays on the branch that it saw first, even if another one grows longer. Every [fork](term:fork) is permanent.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "Friends pass pages along any way they can. Groups that can’t reach each other write different pages, and when they meet again, the longer book wins.",
+        student:
+          "Nodes relay blocks over any working links. Groups that are completely cut off build separate branches. When they reconnect, the [longest chain](term:longest-chain-rule) wins and the other branch’s blocks are dropped.",
+      },
+    },
+    {
+      down: "miner",
+      text: {
+        five: "Nobody has to wait for a sleeping friend. With fewer dice rolling, new pages just take longer.",
+        student:
+          "Mining doesn’t need a quorum, so the remaining miners keep going. Blocks arrive more slowly, and the attacker has a larger share of the remaining hash power.",
+      },
+    },
+    {
+      text: {
+        five: "Sometimes two friends write the same page number at the same time. Everyone switches to whichever book gets longer first.",
+        student:
+          "Two miners sometimes find a block at the same time, which creates a [fork](term:fork). Nodes follow the [longest chain](term:longest-chain-rule), so later blocks decide which branch survives.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line between the friends. Do both sides keep writing pages?",
+        student: "Draw a line that separates m1 and m2 from the rest. Do both sides keep mining?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Use “Heal all.” Whose pages get torn out?",
+        student: "Use “Heal all.” Which side’s blocks are dropped?",
+      },
+    },
+    {
+      done: "rule longest-chain off",
+      text: {
+        five: "Turn off “longest chain,” split the friends again, and use “Heal all.” Do the books ever match again?",
+        student:
+          "Turn off “longest chain,” then split and heal the network again. Do the nodes ever agree on one chain?",
+      },
+    },
+    {
+      done: "set share 51%",
+      text: {
+        five: "Turn “longest chain” back on. Under “More tools,” give Mallory 51% of the dice. Does the baker get cheated?",
+        student:
+          "Turn the rule back on, and give the attacker 51% of the hash power under “More tools.” Are payments still safe?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,82 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "You and your friends want to storm a snow fort. The captain calls everyone to say “Attack!” or “Go home!” But somebody might be fibbing.",
+    student:
+      "The commander, g0, orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
+  },
+  mainSetting: { parameter: "m" },
+  window: 5 * SECOND,
+  metrics: [
+    { type: "count", events: ["absent"], label: "missed deadlines" },
+    { type: "gauge", metric: "messages-per-order", label: "messages, last order" },
+  ],
+  explanations: [
+    {
+      down: "commander",
+      text: {
+        five: "If the captain doesn’t call, you act as if you heard “Go home.”",
+        student:
+          "Rounds have deadlines, so the lieutenants notice when an order is missing. They treat a missing order as “retreat.”",
+      },
+    },
+    {
+      settings: { m: "0" },
+      text: {
+        five: "Everyone just does what the captain says. If the captain tells friends different things, or a call gets lost, nobody notices.",
+        student:
+          "With m = 0, each lieutenant obeys the order that it receives and retreats if it gets none. The lieutenants don’t compare orders, so a traitorous commander can split them.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A call that doesn’t come counts as “Go home.” A broken phone can mix things up just like a fibber can.",
+        student:
+          "A missing message counts as “retreat,” so a cut link has the same effect as a lie. The algorithm assumes that messages between loyal generals always arrive on time.",
+      },
+    },
+    {
+      down: "lieutenant",
+      text: {
+        five: "A sleeping friend counts the same as a fibber. When that friend doesn’t call, the others write down “Go home.”",
+        student:
+          "A crashed lieutenant counts as a traitor that says nothing. The others record “retreat” for each report that it fails to send.",
+      },
+    },
+    {
+      text: {
+        five: "With four or more friends, you call each other and ask, “What did the captain tell you?” Then you do what most of the calls said.",
+        student:
+          "In [OM(m)](term:om-m), the lieutenants relay what they heard for m rounds and follow the majority. Tolerating m traitors takes more than 3m generals, so four generals can handle only one.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click g3 to put that friend to sleep. Do the others still follow the captain?",
+        student:
+          "Click g3 to crash it. Do the other lieutenants still follow the commander’s order?",
+      },
+    },
+    {
+      done: "traitor",
+      text: {
+        five: "Use “Heal all.” Right-click the captain, g0, and pick “says what splits.” Do the friends stay together?",
+        student:
+          "Use “Heal all,” right-click g0, and make it Byzantine with “says what splits.” Do the lieutenants still agree?",
+      },
+    },
+    {
+      done: "set m 0",
+      text: {
+        five: "Pick 0, so the friends stop calling each other. Can the captain trick them now?",
+        student:
+          "Set m to 0 while g0 is a traitor. What happens when the lieutenants stop comparing orders?",
+      },
+    },
+  ],
+};

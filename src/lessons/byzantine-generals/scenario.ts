@@ -1,0 +1,63 @@
+/** Byzantine generals: a commander, two to six lieutenants, oral messages, and the traitors whom the learner chooses. */
+import { lesson, presetsOf, SECOND, type FaultPreset } from "#sdk";
+import { retold, told } from "../../protocols/byzantine-generals/figure.ts";
+import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
+import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
+import { topics } from "../../protocols/byzantine-generals/topics.ts";
+import { byzantineBehaviors } from "../../protocols/byzantine-generals/byzantine-behaviors.ts";
+import { generalsLegend, generalsRenderers } from "../../protocols/byzantine-generals/view.ts";
+import { GENERALS, LATENCY, variant } from "./topology.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import { lab } from "./lab.ts";
+
+/** Makes somebody a traitor, or honest again. */
+function turning(who: "first" | "last", as: string): FaultPreset["script"] {
+  return ({ nodes }) => {
+    const { spec, traitor } = who === "first" ? nodes[0]! : nodes.at(-1)!;
+    return [`traitor ${spec.id} ${traitor === null ? as : "honest"}`];
+  };
+}
+
+const presets = presetsOf(presetTexts, {
+  commander: turning("first", "splits"),
+  lieutenant: turning("last", "inverts"),
+  three: [
+    "set generals 3",
+    "rule enough-loyal off",
+    "set order attack",
+    "at 0s traitor g2 inverts",
+  ],
+  "one-too-many": [
+    "rule enough-loyal off",
+    "set m 2",
+    "set order attack",
+    "at 0s traitor g3 inverts",
+  ],
+  seven: [
+    "set generals 7",
+    "set m 2",
+    "set order attack",
+    "at 0s traitor g0 lies-to-odd",
+    "at 0s traitor g6 splits",
+  ],
+});
+
+export const scenario = lesson({
+  id: "byzantine-generals",
+  ...variant({ generals: GENERALS[0] }),
+  variant,
+  links: () => ({ latency: { type: "uniform", ...LATENCY } }),
+  parameters,
+  rules,
+  monitors: interactiveConsistency,
+  metrics: [loyalty, messagesPerOrder, told, retold],
+  byzantineBehaviors,
+  topics,
+  renderers: generalsRenderers,
+  legend: generalsLegend,
+  presets,
+  recovery: 8 * SECOND,
+  lab,
+  counterexamples,
+});

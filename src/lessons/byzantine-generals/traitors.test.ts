@@ -1,0 +1,81 @@
+/** Who betrays, how, and how many may: IC1 and IC2 hold as long as there are no more than are borne. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { randomFaults } from "../../sim/random-faults.ts";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scenarioAt } from "../../sim/variant.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { bearable } from "../../protocols/byzantine-generals/counts.ts";
+import { scenario } from "./scenario.ts";
+
+const played = (lines: readonly string[], seconds: number): Run => {
+  const text = [`scenario ${scenario.id}`, ...lines].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(seconds * SECOND);
+  return run;
+};
+
+test("random trouble is traitors", () => {
+  const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
+  const betrayals = seeds.flatMap((seed) =>
+    randomFaults(scenarioAt(scenario, {}), seed, 12.5 * SECOND).filter(
+      ({ what }) => what.type === "traitor" && what.as,
+    ),
+  );
+  expect(betrayals.length).toBeGreaterThan(seeds.length / 2);
+});
+
+const BYZANTINE_BEHAVIORS = scenario.byzantineBehaviors!.map(({ id }) => id);
+const verdicts = (run: Run) => run.world.results.map(({ verdict }) => verdict);
+
+test.each(BYZANTINE_BEHAVIORS)(
+  "four generals bear one who %s, whichever it is and whatever is ordered",
+  (as) => {
+    for (const order of ["attack", "retreat"])
+      for (const who of ["g0", "g1", "g2", "g3"]) {
+        const run = played([`set order ${order}`, `at 0s traitor ${who} ${as}`], 4);
+        expect(verdicts(run), `${who}, ${order}`).toEqual(["holds", "holds"]);
+      }
+  },
+);
+
+test("seven generals bear two", () => {
+  for (const [i, as] of BYZANTINE_BEHAVIORS.entries()) {
+    const other = BYZANTINE_BEHAVIORS[(i + 1) % BYZANTINE_BEHAVIORS.length]!;
+    const lines = ["set generals 7", "set m 2", `at 0s traitor g${i} ${as}`];
+    expect(verdicts(played([...lines, `at 0s traitor g6 ${other}`], 4))).toEqual([
+      "holds",
+      "holds",
+    ]);
+  }
+});
+
+test("more traitors than are borne may split the loyal, and nothing was promised", () => {
+  const run = played(["at 0s traitor g0 splits", "at 0s traitor g3 splits"], 4);
+  expect(run.world.results[0]).toMatchObject({ verdict: "unknown" });
+  expect(run.world.results[0]!.expert).toContain("Nothing was promised.");
+});
+
+test("three generals with the rule on reckon with no traitor: OM(0), and one more is too many", () => {
+  const run = played(["set generals 3", "set order attack", "at 0s traitor g0 splits"], 4);
+  expect(bearable(3)).toBe(0);
+  expect(verdicts(run)[0]).toBe("unknown");
+  expect(run.world.counters.sent).toBe(2);
+});
+
+test.each([
+  ["a cut link", "at 500ms cut g0>g1"],
+  ["a crash", "at 1.5s crash g2"],
+  ["a pause", "at 1.5s pause g1"],
+  ["a clock that is off", "at 0s clock g1 +300ms"],
+  ["a timer rung by hand", "at 1.3s fire g3 roundEnd"],
+  ["messages that take too long", "at 0s latency g1>g2 2s"],
+])("%s is laid at one general’s door, and one is borne", (_, line) => {
+  expect(verdicts(played(["set order attack", line], 4.5))).toEqual(["holds", "holds"]);
+});
+
+test("a timer rung by hand before the first order is laid at its general’s door, too", () => {
+  const early = ["at 0s fire g2 nextOrder", "at 0s fire g2 roundEnd"];
+  expect(verdicts(played(["seed 5630", "set m 0", ...early], 1.9))).not.toContain("violated");
+});

@@ -1,0 +1,75 @@
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Friends mail postcards to the whole group and pin them on their walls. Some cards are slow, so an answer can arrive before its question.",
+    student:
+      "In this group chat, each message travels to each member separately, so an answer can overtake its question. [Causal broadcast](term:causal-broadcast) delivers the question first.",
+  },
+  mainSetting: { rule: "hold-back-queue" },
+  traffic: workloadTraffic,
+  start: ["fire ann nextQuestion"],
+  window: 5 * SECOND,
+  metrics: [
+    { type: "count", events: ["held"], label: "messages held back" },
+    { type: "count", events: ["repaired"], label: "retransmissions" },
+  ],
+  explanations: [
+    {
+      settings: { "hold-back-queue": "off" },
+      text: {
+        five: "Everyone pins up each card as soon as it comes, even an answer whose question is still in the mail.",
+        student:
+          "Without the hold-back queue, a member delivers each message as soon as it arrives. If a question is slow or lost, its answer can show up first.",
+      },
+    },
+    {
+      fault: "crash",
+      text: {
+        five: "Nobody waits for a sleeping friend. The others save the cards and mail them again after the nap.",
+        student:
+          "Members don’t wait for a crashed peer. They keep each message until it’s [stable](term:stable-message), meaning everyone has it, so a restarted member can catch up.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "When a card gets lost, the answers to it wait in a drawer. Any friend who has the lost card can send a copy.",
+        student:
+          "A lost message holds up every message that causally follows it. Members periodically compare vectors, so any reachable member that has the message can resend it.",
+      },
+    },
+    {
+      text: {
+        five: "Each card says which cards came before it. If you’re missing one of those, the new card waits in a drawer.",
+        student:
+          "Each message carries a vector of what its sender had delivered. It waits in the [hold-back queue](term:hold-back-queue) until the receiver has delivered those messages too.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "cut",
+      text: {
+        five: "Click the line between ann and cat to cut it. Which cards wait in the drawer?",
+        student:
+          "Cut the link between ann and cat. Which messages are held back, and who resends the missing ones?",
+      },
+    },
+    {
+      done: "rule hold-back-queue off",
+      text: {
+        five: "Turn off the hold-back queue. Does an answer show up before its question?",
+        student: "Turn off the hold-back queue. Does an answer appear before its question?",
+      },
+    },
+    {
+      done: "crash",
+      text: {
+        five: "Turn the queue back on. Put bob to sleep, then wake him up. How does he catch up?",
+        student:
+          "Turn the queue back on, crash bob, and restart him a little later. How does he catch up?",
+      },
+    },
+  ],
+};

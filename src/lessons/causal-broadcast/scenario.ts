@@ -1,0 +1,42 @@
+/** A group chat without a server: each message goes to each member by itself, and takes its own time. */
+import { after, group, inCircle, lesson, MILLISECOND, presetsOf, SECOND, USUAL_FAULTS } from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { NAMES, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { chats, overtaking } from "../../protocols/causal-broadcast/metrics.ts";
+import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
+import { MEMBER, memberNode } from "../../protocols/causal-broadcast/machine.ts";
+import { legend, renderer } from "../../protocols/causal-broadcast/view.ts";
+
+function groupOf(size: number) {
+  const names = NAMES.slice(0, size);
+  return { nodes: group(names, { kind: MEMBER, behavior: memberNode }), layout: inCircle(names) };
+}
+
+const latency = { type: "exponential", floor: 100 * MILLISECOND, mean: 200 * MILLISECOND } as const;
+
+export const scenario = lesson({
+  id: "causal-broadcast",
+  ...groupOf(3),
+  variant: ({ members }) => groupOf(Number(members)),
+  links: () => ({ latency }),
+  parameters,
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true },
+  monitors: [causalDelivery],
+  metrics: [chats, overtaking],
+  dashboard: ["chats", "overtaking"],
+  timers: ["nextQuestion", "thinking", "nextStatus"],
+  presets: presetsOf(presetTexts, {
+    slow: () => ["latency ann>cat 1500ms", "fire ann nextQuestion"],
+    lost: (world) => ["cut ann>cat", "fire ann nextQuestion", after(world, 1_000, "heal ann>cat")],
+    race: ["set members 5", "set thinking 0", "latency all 0ms+100ms"],
+  }),
+  renderers: { [MEMBER]: renderer },
+  legend,
+  pace: 0.4,
+  recovery: 25 * SECOND,
+  counterexamples,
+  lab,
+});

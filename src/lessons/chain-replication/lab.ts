@@ -1,0 +1,106 @@
+import { MILLISECOND, SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Friends sit in a row and pass your note along. When the last friend has it, everyone has it. A teacher watches the row.",
+    student:
+      "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding.",
+  },
+  mainSetting: { parameter: "reads" },
+  traffic: workloadTraffic,
+  requests: writeThenRead("x"),
+  window: 4 * SECOND,
+  stuckAfter: 1_500 * MILLISECOND,
+  metrics: [
+    { type: "latency" },
+    { type: "count", events: ["committed"], label: "writes committed" },
+  ],
+  explanations: [
+    {
+      settings: { lease: "on" },
+      down: "master",
+      text: {
+        five: "The teacher is asleep. Notes can still go down the row, but soon nobody has permission to answer questions.",
+        student:
+          "Without the master, nobody repairs the chain or renews [leases](term:lease). Writes need only an intact chain, but a server stops answering reads when its lease expires.",
+      },
+    },
+    {
+      down: "master",
+      text: {
+        five: "The teacher is asleep. Notes can still go down the row, but nobody can fix the row if it breaks.",
+        student:
+          "The master isn’t involved in writes, but it’s the only node that can remove a failed server or add one back.",
+      },
+    },
+    {
+      down: "server",
+      text: {
+        five: "A note can’t get past a sleeping friend. The teacher waits a bit, then closes the gap if anyone is still awake.",
+        student:
+          "A write must pass through every server in the chain. After 3 seconds without a [heartbeat](term:heartbeat), the master removes a server, as long as another one still has the data.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A note has to reach each friend in turn. The teacher only takes out friends who stop answering the teacher.",
+        student:
+          "The master removes only servers that it can’t hear. A cut between neighbors blocks writes for as long as both keep sending heartbeats to the master.",
+      },
+    },
+    {
+      settings: { "read-at-tail": "off" },
+      text: {
+        five: "Any friend answers right away, even from a note that’s still in pencil.",
+        student:
+          "Any server answers a read with its newest value, even if the tail hasn’t committed that value yet.",
+      },
+    },
+    {
+      settings: { reads: "apportioned" },
+      text: {
+        five: "You can ask any friend. If their note is still in pencil, they check with the last friend first.",
+        student:
+          "With [CRAQ](term:craq), any server answers reads. If it has an uncommitted write for that key, it checks with the tail first.",
+      },
+    },
+    {
+      text: {
+        five: "Only the last friend answers questions, because everyone has already seen that friend’s notes.",
+        student:
+          "Only the tail answers reads. Every server has already stored whatever the tail has, so a read returns only committed data.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash n2",
+      text: {
+        five: "Click n2 to put the middle friend to sleep. How long until notes get through again?",
+        student: "Click n2 to crash the middle server. How long until writes commit again?",
+      },
+    },
+    {
+      done: "restart",
+      text: {
+        five: "Wake your friend up. Where in the row do they sit now?",
+        student: "Restart the server. Where in the chain does it rejoin?",
+      },
+    },
+    {
+      done: "set reads apportioned",
+      text: {
+        five: "Switch to “Any server.” Who answers the questions now?",
+        student: "Switch to “Any server (CRAQ).” Which servers answer c2’s reads now?",
+      },
+    },
+    {
+      done: "crash master",
+      text: {
+        five: "Click master to put the teacher to sleep. Can you still ask questions?",
+        student: "Crash the master and wait a few seconds. Which stops working, reads or writes?",
+      },
+    },
+  ],
+};

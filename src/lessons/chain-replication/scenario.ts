@@ -1,0 +1,96 @@
+/** A chain of 3, 5 or 10 servers with its master, two clients and, on request, a web server that makes load. */
+import {
+  after,
+  clientTimers,
+  dataOperations,
+  group,
+  isolate,
+  lesson,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type NodeSpec,
+} from "#sdk";
+import {
+  clientConfig,
+  clientNode,
+  keys,
+  webNode,
+} from "../../protocols/chain-replication/clients.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/chain-replication/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { masterNode } from "../../protocols/chain-replication/master.ts";
+import { MASTER, SERVER } from "../../protocols/chain-replication/messages.ts";
+import { metrics } from "../../protocols/chain-replication/metrics.ts";
+import { chainIn, monitors } from "../../protocols/chain-replication/invariants.ts";
+import { serverNode } from "../../protocols/chain-replication/server.ts";
+import { legend, renderers } from "../../protocols/chain-replication/view.ts";
+
+/** Servers stand on an arc from left to right, the master above them and the clients below. */
+function cluster({ replicas = "3", load }: Choices) {
+  const ids = Array.from({ length: Number(replicas) }, (_, i) => `n${i + 1}`);
+  const nodes: NodeSpec[] = [
+    ...group(ids, { kind: SERVER, behavior: serverNode, disk: { complete: true } }),
+    { id: MASTER, kind: MASTER, behavior: masterNode },
+    ...group(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
+    ...(load === "on" ? [{ id: "web", kind: "web", behavior: webNode }] : []),
+  ];
+  const place = (i: number) => {
+    const aside = (2 * i) / (ids.length - 1) - 1;
+    return { x: 0.5 + 0.42 * aside, y: 0.56 - 0.16 * aside * aside };
+  };
+  const layout = {
+    ...Object.fromEntries(ids.map((id, i) => [id, place(i)])),
+    [MASTER]: { x: 0.5, y: 0.08 },
+    c1: { x: 0.2, y: 0.92 },
+    c2: { x: 0.8, y: 0.92 },
+    ...(load === "on" && { web: { x: 0.5, y: 0.94 } }),
+  };
+  return {
+    nodes,
+    layout,
+    timers: ["heartbeat", "check", ...clientTimers, "lease"].concat(
+      load === "on" ? "nextBatch" : [],
+    ),
+  };
+}
+
+function linked(from: NodeSpec, to: NodeSpec): boolean {
+  const kinds = [from.kind, to.kind];
+  return kinds.includes(SERVER) || (kinds.includes(MASTER) && kinds.includes("web"));
+}
+
+export const scenario = lesson({
+  id: "chain-replication",
+  ...cluster({}),
+  variant: (choices) => cluster(choices),
+  links: (from, to) => (linked(from, to) ? { latency: uniformMs(80, 120), order: "fifo" } : null),
+  parameters,
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true },
+  monitors,
+  metrics,
+  dashboard: ["latency", "throughput"],
+  operations: dataOperations,
+  keys,
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    "crash-the-head": (world) => {
+      const head = chainIn(world)[0]!;
+      return [`crash ${head}`, after(world, 6000, `restart ${head}`)];
+    },
+    "cut-off-the-tail": (world) => [
+      isolate(world, chainIn(world).at(-1)!, "c2"),
+      after(world, 8000, "heal"),
+    ],
+    "many-reads": ["set replicas 10", "set load on", "set workload off"],
+  }),
+  recovery: 15 * SECOND,
+  counterexamples,
+  lab,
+});

@@ -1,0 +1,32 @@
+import { expect } from "vitest";
+import { SECOND, streamOf } from "#sdk";
+import type { TimedIntervention } from "../../sim/intervention.ts";
+import { unconfirmed, type ReplicaContext } from "../../protocols/hybrid-logical-clocks/state.ts";
+import { knownTo, replicasOf } from "../../protocols/hybrid-logical-clocks/selectors.ts";
+import { testLesson } from "../testing/lesson.ts";
+import { scenario } from "./scenario.ts";
+import { HOMES } from "./presets.ts";
+
+const FAULT_DURATION = 8 * SECOND;
+
+testLesson(scenario, {
+  lasts: FAULT_DURATION,
+  quietFrom: FAULT_DURATION,
+  settings: (seed) => ({ clients: seed % 2 === 0 ? "roam" : "home" }),
+  // Each replica’s clock is set wrong by up to three seconds, and once more on the way.
+  hands: (seed) =>
+    Object.values(HOMES).flatMap((node) =>
+      [0, 4 * SECOND].map((at): TimedIntervention => {
+        const random = streamOf(seed, `clock of ${node} at ${at}`) >>> 0;
+        return { at, what: { type: "clock", node, offset: (random % (6 * SECOND)) - 3 * SECOND } };
+      }),
+    ),
+  recovered(run, seed) {
+    const copies = replicasOf(run.world).map((node) => {
+      const known = knownTo(node) as ReplicaContext;
+      expect(unconfirmed(known), `seed ${seed}: ${node.spec.id} still waits`).toEqual([]);
+      return JSON.stringify(known.registers);
+    });
+    expect(new Set(copies).size, `seed ${seed}: ${copies.join(" | ")}`).toBe(1);
+  },
+});

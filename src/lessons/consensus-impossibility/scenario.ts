@@ -1,0 +1,54 @@
+/** A few nodes that must agree on one bit, and a network that chooses the order of their messages. */
+import {
+  group,
+  inCircle,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  USUAL_FAULTS,
+  type Choices,
+  type LessonVariant,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
+import { presetTexts } from "./text.ts";
+import { lengths, votes } from "../../protocols/consensus-impossibility/metrics.ts";
+import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
+import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
+import { scheduler } from "../../protocols/consensus-impossibility/scheduler.ts";
+import { legend, renderer } from "../../protocols/consensus-impossibility/view.ts";
+import { lab } from "./lab.ts";
+
+function variant(choices: Choices) {
+  const [n, f] = choices["nodes"]!.split("-").map(Number) as [number, number];
+  const ids = Array.from({ length: n }, (_, i) => `n${i + 1}`);
+  return {
+    nodes: group(ids, { kind: PEER, behavior: peer, config: { n, f } }),
+    layout: inCircle(ids, { y: 0.48, ry: 0.32 }),
+    faults: { ...USUAL_FAULTS, down: f },
+  } satisfies LessonVariant;
+}
+
+export const scenario = lesson({
+  id: "consensus-impossibility",
+  ...variant({ nodes: "3-1" }),
+  variant,
+  // All differences between delays are the scheduler’s.
+  links: () => ({ latency: { type: "fixed", value: 100 * MILLISECOND } }),
+  scheduler,
+  parameters,
+  rules,
+  monitors: [agreement, validity],
+  metrics: [votes, lengths],
+  dashboard: ["votes", "average"],
+  renderers: { [PEER]: renderer },
+  legend,
+  presets: presetsOf(presetTexts, {
+    never: ["set scheduler hostile"],
+    coins: ["set scheduler hostile", "set fallback coin"],
+    seven: ["set nodes 7-3", "set scheduler hostile", "set fallback coin"],
+  }),
+  pace: 0.25,
+  lab,
+  counterexamples,
+});

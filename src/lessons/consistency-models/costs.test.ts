@@ -1,0 +1,55 @@
+/** What Attiya and Welch say that reads and writes must cost, beside what they cost here. */
+import { expect, test } from "vitest";
+import { MILLISECOND, SECOND } from "#sdk";
+import { emptyScript } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
+import { boundsOf, needsOf } from "../../protocols/consistency-models/metrics.ts";
+import { STORES, type Store } from "../../protocols/consistency-models/store.ts";
+import { scenario } from "./scenario.ts";
+
+/** As in `scenario.ts`. */
+const DELAYS = { d: 240 * MILLISECOND, u: 160 * MILLISECOND };
+
+/** The slowest read and write of half a minute, in µs. */
+function slowest(store: Store): { read: number; write: number } {
+  const run = new Run(scenario, { ...emptyScript(scenario.id, 1), parameters: { store } });
+  run.seek(30 * SECOND);
+  const { metrics } = run.scenario;
+  const place = metrics.findIndex(({ id }) => id === "cost");
+  const metricValues = metrics[place]!.read(run.world.metrics[place], run.world);
+  const value = (id: string) =>
+    metricValues.find((reading) => reading.id === id)!.value! * MILLISECOND;
+  return { read: value("slowest-read"), write: value("slowest-write") };
+}
+
+test.each(STORES)(
+  "the %s store: no faster than theory allows, no slower than it needs",
+  (store) => {
+    const { read, write } = slowest(store);
+    const least = boundsOf(store, DELAYS);
+    const most = needsOf(store, DELAYS);
+    console.log(
+      `${store}: read ${read / MILLISECOND} ms, write ${write / MILLISECOND} ms; at least ${(least.together ?? 0) / MILLISECOND} ms together`,
+    );
+    expect(read).toBeGreaterThanOrEqual(least.read ?? 0);
+    expect(write).toBeGreaterThanOrEqual(least.write ?? 0);
+    expect(read + write).toBeGreaterThanOrEqual(least.together ?? 0);
+    expect(read).toBeLessThanOrEqual(most.read);
+    expect(write).toBeLessThanOrEqual(most.write);
+  },
+);
+
+test("the same seed asks the same of every store", () => {
+  const wishes = (store: Store) => {
+    const run = new Run(scenario, { ...emptyScript(scenario.id, 3), parameters: { store } });
+    run.seek(12 * SECOND);
+    return run
+      .events(1, run.trace.last)
+      .filter((event) => event.type === "call" && event.node === "c2")
+      .slice(0, 10)
+      .map((event) => (event.type === "call" ? event.data.operation : null));
+  };
+  const [strong, ...others] = STORES.map(wishes);
+  expect(strong).toHaveLength(10);
+  for (const other of others) expect(other).toEqual(strong);
+});

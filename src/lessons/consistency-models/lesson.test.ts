@@ -1,0 +1,18 @@
+import { expect } from "vitest";
+import { SECOND } from "#sdk";
+import { STORES } from "../../protocols/consistency-models/store.ts";
+import { testLesson } from "../testing/lesson.ts";
+import { scenario } from "./scenario.ts";
+
+testLesson(scenario, {
+  lasts: 4 * SECOND,
+  quietFrom: 4 * SECOND,
+  settings: (seed) => ({ store: STORES[seed % STORES.length]! }),
+  recovered({ world, script }, seed) {
+    const asking = world.nodes.filter(({ calls }) => calls.length > 0);
+    expect(
+      asking.map(({ spec }) => spec.id),
+      `seed ${seed}, ${script.parameters["store"]}: still asking`,
+    ).toEqual([]);
+  },
+});

@@ -1,0 +1,166 @@
+/**
+ * Consistency models: three replicas and their clients, and five stores that they may keep. Which one is chosen before the start, since a history
+ * is a history of one store; the seed gives the clients the same wishes in all of them.
+ */
+import {
+  assuming,
+  convergence,
+  dataOperations,
+  disksSurvive,
+  group,
+  lesson,
+  linearizable,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  staleReads,
+  timersRing,
+  uniformMs,
+  USUAL_FAULTS,
+  workloadParameter,
+  type LessonVariant,
+  type Monitor,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+} from "#sdk";
+import { storeClient, type StoreClientConfig } from "../../protocols/consistency-models/client.ts";
+import { consistency } from "../../protocols/consistency-models/invariants.ts";
+import { rules, storeParameter } from "../../protocols/consistency-models/text.ts";
+import { stores } from "../../protocols/consistency-models/lesson.ts";
+import { costOf } from "../../protocols/consistency-models/metrics.ts";
+import type { ReplicaConfig, Store } from "../../protocols/consistency-models/store.ts";
+import {
+  REPLICA,
+  valuesPresent,
+  writesHeld,
+} from "../../protocols/consistency-models/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { explainingOrder } from "./order.ts";
+import { answerFirstAndAsk, askFarAway, bothWrite, eachAsksTheOther, lost } from "./presets.ts";
+
+const KEYS = ["x", "y"];
+/** So long after the last fault and the last write copies are the same. */
+const CONVERGED_WITHIN = 4 * SECOND;
+const SEQUENCER = "n1";
+
+/** Whose client is at whose replica. */
+const HOMES: Readonly<Record<NodeId, NodeId>> = { c1: "n1", c2: "n2", c3: "n3" };
+
+function nodesOf(store: Store): NodeSpec[] {
+  const config: ReplicaConfig = {
+    store,
+    sequencer: SEQUENCER,
+    resend: 500 * MILLISECOND,
+    timeout: 1_500 * MILLISECOND,
+    roundLow: 600 * MILLISECOND,
+    roundHigh: 1_000 * MILLISECOND,
+  };
+  return [
+    ...group(Object.values(HOMES), { kind: REPLICA, behavior: stores[store].behavior, config }),
+    ...Object.entries(HOMES).map(([id, home]) => {
+      const client: StoreClientConfig = {
+        home,
+        servers: REPLICA,
+        keys: KEYS,
+        reads: 0.6,
+        thinkLow: 100 * MILLISECOND,
+        thinkHigh: 600 * MILLISECOND,
+        attempt: 900 * MILLISECOND,
+        timeout: 2_500 * MILLISECOND,
+        retry: 300 * MILLISECOND,
+      };
+      return { id, kind: "client", behavior: storeClient, config: client };
+    }),
+  ];
+}
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.5, y: 0.17 },
+  n2: { x: 0.28, y: 0.66 },
+  n3: { x: 0.72, y: 0.66 },
+  c1: { x: 0.78, y: 0.14 },
+  c2: { x: 0.08, y: 0.72 },
+  c3: { x: 0.92, y: 0.72 },
+};
+
+/** What each store promises, of what is judged. */
+const INVARIANTS: Readonly<Record<Store, readonly string[]>> = {
+  strong: ["linearizable", "sequential", "causal", "eventual"],
+  sequential: ["sequential", "causal", "eventual"],
+  causal: ["causal"],
+  eventual: ["eventual"],
+  weak: [],
+};
+
+/** The same judges over every store; what it does not promise is told all the same. */
+function monitorsOf(store: Store): Monitor[] {
+  const promised = (id: string) => () => INVARIANTS[store].includes(id);
+  return [
+    assuming(
+      linearizable({
+        invariant: () => (INVARIANTS[store].includes("linearizable") ? store : null),
+        present: valuesPresent,
+      }),
+      disksSurvive,
+    ),
+    consistency("sequential", promised("sequential")),
+    consistency("causal", promised("causal")),
+    assuming(
+      convergence({
+        kind: REPLICA,
+        guaranteed: promised("eventual"),
+        within: CONVERGED_WITHIN,
+        copies: writesHeld,
+      }),
+      disksSurvive,
+      timersRing(CONVERGED_WITHIN),
+    ),
+  ];
+}
+
+/** The lesson with this store. */
+function variantOf(store: Store) {
+  const { timers, renderers, legend } = stores[store];
+  return {
+    nodes: nodesOf(store),
+    monitors: monitorsOf(store),
+    metrics: [costOf(store), staleReads, explainingOrder],
+    timers,
+    renderers,
+    legend,
+  } satisfies LessonVariant;
+}
+
+const presets = presetsOf(presetTexts, {
+  "far-away": askFarAway,
+  "each-other": eachAsksTheOther,
+  "answer-first": answerFirstAndAsk,
+  "both-write": bothWrite,
+  lost: lost,
+});
+
+export const scenario = lesson({
+  id: "consistency-models",
+  ...variantOf("strong"),
+  variant: ({ store }) => variantOf(store as Store),
+  links(from, to) {
+    if (from.kind === REPLICA && to.kind === REPLICA) return { latency: uniformMs(80, 240) };
+    return HOMES[from.id] === to.id || HOMES[to.id] === from.id
+      ? { latency: uniformMs(10, 20) }
+      : null;
+  },
+  parameters: [storeParameter, workloadParameter],
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  operations: dataOperations,
+  keys: KEYS,
+  layout,
+  presets,
+  pace: 0.35,
+  recovery: 8 * SECOND,
+  counterexamples,
+  lab,
+});

@@ -1,0 +1,44 @@
+/**
+ * Consistent hashing: nodes that keep keys, clients that compute whom to ask, and a membership service that says who belongs. When nodes
+ * come and go, keys are carried from node to node while others ask for them.
+ */
+import { assuming, disksSurvive, lesson, SECOND, USUAL_FAULTS } from "#sdk";
+import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
+import { copies, ring, shelves } from "../../protocols/consistent-hashing/figure.ts";
+import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metrics.ts";
+import { hashingOperations } from "../../protocols/consistent-hashing/nodes.ts";
+import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { lab } from "./lab.ts";
+import { faultPresets } from "./presets.ts";
+import { KEYS, links, MEMBERS, villageOf } from "./topology.ts";
+import { parameters, rules } from "./text.ts";
+
+export const scenario = lesson({
+  id: "consistent-hashing",
+  ...villageOf(Number(MEMBERS[0]), Number(KEYS[0])),
+  variant: ({ nodes, keys }) => villageOf(Number(nodes), Number(keys)),
+  links,
+  parameters,
+  validateSettings: ({ parameters }) =>
+    parameters["nodes"] === "0"
+      ? "without nodes there is no place for a key; choose at least one node"
+      : null,
+  rules,
+  monitors: [
+    assuming(invariants.noKeyLost, disksSurvive),
+    assuming(invariants.lookupsFind, disksSurvive),
+    invariants.monotone,
+    invariants.loadBound,
+  ],
+  metrics: [keysMoved, loadSpread, ring, copies, shelves],
+  faults: { ...USUAL_FAULTS, stall: true, down: 2 },
+  operations: hashingOperations,
+  renderers: hashingRenderers,
+  legend: hashingLegend,
+  presets: faultPresets,
+  pace: 0.4,
+  recovery: 12 * SECOND,
+  counterexamples,
+  lab,
+});

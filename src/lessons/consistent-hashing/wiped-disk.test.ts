@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+test("once a disk has been wiped nothing is promised, and the verdict says so", () => {
+  const text = `scenario ${scenario.id}
+    seed 3776
+    at 0s crash s2
+    at 1s restart s2 wiped
+    until 5s`;
+  const script = parseScript(text, scriptSchemaOf(scenario));
+  const run = new Run(scenario, script);
+  run.seek(script.until!);
+  const { results } = run.world;
+  expect(results.map(({ verdict }) => verdict)).not.toContain("violated");
+  const place = run.scenario.monitors.findIndex(({ id }) => id === "no-key-lost");
+  expect(results[place]).toMatchObject({ verdict: "unknown" });
+  expect(results[place]!.expert).toContain("disk was wiped");
+});
+
+test("of a key that is on no disk nobody says that it is stored", () => {
+  const text = `scenario ${scenario.id}
+    set workload off
+    at 1s crash s1
+    at 2s restart s1 wiped
+    at 3s client c1 read k10
+    until 5s`;
+  const script = parseScript(text, scriptSchemaOf(scenario));
+  const run = new Run(scenario, script);
+  run.seek(script.until!);
+  const place = scenario.monitors.findIndex(({ id }) => id === "lookup-finds");
+  const { expert } = run.world.results[place]!;
+  expect(expert).toContain("version 1 was stored once, and is on no disk now");
+  expect(expert).not.toContain("is stored");
+});

@@ -1,0 +1,92 @@
+/** What goes wrong between replicas, or at once on several, from now on, as lines of script. */
+import { presetsOf, soon, type World } from "#sdk";
+import { valuesHeld } from "../../protocols/crdt/selectors.ts";
+import { presetTexts } from "./text.ts";
+
+/** Everybody alone with their own replica. */
+export const APART = "partition n1 c1 | n2 c2 | n3 c3";
+
+/** Clients rest, all can talk, and everybody looks at this object. */
+function quiet(object: string): readonly string[] {
+  return ["heal", "set workload off", `set object ${object}`];
+}
+
+/** Milk is everywhere; then, apart, n1 takes it out while n2 puts it in once more. */
+function addAgainstRemove(world: World): readonly string[] {
+  return [
+    ...quiet("cart"),
+    "client c1 add cart milk",
+    soon(world, 1_500, APART),
+    soon(world, 1_700, "client c1 remove cart milk"),
+    soon(world, 1_700, "client c2 add cart milk"),
+    soon(world, 4_000, "heal"),
+  ];
+}
+
+/** Two put tea in without knowing of each other, and one takes out again what it sees. */
+function twoAddsOneRemove(world: World): readonly string[] {
+  return [
+    ...quiet("cart"),
+    APART,
+    "client c1 add cart tea",
+    "client c2 add cart tea",
+    soon(world, 500, "client c1 remove cart tea"),
+    soon(world, 1_500, "heal"),
+  ];
+}
+
+/** A word is typed; then, apart, two change it in two places. */
+function typeAtOnce(world: World): readonly string[] {
+  const before = valuesHeld(world.node("n1"))["story"]!.length;
+  return [
+    ...quiet("story"),
+    ...["c", "a", "t"].map((letter) => `client c1 insert story ${letter}`),
+    soon(world, 2_000, APART),
+    soon(world, 2_300, "client c1 insert story s"),
+    soon(world, 2_300, `client c2 insert story h@${before + 1}`),
+    soon(world, 4_500, "heal"),
+  ];
+}
+
+/** n2 hears of an increment, but its acknowledgement is lost, and n1 sends it once more. */
+function lostAcknowledgement(world: World): readonly string[] {
+  return [
+    ...quiet("likes"),
+    "set spread op-based",
+    "cut n2>n1",
+    "client c1 increment likes",
+    soon(world, 1_600, "heal"),
+  ];
+}
+
+/** n3 hears that egg is out before it hears that egg was ever in. */
+function effectBeforeCause(world: World): readonly string[] {
+  return [
+    ...quiet("cart"),
+    "set spread op-based",
+    "cut n1>n3",
+    "client c1 add cart egg",
+    soon(world, 700, "client c2 remove cart egg"),
+    soon(world, 2_000, "heal"),
+  ];
+}
+
+export const faultPresets = presetsOf(presetTexts, {
+  apart: () => [APART],
+  "add-against-remove": addAgainstRemove,
+  "two-adds-one-remove": twoAddsOneRemove,
+  "type-at-once": typeAtOnce,
+  "type-backwards": [
+    "seed 1",
+    "set object story",
+    "set workload off",
+    `at 1s ${APART}`,
+    ...["cz", "by", "ax"].flatMap(([one, other], i) => [
+      `at ${2 + i}s client c1 insert story ${one}@0`,
+      `at ${2 + i}s client c2 insert story ${other}@0`,
+    ]),
+    "at 7s heal",
+  ],
+  "lost-acknowledgement": lostAcknowledgement,
+  "effect-before-cause": effectBeforeCause,
+});

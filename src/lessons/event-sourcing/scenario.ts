@@ -1,0 +1,154 @@
+/** One account: two clients, each with a command handler; the event store; a queue; and a projection that answers reads. */
+import {
+  after,
+  defineClient,
+  drawAgain,
+  lesson,
+  MILLISECOND,
+  pick,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type ClientConfig,
+  type LessonVariant,
+  type NodeSpec,
+} from "#sdk";
+import { balanceOf, type AccountEvent } from "../../protocols/event-sourcing/account.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/event-sourcing/text.ts";
+import { presetTexts } from "./text.ts";
+import { handler } from "../../protocols/event-sourcing/handler.ts";
+import { lab } from "./lab.ts";
+import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
+import { fold, lag } from "../../protocols/event-sourcing/metrics.ts";
+import { projection } from "../../protocols/event-sourcing/projection.ts";
+import { invariants } from "../../protocols/event-sourcing/invariants.ts";
+import { queue } from "../../protocols/event-sourcing/queue.ts";
+import { store } from "../../protocols/event-sourcing/store.ts";
+import { legend, renderers } from "../../protocols/event-sourcing/view.ts";
+
+const AMOUNTS = ["20", "60"];
+
+interface CustomerConfig extends ClientConfig {
+  /** Its command handler. */
+  readonly own: string;
+  /** What it picks its operations from. */
+  readonly does: readonly string[];
+}
+
+const serverFor = (f: string, { own }: CustomerConfig): string => (f === "read" ? VIEW : own);
+
+const customer = {
+  ...defineClient<CustomerConfig, object>({
+    remembers: () => ({}),
+    thinks({ config }, random) {
+      const f = pick(drawAgain(random, 1), config.does);
+      return f === "read" ? { f } : { f, key: pick(drawAgain(random, 2), AMOUNTS) };
+    },
+    asks: ({ config }, { f }) => serverFor(f, config),
+    insists: ({ target }) => target,
+  }),
+  servers: (f, { config }) => [serverFor(f, config as CustomerConfig)],
+} satisfies NodeSpec["behavior"];
+
+/** What the account has been through before the run. */
+const HISTORY = [100, -30, 10].map((amount, i): AccountEvent => ({
+  version: i + 1,
+  amount,
+  client: "bank",
+  op: i + 1,
+}));
+
+/** A read, as the judges’ model of a bank has it. */
+const BALANCE = { f: "balance", key: "account" };
+
+const SERVERS: readonly NodeSpec[] = [
+  { id: STORE, kind: STORE, behavior: store, disk: { log: HISTORY } },
+  { id: QUEUE, kind: QUEUE, behavior: queue, disk: { events: HISTORY } },
+  {
+    id: VIEW,
+    kind: VIEW,
+    behavior: projection,
+    disk: { balance: balanceOf(HISTORY), version: HISTORY.length, offset: HISTORY.length },
+  },
+];
+
+function talksTo({ kind, config }: NodeSpec): readonly string[] {
+  if (kind === "client") return [(config as CustomerConfig).own, VIEW];
+  return kind === HANDLER ? [STORE, QUEUE] : kind === QUEUE ? [STORE, VIEW] : [];
+}
+
+/** Under steady traffic a command takes six messages of 100 ms, and the client thinks for 400 ms: one event a second. */
+function variant({ traffic = "mixed" }: Choices) {
+  const steady = traffic === "steady";
+  const config: Omit<CustomerConfig, "own"> = {
+    servers: HANDLER,
+    does: steady ? ["deposit"] : ["deposit", "withdraw", "withdraw", "read"],
+    thinkLow: 400 * MILLISECOND,
+    thinkHigh: (steady ? 400 : 1_600) * MILLISECOND,
+    attempt: 2 * SECOND,
+    timeout: 5 * SECOND,
+    retry: 200 * MILLISECOND,
+  };
+  const pairs = (steady ? [1] : [1, 2]).flatMap((i): NodeSpec[] => [
+    { id: `c${i}`, kind: "client", behavior: customer, config: { ...config, own: `app${i}` } },
+    { id: `app${i}`, kind: HANDLER, behavior: handler },
+  ]);
+  const latency = steady ? uniformMs(100, 100) : uniformMs(80, 120);
+  return {
+    nodes: [...pairs, ...SERVERS],
+    links: (a, b) => (talksTo(a).includes(b.id) || talksTo(b).includes(a.id) ? { latency } : null),
+    layout: {
+      c1: { x: 0.08, y: 0.16 },
+      app1: { x: 0.42, y: 0.16 },
+      ...(!steady && { c2: { x: 0.08, y: 0.74 }, app2: { x: 0.42, y: 0.74 } }),
+      [STORE]: { x: 0.86, y: 0.45 },
+      [QUEUE]: { x: 0.54, y: 0.45 },
+      [VIEW]: { x: 0.22, y: 0.45 },
+    },
+  } satisfies LessonVariant;
+}
+
+export const scenario = lesson({
+  id: "event-sourcing",
+  ...variant({}),
+  variant,
+  parameters,
+  lab,
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true },
+  monitors: invariants,
+  metrics: [lag, fold],
+  dashboard: ["fold", "lag"],
+  operations: [
+    { f: "deposit", label: "deposit", arguments: ["key"] },
+    { f: "withdraw", label: "withdraw", arguments: ["key"] },
+    { f: "read", label: "read the balance", arguments: [] },
+  ],
+  keys: AMOUNTS,
+  object: {
+    initially: [{ operation: BALANCE, value: balanceOf(HISTORY) }],
+    asModeled: ({ f, key }) =>
+      f === "read" ? BALANCE : { ...BALANCE, f, value: Number(key) || 0 },
+  },
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    "both-withdraw": [
+      "set workload off",
+      "at 1s client c1 withdraw 60",
+      "at 1.05s client c2 withdraw 60",
+    ],
+    rebuild: (world) => [`crash ${VIEW}`, after(world, 500, `restart ${VIEW} wiped`)],
+    outage: [
+      "set traffic steady",
+      "set speed 1.5",
+      `at 2s crash ${VIEW}`,
+      `at 12s restart ${VIEW}`,
+    ],
+  }),
+  recovery: 12 * SECOND,
+  counterexamples,
+});

@@ -1,0 +1,101 @@
+/** Exactly once: a bank, three clients who pay each other, and a choice of how often a payment may be done when messages get lost. */
+import {
+  latencies,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+} from "#sdk";
+import { bankNode } from "../../protocols/exactly-once/bank.ts";
+import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
+import * as invariants from "../../protocols/exactly-once/invariants.ts";
+import { transferTally } from "../../protocols/exactly-once/metrics.ts";
+import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
+import { bankLegend, bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
+import { BANK } from "../../protocols/exactly-once/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import * as faultPresets from "./presets.ts";
+import { lab } from "./lab.ts";
+
+const ACCOUNTS = ["alice", "bob", "carol"];
+
+const config: BankConfig = { diskWrite: 120 * MILLISECOND };
+
+const disk: BankDisk = { accounts: { alice: 100, bob: 100, carol: 100 } };
+
+const payer: Omit<PayerConfig, "firstThought"> = {
+  bank: "bank",
+  accounts: ACCOUNTS,
+  thinkLow: 800 * MILLISECOND,
+  thinkHigh: 1_600 * MILLISECOND,
+  amounts: [5, 10, 15, 20],
+  timeout: 1_500 * MILLISECOND,
+};
+
+const nodes: NodeSpec[] = [
+  { id: "bank", kind: BANK, behavior: bankNode, config, disk: { ...disk } },
+  ...ACCOUNTS.map((id, i): NodeSpec => {
+    const firstThought = (60 + 350 * i) * MILLISECOND;
+    return { id, kind: "client", behavior: payerNode, config: { ...payer, firstThought } };
+  }),
+];
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  bank: { x: 0.5, y: 0.74 },
+  alice: { x: 0.13, y: 0.38 },
+  bob: { x: 0.5, y: 0.14 },
+  carol: { x: 0.87, y: 0.38 },
+};
+
+const presets = presetsOf(presetTexts, {
+  "lose-answer": faultPresets.answerLost,
+  "lose-request": faultPresets.requestLost,
+  "crash-before-answer": faultPresets.crashBeforeAnswer,
+  "crash-in-mid-write": (world) =>
+    faultPresets.crashInMidWrite(world, faultPresets.writesAtOnce(world)),
+  "slow-bank": faultPresets.slowBank,
+  "stalled-request": faultPresets.requestStalls,
+});
+
+export const scenario = lesson({
+  id: "exactly-once",
+  nodes,
+  links: (from, to) =>
+    from.kind === "client" && to.kind === "client" ? null : { latency: uniformMs(180, 240) },
+  parameters,
+  lab,
+  rules,
+  monitors: [invariants.moneyConserved, invariants.atMostOnce, invariants.atLeastOnce],
+  metrics: [
+    transferTally,
+    latencies("latency", [
+      { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
+    ]),
+  ],
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
+  operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],
+  object: {
+    initially: ACCOUNTS.map((key) => ({
+      operation: { f: "balance", key },
+      value: disk.accounts![key],
+    })),
+    asModeled: ({ f, key, value }, from) => ({
+      f,
+      value: { from, to: key, amount: Number(value) },
+    }),
+  },
+  keys: ACCOUNTS,
+  renderers: { [BANK]: bankRenderer, client: payerRenderer },
+  layout,
+  legend: bankLegend,
+  presets,
+  pace: 0.4,
+  recovery: 6 * SECOND,
+  counterexamples,
+});

@@ -1,0 +1,72 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Friends in different rooms knock on the wall to say, “I’m still awake!” If the knocking stops for too long, you guess that your friend is asleep.",
+    student:
+      "Every node sends a [heartbeat](term:heartbeat) to the others once per second and suspects any peer that stays silent too long. A shorter timeout detects crashes sooner but raises more false alarms.",
+  },
+  mainSetting: { parameter: "detector" },
+  window: 5 * SECOND,
+  metrics: [
+    { type: "count", events: ["suspected"], label: "new suspicions" },
+    { type: "count", events: ["trusted"], label: "suspicions cleared" },
+  ],
+  explanations: [
+    {
+      settings: { "trust-again": "off" },
+      text: {
+        five: "Once you decide that a friend is asleep, you never change your mind, even if you hear a knock.",
+        student:
+          "With “trust again” off, a suspicion is permanent. A late heartbeat doesn’t clear it, so the detector never corrects a false alarm.",
+      },
+    },
+    {
+      fault: "crash",
+      text: {
+        five: "Nobody can knock to say, “I’m asleep.” You have to wait and notice that the knocks are missing.",
+        student:
+          "A node can’t announce that it’s down. Its peers only notice when their timeouts expire, and they trust it again when its next heartbeat arrives.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A friend you can’t hear sounds just like a friend who’s asleep. You can guess wrong about someone who’s still knocking.",
+        student:
+          "A cut link looks exactly like a crash. Each node decides from the heartbeats it receives, so nodes can disagree about who’s alive.",
+      },
+    },
+    {
+      text: {
+        five: "After every knock, you start counting again. The longer you count, the less often you’re wrong, but the later you notice.",
+        student:
+          "Each heartbeat restarts the timeout for its sender. A healthy node is only suspected if its heartbeats are lost or late for longer than that timeout.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click a friend to put them to sleep. How long until the others notice?",
+        student: "Crash a node. How long does it take the others to suspect it?",
+      },
+    },
+    {
+      done: "cut",
+      text: {
+        five: "Wake that friend up, then cut the line between two friends. Who guesses wrong?",
+        student: "Restart that node, then cut a link. Who suspects a node that’s still running?",
+      },
+    },
+    {
+      done: "set detector 1.5s",
+      text: {
+        five: "Use “Heal all,” pick 1.5 s, and put a friend to sleep. Do the others notice sooner?",
+        student:
+          "Use “Heal all,” set the timeout to 1.5 s, and crash a node. How much sooner is it suspected?",
+      },
+    },
+  ],
+};

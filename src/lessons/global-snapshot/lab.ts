@@ -1,0 +1,81 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Friends roll marbles to each other through pipes. They want to count all the marbles without stopping the game, so a purple ball says, “Count yours!”",
+    student:
+      "Banks keep paying each other while a snapshot counts their money. In the Chandy–Lamport algorithm, [markers](term:snapshot-marker) tell each bank when to record its state.",
+  },
+  mainSetting: { rule: "record-channels" },
+  traffic: { parameter: "workload", unit: "per second", values: ["off", "0.2", "1", "2", "4"] },
+  start: ["fire p nextSnapshot"],
+  window: 5 * SECOND,
+  metrics: [
+    { type: "count", events: ["finished"], label: "local snapshots done" },
+    { type: "count", events: ["caught"], label: "recorded in flight" },
+  ],
+  explanations: [
+    {
+      fault: "crash",
+      text: {
+        five: "The count isn’t done until a purple ball comes out of every pipe. A sleeping friend doesn’t roll any.",
+        student:
+          "A bank finishes its part only after a marker arrives on every incoming channel. A crashed bank sends no markers, so a new snapshot has to wait for it.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "The count isn’t done until a purple ball comes out of every pipe. A blocked pipe keeps the count waiting.",
+        student:
+          "A snapshot needs a marker on every channel, so one cut link keeps it from finishing. Lost payments and markers are sent again after the link heals.",
+      },
+    },
+    {
+      settings: { "record-channels": "off" },
+      text: {
+        five: "The friends only count their bags. Marbles that are still rolling through a pipe get missed.",
+        student:
+          "Banks record only their balances. Money that’s in flight across the cut isn’t recorded anywhere, so the total can come up short.",
+      },
+    },
+    {
+      settings: { "fifo-channels": "off" },
+      text: {
+        five: "Marbles can pass the purple ball in these wide pipes, so some get counted twice and some get missed.",
+        student:
+          "Without FIFO channels, a payment that overtakes a marker is counted twice, and a payment that a marker overtakes is missed.",
+      },
+    },
+    {
+      text: {
+        five: "After counting your bag, you write down the marbles that come out of each pipe until its purple ball arrives.",
+        student:
+          "A bank records its balance, then records each incoming channel until that channel’s marker arrives. The result is a [consistent cut](term:consistent-cut), including the money in flight.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "cut",
+      text: {
+        five: "Click the pipe between p and q to block it. Can the friends finish counting?",
+        student: "Cut the link between p and q. Can the next snapshot finish?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Use “Heal all” and wait for the count. Are all the marbles there?",
+        student: "Use “Heal all” and wait for the snapshot to finish. Is the total still right?",
+      },
+    },
+    {
+      done: "rule record-channels off",
+      text: {
+        five: "Turn off “record channels.” Do any marbles go missing from the count?",
+        student: "Turn off “record channels.” Do the snapshots still add up?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,92 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "It’s a snow day! Kids pull names from a hat and call each other, until the news has spread through the whole school.",
+    student:
+      "Members spread an update by contacting random peers in rounds. This [gossip](term:rumour-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
+  },
+  mainSetting: { parameter: "mode" },
+  start: ["fire n1 news"],
+  window: 3 * SECOND,
+  metrics: [
+    { type: "gauge", metric: "known", label: "have the update" },
+    { type: "count", events: ["heard", "caught-up"], label: "newly informed" },
+  ],
+  explanations: [
+    {
+      fault: "crash",
+      text: {
+        five: "No one kid is in charge of the news. If someone’s asleep, that call is wasted, but anyone else who knows can pass it on.",
+        student:
+          "No member is special, so a crash only wastes the messages sent to it. Any other member that has the update can pass it on.",
+      },
+    },
+    {
+      settings: { "anti-entropy": "on" },
+      fault: "network",
+      text: {
+        five: "News can go around a broken phone line, but it can’t reach kids who are cut off. Later, kids compare notes to catch up.",
+        student:
+          "Random contacts route around a cut link, but they can’t cross a partition. After it heals, periodic [anti-entropy](term:anti-entropy) finds the members that missed the update.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "News can go around a broken phone line. But if everyone stops telling it, kids who were cut off never find out.",
+        student:
+          "Random contacts route around a cut link, but they can’t cross a partition. Without anti-entropy, members that are cut off until the rumor dies never get it.",
+      },
+    },
+    {
+      settings: { mode: "push" },
+      text: {
+        five: "Kids who know the news call others to tell them. At the end, most calls go to kids who already know.",
+        student:
+          "With [push](term:push-and-pull), members that have a new update send it to random peers. It spreads quickly at first, but reaching the last few members is slow.",
+      },
+    },
+    {
+      settings: { mode: "pull" },
+      text: {
+        five: "Everyone calls around and asks, “Anything new?” The phones keep ringing even when there’s no news.",
+        student:
+          "With [pull](term:push-and-pull), every member asks random peers in every round. An update starts slowly and finishes quickly, and messages flow even when nothing is new.",
+      },
+    },
+    {
+      text: {
+        five: "Kids who know the news tell it, and kids who don’t know ask. That way, it starts fast and finishes fast.",
+        student:
+          "With [push-pull](term:push-and-pull), members that have the update send it, and the others ask for it. That combines push’s fast start with pull’s fast finish.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line through the school while the news is spreading. Does everyone still hear it?",
+        student:
+          "Draw a line through the group while the update is spreading. Does it still reach everyone?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Right-click a kid and fire the news timer. When the news stops spreading, use “Heal all.” Does everyone find out?",
+        student:
+          "Right-click a member and fire its news timer. When the update stops spreading, use “Heal all.” Does the other side catch up?",
+      },
+    },
+    {
+      done: "set mode pull",
+      text: {
+        five: "Switch to Pull and start some more news. Do the phones ever stop ringing?",
+        student:
+          "Switch to Pull and start another update. Do the messages stop once everyone has it?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,57 @@
+import type { NodeId, Position } from "#sdk";
+
+/** How many stand in the rows; every other row is set off by half a step. */
+const ROWS: Readonly<Record<number, { readonly rows: number; readonly columns: number }>> = {
+  100: { rows: 8, columns: 13 },
+  300: { rows: 15, columns: 20 },
+  1_000: { rows: 25, columns: 40 },
+};
+
+/** Few stand in a ring; many in rows, set off against each other, so that each has as much room as may be. */
+export function placesOf(count: number): Readonly<Record<NodeId, Position>> {
+  const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  const grid = ROWS[count];
+  const places = grid ? inRows(count, grid) : inRing(count);
+  return Object.fromEntries(ids.map((id, i) => [id, places[i]!]));
+}
+
+/** A stage's width over its height, about. */
+const WIDE = 1.7;
+const STEPS = 2_000;
+
+/** Equally far apart on a ring that fills the stage's corners: there is more room than on an ellipse. */
+function inRing(count: number): Position[] {
+  const edge = Array.from({ length: STEPS + 1 }, (_, i): Position => {
+    const angle = (2 * Math.PI * i) / STEPS;
+    const [across, up] = [Math.sin(angle), Math.cos(angle)].map(
+      (value) => Math.sign(value) * Math.abs(value) ** 0.74,
+    ) as [number, number];
+    return { x: 0.5 + 0.44 * across, y: 0.5 - 0.43 * up };
+  });
+  const lengths = [0];
+  for (let i = 1; i <= STEPS; i++) {
+    const [a, b] = [edge[i - 1]!, edge[i]!];
+    lengths.push(lengths[i - 1]! + Math.hypot(WIDE * (b.x - a.x), b.y - a.y));
+  }
+  const all = lengths.at(-1)!;
+  return Array.from(
+    { length: count },
+    (_, i) => edge[lengths.findIndex((length) => length >= (all * i) / count)]!,
+  );
+}
+
+/** Where rows of two lengths fill up exactly, every other one is shorter by one; else all are equally long. */
+function inRows(count: number, { rows, columns }: { rows: number; columns: number }): Position[] {
+  const shorter = rows * columns > count;
+  const step = 0.9 / (shorter ? columns - 1 : columns - 0.5);
+  const places: Position[] = [];
+  for (let row = 0; row < rows; row++) {
+    const odd = row % 2 === 1;
+    for (let column = 0; column < columns - (shorter && odd ? 1 : 0); column++)
+      places.push({
+        x: 0.05 + step * (column + (odd ? 0.5 : 0)),
+        y: 0.06 + (0.88 * row) / (rows - 1),
+      });
+  }
+  return places;
+}

@@ -1,0 +1,45 @@
+/** What may happen in the town, one key each. */
+import { ifFound, later, presetsOf, type NodeId, type World } from "#sdk";
+import { presetTexts } from "./text.ts";
+
+/** Somebody who is up, another one at another time. */
+export function somebody({ nodes, steps }: World): NodeId | null {
+  for (let i = 0; i < nodes.length; i++) {
+    const { spec, status } = nodes[(37 * steps + i) % nodes.length]!;
+    if (status === "up") return spec.id;
+  }
+  return null;
+}
+
+function idsOf({ nodes }: World): NodeId[] {
+  return nodes.map(({ spec }) => spec.id);
+}
+
+export const faultPresets = presetsOf(presetTexts, {
+  news: ifFound(somebody, (node) => [`fire ${node} news`]),
+  "bad-lines": (world) => ["loss all 50%", `at ${later(world, 6)} loss all 0%`],
+  river: (world) => {
+    const ids = idsOf(world);
+    const half = Math.ceil(ids.length / 2);
+    const sides = [ids.slice(0, half), ids.slice(half)].map((side) => side.join(" "));
+    return [`partition ${sides.join(" | ")}`, `at ${later(world, 8)} heal`];
+  },
+  away: (world) => {
+    const { nodes } = world;
+    const up = nodes.filter(({ status }) => status === "up");
+    const some = [1, 2, 3, 4, 5].flatMap((i) => {
+      const node = up[Math.floor((i * up.length) / 6)];
+      return node ? [node.spec.id] : [];
+    });
+    return [
+      ...some.map((node) => `crash ${node}`),
+      ...some.map((node) => `at ${later(world, 7)} restart ${node}`),
+    ];
+  },
+  faint: ifFound(somebody, (node, world) => [
+    `fire ${node} news`,
+    `crash ${node}`,
+    `at ${later(world, 2)} restart ${node}`,
+  ]),
+  thousand: ["seed 1", "set members 1000", "set k never"],
+});

@@ -1,0 +1,49 @@
+/** How long members tell what others cannot hear, and what the readings call “left out”. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { isInfective } from "../../protocols/epidemic/selectors.ts";
+import { scenario } from "./scenario.ts";
+
+function played(lines: readonly string[], seconds: number): Run {
+  const text = ["scenario gossip", ...lines].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(seconds * SECOND);
+  return run;
+}
+
+function reading({ world }: Run, id: string): number | null {
+  const metricValues = scenario.metrics[0]!.read(world.metrics[0], world);
+  return metricValues.find((candidate) => candidate.id === id)!.value;
+}
+
+const HALVES = `partition ${Array.from({ length: 20 }, (_, i) => `${i === 10 ? "| " : ""}n${i + 1}`).join(" ")}`;
+
+test("a message into a cut teaches nobody: half a network loses interest, though it cannot reach the rest", () => {
+  const alone = ["rule anti-entropy off", "set members 20", "set k 2", `at 500ms ${HALVES}`];
+  for (const seed of [3, 4, 8]) {
+    const run = played([`seed ${seed}`, ...alone], 13);
+    const telling = run.world.nodes.filter(({ state }) => isInfective(state));
+    expect(
+      telling.map(({ spec }) => spec.id),
+      `seed ${seed}`,
+    ).toEqual([]);
+  }
+});
+
+const LARGE = ["seed 1", "set members 1000", "set k 1"];
+
+test("what a rumour has left out is told only if anti-entropy has not helped", () => {
+  expect(reading(played(LARGE, 13), "residue")).toBe(null);
+  const alone = played([...LARGE, "rule anti-entropy off"], 13);
+  expect(reading(alone, "published-residue")).toBe(18);
+  expect(Math.abs(reading(alone, "residue")! - 18)).toBeLessThan(4);
+});
+
+test("a published residue stands only beside rumours that are told as its were", () => {
+  expect(reading(played(["seed 1", "set k 1", "set mode pull"], 1), "published-residue")).toBe(
+    null,
+  );
+});

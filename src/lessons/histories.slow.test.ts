@@ -1,0 +1,78 @@
+/** What clients were told with all rules on, judged as a history by itself: as `run --history` and then `check` do. */
+import { expect, test } from "vitest";
+import { SECOND, type LessonScenario, type Micros } from "#sdk";
+import { check } from "../checker/offline/check.ts";
+import { readHistory } from "../checker/formats/read-history.ts";
+import { fitModel } from "../checker/models/for-history.ts";
+import { modelNamed } from "../checker/models/index.ts";
+import { historyIn } from "../checker/run-operations.ts";
+import { emptyScript, type TimedIntervention } from "../sim/intervention.ts";
+import { randomFaults } from "../sim/random-faults.ts";
+import { Run } from "../sim/run.ts";
+
+const lessons = import.meta.glob<LessonScenario>("./*/scenario.ts", {
+  import: "scenario",
+  eager: true,
+});
+
+const END = 20 * SECOND;
+
+/** Lessons whose clients ask for what no object of the judges is: to send, to book, to be served. */
+const WITHOUT_MODEL = [
+  "agents",
+  "api-gateway",
+  "circuit-breaker",
+  "client-server",
+  "isolation",
+  "load-balancing",
+  "message-queue",
+  "microservices",
+  "observability",
+  "publish-subscribe",
+  "saga",
+  "scatter-gather",
+  "three-phase-commit",
+  "two-phase-commit",
+];
+/** Their copies may differ for a while, and nobody promises otherwise. */
+const NOT_LINEARIZABLE = [
+  "anti-entropy",
+  "caching",
+  "clock-skew",
+  "crdt",
+  "event-sourcing",
+  "multi-leader",
+  "session-guarantees",
+  "zab",
+];
+
+function answerOf(
+  scenario: LessonScenario,
+  seed: number,
+  time: Micros,
+  steps: readonly TimedIntervention[] = [],
+) {
+  const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
+  run.seek(time);
+  const { history } = readHistory(JSON.stringify(historyIn(run)));
+  const model = modelNamed(history.model!)!;
+  fitModel(history, model);
+  return check(history, { model }).answer;
+}
+
+test.each(Object.values(lessons).map((scenario) => [scenario.id, scenario] as const))(
+  "%s",
+  (id, scenario) => {
+    expect(answerOf(scenario, 1, 0), "before anybody has asked").toBe("yes");
+    for (let seed = 1; seed <= 3; seed++)
+      if (WITHOUT_MODEL.includes(id)) {
+        expect(() => answerOf(scenario, seed, END)).toThrow(
+          /no model knows .*; there are models of/,
+        );
+      } else if (!NOT_LINEARIZABLE.includes(id)) {
+        expect(answerOf(scenario, seed, END), `seed ${seed}`).toBe("yes");
+        const faults = randomFaults(scenario, seed, END);
+        expect(answerOf(scenario, seed, END, faults), `seed ${seed} with faults`).toBe("yes");
+      }
+  },
+);

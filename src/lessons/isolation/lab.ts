@@ -1,0 +1,121 @@
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Ann and Bob take care of a dog and share one list on the fridge. If they both change it at the same time, things can get mixed up.",
+    student:
+      "Two doctors run concurrent transactions on one database. The [isolation level](term:isolation-level) decides what each transaction can see of the other, and which anomalies can occur.",
+  },
+  mainSetting: { parameter: "isolation" },
+  traffic: workloadTraffic,
+  requests: { "*": ["admit", "sign-off", "count", "sign-on"] },
+  window: 5 * SECOND,
+  stuckAfter: 3 * SECOND,
+  metrics: [
+    {
+      type: "count",
+      events: [
+        "dirty write",
+        "dirty read",
+        "non-repeatable read",
+        "lost update",
+        "read skew",
+        "write skew",
+        "not serializable",
+      ],
+      label: "anomalies",
+      bad: true,
+    },
+    { type: "count", events: ["late", "dangerous", "refused"], label: "aborts" },
+  ],
+  explanations: [
+    {
+      down: "database",
+      text: {
+        five: "There’s only one list, and nobody can get to it right now. Anything in ink will still be there later.",
+        student:
+          "There’s only one database, so no transaction can finish while it’s down. Committed data is safe on its disk.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "Ann and Bob each need to reach the fridge. Anyone who can’t get there gives up after a while.",
+        student:
+          "A client gives up if the database doesn’t answer in time. If it already sent its commit, the [outcome is unknown](term:outcome-unknown).",
+      },
+    },
+    {
+      settings: { data: "rows", isolation: "read-uncommitted" },
+      text: {
+        five: "Ann and Bob can read each other’s pencil marks, even ones that get erased later.",
+        student:
+          "Read uncommitted lets a transaction see writes that haven’t committed and might be rolled back. It doesn’t prevent lost updates, either.",
+      },
+    },
+    {
+      settings: { data: "rows", isolation: "read-committed" },
+      text: {
+        five: "Only ink counts. But if Ann and Bob both read “5 treats” and both write “6,” one treat goes missing.",
+        student:
+          "Read committed hides uncommitted writes. Two transactions can still read the same value and overwrite each other, which causes a lost update.",
+      },
+    },
+    {
+      settings: { data: "rows", isolation: "snapshot-isolation" },
+      text: {
+        five: "Ann and Bob each work from a photo of the list. Both can see that the other is home, and both can leave the dog alone.",
+        student:
+          "With [snapshot isolation](term:snapshot-isolation), each transaction reads from one snapshot. Two transactions can still read the same rows and write different ones, which is [write skew](term:write-skew).",
+      },
+    },
+    {
+      settings: { data: "rows", serializable: "on", "first-committer-wins": "on" },
+      text: {
+        five: "It has to work out as if Ann and Bob took turns. If it wouldn’t, one of them starts over.",
+        student:
+          "At the [serializable](term:serializable) level, the database aborts a transaction that might not fit any serial order. The client then retries it from the start.",
+      },
+    },
+    {
+      settings: { data: "rows" },
+      text: {
+        five: "Ann and Bob each work from a photo of the list, and they skip a check that their plans fit together.",
+        student:
+          "The serializable level relies on two checks, one for conflicting writes and one for [write skew](term:write-skew). With a rule turned off, the database skips that check.",
+      },
+    },
+    {
+      text: {
+        five: "If someone changed your page while you were thinking, you start over. Nobody checks the other pages.",
+        student:
+          "A document store replaces a document only if it hasn’t changed since it was read. It can’t protect a constraint that spans two documents.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "client",
+      text: {
+        five: "Click ann and then bob right away, so both give the dog a treat. Does someone have to start over?",
+        student:
+          "Click ann and then bob right away, so both admit a patient. Does one transaction abort?",
+      },
+    },
+    {
+      done: "cut",
+      text: {
+        five: "Click the line between ann and db. Can Bob still use the list?",
+        student: "Cut the link between ann and db. Do Bob’s transactions still abort?",
+      },
+    },
+    {
+      done: "set isolation read-committed",
+      text: {
+        five: "Switch to “Read committed” and watch for a while. Does the list get mixed up?",
+        student:
+          "Switch to “Read committed” and watch for a while. What happens to aborts and anomalies?",
+      },
+    },
+  ],
+};

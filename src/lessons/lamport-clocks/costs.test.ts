@@ -1,0 +1,33 @@
+/** What a total order costs in messages. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+import fixture from "./costs.fixture.json";
+
+/** One update of each process, one after the other, without trouble. */
+function calm(): Run {
+  const lines = ["p", "q", "r"].map((id, i) => `at ${1 + 3 * i}s fire ${id} nextUpdate`);
+  const text = [`scenario ${scenario.id}`, "set workload off", ...lines].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(12 * SECOND);
+  return run;
+}
+
+test("an update takes n(n − 1) messages: one multicast and n − 1 acknowledgements to all", () => {
+  const run = calm();
+  expect(run.world.counters.sent).toBe(3 * 6);
+  const metricValues = scenario.metrics.flatMap((metric, i) =>
+    metric.read(run.world.metrics[i], run.world),
+  );
+  expect(metricValues.find(({ id }) => id === "messages")?.value).toBe(6);
+  expect(metricValues.find(({ id }) => id === "everywhere")?.value).toBe(3);
+});
+
+test("for three processes that is as many as Lamport’s mutual exclusion takes by Ricart and Agrawala’s count", () => {
+  for (const [n, messages] of Object.entries(fixture.messages))
+    expect(messages).toBe(3 * (Number(n) - 1));
+  expect(calm().world.counters.sent / 3).toBe(fixture.messages["3"]);
+});

@@ -1,0 +1,46 @@
+/** The lesson's troubles, as lines of script that fit the present moment. */
+import { after, presetsOf, type NodeId, type World } from "#sdk";
+import { knownTo, processesOf } from "../../protocols/lamport-clocks/selectors.ts";
+import { presetTexts } from "./text.ts";
+
+/** Has a process make an update now. */
+export function makes(id: NodeId): string {
+  return `fire ${id} nextUpdate`;
+}
+
+/** Those that run, the one with the highest clock first. */
+export function byClock(world: World): readonly NodeId[] {
+  return processesOf(world)
+    .filter(({ status }) => status === "up")
+    .toSorted((a, b) => (knownTo(b).clock ?? 0) - (knownTo(a).clock ?? 0))
+    .map(({ spec }) => spec.id);
+}
+
+export const faultPresets = presetsOf(presetTexts, {
+  "at-once": (world) => byClock(world).slice(0, 2).map(makes),
+  answer(world) {
+    const [first, , last] = byClock(world);
+    return first && last ? [makes(first), after(world, 600, makes(last))] : [];
+  },
+  "left-behind"(world) {
+    const [first, second, last] = byClock(world);
+    if (!first || !second || !last) return [];
+    return [
+      `partition ${last} | ${first} ${second}`,
+      makes(first),
+      after(world, 1_000, makes(second)),
+      after(world, 4_000, "heal"),
+      after(world, 6_500, makes(last)),
+    ];
+  },
+  "one-sleeps"(world) {
+    const [first, , last] = byClock(world);
+    return first && last ? [`crash ${last}`, makes(first)] : [];
+  },
+  nap(world) {
+    const [first] = byClock(world);
+    return first
+      ? [`crash ${first}`, after(world, 200, `restart ${first}`), after(world, 300, makes(first))]
+      : [];
+  },
+});

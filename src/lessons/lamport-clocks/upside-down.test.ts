@@ -1,0 +1,21 @@
+/** Without merging, an update may be applied before one that its maker had seen. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+test("without merging, the list stands upside down", () => {
+  const text = `scenario ${scenario.id}
+    rule merge-on-receive off
+    at 1s partition r | p q
+    at 12s heal
+    at 15s fire r nextUpdate`;
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(25 * SECOND);
+  const broken = run.world.results.flatMap(({ verdict }, i) =>
+    verdict === "violated" ? [scenario.monitors[i]!.id] : [],
+  );
+  expect(broken).toContain("causes-first");
+});

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { MINUTE } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+/** The promises that a ring breaks within three minutes. */
+function broken(lines: string): string[] {
+  const text = `scenario leader-election; set algorithm ring; ${lines}`.replaceAll("; ", "\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(3 * MINUTE);
+  return run
+    .events(1, run.trace.last)
+    .flatMap((event) => (event.type === "verdict" ? [event.data.monitor] : []));
+}
+
+test.each([
+  "at 1.01s delay m1 30s",
+  "order all any; at 1.01s delay m3 30s",
+  "slow n3 20s; at 5s slow n3 0ms",
+])("a late message breaks no promise: %s", (lines) => {
+  expect(broken(lines)).toEqual([]);
+});
+
+test("a ring that ends without one leader is accused", () => {
+  expect(broken("rule swallow-smaller off")).toContain("one-leader");
+});

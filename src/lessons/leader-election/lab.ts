@@ -1,0 +1,80 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Some friends need a captain, and they want the tallest one who’s awake. The bigger a friend’s number, the taller that friend is.",
+    student:
+      "The nodes want the one with the highest ID as their [leader](term:leader). The bully algorithm contacts every higher node directly, while the ring algorithm passes candidates around a circle.",
+  },
+  mainSetting: { parameter: "algorithm" },
+  window: 4 * SECOND,
+  metrics: [
+    { type: "count", events: ["called"], label: "elections started" },
+    { type: "count", events: ["won"], label: "leaders elected" },
+  ],
+  explanations: [
+    {
+      settings: { algorithm: "ring" },
+      text: {
+        five: "A friend who wakes up sends a card around the circle to pick a captain. If anyone is asleep or can’t pass it along, it never makes it back.",
+        student:
+          "The ring has no heartbeats, so a crash goes unnoticed. A node starts an election when it restarts, and a candidate wins only if its message makes it through every node and link.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A friend who can’t hear anyone taller says, “I’m the captain!” With a wall in between, each side gets its own captain.",
+        student:
+          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own.",
+      },
+    },
+    {
+      fault: "crash",
+      text: {
+        five: "If the captain goes quiet, you ask everyone taller, “Are you there?” If nobody answers, you’re the captain.",
+        student:
+          "A node that stops hearing the leader contacts every higher node and takes over if none responds. When a higher node comes back, it takes the job back.",
+      },
+    },
+    {
+      text: {
+        five: "The captain keeps calling, “I’m still here!” Nobody else tries to be captain unless the calls stop or someone taller shows up.",
+        student:
+          "The leader sends [heartbeats](term:heartbeat) to the other nodes. An election starts when a node stops hearing them or when a node restarts.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash n6",
+      text: {
+        five: "Click the captain, n6, to put that friend to sleep. Who takes over?",
+        student: "Click the leader, n6, to crash it. Who takes over?",
+      },
+    },
+    {
+      done: "restart",
+      text: {
+        five: "Click n6 again to wake that friend up. Who’s captain now?",
+        student:
+          "Click n6 again to restart it. What happens to the healthy leader that replaced it?",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Draw a wall through the middle. How many captains are there?",
+        student: "Draw a line that splits the nodes into two groups. How many leaders are there?",
+      },
+    },
+    {
+      done: "set algorithm ring",
+      text: {
+        five: "Pick “Ring,” put two friends to sleep, and wake one up. Can a card still go all the way around?",
+        student:
+          "Switch to the ring, crash two nodes, and restart one of them. Can its election finish?",
+      },
+    },
+  ],
+};

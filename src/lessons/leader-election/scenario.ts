@@ -1,0 +1,79 @@
+/** Two ways to elect a leader: the bully, in which everybody may ask everybody, and the ring, in which each asks the next one. */
+import {
+  drawAgain,
+  inCircle,
+  lesson,
+  MILLISECOND,
+  pick,
+  USUAL_FAULTS,
+  type Choices,
+  type NodeId,
+  type NodeSpec,
+  type Seed,
+} from "#sdk";
+import { bully } from "../../protocols/leader-election/bully.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/election.ts";
+import { cost, sent, takeovers } from "../../protocols/leader-election/metrics.ts";
+import { oneLeader, strongestWins } from "../../protocols/leader-election/invariants.ts";
+import { ring } from "../../protocols/leader-election/ring.ts";
+import { legend, renderer } from "../../protocols/leader-election/view.ts";
+import { presets } from "./text.ts";
+import { parameters, rules } from "../../protocols/leader-election/text.ts";
+import { lab } from "./lab.ts";
+
+/** The nodes as they sit on the ring, each beside the one that it sends to. */
+function seatsOf(count: number, order: string, seed: Seed): readonly NodeId[] {
+  const left = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  if (order === "rising") return left;
+  if (order === "falling") return left.toReversed();
+  return Array.from({ length: count }, (_, draw) => {
+    const next = pick(drawAgain(seed, draw), left);
+    left.splice(left.indexOf(next), 1);
+    return next;
+  });
+}
+
+function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
+  const count = Number(nodes);
+  const isRing = algorithm === "ring";
+  const ids = seatsOf(count, isRing ? seats! : "rising", seed);
+  // A round of a hundred hops should not take longer than one can watch.
+  const [low, high] = count > 10 ? [16, 24] : [80, 120];
+  const latency = { type: "uniform", low: low! * MILLISECOND, high: high! * MILLISECOND } as const;
+  const config: ElectionConfig = { timeout: 4 * count * latency.high };
+  const isNext = (from: NodeSpec, to: NodeSpec): boolean =>
+    ids[(ids.indexOf(from.id) + 1) % count] === to.id;
+  return {
+    nodes: ids.map((id) => ({ id, kind: ELECTOR, behavior: isRing ? ring : bully, config })),
+    links: (from: NodeSpec, to: NodeSpec) => {
+      if (!isRing) return { latency };
+      // A late candidacy of a weaker node would call for another election.
+      return isNext(from, to) ? { latency, order: "fifo" as const } : null;
+    },
+    layout: inCircle(ids, { y: 0.48, rx: 0.36, ry: 0.36 }),
+  };
+}
+
+const START = { algorithm: "bully", nodes: "6", seats: "mixed" };
+
+export const scenario = lesson({
+  id: "leader-election",
+  ...variantOf(START, 1),
+  variant: variantOf,
+  variantUsesSeed: true,
+  parameters,
+  validateSettings: ({ parameters: { algorithm, nodes } }) =>
+    algorithm === "bully" && nodes === "100"
+      ? "A hundred bullies start with tens of thousands of messages; choose 10 nodes, or the ring"
+      : null,
+  rules,
+  monitors: [strongestWins, oneLeader],
+  metrics: [cost, sent, takeovers],
+  presets,
+  faults: { ...USUAL_FAULTS, down: 2 },
+  renderers: { [ELECTOR]: renderer },
+  legend,
+  lab,
+  counterexamples,
+});

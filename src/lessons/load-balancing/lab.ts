@@ -1,0 +1,107 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Several cooks bake pizzas, and one waiter decides who gets each order. If he picks badly, your order waits while other cooks have nothing to do.",
+    student:
+      "A [load balancer](term:load-balancer), lb, sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
+  },
+  mainSetting: { parameter: "algorithm" },
+  traffic: {
+    parameter: "load",
+    unit: "load",
+    values: ["30%", "50%", "70%", "80%", "90%", "95%"],
+    gate: "workload",
+  },
+  requests: { "*": ["request"] },
+  window: 4 * SECOND,
+  stuckAfter: 8 * SECOND,
+  metrics: [{ type: "latency" }, { type: "gauge", metric: "longest", label: "longest queue" }],
+  explanations: [
+    {
+      down: "balancer",
+      text: {
+        five: "Every order goes through the waiter. While he’s asleep, the cooks get nothing new to bake.",
+        student:
+          "Every request and response passes through the load balancer. That makes it a single point of failure, however many servers are healthy.",
+      },
+    },
+    {
+      settings: { "health-check": "off" },
+      text: {
+        five: "The waiter never checks on the cooks. He can hand your order to one who’s asleep.",
+        student:
+          "Without health checks, the load balancer never takes a server out of rotation. It can keep sending requests to one that’s down or unreachable.",
+      },
+    },
+    {
+      down: "server",
+      text: {
+        five: "The waiter keeps asking each cook, “Are you there?” A cook who misses two calls gets no more orders, so the others have more to do.",
+        student:
+          "A server that misses two [health checks](term:health-check) in a row is taken out of rotation. The remaining servers share its load, and their queues grow if they can’t keep up.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "The waiter skips any cook he can’t hear. But you can’t order at all unless you can reach the waiter.",
+        student:
+          "A server that’s cut off fails its health checks, just like one that crashed. The client has no such fallback, because it can only reach the servers through lb.",
+      },
+    },
+    {
+      settings: { algorithm: "least-connections" },
+      text: {
+        five: "The waiter gives your order to the cook with the smallest pile.",
+        student:
+          "Least connections picks the server with the fewest unanswered requests, so it steers around slow servers and long queues.",
+      },
+    },
+    {
+      settings: { algorithm: "two-choices" },
+      text: {
+        five: "The waiter points at two cooks and picks the one with the smaller pile.",
+        student:
+          "The load balancer samples two servers at random and picks the less busy one. That’s enough to avoid most long queues.",
+      },
+    },
+    {
+      text: {
+        five: "The waiter doesn’t look at the piles. Your order can get stuck behind a giant pizza while another cook is free.",
+        student:
+          "This algorithm ignores how busy the servers are. A request can wait behind a slow one while another server sits idle.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click one of the cooks to start a nap. Who gets those orders now?",
+        student: "Crash one of the servers. How soon does lb stop sending it requests?",
+      },
+    },
+    {
+      done: "set algorithm least-connections",
+      text: {
+        five: "Switch to “Least connections.” Do the piles even out?",
+        student: "Switch to “Least connections” and watch the queues. Do they even out?",
+      },
+    },
+    {
+      done: "set load 95%",
+      text: {
+        five: "Slide Traffic all the way up. Can the cooks who are awake keep up?",
+        student: "Turn Traffic all the way up. Can the remaining servers keep up?",
+      },
+    },
+    {
+      done: "crash lb",
+      text: {
+        five: "Put the waiter, lb, to sleep. Does anyone get a pizza?",
+        student: "Crash lb. Does it matter how many servers are still up?",
+      },
+    },
+  ],
+};

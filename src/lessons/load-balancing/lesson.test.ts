@@ -1,0 +1,29 @@
+import { expect } from "vitest";
+import { SECOND } from "#sdk";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { ALGORITHMS } from "../../protocols/load-balancing/algorithms.ts";
+import { balancerOf, queueAt, serversIn } from "../../protocols/load-balancing/selectors.ts";
+import { testLesson } from "../testing/lesson.ts";
+import { scenario } from "./scenario.ts";
+
+const FAULT_DURATION = 6 * SECOND;
+
+testLesson(scenario, {
+  lasts: FAULT_DURATION,
+  settings: (seed) => ({ algorithm: ALGORITHMS[seed % ALGORITHMS.length]!, weight: "50%" }),
+  quietFrom: FAULT_DURATION,
+  recovered(run, seed) {
+    const busy = () => serversIn(run.world).some((server) => queueAt(server) > 0);
+    // A server that was alone for a while may have much to work off.
+    while (busy() && run.time < FAULT_DURATION + 60 * SECOND)
+      expect(brokenInvariant(run, run.time + 4 * SECOND), `seed ${seed}`).toBe(null);
+    for (const server of serversIn(run.world)) {
+      expect(server.status, `seed ${seed}: ${server.spec.id}`).toBe("up");
+      expect(queueAt(server), `seed ${seed}: ${server.spec.id} has served all`).toBe(0);
+    }
+    expect(
+      balancerOf(run.world)!.servers.every(({ up }) => up),
+      `seed ${seed}: all in the rotation`,
+    ).toBe(true);
+  },
+});

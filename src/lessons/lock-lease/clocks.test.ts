@@ -1,0 +1,48 @@
+/** Leases go by monotonic clocks: setting a wall clock changes nothing. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+/** Alice dies with the lock in hand; Bob waits for it. */
+const DIES = `scenario lock-lease
+  seed 1
+  set workload off
+  at 1s fire alice nextTurn
+  at 1.4s fire bob nextTurn
+  at 1.95s crash alice`;
+
+/** When Bob has his turn, and what becomes of it. */
+function turnOfBob(...lines: readonly string[]) {
+  const run = new Run(scenario, parseScript([DIES, ...lines].join("\n"), scriptSchemaOf(scenario)));
+  expect(brokenInvariant(run, 12 * SECOND)).toBeNull();
+  const end = run
+    .events(1, run.world.lastEvent)
+    .find((event) => event.type === "return" && event.node === "bob");
+  return end?.type === "return" ? { time: end.time, outcome: end.data.outcome } : null;
+}
+
+test.each(["lock", "bob"])("the wall clock of %s is set, and Bob waits as long as before", (id) => {
+  const usual = turnOfBob();
+  expect(usual?.outcome).toBe("ok");
+  for (const offset of ["-60s", "60s"])
+    for (const at of ["2s", "5.7s", "6.3s"])
+      expect(turnOfBob(`at ${at} clock ${id} ${offset}`), `${offset} at ${at}`).toEqual(usual);
+});
+
+test("a holder that has lost its disk is not told that an older write was its own", () => {
+  const text = `scenario lock-lease
+    seed 1
+    set workload off
+    at 1s fire alice nextTurn
+    at 5s crash alice
+    at 5.1s restart alice wiped
+    at 5.2s fire alice nextTurn`;
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(12 * SECOND);
+  expect(run.world.counters.ok).toBe(2);
+  expect(run.world.node("storage").disk["value"]).toBe(7);
+});

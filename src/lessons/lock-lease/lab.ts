@@ -1,0 +1,83 @@
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Alice, Bob, and Carol are saving coins for a kite. Mom says whose turn it is, and Grandpa keeps a note of how many coins are in the jar.",
+    student:
+      "Alice, Bob, and Carol take turns incrementing a counter in storage. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
+  },
+  mainSetting: { rule: "lease-expiry" },
+  traffic: workloadTraffic,
+  window: 5 * SECOND,
+  stuckAfter: 8 * SECOND,
+  metrics: [
+    { type: "count", events: ["done"], label: "writes completed" },
+    { type: "count", events: ["expired"], label: "leases expired" },
+  ],
+  explanations: [
+    {
+      down: "lock",
+      text: {
+        five: "Nobody gets a new turn while Mom is asleep.",
+        student:
+          "Only the lock service can grant the lock. While it’s down, the current holder can finish its turn, but everyone else has to wait.",
+      },
+    },
+    {
+      down: "storage",
+      text: {
+        five: "The children can still get a turn, but they can’t change the note while Grandpa is asleep.",
+        student:
+          "The lock service can still grant the lock, but the holder can’t read or write the counter while the storage is down.",
+      },
+    },
+    {
+      settings: { "lease-expiry": "off" },
+      text: {
+        five: "A turn lasts until the child says, “I’m done.” If that child runs home without a word, nobody else ever gets a turn.",
+        student:
+          "The lock is held until its holder releases it. If the holder crashes or its release is lost, everyone else waits forever.",
+      },
+    },
+    {
+      settings: { "fencing-token": "off" },
+      text: {
+        five: "Grandpa writes down whatever he’s told. A child whose turn is already over can still mess up the note.",
+        student:
+          "A [lease](term:lease) can expire without its holder noticing. The storage doesn’t check tokens, so a late write from the old holder can overwrite a newer value.",
+      },
+    },
+    {
+      text: {
+        five: "Each turn has a time limit and a number. When time is up, Mom picks the next child. Once Grandpa has seen a newer number, he says “Too late!” to older ones.",
+        student:
+          "The lock is a [lease](term:lease), so it expires if its holder crashes or is cut off. Each grant carries a [fencing token](term:fencing-token), and the storage rejects tokens older than the newest it has seen.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click the child whose turn it is to send that child home. How long do the others wait?",
+        student: "Click whoever holds the lock to crash that client. How long do the others wait?",
+      },
+    },
+    {
+      done: "pause",
+      text: {
+        five: "Right-click the child whose turn it is, and pause them. Resume later. Is it still their turn?",
+        student:
+          "Right-click the lock holder and pause it until someone else has the lock. What does it do when you resume it?",
+      },
+    },
+    {
+      done: "rule lease-expiry off",
+      text: {
+        five: "Turn off “lease expiry,” and send the next child home during their turn. Does anyone else get one?",
+        student:
+          "Turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,103 @@
+/** Locks and leases: a service that lends a lock, three clients who count lambs under it, and the storage where the count stands. */
+import {
+  assuming,
+  disksSurvive,
+  lesson,
+  MILLISECOND,
+  parseDuration,
+  presetsOf,
+  SECOND,
+  USUAL_FAULTS,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+} from "#sdk";
+import { lockTurns } from "../../protocols/lease-lock/figure.ts";
+import { holderNode } from "../../protocols/lease-lock/holder.ts";
+import * as invariants from "../../protocols/lease-lock/invariants.ts";
+import { lockTally } from "../../protocols/lease-lock/metrics.ts";
+import { serviceNode } from "../../protocols/lease-lock/service.ts";
+import type { ServiceDisk } from "../../protocols/lease-lock/service-state.ts";
+import { storageNode } from "../../protocols/lease-lock/storage.ts";
+import type { StorageConfig, StorageDisk } from "../../protocols/lease-lock/storage-state.ts";
+import * as view from "../../protocols/lease-lock/view.ts";
+import { HOLDER, LOCK, STORAGE } from "../../protocols/lease-lock/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import * as moments from "./moments.ts";
+import { lab } from "./lab.ts";
+
+const CLIENTS = ["alice", "bob", "carol"];
+
+/** The first token is 33, as in Kleppmann’s article. */
+const books: ServiceDisk = { lastToken: 32, lease: null };
+const door: StorageDisk = { value: 5 };
+const storage: StorageConfig = { serviceTime: moments.SERVICE_TIME };
+
+const nodes: NodeSpec[] = [
+  { id: "lock", kind: LOCK, behavior: serviceNode, disk: { ...books } },
+  { id: "storage", kind: STORAGE, behavior: storageNode, config: storage, disk: { ...door } },
+  ...CLIENTS.map((id, i): NodeSpec => {
+    const firstTurn = (300 + 500 * i) * MILLISECOND;
+    return { id, kind: HOLDER, behavior: holderNode, config: { ...moments.STRATEGY, firstTurn } };
+  }),
+];
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  lock: { x: 0.14, y: 0.54 },
+  alice: { x: 0.5, y: 0.22 },
+  bob: { x: 0.5, y: 0.54 },
+  carol: { x: 0.5, y: 0.86 },
+  storage: { x: 0.86, y: 0.54 },
+};
+
+const presets = presetsOf(presetTexts, {
+  still: moments.holderStandsStill,
+  dies: moments.holderDies,
+  "late-write": moments.writeIsLate,
+  "stalled-write": moments.writeStalls,
+  "service-restarts": moments.serviceRestarts,
+});
+
+export const scenario = lesson({
+  id: "lock-lease",
+  nodes,
+  links: (from, to) =>
+    (from.kind === HOLDER) === (to.kind === HOLDER)
+      ? null
+      : { latency: { type: "uniform", low: moments.LOW, high: moments.HIGH } },
+  parameters,
+  validateSettings: ({ parameters }) => {
+    const [lease, work] = [parameters["lease"], parameters["work"]].map((item) =>
+      parseDuration(item!)!,
+    );
+    return moments.untilLastLook(work!) > lease! * (1 - moments.STRATEGY.allowance)
+      ? `a lease of ${lease! / SECOND} s is over before ${work! / SECOND} s of work are done and written: choose a longer lease or less work`
+      : null;
+  },
+  rules,
+  object: { initially: [{ operation: { f: "add", value: door.value } }] },
+  monitors: [
+    ...[
+      invariants.fencing,
+      invariants.noLostUpdate,
+      invariants.oneLease,
+      invariants.tokensGrow,
+    ].map((monitor) => assuming(monitor, disksSurvive)),
+    invariants.boundedWait,
+  ],
+  metrics: [lockTally, lockTurns],
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
+  renderers: {
+    [LOCK]: view.serviceRenderer,
+    [STORAGE]: view.storageRenderer,
+    [HOLDER]: view.holderRenderer,
+  },
+  layout,
+  legend: view.leaseLegend,
+  presets,
+  pace: 0.4,
+  recovery: 14 * SECOND,
+  lab,
+  counterexamples,
+});

@@ -1,0 +1,7 @@
+/** A lesson in scenes, as `tools/vite/lessons.ts` reads it. */
+declare module "*/lesson.md" {
+  import type { SceneLesson } from "#src/sdk/teaching/scenes.ts";
+
+  const lesson: SceneLesson;
+  export default lesson;
+}

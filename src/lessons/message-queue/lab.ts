@@ -1,0 +1,92 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Waiters give pizza orders to Rosa, who pins them on her board. Whenever a cook is free, Rosa hands over the next order.",
+    student:
+      "Two producers send jobs to a [message broker](term:message-broker), which queues them for three workers. A request succeeds as soon as the broker stores the job, before any worker has done it.",
+  },
+  mainSetting: { rule: "ack-after-work" },
+  traffic: { parameter: "workload", values: ["off", "on", "rush"] },
+  requests: { "*": ["send job"] },
+  window: 4 * SECOND,
+  stuckAfter: 1.5 * SECOND,
+  metrics: [
+    { type: "gauge", metric: "depth", label: "jobs in the queue" },
+    { type: "count", events: ["done"], label: "jobs completed" },
+  ],
+  explanations: [
+    {
+      down: "broker",
+      text: {
+        five: "Every order goes through Rosa. While she’s asleep, the waiters keep asking, and the old orders stay on her board.",
+        student:
+          "Producers and workers only talk to the broker, so no jobs move without it. Queued jobs are safe on disk, and producers keep resending until they get an acknowledgment.",
+      },
+    },
+    {
+      settings: { "ack-after-work": "off" },
+      text: {
+        five: "Rosa takes an order off her board as soon as she hands it over. If that cook never bakes it, the order is gone.",
+        student:
+          "The broker deletes each job as it hands it out. If the worker crashes or the message is lost, nobody does that job.",
+      },
+    },
+    {
+      down: "worker",
+      text: {
+        five: "An order stays on Rosa’s board until its pizza is done. If a cook falls asleep, another cook can take it.",
+        student:
+          "The broker keeps a job until a worker acknowledges it, so a failed worker’s job can be redelivered. Producers only notice missing workers when the queue fills up.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "If Rosa doesn’t hear that a pizza is done, she hands out the order again when her timer rings. The guest might get two.",
+        student:
+          "An unacknowledged job is redelivered after its [visibility timeout](term:visibility-timeout). If only the acknowledgment was lost, the job is done twice. A producer that’s cut off keeps resending.",
+      },
+    },
+    {
+      settings: { backpressure: "on" },
+      text: {
+        five: "When Rosa’s board is full, she says, “Not now,” and the waiter has to wait for a free spot.",
+        student:
+          "The queue absorbs short bursts. When it’s full, the broker applies [backpressure](term:backpressure): it rejects new jobs, and producers wait before trying again.",
+      },
+    },
+    {
+      text: {
+        five: "Rosa pins up every order she gets. If orders keep coming faster than pizzas, her board falls off the wall.",
+        student:
+          "Without backpressure, the broker accepts every job. If producers keep outpacing the workers, it eventually runs out of memory.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click a cook who’s baking to start a nap. Who bakes that pizza?",
+        student: "Crash a worker while it’s busy. What happens to its job?",
+      },
+    },
+    {
+      done: "set workload rush",
+      text: {
+        five: "Slide Traffic all the way up. What does Rosa do when her board is full?",
+        student:
+          "Turn Traffic all the way up. What happens to the producers when the queue is full?",
+      },
+    },
+    {
+      done: "rule ack-after-work off",
+      text: {
+        five: "Turn off “ack after work,” then put a cook to sleep during the next pizza. Where does the order go?",
+        student:
+          "Turn off “ack after work,” then crash a worker during its next job. Does anyone finish that job?",
+      },
+    },
+  ],
+};

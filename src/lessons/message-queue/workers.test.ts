@@ -1,0 +1,67 @@
+/** What the broker hands to workers that are down, and what a job that is not acknowledged comes to. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+function played(seconds: number, ...lines: readonly string[]): Run {
+  const text = ["scenario message-queue", "set workload off", ...lines].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(seconds * SECOND);
+  return run;
+}
+
+function notes(run: Run, note: string) {
+  return run
+    .events(1, run.trace.last)
+    .filter((event) => event.type === "log" && event.data.name === note);
+}
+
+test("no job is handed to workers that are down, nor dead-lettered without having been tried", () => {
+  const crashes = ["w1", "w2", "w3"].map((worker) => `at 500ms crash ${worker}`);
+  const run = played(9, "seed 1", "set visibility 1s", ...crashes, "at 1s client p1 send job");
+  expect(notes(run, "accepted")).toHaveLength(1);
+  expect(notes(run, "handed-out")).toEqual([]);
+  expect(notes(run, "dead-lettered")).toEqual([]);
+});
+
+test("without acknowledgements a job is done at most once, whatever is lost", () => {
+  for (let seed = 1; seed <= 40; seed++) {
+    const jobs = Array.from({ length: 6 }, (_, i) => `at ${1 + i / 2}s client p1 send job`);
+    // The way from producer to broker stays whole: a lost confirm makes a second copy.
+    const lossy = ["w1", "w2", "w3"].map((worker) => `at 500ms loss ${worker}-broker 40%`);
+    const run = played(20, `seed ${seed}`, "rule ack-after-work off", ...lossy, ...jobs);
+    const done = notes(run, "done").map(
+      (event) => event.type === "log" && event.data.data?.["job"],
+    );
+    expect(new Set(done).size, `seed ${seed}`).toBe(done.length);
+  }
+});
+
+test("visibility timeouts do not depend on the wall clock", () => {
+  const run = played(
+    9,
+    "seed 2",
+    "at 1s client p1 send job",
+    "at 1.6s crash w1",
+    "at 2s clock broker -60s",
+  );
+  expect(notes(run, "visible-again")).toHaveLength(1);
+  expect(notes(run, "deleted")).toHaveLength(1);
+});
+
+test("a producer that has lost its disk gives no job a name that was given before", () => {
+  const job = "client p1 send job";
+  const run = played(
+    9,
+    "seed 1",
+    `at 1s ${job}`,
+    "at 3s crash p1",
+    "at 3.5s restart p1 wiped",
+    `at 4s ${job}`,
+  );
+  const names = notes(run, "done").map((event) => event.type === "log" && event.data.data?.["job"]);
+  expect(new Set(names).size).toBe(2);
+});

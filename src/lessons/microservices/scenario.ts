@@ -1,0 +1,78 @@
+/** A shop and its three services, joined directly or through a service bus. */
+import {
+  lesson,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type NodeSpec,
+  type QueueConfig,
+} from "#sdk";
+import { bus } from "../../protocols/microservices/bus.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/microservices/text.ts";
+import { presets } from "./text.ts";
+import { lab } from "./lab.ts";
+import { availability, goodput, outcomes, threads } from "../../protocols/microservices/metrics.ts";
+import {
+  boundedBacklog,
+  checkoutSurvives,
+  freshBeforeExpired,
+  keepsGoodput,
+} from "../../protocols/microservices/invariants.ts";
+import { service, SERVICE_TIME } from "../../protocols/microservices/services.ts";
+import { shop } from "../../protocols/microservices/shop.ts";
+import { legend, renderers } from "../../protocols/microservices/view.ts";
+
+const latency = uniformMs(15, 25);
+
+function variant({ wiring }: Choices) {
+  const hub = wiring === "bus" ? "bus" : "shop";
+  const nodes: NodeSpec[] = [
+    { id: "shop", kind: "client", behavior: shop },
+    ...Object.entries(SERVICE_TIME).map(([id, time]) => {
+      const config: QueueConfig = { workers: 1, service: time };
+      return { id, kind: "service", behavior: service, config };
+    }),
+    ...(hub === "bus" ? [{ id: "bus", kind: "bus", behavior: bus }] : []),
+  ];
+  return {
+    nodes,
+    links: (from: NodeSpec, to: NodeSpec) =>
+      from.id === hub || to.id === hub ? { latency } : null,
+    layout: {
+      shop: { x: 0.12, y: 0.47 },
+      stock: { x: 0.64, y: 0.14 },
+      pay: { x: 0.88, y: 0.47 },
+      recs: { x: 0.64, y: 0.8 },
+      ...(hub === "bus" && { bus: { x: 0.4, y: 0.47 } }),
+    },
+    timers: [
+      "nextOrder",
+      "nextPage",
+      "timeout",
+      "serviceTime",
+      ...(hub === "bus" ? ["translation"] : []),
+    ],
+  };
+}
+
+export const scenario = lesson({
+  id: "microservices",
+  ...variant({}),
+  variant,
+  parameters,
+  lab,
+  rules,
+  monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput],
+  metrics: [outcomes, goodput, threads, availability],
+  // Connections carry nothing twice.
+  faults: { ...USUAL_FAULTS, stall: true, duplication: 0 },
+  operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),
+  renderers,
+  legend,
+  presets,
+  pace: 0.25,
+  recovery: 12 * SECOND,
+  counterexamples,
+});

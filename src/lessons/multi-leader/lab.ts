@@ -1,0 +1,101 @@
+import { MILLISECOND, SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Your family keeps a vacation calendar in each house. Anyone can change theirs and mail postcards to the others. Sometimes the postcards cross in the mail.",
+    student:
+      "In [multi-leader replication](term:multi-leader), every leader accepts writes and forwards them later. Writes are fast, but two leaders can change the same row concurrently.",
+  },
+  mainSetting: { parameter: "resolution" },
+  traffic: workloadTraffic,
+  start: ["client c1 read x"],
+  requests: writeThenRead("x"),
+  window: 4 * SECOND,
+  stuckAfter: 1_500 * MILLISECOND,
+  metrics: [
+    { type: "count", events: ["conflict"], label: "conflicts detected" },
+    { type: "latency" },
+  ],
+  explanations: [
+    {
+      down: "leader",
+      text: {
+        five: "If nobody answers at one house, you wait a bit and then call the next house. Any calendar will do.",
+        student:
+          "Any leader can accept a write, so no failover is needed. A client whose leader doesn’t answer within 2 seconds tries the next one.",
+      },
+    },
+    {
+      settings: { resolution: "lww" },
+      text: {
+        five: "The postcard with the later time wins, and the other wish is thrown away. Houses that get no mail keep their own plans.",
+        student:
+          "Leaders accept writes even when they can’t reach each other. With [last write wins](term:last-write-wins), they keep the higher timestamp and silently discard the other write.",
+      },
+    },
+    {
+      settings: { "version-vectors": "off" },
+      text: {
+        five: "Everyone copies whichever postcard comes in. If two postcards cross, the calendars end up different.",
+        student:
+          "Without version vectors, an arriving write overwrites the row. Two leaders with concurrent writes swap values and don’t notice the conflict.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "Houses that get no mail keep changing their own calendars. They only find out that they disagree when the postcards get through.",
+        student:
+          "Leaders accept writes even when they can’t reach each other. They detect [write conflicts](term:write-conflict) only when the writes meet, after the clients were told that they succeeded.",
+      },
+    },
+    {
+      settings: { resolution: "merge" },
+      text: {
+        five: "When two postcards cross, the family puts both wishes together in one list.",
+        student:
+          "[Version vectors](term:version-vector) reveal concurrent writes. Each value is a set, and a read returns the union of the conflicting versions.",
+      },
+    },
+    {
+      text: {
+        five: "When two postcards cross, the calendar shows both wishes until someone picks one.",
+        student:
+          "[Version vectors](term:version-vector) reveal concurrent writes. A leader keeps them as [siblings](term:siblings) until a later write replaces them.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line around n1 and c1. Can both sides still change their calendars?",
+        student:
+          "Draw a line that separates n1 and c1 from the rest. Do both sides still accept writes?",
+      },
+    },
+    {
+      done: "heal",
+      text: {
+        five: "Wait a little, then use “Heal all.” What happens to the different wishes?",
+        student:
+          "Wait until both sides have written, then use “Heal all.” What happens to the conflicting writes?",
+      },
+    },
+    {
+      done: "crash",
+      text: {
+        five: "Click n1 to put that house to sleep. Who does c1 call now?",
+        student: "Click n1 to crash it. Where do c1’s requests go, and how long do they take?",
+      },
+    },
+    {
+      done: "set resolution lww",
+      text: {
+        five: "Switch to “Last write wins” and split the family again. Whose wish disappears?",
+        student:
+          "Switch to “Last write wins,” then partition and heal again. Which writes disappear?",
+      },
+    },
+  ],
+};

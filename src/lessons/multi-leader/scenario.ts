@@ -1,0 +1,120 @@
+/** Leaders in data centres far from each other. The first three have a client close by. */
+import {
+  after,
+  dataOperations,
+  defineClient,
+  group,
+  inCircle,
+  isolate,
+  lesson,
+  MILLISECOND,
+  nextDataOperation,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type ClientConfig,
+  type LessonScenario,
+  type NodeSpec,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/multi-leader/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { LEADER, leaderNode, placeOf } from "../../protocols/multi-leader/leader.ts";
+import { metrics } from "../../protocols/multi-leader/metrics.ts";
+import { monitors } from "../../protocols/multi-leader/invariants.ts";
+import { legend, renderers } from "../../protocols/multi-leader/view.ts";
+
+const keys = ["x", "y"];
+
+const config: ClientConfig = {
+  servers: LEADER,
+  thinkLow: SECOND / 2,
+  thinkHigh: 3 * SECOND,
+  attempt: 2 * SECOND,
+  timeout: 5 * SECOND,
+  retry: SECOND / 10,
+};
+
+/** It asks the nearest leader or the row's home, and after silence the next one. */
+const client = defineClient<ClientConfig, object>({
+  remembers: () => ({}),
+  thinks: ({ op, id }, random) =>
+    nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id),
+  asks: ({ id, servers, parameters: set }, { f, key }) =>
+    servers[f === "write" && set["routing"] === "home" ? Number(key !== "x") : placeOf(id)]!,
+});
+
+function layoutOf(ids: readonly string[], clients: readonly string[]) {
+  if (ids.length > 10) {
+    const place = (i: number) => ({ x: (1 + (i % 20)) / 21, y: (1.6 + Math.floor(i / 20)) / 6.2 });
+    return Object.fromEntries([
+      ...ids.map((id, i) => [id, place(i)] as const),
+      ...clients.map((id, i) => [id, { x: place(i).x, y: 0.06 }] as const),
+    ]);
+  }
+  const places = inCircle(ids, {
+    rx: 0.28,
+    ry: 0.38,
+    y: 0.46,
+    offset: -ids.length / (ids.length === 3 ? 6 : 4),
+  });
+  const beside = clients.map((id, i) => {
+    const { x, y } = places[ids[i]!]!;
+    return [id, { x: x + (x < 0.5 ? -0.16 : 0.16), y }] as const;
+  });
+  return { ...places, ...Object.fromEntries(beside) };
+}
+
+function cluster({
+  leaders = "3",
+  told,
+}: Choices): Pick<LessonScenario, "nodes" | "layout" | "links"> {
+  const size = Number(leaders);
+  const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
+  const clients = ["c1", "c2", "c3"].slice(0, size);
+  const delay = (from: NodeSpec, to: NodeSpec) => {
+    const turn = (placeOf(to.id) - placeOf(from.id) + size) % size;
+    const inTurn = told === "in-turn" && from.kind === to.kind;
+    if (turn === 0) return uniformMs(20, 40);
+    return { type: "fixed", value: (inTurn ? 100 * turn : 500) * MILLISECOND } as const;
+  };
+  return {
+    nodes: [
+      ...group(ids, { kind: LEADER, behavior: leaderNode }),
+      ...group(clients, { kind: "client", behavior: client, config }),
+    ],
+    layout: layoutOf(ids, clients),
+    links: (from, to) =>
+      from.kind === LEADER || to.kind === LEADER
+        ? { latency: delay(from, to), order: "fifo" }
+        : null,
+  };
+}
+
+export const scenario = lesson({
+  id: "multi-leader",
+  ...cluster({}),
+  variant: (choices) => cluster(choices),
+  parameters,
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true },
+  monitors,
+  metrics,
+  dashboard: ["versions", "conflicts"],
+  operations: dataOperations,
+  keys,
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    "write-at-once": () => ["client c1 write x Oslo", "client c2 write x Rome"],
+    "cut-off-a-site": (world) => [isolate(world, "n1", "c1"), after(world, 8000, "heal")],
+    "fast-clock": ["set resolution lww", "clock n1 +5s"],
+    "ten-leaders": ["set leaders 10", "set load on", "set workload off", "latency all 1s"],
+  }),
+  recovery: 20 * SECOND,
+  counterexamples,
+  lab,
+});

@@ -1,0 +1,81 @@
+import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Some cooks each keep a copy of one recipe with numbered lines. The head cook calls out each new line, and everyone cooks the lines in order.",
+    student:
+      "The servers agree on a log by running Paxos for each [slot](term:slot). A leader runs phase 1 once for all slots, and then each command takes one round trip.",
+  },
+  mainSetting: { parameter: "quorum" },
+  traffic: workloadTraffic,
+  requests: writeThenRead("x"),
+  window: 4 * SECOND,
+  stuckAfter: 2 * SECOND,
+  metrics: [{ type: "latency" }, { type: "count", events: ["leading"], label: "leaders elected" }],
+  explanations: [
+    {
+      settings: { quorum: "all" },
+      text: {
+        five: "A line is settled only when every cook has it. If one cook can’t hear, everyone has to wait.",
+        student:
+          "Every server must accept a command, so one unreachable server blocks all new commands. In exchange, a new leader needs only its own promise.",
+      },
+    },
+    {
+      settings: { quorum: "1", "quorums-intersect": "on", "phase-1-on-takeover": "on" },
+      text: {
+        five: "The head cook can settle a line alone. But a new head cook has to ask around a lot more to find out what’s been settled.",
+        student:
+          "The leader chooses commands by itself, so it doesn’t need its followers. In exchange, a new leader needs a promise from every server.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A line is settled once enough cooks have it. If a line gets lost, the lines after it wait until the head cook calls it out again.",
+        student:
+          "The leader needs a phase 2 quorum to choose each command, and servers that can’t hear it try to take over. Commands are applied in order, so one [gap](term:log-gap) holds up every later slot.",
+      },
+    },
+    {
+      down: "server",
+      text: {
+        five: "The head cook only needs enough cooks to be awake. If the head cook falls asleep, another cook tries to take over.",
+        student:
+          "The leader only needs enough servers for a phase 2 quorum. If the leader is down, requests wait while another server tries to take over with a higher ballot.",
+      },
+    },
+    {
+      text: {
+        five: "The head cook doesn’t ask for permission each time. A line is settled as soon as enough cooks have it.",
+        student:
+          "A command is [chosen](term:chosen) once a phase 2 quorum accepts it. The smaller that quorum is, the more promises a new leader needs in phase 1.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click the head cook to put that cook to sleep. Who takes over?",
+        student: "Click the leader to crash it. Who takes over, and how long do the clients wait?",
+      },
+    },
+    {
+      done: "restart",
+      text: {
+        five: "Click the sleeping cook again. How does that cook get the missing lines?",
+        student:
+          "Click the crashed server to restart it, and watch it fill in the slots that it missed.",
+      },
+    },
+    {
+      done: "set quorum all",
+      text: {
+        five: "Pick “All,” and put any cook to sleep. Can the others settle a line?",
+        student:
+          "Set the phase 2 quorum to “All,” and crash one server. Can any new command be chosen?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,59 @@
+/** What a gap holds up, and what a crash leaves of two commands, against the formulas. NETSPLIT_SAMPLE plays that many slots and crashes. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { tally, type Trials } from "../../sdk/crash-experiment.ts";
+import { play } from "../testing/played.ts";
+import { drill, gap, type Progress } from "../../protocols/multi-paxos/metrics.ts";
+import { scenario as whole } from "./scenario.ts";
+
+const scenario = { ...whole, monitors: [], metrics: [gap, drill] };
+const sample = (usual: number) => Number(process.env["NETSPLIT_SAMPLE"] ?? usual);
+const fourSigma = (share: number, n: number) => 4 * Math.sqrt((share * (1 - share)) / n);
+
+const START = "seed 1; set workload off; latency all 10ms";
+const LEAD = "at 0s fire n1 electionTimeout";
+
+test.each([
+  { quorum: "2", load: 1000, lost: ["n2", "n3"], computed: 500, tolerance: 12 },
+  { quorum: "2", load: 1000, lost: ["n2"], computed: 0, tolerance: 0 },
+  { quorum: "all", load: 1000, lost: ["n2"], computed: 500, tolerance: 12 },
+  { quorum: "2", load: 100, lost: ["n2", "n3"], computed: 50, tolerance: 2 },
+])(
+  "quorum $quorum, $load commands a second, accepts for $lost lost: $computed slots wait",
+  ({ quorum, load, lost, computed, tolerance }) => {
+    const lines = [
+      `${START}; set quorum ${quorum}; ${LEAD}; at 100ms set load ${load}`,
+      ...lost.map((node) => `at 199.5ms loss n1>${node} 100%`),
+      "at 200.5ms loss all 0%",
+    ];
+    const { most, retried } = play(scenario, lines.join("; "), 0.8).world.metrics[0] as Progress;
+    console.log(`behind the gap: ${most} measured, ${computed} computed`);
+    expect(retried).toBe(computed === 0 ? 0 : 1);
+    expect(Math.abs(most - computed)).toBeLessThanOrEqual(tolerance);
+  },
+);
+
+test("at 5 % loss, 0.95 % of the slots are not chosen at the first try", () => {
+  const script = `${START}; ${LEAD}; at 100ms set load 100; at 100ms loss all 5%`;
+  const run = play(scenario, script, sample(10_000) / 100);
+  const { slots, retried } = run.world.metrics[0] as Progress;
+  console.log(`sent again: ${retried / slots} of ${slots} slots, 0.00950625 computed`);
+  expect(Math.abs(retried / slots - 0.00950625)).toBeLessThan(fourSigma(0.00950625, slots));
+});
+
+test.each([
+  { servers: 3, loss: 10, crashes: 2_000, computed: 0.0099 },
+  { servers: 3, loss: 30, crashes: 600, computed: 0.0819 },
+  { servers: 5, loss: 30, crashes: 700, computed: 0.026271 },
+])(
+  "$servers servers, $loss % loss: $computed of the crashes keep the second command without the first",
+  ({ servers, loss, crashes: usual, computed }) => {
+    const script = `${START}; set servers ${servers}; set drill on; loss all ${loss}%`;
+    const run = play(scenario, script, 0);
+    const counted = () => tally(run.world.metrics[1] as Trials);
+    while (counted().crashes < sample(usual)) run.seek(run.time + 100 * SECOND);
+    const { crashes, secondOnly } = counted();
+    console.log(`second only: ${secondOnly / crashes} of ${crashes} crashes, ${computed} computed`);
+    expect(Math.abs(secondOnly / crashes - computed)).toBeLessThan(fourSigma(computed, crashes));
+  },
+);

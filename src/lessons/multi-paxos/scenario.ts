@@ -1,0 +1,97 @@
+/** Three or five servers keep a log by Multi-Paxos, and two clients write and read through it. */
+import {
+  after,
+  dataOperations,
+  defineClient,
+  group,
+  ifFound,
+  inCircle,
+  inDrill,
+  isolate,
+  lesson,
+  MILLISECOND,
+  nextDataOperation,
+  presetsOf,
+  SECOND,
+  serviceLinks,
+  USUAL_FAULTS,
+  type ClientConfig,
+  type World,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
+import { presetTexts } from "./text.ts";
+import { metrics } from "../../protocols/multi-paxos/metrics.ts";
+import { monitors } from "../../protocols/multi-paxos/invariants.ts";
+import { serverNode } from "../../protocols/multi-paxos/server.ts";
+import { jobRate, servers } from "../../protocols/multi-paxos/state.ts";
+import { legend, renderers } from "../../protocols/multi-paxos/view.ts";
+import { lab } from "./lab.ts";
+
+const keys = ["x", "y"];
+
+const clients = group(["c1", "c2"], {
+  kind: "client",
+  behavior: defineClient({
+    remembers: () => ({}),
+    thinks: ({ op, id }, random) =>
+      nextDataOperation({ type: "data", keys, reads: 0.3 }, random, op + 1, id),
+  }),
+  config: {
+    servers: "server",
+    thinkLow: 600 * MILLISECOND,
+    thinkHigh: 1.5 * SECOND,
+    attempt: 2 * SECOND,
+    timeout: 6 * SECOND,
+    retry: 200 * MILLISECOND,
+  } satisfies ClientConfig,
+});
+
+function cluster(size: number) {
+  const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
+  return {
+    nodes: [...group(ids, { kind: "server", behavior: serverNode }), ...clients],
+    layout: { ...inCircle(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
+    faults: { ...USUAL_FAULTS, stall: true, down: (size - 1) / 2 },
+  };
+}
+
+const leaderOf = (world: World) =>
+  servers
+    .all(world)
+    .find(({ status, stateName }) => status === "up" && stateName.startsWith("leader"))?.spec.id ??
+  null;
+
+const presets = presetsOf(presetTexts, {
+  "crash-leader": ifFound(leaderOf, (leader, world) => [
+    `crash ${leader}`,
+    after(world, 6_000, `restart ${leader}`),
+  ]),
+  "isolate-leader": ifFound(leaderOf, (leader, world) => [
+    isolate(world, leader, "c1"),
+    after(world, 6_000, "heal"),
+  ]),
+  gaps: ["set load 100", "loss all 10%"],
+  drill: ["set drill on", "set workload off", "loss all 30%"],
+});
+
+export const scenario = lesson({
+  id: "multi-paxos",
+  ...cluster(3),
+  variant: (choices) => cluster(Number(choices["servers"])),
+  links: serviceLinks([80_000, 120_000], [50_000, 80_000]),
+  parameters,
+  rules,
+  validateSettings: (settings) => (inDrill(settings) && jobRate(settings) > 0 ? NOT_BOTH : null),
+  monitors,
+  metrics,
+  dashboard: ["logs", "gap", "drill"],
+  operations: dataOperations,
+  keys,
+  renderers,
+  legend,
+  presets,
+  recovery: 15 * SECOND,
+  lab,
+  counterexamples,
+});

@@ -1,0 +1,44 @@
+/** What acceptors say rests on their disks. */
+import { expect, test } from "vitest";
+import { MILLISECOND, SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { learners } from "../../protocols/paxos/selectors.ts";
+import { scenario } from "./scenario.ts";
+
+/** An acceptor’s slow disk. */
+const WRITE = 400 * MILLISECOND;
+
+function played(lines: string, seconds: number): Run {
+  const run = new Run(
+    scenario,
+    parseScript(`scenario paxos\nseed 1\nset start hand\n${lines}`, scriptSchemaOf(scenario)),
+  );
+  run.seek(seconds * SECOND);
+  return run;
+}
+
+test("a learner that asks is told only what is on disk", () => {
+  const run = played("at 500ms fire p1 begin\nat 1.28s fire l1 ask", 4);
+  const events = run.events(1, run.world.lastEvent);
+  const told = events.filter(
+    (event) =>
+      event.type === "send" && event.peer === "l1" && event.data.message.type === "Accepted",
+  );
+  expect(told.length).toBeGreaterThan(5);
+  for (const { node, time } of told) {
+    const accepted = events.find(
+      (event) => event.type === "log" && event.node === node && event.data.name === "accepted",
+    )!;
+    expect(time, node!).toBeGreaterThanOrEqual(accepted.time + WRITE);
+  }
+  expect(learners.memoryOf(run.world.node("l1"))!.learned?.value).toBe("fig");
+});
+
+test("an acceptor whose wall clock is set back while it writes answers as soon as it has written", () => {
+  const acceptors = ["a1", "a2", "a3", "a4", "a5"];
+  const set = acceptors.map((id) => `at 900ms clock ${id} -60s`).join("\n");
+  const run = played(`at 500ms fire p1 begin\n${set}`, 2.5);
+  expect(learners.memoryOf(run.world.node("l1"))!.learned?.value).toBe("fig");
+});

@@ -1,0 +1,59 @@
+/** The lesson's set-ups, and troubles that fit the present moment. */
+import { after, majority, presetsOf, type NodeId, type World } from "#sdk";
+import { acceptors, proposers } from "../../protocols/paxos/selectors.ts";
+import { presetTexts } from "./text.ts";
+import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./moments.ts";
+
+/** Has a proposer begin a round now, if it waits for the time to; nothing while it is in one. */
+export function asks(world: World, id: NodeId): readonly string[] {
+  const { stateName, status } = world.node(id);
+  const timer = { idle: "begin", done: "again", backingOff: "backoff" }[stateName];
+  return status === "up" && timer !== undefined ? [`fire ${id} ${timer}`] : [];
+}
+
+/** Acceptors that are up, the first so many. */
+function awake(world: World, count: number): readonly NodeId[] {
+  return acceptors
+    .names(world)
+    .filter((id) => world.node(id).status === "up")
+    .slice(0, count);
+}
+
+export const presets = presetsOf(presetTexts, {
+  "one-round": roundOfP1(),
+  duel: [
+    "set start hand",
+    "rule backoff off",
+    ...roundOfP1([[OVERTAKES, "fire p2 begin"]]).slice(1),
+  ],
+  "one-accepts": ONE_ACCEPTS,
+  "nobody-knows": NOBODY_KNOWS,
+  "old-ticket": [
+    "set start hand",
+    "rule promise off",
+    ...roundOfP1([[OVERTAKES, "fire p2 begin"]]).slice(1),
+  ],
+  forgotten: [
+    "set start hand",
+    "rule durable-acceptor off",
+    "at 0s partition p1 a1 a2 a3 l1 | p2 a4 a5 l2",
+    ...roundOfP1([
+      [2_000, "crash a3"],
+      [2_300, "restart a3"],
+      [2_400, "partition p1 a1 a2 l1 | p2 a3 a4 a5 l2"],
+      [2_600, "fire p2 begin"],
+    ]).slice(1),
+  ],
+  "ask-again": (world) => proposers.names(world).flatMap((id) => asks(world, id)),
+  "majority-asleep"(world) {
+    const asleep = awake(world, majority(acceptors.names(world).length));
+    return [
+      ...asleep.map((id) => `crash ${id}`),
+      ...asleep.map((id) => after(world, 4_000, `restart ${id}`)),
+    ];
+  },
+  nap(world) {
+    const [id] = awake(world, 1);
+    return id === undefined ? [] : [`crash ${id}`, after(world, 300, `restart ${id}`)];
+  },
+});

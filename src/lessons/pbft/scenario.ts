@@ -1,0 +1,96 @@
+/** PBFT: four or seven replicas of one register, clients that trust none of them, and traitors. */
+import {
+  assuming,
+  dataOperations,
+  group,
+  inCircle,
+  lesson,
+  linearizable,
+  presetsOf,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type LessonVariant,
+} from "#sdk";
+import { client, KEY } from "../../protocols/pbft/client.ts";
+import { phases, replies } from "../../protocols/pbft/figures.ts";
+import {
+  agreement,
+  assumptionsFor,
+  oneCertificate,
+  validity,
+} from "../../protocols/pbft/invariants.ts";
+import { replica } from "../../protocols/pbft/replica.ts";
+import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
+import { throughput } from "../../protocols/pbft/throughput.ts";
+import { topics, byzantineBehaviors } from "../../protocols/pbft/byzantine-behaviors.ts";
+import { legend, renderers } from "../../protocols/pbft/view.ts";
+import { valuesPresent } from "../../protocols/pbft/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import { lab } from "./lab.ts";
+
+function variant(choices: Choices) {
+  const replicas = Array.from({ length: Number(choices["replicas"]) }, (_, i) => `r${i}`);
+  const clients = Array.from({ length: Number(choices["clients"]) }, (_, i) => `c${i + 1}`);
+  const f = faultsOf({ replicas });
+  const perSide = clients.length / 2;
+  const besides = clients.map((id, i) => {
+    const y = 0.08 + (0.76 * (Math.floor(i / 2) + 0.5)) / perSide;
+    return [id, { x: i % 2 === 0 ? 0.07 : 0.93, y }] as const;
+  });
+  return {
+    nodes: [
+      ...group(replicas, { kind: REPLICA, behavior: replica }),
+      ...group(clients, { kind: "client", behavior: client }),
+    ],
+    layout: {
+      ...inCircle(replicas, { rx: 0.27, ry: 0.34, offset: -0.5 }),
+      ...Object.fromEntries(besides),
+    },
+    monitors: [
+      agreement(f),
+      oneCertificate(f),
+      validity(f),
+      assuming(
+        linearizable({ invariant: () => "pbft", present: valuesPresent }),
+        ...assumptionsFor(f),
+      ),
+    ],
+    faults: { ...USUAL_FAULTS, traitors: f },
+  } satisfies LessonVariant;
+}
+
+export const scenario = lesson({
+  id: "pbft",
+  ...variant({ replicas: "4", clients: "2" }),
+  variant,
+  links: (from, to) =>
+    from.kind === REPLICA || to.kind === REPLICA
+      ? { latency: uniformMs(60, 110), order: "fifo" }
+      : null,
+  parameters,
+  rules,
+  metrics: [phases, replies, throughput],
+  dashboard: ["phases", "throughput"],
+  byzantineBehaviors,
+  topics,
+  operations: dataOperations,
+  keys: [KEY],
+  timers: ["viewTimeout", "status", "stall", "thinkTime", "retransmit"],
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    equivocate: [
+      "set workload off",
+      "traitor r0 equivocates",
+      "at 1s client c1 write x Oslo",
+      "at 1s client c2 write x Rome",
+    ],
+    oral: ["rule signed off", "at 0s traitor r0 forges"],
+    stall: ["set workload busy", "latency all 10ms", "at 1s set stall 960"],
+  }),
+  pace: 0.3,
+  lab,
+  counterexamples,
+});

@@ -1,0 +1,82 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "The teacher has a book that every kid wants. She copies it one page at a time, and kids who have a page can copy it for each other.",
+    student:
+      "A server has a file that every peer wants. In a [peer-to-peer](term:peer-to-peer) swarm, peers can upload the chunks they already have. The run goes quiet once everyone has the whole file.",
+  },
+  mainSetting: { parameter: "sharing" },
+  window: 3 * SECOND,
+  metrics: [
+    { type: "gauge", metric: "done", label: "peers with the file" },
+    { type: "count", events: ["stored"], label: "chunks received" },
+  ],
+  explanations: [
+    {
+      settings: { sharing: "off" },
+      text: {
+        five: "Only the teacher copies pages. Every kid has to wait for her, and nobody gets a page without her.",
+        student:
+          "With peer uploads off, every chunk comes from the server. Each extra peer adds to the download time, and a peer that can’t reach the server gets nothing.",
+      },
+    },
+    {
+      down: "server",
+      text: {
+        five: "The kids can swap the pages they already have. If only the teacher had a page, nobody can get it.",
+        student:
+          "Peers can trade the chunks they already have. They can only finish without the server if every chunk has reached a peer that shares it.",
+      },
+    },
+    {
+      down: "peer",
+      text: {
+        five: "A sleeping kid keeps their pages. Everyone else can get those pages from the teacher or another kid.",
+        student:
+          "A peer keeps its chunks on disk and continues when it comes back. Meanwhile, the others can get those chunks from anyone else who has them.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A page can get to you through any friend who shares. You don’t have to reach the teacher yourself.",
+        student:
+          "A peer can download from any neighbor that shares, so chunks can travel around a cut link. A group that’s cut off completely can only trade what it has.",
+      },
+    },
+    {
+      text: {
+        five: "Every kid who shares is one more pencil. Once everyone has the whole book, there’s nothing left to copy.",
+        student:
+          "Every peer that shares adds upload capacity, so the server doesn’t have to send every copy. Uploads stop when nobody needs another chunk.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash server",
+      text: {
+        five: "Click the server to send the teacher home. Can the kids finish? To start over, use “Restart” under “More tools.”",
+        student:
+          "Crash the server mid-download. Can the peers finish? To start another download, use “Restart” under “More tools.”",
+      },
+    },
+    {
+      done: "set sharing off",
+      text: {
+        five: "Start over with “Restart” under “More tools,” and turn off “Peer uploads.” How long does the teacher take alone?",
+        student:
+          "Use “Restart” under “More tools,” then turn off “Peer uploads.” How long does the server take alone?",
+      },
+    },
+    {
+      done: "set peers 10",
+      text: {
+        five: "Turn uploads back on. Set Peers to 10 under “More tools” to start a bigger class. Does it take much longer?",
+        student:
+          "Turn uploads back on, then set Peers to 10 under “More tools” to start a new download. Is it much slower?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,35 @@
+/** One file, one server, and peers that all want the file at once. */
+import { lesson, presetsOf, SECOND, USUAL_FAULTS } from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { chunkTable, progress } from "../../protocols/peer-to-peer/metrics.ts";
+import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
+import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
+import { legend, renderers } from "../../protocols/peer-to-peer/view.ts";
+
+const THIRTY = ["set peers 30", "set chunks 100", "set uplink 10"];
+
+export const scenario = lesson({
+  id: "peer-to-peer",
+  ...swarmOf({ peers: "4", chunks: "8", uplink: "1", riders: "none" }),
+  variant: (choices) => swarmOf(choices),
+  parameters,
+  lab,
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true },
+  monitors: [eachChunkOnce, reciprocation],
+  metrics: [chunkTable, progress],
+  dashboard: ["chunks", "time"],
+  presets: presetsOf(presetTexts, {
+    leaves: () => ["crash server"],
+    thirty: THIRTY,
+    alone: [...THIRTY, "set sharing off"],
+    riders: [...THIRTY, "set riders some"],
+  }),
+  renderers,
+  legend,
+  recovery: 30 * SECOND,
+  counterexamples,
+});

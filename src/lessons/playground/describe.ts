@@ -1,0 +1,83 @@
+/** What a node wants done, in words. */
+import type { Effect, EffectParams, Message, NodeId } from "../../sim/behavior.ts";
+import { describeOperation, formatValue } from "../../sim/operation.ts";
+import type { NodeSpec } from "../../sim/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import { formatSpan } from "../../sim/time.ts";
+import { timerName } from "../../sim/text/timer-name.ts";
+
+/** A value longer than this is told by its name alone. */
+const SHORT = 24;
+
+/** Each effect as a line: `sends “RequestVote 1” to n2, n3`, `sets a timer: electionTimeout, 1.2 s`. Notes are told apart. */
+export function describeEffects(
+  effects: readonly Effect[],
+  { kind }: NodeSpec,
+  { renderers }: LessonScenario,
+): readonly string[] {
+  const renderer = renderers[kind];
+  const nameOf = (message: Message): string =>
+    `“${renderer?.message(message).label ?? message.type}”`;
+  const sends = (message: Message, to: readonly NodeId[]): string[] =>
+    to.length === 0 ? [] : [`sends ${nameOf(message)} to ${to.join(", ")}`];
+  return effects.flatMap(({ type, params }): readonly string[] => {
+    switch (type) {
+      case "send":
+        return sends(params.message, [params.to]);
+      case "broadcast":
+        return sends(params.message, params.to);
+      case "sendEach":
+        return describeEach(params, nameOf);
+      case "setTimer":
+      case "restartTimer":
+        return params.label === ""
+          ? []
+          : [`sets the ${timerName(params.label)} for ${formatSpan(params.delay)}`];
+      case "cancelTimer":
+      case "log":
+        return [];
+      case "persist":
+        return [`writes to disk: ${Object.entries(params).map(formatEntry).join(", ")}`];
+      case "call":
+        return [`requests ${describeOperation(params.operation)}`];
+      case "return":
+        return [describeReturn(params)];
+    }
+  });
+}
+
+/** What the node says of itself, in the sentences of its lesson. */
+export function describeLogEvents(
+  effects: readonly Effect[],
+  { id, kind }: NodeSpec,
+  { renderers }: LessonScenario,
+): readonly string[] {
+  return effects.flatMap(({ type, params }) => {
+    const told = type === "log" && renderers[kind]?.narrate(params.name, params.data ?? {}, id);
+    return told ? [told.expert] : [];
+  });
+}
+
+/** Those that get the same kind of message stand in one line. */
+function describeEach(
+  all: EffectParams["sendEach"],
+  nameOf: (message: Message) => string,
+): readonly string[] {
+  const receivers = new Map<string, NodeId[]>();
+  for (const { to, message } of all) {
+    const name = nameOf(message);
+    receivers.set(name, [...(receivers.get(name) ?? []), to]);
+  }
+  return [...receivers].map(([name, to]) => `sends ${name} to ${to.join(", ")}`);
+}
+
+function formatEntry([name, value]: readonly [string, unknown]): string {
+  const text = formatValue(value);
+  return text.length > SHORT ? name : `${name} ${text}`;
+}
+
+const OUTCOMES = { ok: "done", fail: "not done", unknown: "nobody knows whether it is done" };
+
+function describeReturn({ outcome, value }: EffectParams["return"]): string {
+  return `is told: ${OUTCOMES[outcome]}${value === undefined ? "" : `, ${formatValue(value)}`}`;
+}

@@ -1,0 +1,25 @@
+/** Fetches the code of the lesson whose machine is tried. */
+import type { NodeId } from "../../sim/behavior.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import type { Settings } from "../../sim/settings.ts";
+import { scenarioAt } from "../../sim/variant.ts";
+import { examplesOf } from "./examples.ts";
+import { MachinePlayground } from "./playground.ts";
+
+const found = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
+  import: "scenario",
+});
+
+/** A node of a lesson, ready to be tried under these settings. @throws Error when there is no such lesson or node */
+export async function nodeAlone(
+  lesson: string,
+  id: NodeId,
+  settings: Settings,
+): Promise<MachinePlayground> {
+  const load = found[`/src/lessons/${lesson}/scenario.ts`];
+  if (!load) throw new Error(`There is no lesson “${lesson}”.`);
+  const scenario = scenarioAt(await load(), settings.parameters);
+  const node = scenario.nodes.find((candidate) => candidate.id === id);
+  if (!node) throw new Error(`There is no node “${id}”.`);
+  return new MachinePlayground(scenario, node, settings, examplesOf(scenario, settings));
+}

@@ -1,0 +1,278 @@
+/**
+ * One node alone: its program, as the simulation runs it, with a hand in the place of network, clock and clients. Pure: each
+ * step gives another {@link Trial}.
+ */
+import type {
+  Behavior,
+  Boot,
+  Disk,
+  Effect,
+  Message,
+  NodeId,
+  NodeEvent,
+} from "../../sim/behavior.ts";
+import { drawAt, streamOf } from "../../sim/random.ts";
+import { describeOperation } from "../../sim/operation.ts";
+import { membersOf, type NodeSpec } from "../../sim/scenario.ts";
+import type { LessonScenario } from "../../sdk/lesson-scenario.ts";
+import type { Settings } from "../../sim/settings.ts";
+import { MILLISECOND, formatSpan, type Micros } from "../../sim/time.ts";
+import type { Chart } from "../../sim/chart.ts";
+import { examplesFor, fitted, type Examples } from "./examples.ts";
+import { describeEffects, describeLogEvents } from "./describe.ts";
+import { timerName } from "../../sim/text/timer-name.ts";
+
+/** What can come next. */
+export interface Offer {
+  readonly by: "message" | "timer" | "request";
+  /** `AppendEntries from n2`. */
+  readonly label: string;
+  /** What it carries: `term 2`. */
+  readonly about: string;
+  readonly event: { readonly type: string; readonly from?: NodeId };
+  /** The timer that rings. */
+  readonly timer?: string;
+}
+
+/** What has come, and what the node did about it. */
+export interface Reaction {
+  readonly cause: string;
+  /** In the sentences of its lesson. */
+  readonly notes: readonly string[];
+  readonly effects: readonly string[];
+}
+
+interface Timer {
+  readonly id: string;
+  readonly label: string;
+  readonly due: Micros;
+  readonly event: { readonly type: string };
+}
+
+export interface PlaygroundState {
+  /** The state's name, as in the chart. */
+  readonly stateName: string;
+  /** What it knows, in a few words: `term 2, 2 of 5 votes`. */
+  readonly knows: string;
+  /** From the first to the latest. */
+  readonly reactions: readonly Reaction[];
+  readonly offers: readonly Offer[];
+  readonly moment: Moment;
+}
+
+interface Moment {
+  readonly state: unknown;
+  readonly disk: Disk;
+  readonly timers: readonly Timer[];
+  readonly time: Micros;
+  /** What it has sent last: answers to it carry the same numbers. */
+  readonly sent: Message | null;
+}
+
+/** How long after the step before a message or a request comes. */
+const PAUSE = 20 * MILLISECOND;
+/** What a message carries is shown where it is no longer than this. */
+const SHORT = 16;
+/** At most so many examples of one type of message are offered. */
+const OF_A_KIND = 3;
+
+/** The node of a lesson that is tried, under these settings. */
+export class MachinePlayground {
+  private readonly behavior: Behavior;
+  private readonly chart: Chart;
+  private readonly stream: number;
+
+  constructor(
+    private readonly scenario: LessonScenario,
+    private readonly node: NodeSpec,
+    private readonly settings: Settings,
+    private readonly examples: Examples,
+  ) {
+    this.behavior = node.behavior;
+    this.chart = node.behavior.chart?.() ?? { states: [], transitions: [] };
+    this.stream = streamOf(1, node.id);
+  }
+
+  /** The node has just started, with the disk that the lesson gives it. */
+  begin(): PlaygroundState {
+    const { id, kind, config, disk = {} } = this.node;
+    const members = membersOf(this.scenario.nodes);
+    const boot: Boot = {
+      id,
+      peers: (members[kind] ?? []).filter((item) => item !== id),
+      members,
+      disk,
+      settings: this.settings,
+      config,
+      now: 0,
+      monotonic: 0,
+      random: drawAt(this.stream, 0, 0),
+    };
+    const { state, effects } = this.behavior.boot(boot);
+    const before: Moment = { state, disk, timers: [], time: 0, sent: null };
+    return this.after(before, null, state, effects, `${id} starts`, []);
+  }
+
+  /** What comes of it when this happens next. */
+  press({ moment, reactions }: PlaygroundState, offer: Offer): PlaygroundState {
+    const rings = moment.timers.find(({ id }) => id === offer.timer) ?? null;
+    const time = rings ? Math.max(moment.time, rings.due) : moment.time + PAUSE;
+    const { state, effects } = this.behavior.react(moment.state, this.event(offer.event, time));
+    return this.after({ ...moment, time }, rings, state, effects, offer.label, reactions);
+  }
+
+  private event(event: Offer["event"], time: Micros): NodeEvent {
+    return { ...event, now: time, monotonic: time, random: drawAt(this.stream, time, 0) };
+  }
+
+  private after(
+    before: Moment,
+    rung: Timer | null,
+    state: unknown,
+    effects: readonly Effect[],
+    cause: string,
+    reactions: readonly Reaction[],
+  ): PlaygroundState {
+    const { time } = before;
+    let timers = before.timers.filter((timer) => timer !== rung);
+    let { disk, sent } = before;
+    for (const { type, params } of effects) {
+      if (type === "setTimer") {
+        const { id, label, event, delay } = params;
+        timers = [
+          ...timers.filter((timer) => timer.id !== id),
+          { id, label, event, due: time + delay },
+        ];
+      } else if (type === "restartTimer") {
+        const timer = before.timers.find(({ label }) => label === params.label);
+        if (timer)
+          timers = [
+            ...timers.filter(({ id }) => id !== timer.id),
+            { ...timer, due: time + params.delay },
+          ];
+      } else if (type === "cancelTimer") timers = timers.filter(({ id }) => id !== params.id);
+      else if (type === "persist") disk = { ...disk, ...params };
+      else if (type === "send" || type === "broadcast") sent = params.message;
+      else if (type === "sendEach") sent = params.at(-1)?.message ?? sent;
+    }
+    const moment: Moment = { state, disk, timers, time, sent };
+    const reaction: Reaction = {
+      cause,
+      notes: describeLogEvents(effects, this.node, this.scenario),
+      effects: describeEffects(effects, this.node, this.scenario),
+    };
+    const { badge, caption } = this.rendererOf(this.node.id).view(state, this.node);
+    return {
+      stateName: this.behavior.stateName(state),
+      knows: [badge?.title, caption].filter(Boolean).join(", "),
+      reactions: [...reactions, reaction],
+      offers: this.offersAt(moment),
+      moment,
+    };
+  }
+
+  /** What the present state knows: the chart says which events, running timers and the lesson's own runs what they are like. */
+  private offersAt(moment: Moment): readonly Offer[] {
+    const { value } = this.dataOf(moment.state);
+    const here = new Set(["", ...pathsIn(value)]);
+    const known = new Set(
+      this.chart.transitions.filter(({ from }) => here.has(from)).map(({ event }) => event),
+    );
+    const timers = moment.timers
+      .toSorted((a, b) => a.due - b.due)
+      .map(({ id, label, event, due }): Offer => {
+        const left = Math.max(0, due - moment.time);
+        return {
+          by: "timer",
+          label: `${timerName(label)} fires`,
+          about: `after ${formatSpan(left)}`,
+          event,
+          timer: id,
+        };
+      });
+    const messages = [...known].flatMap((type) => this.messagesAt(moment, type));
+    return [...messages, ...timers, ...(known.has("command") ? this.requests() : [])];
+  }
+
+  /** Examples of one type of message: each says something else, or is answered in another way. */
+  private messagesAt(moment: Moment, type: string): readonly Offer[] {
+    const { context } = this.dataOf(moment.state);
+    const found = new Map<string, Offer>();
+    let idle: Offer | null = null;
+    const examples = this.examples.messages.get(examplesFor(this.node.kind, type)) ?? [];
+    for (const { from, message: example } of examples) {
+      if (from === this.node.id) continue;
+      for (const message of fitted(example, moment.sent, context)) {
+        const { label, fields } = this.rendererOf(from).message(message);
+        const offer: Offer = {
+          by: "message",
+          label: `${label} from ${from}`,
+          about: fields
+            .filter(({ value }) => value.length <= SHORT)
+            .map(({ name, value }) => `${name} ${value}`)
+            .join(", "),
+          event: { ...message, from } as Offer["event"],
+        };
+        const does = this.tryOut(moment, offer.event);
+        if (does === null) continue;
+        const sort = `${does} ${label.replaceAll(/\d+/g, "")}`;
+        if (does === "") idle ??= offer;
+        else if (!found.has(sort) && found.size < OF_A_KIND) found.set(sort, offer);
+      }
+    }
+    return found.size > 0 ? [...found.values()] : idle ? [idle] : [];
+  }
+
+  /** What the node would do, in short: nothing is an empty text. Null when such a message cannot come now. */
+  private tryOut({ state, time }: Moment, event: Offer["event"]): string | null {
+    try {
+      const step = this.behavior.react(state, this.event(event, time + PAUSE));
+      const kinds = step.effects.map(({ type, params }) =>
+        type === "log" ? params.name : type === "send" ? params.message.type : type,
+      );
+      const stateName = this.behavior.stateName(step.state);
+      const before = this.dataOf(state).context;
+      const after = this.dataOf(step.state).context;
+      if (kinds.length === 0 && stateName === this.behavior.stateName(state) && same(before, after))
+        return "";
+      return [stateName, ...kinds].join(" ");
+    } catch {
+      return null;
+    }
+  }
+
+  private requests(): readonly Offer[] {
+    return this.scenario.operations.map(({ f, arguments: takes }): Offer => {
+      const operation = this.examples.requests.get(f) ?? {
+        f,
+        ...(takes.includes("key") ? { key: this.scenario.keys[0] ?? "x" } : {}),
+        ...(takes.includes("value") ? { value: "1" } : {}),
+      };
+      const event = { type: "command", operation } as Offer["event"];
+      return { by: "request", label: describeOperation(operation), about: "", event };
+    });
+  }
+
+  private dataOf(state: unknown) {
+    return this.behavior.data(state) as { readonly value: unknown; readonly context: unknown };
+  }
+
+  private rendererOf(id: NodeId) {
+    const kind = this.scenario.nodes.find((node) => node.id === id)?.kind ?? "";
+    return this.scenario.renderers[kind]!;
+  }
+}
+
+/** The states that a machine is in, each with all that it is nested in: `up`, `up.leader`. */
+function pathsIn(value: unknown, above = ""): readonly string[] {
+  if (typeof value === "string") return [`${above}${value}`];
+  return Object.entries(value as object).flatMap(([name, inner]) => [
+    `${above}${name}`,
+    ...pathsIn(inner, `${above}${name}.`),
+  ]);
+}
+
+/** Whether two memories hold the same. */
+function same(a: unknown, b: unknown): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
+}

@@ -1,0 +1,61 @@
+/** What happens to an old primary, and what is said of it and of the time until service is back. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+function played(seconds: number, ...lines: readonly string[]): Run {
+  const text = ["scenario primary-backup", "set workload off", ...lines].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(seconds * SECOND);
+  return run;
+}
+
+/** Only the operator cannot reach n1: n2 becomes primary and sends n1 its log. */
+const CUT_FROM_OPERATOR = ["seed 6", "set replication asynchronous", "at 1.5s cut op-n1"];
+
+test("a primary steps down at the first update of a newer epoch", () => {
+  const run = played(5, ...CUT_FROM_OPERATOR, "at 4.3s client c1 write x 1");
+  expect(run.world.node("n1").stateName).toMatch(/^backup/);
+  const lost = run.world.results.map(({ verdict }) => verdict);
+  expect(lost, "no write is acknowledged by the old primary and lost").not.toContain("violated");
+});
+
+test("service is back when the new primary answers, be it a read", () => {
+  const run = played(12, "seed 1", "at 2s crash n1", "at 6s client c1 read x");
+  const rto = run.world.metrics
+    .flatMap((state, i) => scenario.metrics[i]!.read(state, run.world))
+    .find(({ id }) => id === "rto")!;
+  expect(rto.tone).toBe("plain");
+  expect(rto.value).toBeLessThan(6_000);
+});
+
+const PROMISE = scenario.monitors.findIndex(({ id }) => id === "no-lost-write");
+
+test("a promise that was broken stays broken when the replication is changed", () => {
+  const lose = ["seed 1", "rule wait-for-backup off", "at 2s cut n1-n2", "at 2s cut n1-n3"];
+  const run = played(
+    12,
+    ...lose,
+    "at 2.1s client c1 write x 1",
+    "at 3s crash n1",
+    "at 9s set replication asynchronous",
+    "at 10s set replication synchronous",
+  );
+  expect(run.world.results[PROMISE]?.verdict).toBe("violated");
+});
+
+test("nothing is promised once a disk has been wiped", () => {
+  const run = played(
+    12,
+    "seed 1",
+    "at 1s cut n1-n3",
+    "at 2s client c1 write x 1",
+    "at 4s crash n2",
+    "at 4.1s crash n1",
+    "at 4.2s restart n2 wiped",
+  );
+  expect(run.world.results[PROMISE]).toMatchObject({ verdict: "unknown" });
+});

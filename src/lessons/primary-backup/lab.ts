@@ -1,0 +1,104 @@
+import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "One friend keeps the hockey score, and two helpers copy it. If the scorekeeper goes home, the referee picks a helper to take over.",
+    student:
+      "The [primary](term:primary) handles writes and copies its log to two backups. If it stops responding, the operator, op, can promote a backup in a [failover](term:failover).",
+  },
+  mainSetting: { parameter: "replication" },
+  traffic: workloadTraffic,
+  requests: writeThenRead("x"),
+  window: 3 * SECOND,
+  stuckAfter: 1 * SECOND,
+  metrics: [{ type: "latency" }, { type: "count", events: ["took-over"], label: "failovers" }],
+  explanations: [
+    {
+      down: "operator",
+      text: {
+        five: "The referee is asleep. The scorekeeper doesn’t need the referee, but nobody can pick a new scorekeeper.",
+        student:
+          "The operator isn’t involved in reads or writes. While it’s down, though, nothing can replace a failed primary.",
+      },
+    },
+    {
+      settings: { failover: "by-hand" },
+      down: "server",
+      text: {
+        five: "The referee won’t pick a new scorekeeper until someone asks. Right-click a caller to send that request.",
+        student:
+          "Failover is manual, so the operator only raises an alarm if the primary is unreachable. Right-click a client and send a failover request to promote a backup.",
+      },
+    },
+    {
+      settings: { "wait-for-backup": "off" },
+      text: {
+        five: "The scorekeeper says “Got it!” before the helpers copy anything. If a helper takes over, the last goals can be missing.",
+        student:
+          "The primary acknowledges writes without waiting for a backup, whatever the replication mode. A failover loses any writes that it hasn’t shipped yet.",
+      },
+    },
+    {
+      settings: { replication: "asynchronous" },
+      text: {
+        five: "The scorekeeper says “Got it!” before the helpers copy anything. If a helper takes over, the last goals can be missing.",
+        student:
+          "With [asynchronous replication](term:asynchronous-replication), the primary doesn’t wait for backups. A failover needs two reachable servers and loses any writes that weren’t shipped yet.",
+      },
+    },
+    {
+      settings: { silence: "carry-on" },
+      text: {
+        five: "The scorekeeper waits for the helpers, but only for a little while. After that, goals go into just one notebook.",
+        student:
+          "The primary waits up to 2 seconds for the backups it needs, then acknowledges writes alone. A failover can lose those writes.",
+      },
+    },
+    {
+      settings: { replication: "synchronous" },
+      text: {
+        five: "The scorekeeper waits for both helpers before saying “Got it!” If one is missing, every goal has to wait.",
+        student:
+          "With [synchronous replication](term:synchronous-replication), a write must reach both backups. One unreachable server blocks all writes, even after a failover.",
+      },
+    },
+    {
+      text: {
+        five: "The scorekeeper waits for one helper before saying “Got it!” The referee needs two friends to pick a new scorekeeper.",
+        student:
+          "With [semi-synchronous replication](term:semi-synchronous-replication), a write needs the primary and one backup. A failover also needs two servers, so at least one of them has every acknowledged write.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash n1",
+      text: {
+        five: "Click n1 to put the scorekeeper to sleep. Who takes over?",
+        student: "Click n1 to crash the primary. How long do clients wait for the failover?",
+      },
+    },
+    {
+      done: "set replication synchronous",
+      text: {
+        five: "Switch to Sync while one friend is asleep. Do goals still get counted?",
+        student: "Switch to Sync while one server is down. Do writes still succeed?",
+      },
+    },
+    {
+      done: "set replication asynchronous",
+      text: {
+        five: "Use “Heal all” and switch to Async. How fast is “Got it!” now?",
+        student: "Use “Heal all” and switch to Async. How much does latency drop?",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line around the scorekeeper and c1, wait, then use “Heal all.” Which goals get crossed out?",
+        student:
+          "Separate the primary and c1 from the rest, wait for the failover, then heal. Which acknowledged writes are lost?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,116 @@
+/** Primary and backups: three servers with a copy of the log each, an operator who decides which one is primary, two clients. */
+import {
+  availability,
+  group,
+  ifFound,
+  isolate,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+} from "#sdk";
+import {
+  caller,
+  replicationOperations,
+  type CallerConfig,
+} from "../../protocols/primary-backup/client.ts";
+import { replicationInvariants } from "../../protocols/primary-backup/invariants.ts";
+import { recovery, writeLatency } from "../../protocols/primary-backup/metrics.ts";
+import { operator, type OperatorConfig } from "../../protocols/primary-backup/operator.ts";
+import { server } from "../../protocols/primary-backup/server.ts";
+import type { ServerConfig } from "../../protocols/primary-backup/state.ts";
+import { replicationLegend, replicationRenderers } from "../../protocols/primary-backup/view.ts";
+import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import { lab } from "./lab.ts";
+import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
+
+const serving: ServerConfig = {
+  first: "n1",
+  ship: 600 * MILLISECOND,
+  fallback: 2 * SECOND,
+};
+
+const operating: OperatorConfig = {
+  first: "n1",
+  ping: 600 * MILLISECOND,
+  suspicion: 1_600 * MILLISECOND,
+};
+
+const client: CallerConfig = {
+  servers: SERVER,
+  workload: { type: "data", keys: ["x", "y"], reads: 0.3 },
+  thinkLow: 500 * MILLISECOND,
+  thinkHigh: 1_100 * MILLISECOND,
+  attempt: 1_200 * MILLISECOND,
+  timeout: 5 * SECOND,
+  retry: 250 * MILLISECOND,
+};
+
+const nodes: NodeSpec[] = [
+  ...group(["n1", "n2", "n3"], { kind: SERVER, behavior: server, config: serving }),
+  { id: "op", kind: OPERATOR, behavior: operator, config: operating },
+  ...group(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
+];
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.5, y: 0.16 },
+  n2: { x: 0.2, y: 0.56 },
+  n3: { x: 0.8, y: 0.56 },
+  op: { x: 0.5, y: 0.84 },
+  c1: { x: 0.1, y: 0.16 },
+  c2: { x: 0.9, y: 0.16 },
+};
+
+const presets = presetsOf(presetTexts, {
+  "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
+  "crash-after-answer": (world) => [
+    ...(world.settings.parameters["workload"] === "off" ? [] : ["set workload off"]),
+    ...crashAfterTheAnswer(world),
+  ],
+  "backup-down"(world) {
+    const backup = backupsIn(world).at(-1);
+    return backup === undefined ? [] : [`crash ${backup}`];
+  },
+  "lagging-backup"(world) {
+    const [primary, backup] = [primaryIn(world), backupsIn(world)[0]];
+    return primary === null || backup === undefined ? [] : [`cut ${primary}>${backup}`];
+  },
+  "isolate-primary": ifFound(primaryIn, (primary, world) => [isolate(world, primary, "c1")]),
+});
+
+export const scenario = lesson({
+  id: "primary-backup",
+  nodes,
+  links: (from, to) => {
+    const kinds = [from.kind, to.kind];
+    if (kinds.every((kind) => kind === "client")) return null;
+    const [low, high] = kinds.includes("client")
+      ? [60, 100]
+      : kinds.includes(OPERATOR)
+        ? [80, 120]
+        : [120, 200];
+    // A log is copied over a connection that keeps order.
+    return { latency: uniformMs(low, high), order: kinds.includes("client") ? "any" : "fifo" };
+  },
+  parameters,
+  rules,
+  monitors: replicationInvariants,
+  metrics: [recovery, availability("client", layout), writeLatency],
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  operations: replicationOperations,
+  keys: ["x", "y"],
+  renderers: replicationRenderers,
+  layout,
+  legend: replicationLegend,
+  presets,
+  recovery: 8 * SECOND,
+  counterexamples,
+  lab,
+});

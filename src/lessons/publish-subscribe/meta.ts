@@ -1,0 +1,11 @@
+import type { LessonMeta } from "#sdk";
+
+export default {
+  id: "publish-subscribe",
+  title: "Publish/subscribe",
+  chapter: "Communication",
+  summary:
+    "Publish an event once for many readers, and see how one crashed consumer stops nine healthy ones.",
+  prerequisites: ["message-queue"],
+  realWorld: ["Apache Kafka", "Redis Pub/Sub", "MQTT", "Amazon Kinesis"],
+} satisfies LessonMeta;

@@ -1,0 +1,83 @@
+/** A shop publishes its orders to a topic. The group `mail` reads them from the log; a screen and a second group may subscribe too. */
+import {
+  clientTimers,
+  defineClient,
+  inCircle,
+  lesson,
+  MILLISECOND,
+  pick,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type ClientConfig,
+  type NodeSpec,
+} from "#sdk";
+import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
+import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/publish-subscribe/text.ts";
+import { presets } from "./text.ts";
+import { lab } from "./lab.ts";
+import { BROKER } from "../../protocols/publish-subscribe/messages.ts";
+import { log, MAIL, processed } from "../../protocols/publish-subscribe/metrics.ts";
+import { monitors } from "../../protocols/publish-subscribe/invariants.ts";
+import { standstill } from "../../protocols/publish-subscribe/rebalance-downtime.ts";
+import { subscriberNode } from "../../protocols/publish-subscribe/subscriber.ts";
+import { legend, renderers } from "../../protocols/publish-subscribe/view.ts";
+
+const keys = ["Ann", "Bob", "Cem", "Dan", "Eve", "Fay", "Gus", "Hal", "Ivy", "Joe"];
+
+const producer = defineClient({
+  remembers: () => ({}),
+  thinks: (_, random) => ({ f: "publish", key: pick(random, keys) }),
+});
+const atProducer: ClientConfig = {
+  servers: BROKER,
+  thinkLow: 200 * MILLISECOND,
+  thinkHigh: 400 * MILLISECOND,
+  attempt: SECOND,
+  timeout: 4 * SECOND,
+  retry: SECOND,
+};
+
+function variant({ consumers = "3", partitions = "3", others = "screen" }: Choices) {
+  const member = { kind: "consumer", behavior: consumerNode, config: MAIL };
+  const around: NodeSpec[] = [
+    { id: "shop", kind: "client", behavior: producer, config: atProducer },
+    ...(others === "none" ? [] : [{ id: "screen", kind: "subscriber", behavior: subscriberNode }]),
+    ...Array.from({ length: Number(consumers) }, (_, i) => ({ ...member, id: `c${i + 1}` })),
+    ...(others === "both" ? [{ ...member, id: "s1", config: "stock" }] : []),
+  ];
+  const config = emptyTopic(Number(partitions), others === "both" ? [MAIL, "stock"] : [MAIL]);
+  const ids = around.map(({ id }) => id);
+  const circle = inCircle(ids, { rx: 0.4, ry: 0.36, offset: -ids.length / 4 });
+  return {
+    nodes: [{ id: BROKER, kind: BROKER, behavior: brokerNode, config }, ...around],
+    layout: { ...circle, [BROKER]: { x: 0.5, y: 0.46 } },
+  };
+}
+
+const latency = uniformMs(80, 120);
+const atBroker = ["sessionTimeout", "rebalanceTimeout"];
+const atConsumer = ["heartbeat", "work", "fetchWait", "commitRetry", "setup"];
+
+export const scenario = lesson({
+  id: "publish-subscribe",
+  ...variant({}),
+  variant,
+  links: (from, to) => (from.id === BROKER || to.id === BROKER ? { latency } : null),
+  parameters,
+  lab,
+  rules,
+  monitors,
+  metrics: [log, processed, standstill],
+  operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
+  keys,
+  timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],
+  faults: { ...USUAL_FAULTS, stall: true },
+  renderers,
+  legend,
+  presets,
+  counterexamples,
+});

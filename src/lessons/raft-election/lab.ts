@@ -1,0 +1,85 @@
+import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Five friends on a soccer team need a captain to say where they’ll play. If the captain stops calling, they vote for a new one.",
+    student:
+      "Five servers elect a [leader](term:leader) to handle the client’s requests. The leader sends [heartbeats](term:heartbeat), and a follower that stops hearing them tries to get elected.",
+  },
+  mainSetting: { parameter: "random-timeouts" },
+  traffic: workloadTraffic,
+  requests: writeThenRead("x"),
+  window: 5 * SECOND,
+  stuckAfter: 2.5 * SECOND,
+  metrics: [
+    { type: "count", events: ["election-started"], label: "elections started" },
+    { type: "count", events: ["election-won"], label: "leaders elected" },
+  ],
+  explanations: [
+    {
+      settings: { "random-timeouts": "off" },
+      text: {
+        five: "All the egg timers are set to the same time. Friends whose timers ring together all want to be captain, so they can split the votes.",
+        student:
+          "Every server has the same election timeout, so followers that lose the leader become candidates at nearly the same time. That can cause one [split vote](term:split-vote) after another.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A friend who can’t hear the captain asks for a vote. It takes three of the five friends to pick a captain or to settle a plan.",
+        student:
+          "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so a group of one or two servers can do neither.",
+      },
+    },
+    {
+      down: "server",
+      text: {
+        five: "If the captain stops calling, someone’s egg timer rings, and that friend asks for votes. It takes three of the five to win.",
+        student:
+          "The cluster needs three of its five servers. If the leader goes silent, a follower’s [election timeout](term:election-timeout) expires and it asks for votes. Requests wait until there’s a new leader.",
+      },
+    },
+    {
+      text: {
+        five: "The captain keeps calling to say, “I’m still here!” After each call, the friends reset their egg timers.",
+        student:
+          "Each heartbeat resets a follower’s [election timeout](term:election-timeout). The timeouts are random, so when the heartbeats stop, one server usually asks for votes before the others do.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click the captain to put that friend to sleep. Who’s the next captain?",
+        student:
+          "Click the leader to crash it. Which follower’s timer expires first, and does it win?",
+      },
+    },
+    {
+      done: "restart",
+      text: {
+        five: "Click the sleeping friend to wake them up. Who’s captain now?",
+        student:
+          "Click the crashed server to restart it. Does it come back as a leader or a follower?",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line around the captain and one friend. What do the other three do?",
+        student:
+          "Draw a line that separates the leader and one follower from the rest. Which side ends up with a leader?",
+      },
+    },
+    {
+      done: "set random-timeouts off",
+      text: {
+        five: "Use “Heal all,” turn off random timeouts, and put the captain to sleep. Is it harder to pick a new one?",
+        student:
+          "Use “Heal all,” turn off random timeouts, and crash the leader. How many candidates compete?",
+      },
+    },
+  ],
+};

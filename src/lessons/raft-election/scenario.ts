@@ -1,0 +1,162 @@
+/**
+ * Raft's elections: five servers as far apart as continents (so that every message can be followed by eye), one client
+ * that keeps them honest about their logs.
+ */
+import {
+  after,
+  dataOperations,
+  formatDuration,
+  group,
+  ifFound,
+  isolate,
+  lastIndex,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  readMonotonic,
+  SECOND,
+  serviceLinks,
+  workloadParameter,
+  type Micros,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+  type World,
+} from "#sdk";
+import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
+import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
+import * as elections from "../../protocols/raft/invariants/elections.ts";
+import { raftServer } from "../../protocols/raft/machine.ts";
+import { raftFaults, raftRenderers, raftTimers } from "../../protocols/raft/lesson.ts";
+import type { RaftConfig } from "../../protocols/raft/state.ts";
+import { raftLegend } from "../../protocols/raft/view.ts";
+import { leaderOf, logIn, raftOf, serversUp } from "../../protocols/raft/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { presetTexts, rules } from "./text.ts";
+import { figure16 } from "./figure-16.ts";
+import { partialPartition, strandedLeader } from "./partial-partitions.ts";
+import { lab } from "./lab.ts";
+
+const times: RaftConfig = {
+  electionLow: 1200 * MILLISECOND,
+  electionHigh: 2400 * MILLISECOND,
+  heartbeat: 400 * MILLISECOND,
+  snapshotEvery: 64,
+};
+
+const clientConfig: RaftClientConfig = {
+  servers: "server",
+  workload: { type: "data", keys: ["x", "y"], reads: 0.25 },
+  thinkLow: 900 * MILLISECOND,
+  thinkHigh: 1800 * MILLISECOND,
+  attempt: 1_500 * MILLISECOND,
+  timeout: 5 * SECOND,
+  retry: 200 * MILLISECOND,
+};
+
+const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
+
+const nodes: NodeSpec[] = [
+  ...group(SERVERS, { kind: "server", behavior: raftServer, config: times }),
+  { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
+];
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.3, y: 0.16 },
+  n2: { x: 0.14, y: 0.6 },
+  n3: { x: 0.62, y: 0.12 },
+  n4: { x: 0.8, y: 0.5 },
+  n5: { x: 0.48, y: 0.78 },
+  c1: { x: 0.92, y: 0.86 },
+};
+
+function lengthOf(world: World, id: NodeId): number {
+  return lastIndex(logIn(world.node(id)));
+}
+
+/** When the last that a server hears of its present leader, should it crash now, is an election timeout old. */
+function leaseEnd(world: World, id: NodeId): Micros {
+  const node = world.node(id);
+  const lastHeard = raftOf(node)?.lastHeard ?? null;
+  const last =
+    lastHeard === null ? 0 : world.time - (readMonotonic(node.clock, world.time) - lastHeard);
+  const coming = [...world.packets.values()]
+    .filter(
+      (packet) =>
+        packet.to === node.index &&
+        packet.message.type === "AppendEntries" &&
+        packet.fate === "arrives",
+    )
+    .map((packet) => packet.arrives);
+  return Math.max(last, ...coming) + (node.spec.config as RaftConfig).electionLow;
+}
+
+const presets = presetsOf(presetTexts, {
+  "split-vote"(world) {
+    const leader = leaderOf(world);
+    const others = serversUp(world).filter((id) => id !== leader);
+    if (others.length < 3) return [];
+    // With pre-vote nobody is promised a vote while anybody has heard the crashed leader within an election timeout.
+    const silent = Math.max(...others.map((id) => leaseEnd(world, id))) + MILLISECOND;
+    const when = world.settings.rules["pre-vote"] === false ? "" : `at ${formatDuration(silent)} `;
+    return [
+      ...(leader ? [`crash ${leader}`] : []),
+      ...others.map((id) => `${when}fire ${id} electionTimeout`),
+    ];
+  },
+  "nap-after-voting"(world) {
+    const leader = leaderOf(world);
+    const followers = serversUp(world).filter((id) => id !== leader);
+    if (leader === null || followers.length < 4) return [];
+    // The candidates are those with the longest logs, so that nobody refuses them for another reason.
+    const [first, second, voter, other] = followers.sort(
+      (a, b) => lengthOf(world, b) - lengthOf(world, a),
+    ) as [NodeId, NodeId, NodeId, NodeId];
+    return [
+      "rule pre-vote off",
+      `cut ${first}-${second}`,
+      `cut ${first}-${leader}`,
+      `cut ${second}-${other}`,
+      `fire ${first} electionTimeout`,
+      after(world, 100, `fire ${second} electionTimeout`),
+      after(world, 205, `crash ${voter}`),
+      after(world, 210, `restart ${voter}`),
+    ];
+  },
+  "isolate-leader": ifFound(leaderOf, (leader, world) => [isolate(world, leader)]),
+  "minority-leader": ifFound(leaderOf, (leader) => {
+    const rest = SERVERS.filter((id) => id !== leader);
+    return [`partition ${leader} ${rest[0]} c1 | ${rest.slice(1).join(" ")}`];
+  }),
+  "deaf-leader": ifFound(leaderOf, (leader) =>
+    SERVERS.filter((id) => id !== leader).map((id) => `cut ${id}>${leader}`),
+  ),
+  "deaf-over-tcp": ifFound(leaderOf, (leader, world) => [
+    ...SERVERS.filter((id) => id !== leader).map((id) => `stall ${id}>${leader}`),
+    after(world, 7_000, "heal"),
+  ]),
+  "partial-partition": partialPartition,
+  "stranded-leader": strandedLeader,
+});
+
+const own = lesson({
+  id: "raft-election",
+  nodes,
+  links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
+  parameters: [workloadParameter],
+  rules,
+  monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
+  metrics: [figure16],
+  faults: raftFaults,
+  operations: dataOperations,
+  keys: ["x", "y"],
+  timers: raftTimers,
+  renderers: raftRenderers,
+  layout,
+  legend: raftLegend,
+  presets,
+  lab,
+  counterexamples,
+});
+
+export const scenario = withElectionParameters(own);

@@ -1,0 +1,159 @@
+/**
+ * Raft's members: three of five servers form the cluster, two are spare; a client reads and writes, an administrator adds
+ * and removes servers meanwhile.
+ */
+import {
+  after,
+  dataOperations,
+  ifFound,
+  lesson,
+  linearizable,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  serviceLinks,
+  type Disk,
+  type LessonVariant,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+} from "#sdk";
+import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
+import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
+import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
+import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
+import {
+  membershipOperations,
+  raftFaults,
+  raftRenderers,
+  raftTimers,
+} from "../../protocols/raft/lesson.ts";
+import { majorities, members } from "../../protocols/raft/members-figure.ts";
+import { raftServer } from "../../protocols/raft/machine.ts";
+import type { RaftConfig } from "../../protocols/raft/state.ts";
+import { raftLegend } from "../../protocols/raft/view.ts";
+import { leaderOf, raftOf, valuesPresent } from "../../protocols/raft/selectors.ts";
+import { parameters, presetTexts, rules } from "./text.ts";
+import { halfTold, VOTERS_BEFORE } from "./initial-disks.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { lab } from "./lab.ts";
+
+const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
+
+const config: RaftConfig = {
+  electionLow: 1200 * MILLISECOND,
+  electionHigh: 2400 * MILLISECOND,
+  heartbeat: 400 * MILLISECOND,
+  snapshotEvery: 40,
+};
+
+const timeout = {
+  servers: "server",
+  attempt: 700 * MILLISECOND,
+  timeout: 1_500 * MILLISECOND,
+  retry: 150 * MILLISECOND,
+};
+
+const clientConfig: RaftClientConfig = {
+  ...timeout,
+  workload: { type: "data", keys: ["x"], reads: 0.4 },
+  thinkLow: 600 * MILLISECOND,
+  thinkHigh: 1400 * MILLISECOND,
+};
+
+/** Waits for a redirect, new servers that catch up, and two commits; and longer than a leader waits for new servers. */
+const adminConfig: RaftClientConfig = {
+  ...timeout,
+  attempt: 1_500 * MILLISECOND,
+  timeout: 6 * SECOND,
+  workload: { type: "membership", least: 2 },
+  thinkLow: 1000 * MILLISECOND,
+  thinkHigh: 3000 * MILLISECOND,
+};
+
+/** The first so many servers form the cluster. */
+function nodesOf(voters: number, disks: Readonly<Record<NodeId, Disk>> = {}): NodeSpec[] {
+  const first = SERVERS.slice(0, voters);
+  return [
+    ...SERVERS.map((id) => ({
+      id,
+      kind: "server",
+      behavior: raftServer,
+      config: { ...config, voters: first },
+      ...(disks[id] === undefined ? {} : { disk: disks[id] }),
+    })),
+    { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
+    { id: "a1", kind: "client", behavior: raftClient, config: { ...adminConfig, voters: first } },
+  ];
+}
+
+function variant(choices: Readonly<Record<string, string>>): LessonVariant {
+  if (choices["start"] === "half-told") return { nodes: nodesOf(VOTERS_BEFORE, halfTold) };
+  return choices["voters"] === "4" ? { nodes: nodesOf(4) } : {};
+}
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.3, y: 0.16 },
+  n2: { x: 0.66, y: 0.16 },
+  n3: { x: 0.14, y: 0.56 },
+  n4: { x: 0.82, y: 0.56 },
+  n5: { x: 0.48, y: 0.74 },
+  c1: { x: 0.1, y: 0.88 },
+  a1: { x: 0.9, y: 0.88 },
+};
+
+/**
+ * Ongaro's example (raft-dev, July 2015). n1 adds n5, and only it and n5 hear of that; n3 leads next and removes n1, which n2
+ * hears of. Three of n1's five are then without any of n3's three. The times fit the seed.
+ */
+const BUG_2015 = [
+  "seed 1",
+  "set voters 4",
+  "set workload off",
+  "rule noop-before-change off",
+  "at 300ms fire n1 electionTimeout",
+  "at 800ms partition n1 n5 a1 | n2 n3 n4 c1",
+  "at 850ms client a1 add n5",
+  "at 2.23s partition n2 n3 c1 | n1 n4 n5 a1",
+  "at 2.4s client c1 remove n1",
+];
+
+const presets = presetsOf(presetTexts, {
+  grow(world) {
+    const leader = leaderOf(world);
+    const voters = (leader && raftOf(world.node(leader))?.members.configuration.voters) || [];
+    const spare = SERVERS.filter((id) => !voters.includes(id));
+    return spare.map((id, i) => after(world, 1_500 * i, `client a1 add ${id}`));
+  },
+  "replace-all": () => ["set method joint", "client a1 members n3+n4+n5"],
+  "remove-leader": ifFound(leaderOf, (leader) => [`client a1 remove ${leader}`]),
+  "bug-2015": BUG_2015,
+});
+
+const own = lesson({
+  id: "raft-membership",
+  nodes: nodesOf(3),
+  variant,
+  links: serviceLinks([50_000, 80_000], [30_000, 50_000]),
+  parameters,
+  rules,
+  monitors: [
+    electionSafety,
+    logSafety.leaderCompleteness,
+    logSafety.stateMachineSafety,
+    linearizable({ invariant: () => "raft", present: valuesPresent }),
+  ],
+  metrics: [members, majorities],
+  faults: raftFaults,
+  operations: [...dataOperations, ...membershipOperations],
+  keys: ["x"],
+  timers: raftTimers,
+  renderers: raftRenderers,
+  layout,
+  legend: raftLegend,
+  presets,
+  lab,
+  counterexamples,
+});
+
+export const scenario = withElectionParameters(own);

@@ -1,0 +1,39 @@
+/** The paper’s Figures 7 and 8, as the lesson’s set-ups play them. */
+import { expect, test } from "vitest";
+import { lastIndex, SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { logIn } from "../../protocols/raft/selectors.ts";
+import { scenario } from "./scenario.ts";
+
+/** A set-up of the lesson, with some of its lines left out. */
+function opened(id: string, without: string | null = null): Run {
+  const preset = scenario.presets.find((candidate) => candidate.id === id);
+  if (!preset || !("opens" in preset)) throw new Error(`no set-up is called ${id}`);
+  const lines = preset.opens.filter((line) => line !== without);
+  return new Run(
+    scenario,
+    parseScript([`scenario ${scenario.id}`, ...lines].join("\n"), scriptSchemaOf(scenario)),
+  );
+}
+
+test("the set-up of Figure 8 loses a committed entry, and with the rule on it does not", () => {
+  expect(brokenInvariant(opened("figure-8"), 10 * SECOND)).toBe("leader-completeness");
+  const safe = opened("figure-8", "rule commit-own-term-only off");
+  expect(brokenInvariant(safe, 30 * SECOND)).toBe(null);
+});
+
+test("the set-up of Figure 7: the leader's log becomes that of all six followers", () => {
+  const run = opened("figure-7");
+  expect(run.world.nodes.filter((node) => node.spec.kind === "server")).toHaveLength(7);
+  expect(brokenInvariant(run, 30 * SECOND)).toBe(null);
+  const logs = run.world.nodes
+    .filter((node) => node.spec.kind === "server")
+    .map((node) => logIn(node));
+  // The ten entries of the figure, the leader's empty one of term 8, and the client's.
+  expect(lastIndex(logs[0]!)).toBe(12);
+  for (const log of logs) expect(log).toEqual(logs[0]);
+  expect(logs[0]!.entries.map(({ term }) => term)).toEqual([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8, 8]);
+});

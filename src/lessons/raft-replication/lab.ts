@@ -1,0 +1,80 @@
+import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "The friends on a soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
+    student:
+      "Each server keeps a copy of the same [log](term:log). The leader appends every request, sends it to the followers, and responds once the entry is [committed](term:commit).",
+  },
+  mainSetting: { rule: "log-matching-check" },
+  traffic: workloadTraffic,
+  requests: writeThenRead("x"),
+  window: 4 * SECOND,
+  stuckAfter: 2 * SECOND,
+  metrics: [{ type: "latency" }, { type: "count", events: ["entry-committed"], label: "commits" }],
+  explanations: [
+    {
+      settings: { "log-matching-check": "off" },
+      text: {
+        five: "The friends copy each new line without checking the line above it. A friend who missed a call can end up with a different notebook.",
+        student:
+          "Followers accept new entries without checking the previous one. A follower that missed entries or kept outdated ones can end up with a log that differs from the leader’s.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A game is settled only when more than half of the friends have written it down. A captain who can’t reach that many can’t settle anything.",
+        student:
+          "A leader commits an entry only after a [majority](term:majority) stores it. A leader that’s cut off can still append entries, but a newer leader may overwrite them.",
+      },
+    },
+    {
+      down: "server",
+      text: {
+        five: "More than half of the friends have to be awake to settle a game. A friend who wakes up copies the missing lines from the captain.",
+        student:
+          "Committing an entry takes a [majority](term:majority), not every server. If the leader is down, requests wait for an election. A server that comes back gets its missing entries from the leader.",
+      },
+    },
+    {
+      text: {
+        five: "The captain asks, “Does your last line match mine?” If it doesn’t, they go back until it does and copy from there.",
+        student:
+          "The leader sends each entry along with the index and term of the previous one. If a follower’s log doesn’t match, the leader backs up and resends from the last matching entry.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click a friend who isn’t the captain. Can the others keep writing while that friend sleeps?",
+        student: "Click a follower to crash it. Do writes still commit without it?",
+      },
+    },
+    {
+      done: "restart",
+      text: {
+        five: "Click the sleeping friend again, and watch that notebook catch up.",
+        student: "Click the crashed server to restart it, and watch its log catch up.",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line around the captain and c1, and then use “Heal all” after a while. Which lines get crossed out?",
+        student:
+          "Separate the leader and c1 from the rest, wait for a new leader, and use “Heal all.” Which entries get overwritten?",
+      },
+    },
+    {
+      done: "rule log-matching-check off",
+      text: {
+        five: "Turn off “log matching check.” Let a friend sleep for a while, then wake them as the captain falls asleep. What’s missing?",
+        student:
+          "Turn off the log matching check. Crash a follower, wait, crash the leader, and restart the follower. Do the logs still match?",
+      },
+    },
+  ],
+};

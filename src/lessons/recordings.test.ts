@@ -1,0 +1,73 @@
+/** Every recording of a real system, with its twin. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { SECOND, type LessonScenario } from "#sdk";
+import { check } from "../checker/offline/check.ts";
+import type { Script } from "../sim/intervention.ts";
+import { parseScript } from "../sim/script.ts";
+import { isCut } from "../recordings/faults.ts";
+import { readHistoryOrRecording } from "../recordings/history.ts";
+import { checkTwin } from "../recordings/measure.ts";
+import { readRecording } from "../recordings/read.ts";
+import { playable } from "../recordings/scenario.ts";
+import { readTwin } from "../recordings/simulated-counterpart.ts";
+
+const scenarios = import.meta.glob<LessonScenario>("./*/scenario.ts", { import: "scenario" });
+const files = import.meta.glob<string>("./*/recordings/*", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+const names = [...new Set(Object.keys(files).map((path) => path.replace(/\.\w+$/, "")))];
+const DOCUMENT = readFileSync("docs/recordings.md", "utf8").replaceAll(/ +/g, " ");
+
+/** When the network is first cut, when it heals and when a node crashes, to a tenth of a second. */
+function faultsOf({ steps }: Script): string[] {
+  const told = steps
+    .filter(({ what }) => isCut(what) || what.type === "heal" || what.type === "crash")
+    .map(({ at, what }) => `${(at / SECOND).toFixed(1)} ${isCut(what) ? "cut" : what.type}`);
+  return [...new Set(told)];
+}
+
+test("the lessons' texts link to every recording, and to none that is missing", () => {
+  const linked = Object.keys(scenarios)
+    .flatMap((path) =>
+      ["lesson.md", "reference.mdx"].map((text) => path.replace("scenario.ts", text)),
+    )
+    .map((path) => readFileSync(new URL(path, import.meta.url), "utf8"))
+    .flatMap((text) => [...text.matchAll(/\]\(#(\/[^)]*\/recordings\/[^)]*)\)/g)])
+    .map(([, path]) => `.${path}`);
+  expect(new Set(linked)).toEqual(new Set(names));
+});
+
+describe.each(names)("%s", (name) => {
+  const [text = "", twinText = ""] = [files[`${name}.jsonl`], files[`${name}.txt`]];
+
+  test("is small, and says what it is", () => {
+    const { title, release, date, what, guess, seen, capture, settings } =
+      readRecording(text).header;
+    expect([title, release, date, what, guess, seen, capture, settings.join()]).not.toContain("");
+    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(100_000);
+  });
+
+  test("has a twin with the same fault, and all that the twin says is true", async () => {
+    const recording = playable(readRecording(text));
+    const script = parseScript(readTwin(twinText).script);
+    expect(faultsOf(script)).toEqual(faultsOf(recording.script));
+    const lesson = await scenarios[`./${script.scenario}/scenario.ts`]!();
+    expect(checkTwin(twinText, lesson, recording).filter(({ holds }) => !holds)).toEqual([]);
+  });
+
+  test("stands in docs/recordings.md with its table and its verdict", () => {
+    const { rows } = readTwin(twinText);
+    expect(rows.length).toBeGreaterThan(0);
+    const table = rows.map(
+      ({ what, real, simulated }) => `| ${what} | ${real.text} | ${simulated.text} |`,
+    );
+    const read = readRecording(text).header.model === "" ? null : readHistoryOrRecording(text);
+    const verdict = read ? check(read.history, { model: read.model }).answer : "–";
+    expect(DOCUMENT).toContain(
+      `| \`${name.split("/").at(-1)}\` | ${verdict} ${table.join("\n| | ")}`,
+    );
+  });
+});

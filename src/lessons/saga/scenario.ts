@@ -1,0 +1,104 @@
+/** Two travellers, each with an orchestrator, and three or five services that know nothing of each other. */
+import {
+  defineClient,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type Choices,
+  type ClientConfig,
+  type LessonVariant,
+  type NodeSpec,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/saga/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
+import { sequence, tally } from "../../protocols/saga/metrics.ts";
+import { orchestrator } from "../../protocols/saga/orchestrator.ts";
+import { invariants } from "../../protocols/saga/invariants.ts";
+import { service, type ServiceConfig } from "../../protocols/saga/service.ts";
+import { legend, renderers } from "../../protocols/saga/view.ts";
+
+const SERVICES = ["flight", "hotel", "car", "tour", "show"];
+
+interface TravellerConfig extends ClientConfig {
+  readonly own: string;
+}
+
+const traveller = defineClient<TravellerConfig, object>({
+  remembers: () => ({}),
+  servers: ({ own }) => [own],
+  thinks: () => ({ f: "book" }),
+});
+
+const traveling: ClientConfig = {
+  servers: ORCHESTRATOR,
+  thinkLow: 300 * MILLISECOND,
+  thinkHigh: 1_200 * MILLISECOND,
+  attempt: 3 * SECOND,
+  timeout: 8 * SECOND,
+  retry: 200 * MILLISECOND,
+};
+
+function variant({ steps = "3", seats = "plenty" }: Choices) {
+  const ids = SERVICES.slice(0, Number(steps));
+  const services = ids.map((id, i): NodeSpec => {
+    const config: ServiceConfig = { step: i + 1, places: i === 0 && seats === "1" ? 1 : null };
+    return { id, kind: SERVICE, behavior: service, config };
+  });
+  const travellers = ["A", "B"].flatMap((letter, i): NodeSpec[] => {
+    const own = `o${i + 1}`;
+    return [
+      { id: own, kind: ORCHESTRATOR, behavior: orchestrator, config: letter },
+      { id: `c${i + 1}`, kind: "client", behavior: traveller, config: { ...traveling, own } },
+    ];
+  });
+  return {
+    nodes: [...travellers, ...services],
+    layout: {
+      c1: { x: 0.07, y: 0.38 },
+      o1: { x: 0.36, y: 0.2 },
+      o2: { x: 0.64, y: 0.2 },
+      c2: { x: 0.93, y: 0.38 },
+      ...Object.fromEntries(ids.map((id, i) => [id, { x: (i + 0.5) / ids.length, y: 0.68 }])),
+    },
+  } satisfies LessonVariant;
+}
+
+const serves = ({ id, kind }: NodeSpec, other: NodeSpec): boolean =>
+  kind === ORCHESTRATOR &&
+  (other.kind === SERVICE ||
+    (other.kind === "client" && (other.config as TravellerConfig).own === id));
+
+const QUIET = ["set workload off", "set failures 0", "latency all 100ms"];
+
+export const scenario = lesson({
+  id: "saga",
+  ...variant({}),
+  variant,
+  links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
+  parameters,
+  lab,
+  rules,
+  faults: { ...USUAL_FAULTS, stall: true },
+  monitors: invariants,
+  metrics: [tally, sequence],
+  dashboard: ["sequence", "tally"],
+  operations: [{ f: "book", label: "book a trip", arguments: [] }],
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    "no-cars": () => ["set sold-out car"],
+    "last-seat": [
+      ...QUIET,
+      ...["set seats 1", "set sold-out car", "at 1s client c1 book", "at 1.3s client c2 book"],
+    ],
+    "five-steps": ["set steps 5", "set failures 1"],
+  }),
+  recovery: 6 * SECOND,
+  counterexamples,
+});

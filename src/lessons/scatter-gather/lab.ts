@@ -1,0 +1,73 @@
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "You ask the librarian for the best books about cats. She sends a helper to each shelf, so one sleepy helper can keep you waiting.",
+    student:
+      "In a [scatter-gather](term:scatter-gather) search, the root queries the shards in parallel and merges their results. Each shard is stored on two leaf servers, and the slowest shard sets the latency.",
+  },
+  mainSetting: { rule: "hedge" },
+  traffic: workloadTraffic,
+  requests: { "*": ["search cats", "search owls", "search ships"] },
+  window: 5 * SECOND,
+  stuckAfter: 2.5 * SECOND,
+  metrics: [{ type: "latency" }, { type: "count", events: ["hedged"], label: "hedged searches" }],
+  explanations: [
+    {
+      down: "root",
+      text: {
+        five: "Only the librarian can send the helpers out. While she’s asleep, nobody looks for your books.",
+        student:
+          "Every search goes through the root, so it’s a single point of failure, however many leaves are up.",
+      },
+    },
+    {
+      settings: { hedge: "on", deadline: "on" },
+      text: {
+        five: "If a helper takes too long, the librarian asks another one with the same books. When time’s up, you get whatever they’ve found.",
+        student:
+          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result), which counts as a success here.",
+      },
+    },
+    {
+      settings: { deadline: "on" },
+      text: {
+        five: "The librarian asks only one helper per shelf. If that helper doesn’t come back, she waits until time’s up and leaves that shelf out.",
+        student:
+          "Without hedging, the root asks only one replica of each shard. If that leaf is silent, the root waits until the deadline and returns a [partial result](term:partial-result), which counts as a success here.",
+      },
+    },
+    {
+      text: {
+        five: "The librarian waits until she’s heard about every shelf. If one shelf never gets checked, you get no books at all.",
+        student:
+          "Without a deadline, the root waits for every shard. If one shard never responds, the client gets no result at all.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash s2",
+      text: {
+        five: "Click s2 to put a helper to sleep. Who checks that shelf now?",
+        student:
+          "Crash s2. Which leaf answers for its shard, and how much longer does a search take?",
+      },
+    },
+    {
+      done: "rule hedge off",
+      text: {
+        five: "Turn off “hedged requests” while s2 is asleep. How long do you wait now?",
+        student: "Turn off “hedged requests” while s2 is down, and watch the latency.",
+      },
+    },
+    {
+      done: "crash s3",
+      text: {
+        five: "Turn “hedged requests” back on and put s3 to sleep, too. Does every shelf get checked?",
+        student:
+          "Turn “hedged requests” back on and crash s3 as well. How many shards does each result cover?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,60 @@
+/** Searches as they end here, against Dean & Barroso 2013 and 1 − (1 − p)ⁿ. The reference’s table was measured with five seeds. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { latency } from "../../protocols/scatter-gather/latency.ts";
+import { scenario } from "./scenario.ts";
+
+const runs = import.meta.glob<string>("./runs/*.txt", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+
+/** Measured, not judged: that is quicker. */
+const runOf = (text: string) =>
+  new Run({ ...scenario, monitors: [] }, parseScript(text, scriptSchemaOf(scenario)));
+const contextOf = ({ world }: Run) => world.metrics[0] as ReturnType<typeof latency.start>;
+
+/** The share of slow searches and the extra queries for each query, over a thousand searches for each seed. */
+function measure(seeds: number, lines: string) {
+  const all = Array.from({ length: seeds }, (_, i) => {
+    const run = runOf(`scenario scatter-gather\nseed ${i + 1}\nset servers 100\n${lines}`);
+    while (contextOf(run).ended.length < 1_000) run.seek(run.time + 20 * SECOND);
+    return contextOf(run).ended;
+  }).flat();
+  const slow = all.filter(({ time }) => time > SECOND).length / all.length;
+  const extra = all.reduce((sum, { hedges, fanOut }) => sum + hedges / fanOut, 0) / all.length;
+  console.log(`${all.length} searches: ${slow} slow, ${extra.toFixed(4)} extra queries`);
+  return { slow, extra };
+}
+
+test("of searches that ask 100 servers, 63 % are slow", () => {
+  expect(Math.abs(measure(1, "rule hedge off").slow - 0.633968)).toBeLessThan(0.028);
+});
+
+test("of searches that ask 10 servers, 10 % are slow", () => {
+  expect(Math.abs(measure(2, "rule hedge off\nset fan-out 10").slow - 0.0956179)).toBeLessThan(
+    0.017,
+  );
+});
+
+test("hedging leaves 1 % slow, for 1 % more queries", () => {
+  const { slow, extra } = measure(1, "");
+  expect(Math.abs(slow - 0.00995066)).toBeLessThan(0.0057);
+  expect(Math.abs(extra - 0.01)).toBeLessThan(0.001);
+});
+
+test.each([
+  ["3-many-searches", 358.8, ["63 %", "63.4 %"]],
+  ["6-hedged-searches", 266, ["1 %", "1 %", "1.1 %", "1 %"]],
+  ["6-often-slow", 383.2, ["65.5 %", "63.4 %", "9.7 %", "10 %"]],
+])("the table of %s shows what its scene says", (name, seconds, cells) => {
+  const run = runOf(runs[`./runs/${name}.txt`]!);
+  run.seek(seconds * SECOND);
+  const table = JSON.stringify(latency.figure!(contextOf(run), run.world));
+  expect(table).toContain("200 searches");
+  expect(table.match(/[\d.]+ %/g)).toEqual(cells);
+});

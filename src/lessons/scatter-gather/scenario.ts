@@ -1,0 +1,94 @@
+/** A client, the root of a search, and four or a hundred leaves. */
+import {
+  after,
+  clientTimers,
+  defineClient,
+  group,
+  lesson,
+  MINUTE,
+  pick,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type ClientConfig,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
+import { presetTexts } from "./text.ts";
+import { lab } from "./lab.ts";
+import { HOP_MS, latency } from "../../protocols/scatter-gather/latency.ts";
+import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
+import {
+  bothReplicasAsked,
+  everySearchEnds,
+  honestResult,
+} from "../../protocols/scatter-gather/invariants.ts";
+import { ROOT, root, USER } from "../../protocols/scatter-gather/root.ts";
+import { firstReplica, shardsUpTo } from "../../protocols/scatter-gather/shards.ts";
+import { legend, renderers } from "../../protocols/scatter-gather/view.ts";
+
+const WORDS = ["cats", "owls", "ships"];
+
+const client = defineClient({
+  remembers: () => ({}),
+  thinks: (_, random) => ({ f: "search", key: pick(random, WORDS) }),
+});
+
+/** The client asks once: its patience ends before its first attempt does. */
+const config: ClientConfig = {
+  servers: ROOT,
+  thinkLow: SECOND / 2,
+  thinkHigh: SECOND,
+  attempt: MINUTE,
+  timeout: 5 * SECOND,
+  retry: SECOND,
+};
+
+/** Leaves stand in rows below the root. */
+function withServers(count: number) {
+  const ids = shardsUpTo(count).map(firstReplica);
+  const [columns, first] = count > 4 ? [20, 0.34] : [4, 0.72];
+  const place = (i: number) => ({
+    x: 0.02 + (0.96 * ((i % columns) + 0.5)) / columns,
+    y: first + 0.15 * Math.floor(i / columns),
+  });
+  const leaves = Object.fromEntries(ids.map((id, i) => [id, place(i)]));
+  return {
+    nodes: [
+      { id: USER, kind: "client", behavior: client, config },
+      { id: ROOT, kind: ROOT, behavior: root },
+      ...group(ids, { kind: LEAF, behavior: leaf }),
+    ],
+    layout: { [USER]: { x: 0.14, y: 0.05 }, [ROOT]: { x: 0.5, y: 0.05 }, ...leaves },
+  };
+}
+
+export const scenario = lesson({
+  id: "scatter-gather",
+  ...withServers(4),
+  variant: ({ servers }) => withServers(Number(servers)),
+  links: (from, to) =>
+    from.id === ROOT || to.id === ROOT ? { latency: uniformMs(...HOP_MS) } : null,
+  parameters,
+  lab,
+  rules,
+  monitors: [honestResult, bothReplicasAsked, everySearchEnds],
+  metrics: [latency],
+  dashboard: ["latency"],
+  faults: { ...USUAL_FAULTS, stall: true, down: 2 },
+  operations: [{ f: "search", label: "search", arguments: ["key"] }],
+  keys: WORDS,
+  timers: [...clientTimers, "hedgeDelay", "deadline", "stall"],
+  renderers,
+  legend,
+  presets: presetsOf(presetTexts, {
+    straggler: (world) => ["pause s2", after(world, 4_000, "resume s2")],
+    "lost-shard": (world) =>
+      ["s2", "s3"].flatMap((id) => [`crash ${id}`, after(world, 6_000, `restart ${id}`)]),
+    hundred: ["set servers 100", "rule hedge off"],
+  }),
+  pace: 0.25,
+  recovery: 10 * SECOND,
+  counterexamples,
+});

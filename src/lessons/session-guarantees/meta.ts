@@ -1,0 +1,10 @@
+import type { LessonMeta } from "#sdk";
+
+export default {
+  id: "session-guarantees",
+  title: "Session guarantees",
+  chapter: "Replication and consistency",
+  summary: "You save, reload, and your change is gone. See why, and how a few numbers prevent it.",
+  prerequisites: ["quorum"],
+  realWorld: ["Azure Cosmos DB", "MongoDB", "MediaWiki", "Bayou"],
+} satisfies LessonMeta;

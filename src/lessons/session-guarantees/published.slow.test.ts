@@ -1,0 +1,111 @@
+/** What a session meets at servers drawn by lot, counted against the formulas; and what a judge of whole histories says of the guarantees. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { MINUTE, register, SECOND, type Micros } from "#sdk";
+import { readHistory } from "../../checker/formats/read-history.ts";
+import { historyIn } from "../../checker/run-operations.ts";
+import { SESSIONS } from "../../checker/offline/sessions/index.ts";
+import { emptyScript } from "../../sim/intervention.ts";
+import { randomFaults } from "../../sim/random-faults.ts";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { backwards, missing, own } from "../../protocols/session-guarantees/metrics.ts";
+import { scenario } from "./scenario.ts";
+
+function played(text: string, until: Micros) {
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(until);
+  return run.world.metrics[0] as ReturnType<typeof own.start>;
+}
+
+const counted = (lines: readonly string[], until: Micros) =>
+  played([`scenario ${scenario.id}`, ...lines].join("\n"), until);
+
+/** Four standard deviations of a share that was measured so often. */
+const tolerance = (share: number, times: number) => 4 * Math.sqrt((share * (1 - share)) / times);
+
+function expectShare(part: number, all: number, expected: number): void {
+  expect(all).toBeGreaterThan(700);
+  expect(Math.abs(part / all - expected)).toBeLessThan(tolerance(expected, all));
+}
+
+/** A server that catches up for one session learns of the others' writes, too. So no session may ask for anything. */
+const WITHOUT = scenario.rules.map(({ id }) => `rule ${id} off`);
+
+test.each([
+  ["3", 0.666667],
+  ["5", 0.8],
+])("of %s servers, right after a write, all but one miss it", (servers, expected) => {
+  const { missed, reads } = counted(
+    [...WITHOUT, "set spreading 60", `set servers ${servers}`],
+    5 * MINUTE,
+  );
+  expect(missing(Number(servers))).toBeCloseTo(expected, 6);
+  expectShare(missed, reads, expected);
+});
+
+test("with the guarantee none misses it", () => {
+  const { missed, reads } = counted(["set spreading 60"], 5 * MINUTE);
+  expect(reads).toBeGreaterThan(700);
+  expect(missed).toBe(0);
+});
+
+test.each([
+  ["2-by-lot-3", 67],
+  ["2-by-lot-5", 79],
+  ["3-none-missed", 0],
+])("%s measures what its scene says", (name, percent) => {
+  const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
+  const { missed, reads } = played(text, 100 * SECOND);
+  expect(Math.round((100 * missed) / reads)).toBe(percent);
+});
+
+/** Operations by hand, one after the other. */
+const SLOWLY = ["set workload off", "latency all 1ms", ...WITHOUT];
+
+test("one mean spreading time later a quarter misses it", () => {
+  const lines = Array.from({ length: 1_000 }, (_, i) => [
+    `at ${2 * i + 1}s client c1 write day ${i}`,
+    `at ${2 * i + 2}s client c1 read day`,
+  ]);
+  const { missed, reads } = counted([...SLOWLY, ...lines.flat()], 2_010 * SECOND);
+  expect(missing(3, 1)).toBeCloseTo(0.245253, 6);
+  expectShare(missed, reads, missing(3, 1));
+});
+
+test("of pairs of reads, two in nine go back while one server has the new value", () => {
+  const lines = Array.from({ length: 4_000 }, (_, i) => `at ${i + 100}0ms client c2 read day`);
+  const apart = ["at 0s cut n1-n2", "at 0s cut n1-n3", "at 10ms client c1 write day new via n1"];
+  const { backwards: back } = counted([...SLOWLY, ...apart, ...lines], 50 * SECOND);
+  expect(backwards(3)).toBeCloseTo(0.222222, 6);
+  // Each read but the first makes a pair with the one before.
+  expectShare(back, lines.length - 1, backwards(3));
+});
+
+test("a judge of whole histories finds every guarantee kept", () => {
+  for (let seed = 1; seed <= 5; seed++) {
+    const end = 20 * SECOND;
+    const steps = randomFaults(scenario, seed, end);
+    const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps });
+    run.seek(end);
+    const { history } = readHistory(JSON.stringify(historyIn(run)));
+    for (const check of SESSIONS)
+      expect(
+        check.check(history, register, { states: 100_000 }).answer,
+        `${check.consistency}, seed ${seed}`,
+      ).toBe("yes");
+  }
+});
+
+test("a write from before a client’s crash is not its new session’s own", () => {
+  const write = ["set workload off", "set spreading 60", "at 1s client c1 write day Sunday via n1"];
+  const read = ["at 1.2s crash c1", "at 1.3s restart c1", "at 1.4s client c1 read day via n2"];
+  expect(counted([...write, ...read], 2 * SECOND).missed).toBe(0);
+});
+
+test("faster spreading takes effect at once", () => {
+  const write = [...SLOWLY, "set spreading 60", "at 1s client c1 write day Sunday via n1"];
+  const read = ["at 2s set spreading 1", "at 7s client c1 read day via n2"];
+  expect(counted([...write, ...read], 8 * SECOND)).toMatchObject({ reads: 1, missed: 0 });
+});

@@ -1,0 +1,121 @@
+/** Session guarantees: servers that get each other’s writes late, and clients that ask another one each time. */
+import {
+  dataOperations,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  serviceLinks,
+  USUAL_FAULTS,
+  workloadParameter,
+  type Choices,
+  type NodeId,
+  type Position,
+} from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { presetTexts } from "./text.ts";
+import { rules } from "../../protocols/session-guarantees/text.ts";
+import {
+  MONOTONIC_READS,
+  MONOTONIC_WRITES,
+  READ_YOUR_WRITES,
+  WRITES_FOLLOW_READS,
+} from "../../protocols/session-guarantees/guarantees.ts";
+import { lab } from "./lab.ts";
+import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
+import { invariantOf, SERVER } from "../../protocols/session-guarantees/invariants.ts";
+import { server, SPREADING } from "../../protocols/session-guarantees/server.ts";
+import {
+  sessionClient,
+  type SessionClientConfig,
+} from "../../protocols/session-guarantees/session.ts";
+import { legend, renderers } from "../../protocols/session-guarantees/view.ts";
+
+/** Which key each client writes. */
+const OWN: Readonly<Record<NodeId, string>> = { c1: "day", c2: "cake", c3: "music" };
+const KEYS = Object.values(OWN);
+
+function variantOf({ servers }: Choices) {
+  const count = Number(servers);
+  const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+  // On an arch, so that no way between two leads through a third.
+  const place = (i: number): Position => {
+    const along = i / (count - 1);
+    return {
+      x: 0.14 + 0.72 * along,
+      y: Math.round(100 * (0.48 - 0.22 * Math.sin(Math.PI * along))) / 100,
+    };
+  };
+  return {
+    nodes: [
+      ...ids.map((id) => ({ id, kind: SERVER, behavior: server })),
+      ...Object.entries(OWN).map(([id, key]) => {
+        const config: SessionClientConfig = {
+          servers: SERVER,
+          keys: KEYS,
+          own: key,
+          thinkLow: 100 * MILLISECOND,
+          thinkHigh: 500 * MILLISECOND,
+          attempt: 900 * MILLISECOND,
+          timeout: 2_500 * MILLISECOND,
+          retry: 300 * MILLISECOND,
+        };
+        return { id, kind: "client", behavior: sessionClient, config };
+      }),
+    ],
+    layout: {
+      ...Object.fromEntries(ids.map((id, i) => [id, place(i)])),
+      c1: { x: 0.2, y: 0.84 },
+      c2: { x: 0.5, y: 0.84 },
+      c3: { x: 0.8, y: 0.84 },
+    },
+  };
+}
+
+export const scenario = lesson({
+  id: "session-guarantees",
+  ...variantOf({ servers: "3" }),
+  variant: variantOf,
+  links: serviceLinks([40 * MILLISECOND, 60 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
+  parameters: [
+    {
+      id: "servers",
+      label: "Servers",
+      help: "How many servers there are. Each has a copy of everything.",
+      values: ["3", "5"].map((value) => ({ value, label: value })),
+      atStart: true,
+    },
+    {
+      id: SPREADING,
+      label: "Replication lag",
+      help: "How long a write takes to reach another server, on average.",
+      values: [
+        { value: "1", label: "1 s" },
+        { value: "10", label: "10 s" },
+        { value: "60", label: "1 min" },
+      ],
+    },
+    workloadParameter,
+  ],
+  rules,
+  monitors: [READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES].map(
+    invariantOf,
+  ),
+  metrics: [own, vectors],
+  operations: dataOperations,
+  keys: KEYS,
+  presets: presetsOf(presetTexts, {
+    "no-sessions": ["set spreading 60", ...rules.map(({ id }) => `rule ${id} off`)],
+    "only-copy": [
+      "set spreading 60",
+      "set workload off",
+      "at 200ms client c1 write day Sunday via n1",
+      "at 500ms crash n1",
+      "at 800ms client c1 read day via n2",
+    ],
+  }),
+  faults: { ...USUAL_FAULTS, stall: true },
+  renderers,
+  legend,
+  counterexamples,
+  lab,
+});

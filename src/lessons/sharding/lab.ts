@@ -1,0 +1,92 @@
+import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "A toy store has too many price cards for one clerk, so each clerk gets one box. The manager keeps a list of who has which cards.",
+    student:
+      "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. Its balancer can move ranges away from a [hot spot](term:hot-spot).",
+  },
+  mainSetting: { parameter: "placement" },
+  traffic: workloadTraffic,
+  requests: { c1: ["write 20 {value}", "read 20"], c2: ["write 420 {value}", "read 420"] },
+  window: 5 * SECOND,
+  stuckAfter: 1_500 * MILLISECOND,
+  metrics: [
+    { type: "count", events: ["hot"], label: "hot spots found" },
+    { type: "count", events: ["moved"], label: "ranges moved" },
+  ],
+  explanations: [
+    {
+      down: "shard",
+      text: {
+        five: "Each card is in just one box. If that clerk is asleep, you have to wait, but the other clerks keep working.",
+        student:
+          "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. Requests for other keys don’t depend on it.",
+      },
+    },
+    {
+      down: "directory",
+      text: {
+        five: "The manager is asleep. You can still go to a clerk you remember, but nobody can tell you where other cards are.",
+        student:
+          "Clients cache the ranges they’ve used and contact those shards directly. Without the [directory](term:shard-directory), they can’t look up other ranges, and no new move starts.",
+      },
+    },
+    {
+      down: "web",
+      text: {
+        five: "The big crowd has gone home, so the clerks only have a few shoppers to help.",
+        student:
+          "The web server only generates read load. The clients talk to the shards and the directory without it.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "You have to reach the one clerk who has your card. If you don’t know who that is, you need the manager, too.",
+        student:
+          "A client must reach the one shard that owns its key. It needs the directory only for a range it hasn’t cached, or after a timeout.",
+      },
+    },
+    {
+      settings: { placement: "hash" },
+      text: {
+        five: "The cards are shuffled before they go into boxes, so toys from the same shelf end up with different clerks.",
+        student:
+          "Hash sharding scatters neighboring keys across shards. That spreads out a popular range, but not a single [hot key](term:hot-key), and scans touch many shards.",
+      },
+    },
+    {
+      text: {
+        five: "Cards from the same shelf share a box. When that shelf goes on sale, one clerk gets a very long line.",
+        student:
+          "Range sharding keeps neighboring keys together. Scans stay cheap, but a popular range overloads one shard until it’s split and moved.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash",
+      text: {
+        five: "Click the clerk that c1 is talking to. Can anyone else help c1?",
+        student:
+          "Click the shard that c1 is using to crash it. Can another shard answer for its keys?",
+      },
+    },
+    {
+      done: "crash dir",
+      text: {
+        five: "Use “Heal all,” then click dir to put the manager to sleep. Can the shoppers still find their cards?",
+        student:
+          "Use “Heal all,” then crash dir, the directory. Do the clients still find their shards?",
+      },
+    },
+    {
+      done: "set placement hash",
+      text: {
+        five: "Switch to Hash. Does the manager still have to move as many cards?",
+        student: "Switch to Hash. Does the balancer still have to move as many ranges?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,84 @@
+import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Three friends can keep score at a hockey game, but only one should do it at a time. That friend sends each score to Grandpa, who writes it down.",
+    student:
+      "Three servers share a disk, and only the [primary](term:primary) should write to it. If a standby takes over while the old primary is still running, you have [split brain](term:split-brain).",
+  },
+  mainSetting: { rule: "fencing" },
+  traffic: workloadTraffic,
+  requests: writeThenRead("x"),
+  window: 4 * SECOND,
+  stuckAfter: 1.5 * SECOND,
+  metrics: [
+    { type: "gauge", metric: "believers", label: "acting primaries" },
+    { type: "count", events: ["refused"], label: "fenced requests" },
+  ],
+  explanations: [
+    {
+      down: "disk",
+      text: {
+        five: "Grandpa has the only scorebook. While he’s asleep, nobody can write down a score.",
+        student:
+          "All the data lives on the [shared disk](term:shared-disk), so no primary can serve requests without it. Failover doesn’t help, because every server uses the same disk.",
+      },
+    },
+    {
+      settings: { fencing: "off" },
+      text: {
+        five: "Grandpa writes down whatever anyone sends him. If two friends both think they’re keeping score, they can write over each other.",
+        student:
+          "The disk accepts writes from any server. An old primary that doesn’t know it’s been replaced can overwrite data that the new primary has acknowledged.",
+      },
+    },
+    {
+      settings: { majority: "off" },
+      text: {
+        five: "Any friend who can’t hear the scorekeeper takes over without asking. Two friends can pick the same number, and then Grandpa can’t tell them apart.",
+        student:
+          "A standby that hears no heartbeat takes over without a vote. Two servers can pick the same [epoch](term:epoch), and then fencing can’t tell them apart.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "It takes two friends to pick a new scorekeeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
+        student:
+          "A standby needs two of the three votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch. That’s called [fencing](term:fencing).",
+      },
+    },
+    {
+      text: {
+        five: "The scorekeeper keeps calling, “I’m here!” If the calls stop, it takes two of the three friends to pick a new one.",
+        student:
+          "The primary sends [heartbeats](term:heartbeat). If they stop, a standby needs two of the three votes to take over, and requests wait until it has claimed the disk.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "cut",
+      text: {
+        five: "Cut both lines from n1 to the other two friends. How many friends think they’re keeping score?",
+        student: "Cut n1’s links to n2 and n3. How does n1 find out that it’s been replaced?",
+      },
+    },
+    {
+      done: "rule fencing off",
+      text: {
+        five: "Use “Heal all,” turn off fencing, and cut the scorekeeper off from both friends again. Who stops the old scorekeeper?",
+        student:
+          "Use “Heal all,” turn off fencing, and cut the primary off from both standbys again. How many primaries are there?",
+      },
+    },
+    {
+      done: "crash",
+      text: {
+        five: "Use “Heal all,” and put the scorekeeper to sleep. Can the others tell that from a snowstorm?",
+        student:
+          "Use “Heal all,” and crash the primary. Can the standbys tell a crash from a cut link?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,110 @@
+/** Split brain and fencing: three servers, one disk that all of them are wired to, two clients. Who is primary is a belief; what the disk takes is a fact. */
+import {
+  availability,
+  dataOperations,
+  group,
+  ifFound,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  uniformMs,
+  USUAL_FAULTS,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+} from "#sdk";
+import {
+  failoverClient,
+  type FailoverClientConfig,
+} from "../../protocols/fenced-failover/client.ts";
+import { disk, type DiskConfig } from "../../protocols/fenced-failover/disk.ts";
+import { failoverInvariants } from "../../protocols/fenced-failover/invariants.ts";
+import { crowns, refusals } from "../../protocols/fenced-failover/metrics.ts";
+import { server } from "../../protocols/fenced-failover/server.ts";
+import { type ServerConfig } from "../../protocols/fenced-failover/state.ts";
+import { failoverLegend, failoverRenderers } from "../../protocols/fenced-failover/view.ts";
+import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import { cutOff, eachAlone, nap, primaryIn, SERVERS } from "./presets.ts";
+import { lab } from "./lab.ts";
+
+const serving: ServerConfig = {
+  first: "n1",
+  heartbeat: 400 * MILLISECOND,
+  voteTimeout: 500 * MILLISECOND,
+  resend: 500 * MILLISECOND,
+  timeout: 2 * SECOND,
+};
+
+const holding: DiskConfig = { access: 30 * MILLISECOND };
+
+const client: FailoverClientConfig = {
+  servers: SERVER,
+  workload: { type: "data", keys: ["x", "y"], reads: 0.25 },
+  thinkLow: 400 * MILLISECOND,
+  thinkHigh: 900 * MILLISECOND,
+  attempt: 1_000 * MILLISECOND,
+  timeout: 5 * SECOND,
+  retry: 250 * MILLISECOND,
+};
+
+const nodes: NodeSpec[] = [
+  ...group(SERVERS, { kind: SERVER, behavior: server, config: serving }),
+  { id: "disk", kind: DISK, behavior: disk, config: holding },
+  ...group(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
+];
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  n1: { x: 0.5, y: 0.14 },
+  n2: { x: 0.2, y: 0.5 },
+  n3: { x: 0.8, y: 0.5 },
+  disk: { x: 0.5, y: 0.76 },
+  c1: { x: 0.1, y: 0.16 },
+  c2: { x: 0.9, y: 0.16 },
+};
+
+const presets = presetsOf(presetTexts, {
+  "crash-primary": ifFound(primaryIn, (primary) => [`crash ${primary}`]),
+  nap: nap,
+  "cut-off": cutOff,
+  "one-cut"(world) {
+    const primary = primaryIn(world);
+    const other = SERVERS.find((id) => id !== primary)!;
+    return primary === null ? [] : [`cut ${primary}-${other}`];
+  },
+  "each-alone": eachAlone,
+  "disk-away": ifFound(primaryIn, (primary) => [`cut ${primary}-disk`]),
+});
+
+export const scenario = lesson({
+  id: "split-brain",
+  nodes,
+  links: (from, to) => {
+    const kinds = [from.kind, to.kind];
+    const clients = kinds.filter((kind) => kind === "client").length;
+    if (clients === 2 || (clients === 1 && kinds.includes(DISK))) return null;
+    const [low, high] = clients === 1 ? [50, 90] : kinds.includes(DISK) ? [60, 100] : [80, 140];
+    return {
+      latency: uniformMs(low, high),
+      // What goes to a disk and comes back keeps its order.
+      order: kinds.includes(DISK) ? "fifo" : "any",
+    };
+  },
+  parameters,
+  rules,
+  monitors: failoverInvariants,
+  metrics: [crowns, refusals, availability("client", layout)],
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  operations: dataOperations,
+  keys: ["x", "y"],
+  renderers: failoverRenderers,
+  layout,
+  legend: failoverLegend,
+  presets,
+  pace: 0.4,
+  recovery: 8 * SECOND,
+  lab,
+  counterexamples,
+});

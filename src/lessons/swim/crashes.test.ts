@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
+import { Run } from "../../sim/run.ts";
+import { brokenInvariant } from "../../sim/testing/faulty-run.ts";
+import { standingOf } from "../../protocols/swim/selectors.ts";
+import { scenario } from "./scenario.ts";
+
+test("a crash is confirmed by everybody, whichever member crashes and whenever", () => {
+  for (let seed = 1; seed <= 10; seed++) {
+    const node = `n${(seed % 8) + 1}`;
+    const crash: TimedIntervention = {
+      at: 2 * SECOND + 137_000 * seed,
+      what: { type: "crash", node },
+    };
+    const run = new Run(scenario, { ...emptyScript(scenario.id, seed), steps: [crash] });
+    expect(brokenInvariant(run, 26 * SECOND), `seed ${seed}`).toBe(null);
+    for (const { spec, status } of run.world.nodes)
+      if (status === "up")
+        expect(standingOf(run.world, spec.id, node), `seed ${seed}`).toBe("confirm");
+  }
+});

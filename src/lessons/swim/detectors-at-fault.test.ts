@@ -1,0 +1,107 @@
+/** A member that accuses others may be at fault itself, or too hasty: what the group does then, and what the judges say of it. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+function played(lines: readonly string[], seconds: number): Run {
+  const text = [
+    "scenario swim",
+    ...(lines[0]?.startsWith("seed") ? [] : ["seed 1"]),
+    ...lines,
+  ].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(seconds * SECOND);
+  return run;
+}
+
+/** Who has done this to whom. */
+function noted(run: Run, note: string): string[] {
+  return [...run.events(1, run.trace.last)].flatMap((event) =>
+    event.type === "log" && event.data.name === note
+      ? [`${event.node} ${String(event.data.data!["member"])}`]
+      : [],
+  );
+}
+
+function accuracyOf({ world }: Run) {
+  return world.results[scenario.monitors.findIndex(({ id }) => id === "accuracy")]!;
+}
+
+test("a member that reads acks too late accuses others (Lifeguard)", () => {
+  const suspicions = noted(played(["at 2s slow n5 100ms"], 12), "suspects");
+  expect(suspicions.filter((suspicion) => suspicion.startsWith("n5 ")).length).toBeGreaterThan(1);
+});
+
+const HASTY = ["set multiplier 1", "rule incarnation off", "at 2s pause n4", "at 3s resume n4"];
+
+test("a healthy member that is struck off after a short time-out is told, though nothing is promised then", () => {
+  const run = played(HASTY, 12);
+  expect(noted(run, "confirms").some((item) => item.endsWith(" n4"))).toBe(true);
+  expect(accuracyOf(run).verdict).toBe("violated");
+  const accuracy = scenario.monitors.find(({ id }) => id === "accuracy")!;
+  expect(accuracy.guaranteed!(run.world.settings)).toBe(false);
+});
+
+test("a deaf member has a healthy one struck off: nothing was promised, and why", () => {
+  const deaf = ["n1", "n2", "n3", "n4", "n6", "n7", "n8"].map((id) => `at 2s cut ${id}>n5`);
+  const { verdict, eli5 } = accuracyOf(played(deaf, 25));
+  expect(verdict).toBe("unknown");
+  expect(eli5).toContain("Nothing was promised");
+});
+
+test("no timer of a suspicion runs on when nobody is suspected", () => {
+  const run = played(["at 2s pause n4", "at 4s resume n4"], 4);
+  let calm = 0;
+  for (let time = 4; time < 12; time += 0.25) {
+    run.seek(time * SECOND);
+    for (const { state, timers } of run.world.nodes) {
+      const { members } = (state as { context: { members: Record<string, { status: string }> } })
+        .context;
+      if (Object.values(members).some(({ status }) => status === "suspect")) continue;
+      calm++;
+      expect(timers.map(({ label }) => label)).not.toContain("suspicion");
+    }
+  }
+  expect(calm).toBeGreaterThan(100);
+});
+
+test("a wall clock that is set back delays no verdict", () => {
+  const run = played(["at 2s crash n6", "at 3s clock n1 -60s"], 24);
+  expect([...noted(run, "confirms"), ...noted(run, "hears-failure")]).toContain("n1 n6");
+});
+
+test("a suspicion that began under a short time-out is not judged by a long one", () => {
+  const short = ["set multiplier 1", "set period 1s", "at 2s pause n8"];
+  const run = played([...short, "at 5.5s set multiplier 8", "at 14s resume n8"], 13);
+  expect(noted(run, "confirms").some((item) => item.endsWith(" n8"))).toBe(true);
+  expect(accuracyOf(run).verdict).toBe("unknown");
+});
+
+test("a member that still works off what came while it was slow is not well yet", () => {
+  const lines = ["seed 8486", "set order random", "at 5s slow n8 264ms", "at 7s slow n8 0s"];
+  const { world } = played(lines, 9.6);
+  const place = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
+  expect(world.results[place]!.verdict).not.toBe("violated");
+});
+
+/** A probe of two seconds, most of which n2 was cut off; the period is shortened meanwhile. */
+const SHORTENED = [
+  ...["set multiplier 1", "set period 2s", "set helpers 5", "set order random", "set members 12"],
+  ...["at 1.949168s pause n6", "at 2.178065s crash n1", "at 2.933133s cut n2-n4"],
+  ...["at 3.306701s crash n10", "at 3.590075s heal"],
+  "at 3.969922s partition n1 n2 n4 n7 n11 | n3 n5 n6 n8 n9 n10 n12",
+  ...["at 4.684748s resume n6", "at 5s set period 500ms"],
+  ...["at 5.127415s pause n9", "at 5.634898s heal", "at 5.855695s resume n9"],
+];
+
+test("a probe that began under a longer period is judged by all that disturbed it", () => {
+  const text = ["scenario swim", "seed 132", ...SHORTENED].join("\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(6.7 * SECOND);
+  expect(noted(run, "suspects")).toContain("n6 n2");
+  const i = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
+  expect(run.world.results[i]!.verdict).toBe("holds");
+});

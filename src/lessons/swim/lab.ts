@@ -1,0 +1,89 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Old friends check on each other by phone. Each one calls just one friend at a time and passes along any news about the others.",
+    student:
+      "In SWIM, each member pings one other member per [protocol period](term:protocol-period) to check that it’s alive. News about failures rides along on those pings, so nobody has to watch the whole group.",
+  },
+  mainSetting: { rule: "indirect-probe" },
+  window: 5 * SECOND,
+  metrics: [
+    { type: "count", events: ["suspects"], label: "new suspicions" },
+    { type: "count", events: ["asks-others"], label: "indirect probes" },
+  ],
+  explanations: [
+    {
+      settings: { suspicion: "off" },
+      text: {
+        five: "These friends don’t use question marks. If nobody can reach you on the first try, you’re crossed off the list.",
+        student:
+          "With suspicion off, one failed probe is enough to declare a member failed. A member that’s only slow gets no chance to object first.",
+      },
+    },
+    {
+      fault: "crash",
+      text: {
+        five: "A friend who doesn’t pick up gets a question mark, and the news spreads. If nobody hears from that friend for a long time, everyone crosses them off.",
+        student:
+          "A member that fails a probe becomes a [suspect](term:suspicion), and the news spreads by gossip. Unless it refutes the suspicion in time, it’s declared failed.",
+      },
+    },
+    {
+      settings: { "indirect-probe": "on" },
+      fault: "network",
+      text: {
+        five: "If a friend doesn’t pick up, you ask others to try. You only worry when they can’t bring back an answer either.",
+        student:
+          "After an unanswered ping, a member asks others to ping for it. This [indirect probe](term:indirect-probe) can route around a cut link, but not across a partition.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "Nobody asks for help with a call. One broken phone line is enough to give a friend a question mark.",
+        student:
+          "Without indirect probes, one unanswered ping makes a member a suspect. A single cut link can cast suspicion on a healthy member again and again.",
+      },
+    },
+    {
+      text: {
+        five: "Everyone makes one call at a time, however big the group gets. Sooner or later, every friend gets a call.",
+        student:
+          "Each member starts one probe per period, however large the group is. Updates piggyback on pings and acks, so spreading them takes no extra messages.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "cut",
+      text: {
+        five: "Cut the line between two friends. What happens when one calls the other?",
+        student: "Cut a link and wait for one end to ping the other. How does it get an answer?",
+      },
+    },
+    {
+      done: "rule indirect-probe off",
+      text: {
+        five: "Turn off “indirect probe” with the line still cut. Who gets a question mark?",
+        student: "Turn off “indirect probe” with the link still cut. Who gets suspected?",
+      },
+    },
+    {
+      done: "crash",
+      text: {
+        five: "Click a friend to put them to sleep. Watch the news spread.",
+        student:
+          "Crash a member and watch the suspicion spread. How long until it’s declared failed?",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Draw a line through the middle of the group. What does each side think happened?",
+        student:
+          "Draw a line that splits the group in half. What does each side conclude about the other?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,17 @@
+import { expect } from "vitest";
+import { memoryOf } from "../../protocols/swim/selectors.ts";
+import { testLesson } from "../testing/lesson.ts";
+import { scenario } from "./scenario.ts";
+
+testLesson(scenario, {
+  // Suspicions that end soon make many confirmations, and many returns.
+  settings: (seed) => (seed % 10 === 0 ? { multiplier: "1" } : {}),
+  recovered({ world }, seed) {
+    const doubts = world.nodes.flatMap((node) =>
+      Object.entries(memoryOf(node)!.members)
+        .filter(([, { status }]) => status !== "alive")
+        .map(([member, { status }]) => `${node.spec.id}: ${member} ${status}`),
+    );
+    expect(doubts, `seed ${seed}`).toEqual([]);
+  },
+});

@@ -1,0 +1,285 @@
+/** What every lesson must be, whatever it teaches. */
+import { expect, test } from "vitest";
+import { MILLISECOND, SECOND, type Choices, type LessonScenario, type TraceEvent } from "#sdk";
+import { IS_SLOW_TIER, testSize } from "../../../tools/vite/test-tiers.ts";
+import { lessons } from "../catalog/lessons.ts";
+import { isLargeCluster } from "../../sim/large-cluster.ts";
+import { emptyScript } from "../../sim/intervention.ts";
+import { randomFaults } from "../../sim/random-faults.ts";
+import { Run } from "../../sim/run.ts";
+import { formatScript, formatStep } from "../../sim/script-text.ts";
+import { parseActions, parseScript } from "../../sim/script.ts";
+import { startingSettings } from "../../sim/settings.ts";
+import { stateHash } from "../../sim/testing/state-hash.ts";
+import { choicesAt, scenarioAt } from "../../sim/variant.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import type { MachineBehavior } from "../../sdk/protocol/machine.ts";
+import { checkedByXState } from "../../sim/statechart/testing/oracle.ts";
+
+/** Keys that the page itself uses. */
+const PAGE_KEYS = ["C", "X", "P", "H", "G", "E", "F", "B"];
+
+/** A year, a version or a name: a capital that does not merely begin a sentence, or a product that has none. */
+const NAME_OR_YEAR = /\d{4}|\d\.\d|[^.?!] [“(]?[A-Z]|\w[A-Z]|[A-Z]\w+’s|\b(etcd|nginx)\b/;
+
+/** How many steps of each run are compared with XState. */
+const ORACLE_STEPS = Number(process.env["NETSPLIT_ORACLE_STEPS"] ?? testSize(100, 500));
+
+/** Why these choices cannot work; null when they can. */
+function refused(scenario: LessonScenario, parameters: Choices): string | null {
+  return scenario.validateSettings?.(startingSettings(scenario, { parameters })) ?? null;
+}
+
+/** The lesson as it opens, and each knob at each of its values, as far as they can work. */
+function settingsOf(scenario: LessonScenario): Choices[] {
+  const single = scenario.parameters.flatMap(({ id, values }) =>
+    values.slice(1).map(({ value }) => ({ [id]: value })),
+  );
+  return [{}, ...single.filter((parameters) => refused(scenario, parameters) === null)];
+}
+
+/** Returns runs with random faults: one in the fast tier, and at least one per setting in the slow tier. */
+function faulty(scenario: LessonScenario, seconds: number): Run<LessonScenario>[] {
+  const settings = testSize([{}], settingsOf(scenario));
+  return settings.flatMap((parameters, i) => {
+    const crowd = isLargeCluster(scenarioAt(scenario, parameters).nodes);
+    const costly = scenario.parameters.some(({ id, values }) =>
+      values.some((value) => value.costly && value.value === parameters[id]),
+    );
+    const until = (crowd || costly ? 3 : seconds) * SECOND;
+    return (i === 0 ? testSize([1], [1, 2, 3]) : [1]).map((seed) => {
+      const run = new Run(scenario, {
+        ...emptyScript(scenario.id, seed + i),
+        parameters,
+        steps: randomFaults(scenarioAt(scenario, parameters, seed + i), seed + i, until),
+      });
+      run.seek(until);
+      return run;
+    });
+  });
+}
+
+/** Checks a lesson against all that the page, scripts and readers expect of one. */
+export function testConformance(scenario: LessonScenario): void {
+  const folder = scenario.id;
+  const schema = scriptSchemaOf(scenario);
+  const variants = [
+    ...new Set(settingsOf(scenario).map((parameters) => scenarioAt(scenario, parameters))),
+  ];
+  let runs: Run<LessonScenario>[] | null = null;
+  const events = (): [TraceEvent, LessonScenario][] =>
+    (runs ??= faulty(scenario, 30)).flatMap((run) =>
+      run
+        .events(1, run.trace.last)
+        .map((event): [TraceEvent, LessonScenario] => [event, run.scenario]),
+    );
+
+  test("its card, its folder and its scenario bear the same name, and what comes before it exists", () => {
+    const card = lessons.find((lesson) => lesson.id === folder);
+    expect(scenario.id).toBe(folder);
+    expect(card, "meta.ts").toBeDefined();
+    for (const text of [card!.title, card!.chapter, card!.summary]) expect(text).not.toBe("");
+    for (const prerequisite of card!.prerequisites)
+      expect(lessons.map((lesson) => lesson.id)).toContain(prerequisite);
+  });
+
+  test("every node has its place on the stage and somebody who presents it", () => {
+    for (const { layout, nodes, renderers } of variants) {
+      const ids = nodes.map((node) => node.id);
+      expect(Object.keys(layout).toSorted()).toEqual(ids.toSorted());
+      for (const [id, { x, y }] of Object.entries(layout)) {
+        for (const share of [x, y]) expect(share >= 0.04 && share <= 0.96, id).toBe(true);
+      }
+      for (const { id, kind, behavior } of nodes) {
+        expect(renderers[kind], kind).toBeDefined();
+        expect(behavior.chart?.(), `${id} has a statechart`).toBeDefined();
+      }
+    }
+  });
+
+  test("what is chosen before the start makes the lesson what it is, and nothing else does", () => {
+    const chosen = Object.keys(choicesAt(scenario, {}));
+    const dealt = scenario.variantUsesSeed === true;
+    expect(scenario.variant !== undefined).toBe(dealt || chosen.length > 0);
+    const opens = scenarioAt(scenario, {});
+    expect(opens.nodes.map(({ id, kind, disk }) => ({ id, kind, disk }))).toEqual(
+      scenario.nodes.map(({ id, kind, disk }) => ({ id, kind, disk })),
+    );
+    expect(opens.layout).toEqual(scenario.layout);
+  });
+
+  test("knobs, rules and monitors say what they are for", () => {
+    for (const parameter of scenario.parameters) {
+      expect(parameter.help, parameter.id).toMatch(/\.$/);
+      expect(parameter.values.length, parameter.id).toBeGreaterThan(1);
+    }
+    for (const rule of scenario.rules)
+      for (const text of [rule.eli5, rule.expert, rule.source]) expect(text, rule.id).not.toBe("");
+    // Why somebody should care: where it was forgotten, or who keeps it. With a year or a name, to be looked up.
+    for (const rule of scenario.rules) expect(rule.realWorld ?? "", rule.id).toMatch(NAME_OR_YEAR);
+    for (const monitor of scenario.monitors)
+      for (const text of [monitor.title, monitor.eli5, monitor.source])
+        expect(text, monitor.id).not.toBe("");
+    expect(new Set(scenario.monitors.map((monitor) => monitor.id)).size).toBe(
+      scenario.monitors.length,
+    );
+  });
+
+  test("settings that cannot work are refused in one sentence, and all others run", () => {
+    expect(refused(scenario, {})).toBeNull();
+    const pairs = scenario.validateSettings
+      ? scenario.parameters.flatMap((one, i) =>
+          scenario.parameters
+            .slice(i + 1)
+            .flatMap((other) =>
+              one.values.flatMap((a) =>
+                other.values.map((b) => ({ [one.id]: a.value, [other.id]: b.value })),
+              ),
+            ),
+        )
+      : [];
+    for (const parameters of [...settingsOf(scenario), ...pairs]) {
+      const why = refused(scenario, parameters);
+      const lines = [
+        `scenario ${folder}`,
+        ...Object.entries(parameters).map(([id, value]) => `set ${id} ${value}`),
+      ];
+      if (why === null) {
+        const run = new Run(scenario, parseScript(lines.join("\n"), schema));
+        run.seek(0.1 * SECOND);
+        expect(run.events(1, run.trace.last).some((event) => event.type === "error")).toBe(false);
+      } else {
+        expect(why).toMatch(/^\S.{12,}[^.\s]$/);
+        expect(() => parseScript(lines.join("\n"), schema)).toThrow(why);
+      }
+    }
+  });
+
+  test("in a crowd everyone is linked with everyone", () => {
+    const missing = variants
+      .filter(({ nodes }) => isLargeCluster(nodes))
+      .flatMap((crowd) =>
+        crowd.nodes.flatMap((a, i) => {
+          const b = crowd.nodes[(i * 7 + 1) % crowd.nodes.length]!;
+          return a === b || crowd.links(a, b) !== null ? [] : [`${a.id} to ${b.id}`];
+        }),
+      );
+    expect(missing).toEqual([]);
+  });
+
+  test("presets do something in a run that is under way, by keys that are free", () => {
+    const keys = scenario.presets.flatMap((preset) =>
+      preset.key === undefined ? [] : [preset.key],
+    );
+    expect(new Set(keys).size).toBe(keys.length);
+    for (const key of keys) expect(PAGE_KEYS).not.toContain(key);
+    const run = new Run(scenario, emptyScript(scenario.id, 7));
+    run.seek(12 * SECOND);
+    for (const preset of scenario.presets) {
+      if ("opens" in preset) {
+        const text = [`scenario ${scenario.id}`, ...preset.opens].join("\n");
+        const opened = new Run(scenario, parseScript(text, schema));
+        opened.seek(12 * SECOND);
+        expect(opened.events(1, opened.trace.last).map(({ type }) => type)).not.toContain("error");
+        continue;
+      }
+      const lines = preset.script(run.world);
+      expect(lines.length, preset.id).toBeGreaterThan(0);
+      expect(
+        () => parseActions(lines.join("\n"), scriptSchemaOf(run.scenario), run.time),
+        preset.id,
+      ).not.toThrow();
+    }
+  });
+
+  test("a client that is told whom to ask asks there first", () => {
+    for (const client of schema.clients)
+      for (const { f, arguments: wanted } of scenario.operations) {
+        const given = wanted.map((name) => (name === "key" ? (scenario.keys[0] ?? "x") : "1"));
+        for (const server of schema.servers(client, f)) {
+          const line = ["client", client, f, ...given, "via", server].join(" ");
+          const steps = parseActions(`at 50ms ${line}`, schema, 0);
+          expect(`at 50ms ${line}`).toBe(formatStep(steps[0]!));
+          const run = new Run(scenario, { ...emptyScript(folder, 1), steps });
+          run.seek(50 * MILLISECOND);
+          const sent = run
+            .events(1, run.trace.last)
+            .filter(({ type, node }) => type === "send" && node === client);
+          expect(sent[0]?.peer, line).toBe(server);
+        }
+      }
+  });
+
+  test("every timer that rings has a name that scripts know, and every name a timer", () => {
+    const rung = new Set(
+      events().flatMap(([event]) => (event.type === "timer" ? [event.data.label] : [])),
+    );
+    const timers = new Set(variants.flatMap((variant) => variant.timers));
+    for (const label of rung) expect(timers).toContain(label);
+    const charted = variants
+      .flatMap((variant) => variant.nodes)
+      .flatMap((node) => node.behavior.chart?.().transitions ?? [])
+      .map((transition) => transition.event.replace("after ", ""));
+    // Only the slow tier has enough runs to fire every timer.
+    for (const label of IS_SLOW_TIER ? timers : [])
+      expect(rung.has(label) || charted.includes(label), label).toBe(true);
+  });
+
+  test("every note has its sentence at both levels, and every message its look", () => {
+    const notes = new Set<string>();
+    for (const [event, { nodes, renderers }] of events()) {
+      const renderer = renderers[nodes.find((node) => node.id === event.node)?.kind ?? ""];
+      if (event.type === "log") {
+        notes.add(event.data.name);
+        const told = renderer?.narrate(event.data.name, event.data.data ?? {}, event.node!);
+        expect(told, `${event.node}: ${event.data.name}`).toBeTruthy();
+        for (const sentence of [told!.eli5, told!.expert]) {
+          expect(sentence, event.data.name).toMatch(/^[A-Za-z“].*[.?!”]$/s);
+          expect(sentence, event.data.name).not.toMatch(/undefined|null|\[object|NaN/);
+        }
+        if (told!.weight !== "detail") expect(told!.source, event.data.name).toBeTruthy();
+      }
+      if (event.type === "send")
+        expect(renderer?.message(event.data.message).label, event.data.message.type).toMatch(/\S/);
+    }
+    if (IS_SLOW_TIER) expect(notes.size).toBeGreaterThan(3);
+  });
+
+  test("every node shows itself, up and down, without holes", () => {
+    for (const run of (runs ??= faulty(scenario, 30))) {
+      for (const node of run.world.nodes) {
+        const renderer = run.scenario.renderers[node.spec.kind]!;
+        const view =
+          node.status === "crashed"
+            ? renderer.down(node.disk)
+            : renderer.view(node.state, { id: node.spec.id });
+        expect(JSON.stringify(view)).not.toMatch(/undefined|\[object|NaN/);
+        expect(structuredClone(view)).toEqual(view);
+      }
+    }
+  });
+
+  test("at every step the compiled statecharts do what XState does", () => {
+    for (const run of (runs ??= faulty(scenario, 30))) {
+      const played = { ...run.scenario };
+      delete played.variant;
+      const nodes = played.nodes.map((node) => {
+        const own = node.behavior as MachineBehavior;
+        return { ...node, behavior: { ...own, ...checkedByXState(own, own.machine) } };
+      });
+      const checked = new Run({ ...played, nodes, monitors: [], metrics: [] }, run.script);
+      const alarm = checked.advance(run.time, () => checked.world.steps > ORACLE_STEPS);
+      expect(alarm && checked.event(alarm.event)?.data).toBeNull();
+    }
+  });
+
+  test("the same seed twice gives the same hash, and its script survives being written down", () => {
+    for (const run of (runs ??= faulty(scenario, 30))) {
+      const recording = run.record();
+      const again = new Run(scenario, parseScript(formatScript(recording), schema));
+      again.seek(recording.until ?? run.time);
+      expect(again.hash()).toBe(recording.hash);
+      expect(stateHash(again.world)).toBe(stateHash(run.world));
+    }
+  });
+}

@@ -1,0 +1,29 @@
+/** Runs for a lesson’s own tests, and the figures that they show. */
+import { readFileSync } from "node:fs";
+import { SECOND, type Figure, type LessonScenario } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+
+/** Plays a script for so many simulated seconds: a file of the lesson’s `runs` (`2-slow.txt`), or lines parted by “; ”. */
+export function play(
+  scenario: LessonScenario,
+  script: string,
+  seconds: number,
+): Run<LessonScenario> {
+  const text = script.endsWith(".txt")
+    ? readFileSync(new URL(`../${scenario.id}/runs/${script}`, import.meta.url), "utf8")
+    : `scenario ${scenario.id}; ${script}`.replaceAll("; ", "\n");
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(Math.round(seconds * SECOND));
+  return run;
+}
+
+/** What the meter with this id draws at the playhead. */
+export function figureOf(
+  { scenario: { metrics }, world }: Run<LessonScenario>,
+  id: string,
+): Figure | null {
+  const at = metrics.findIndex((metric) => metric.id === id);
+  return metrics[at]!.figure!(world.metrics[at], world);
+}

@@ -1,0 +1,45 @@
+/** The long text for experts: it is there, and each of its links leads to a moment that exists. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { LessonScenario } from "#sdk";
+import { readLesson, runsBeside } from "../../../tools/vite/lessons.ts";
+import { scriptOfMoment } from "../catalog/deep-link.ts";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { recordsOf } from "../../sdk/teaching/record.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+
+/** The places in a lesson's scenes, as links write them: `2.3`. */
+function placesIn(scenario: string): readonly string[] {
+  const file = new URL(`../${scenario}/lesson.md`, import.meta.url);
+  const { scenes } = readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
+  return scenes.flatMap(({ parts }, scene) =>
+    parts.filter(({ type }) => type === "beat").map((_, beat) => `${scene + 1}.${beat + 1}`),
+  );
+}
+
+export function testReference(scenario: LessonScenario): void {
+  const file = new URL(`../${scenario.id}/reference.mdx`, import.meta.url);
+  const text = readFileSync(file, "utf8");
+
+  test("its reference is there, and its links lead to what exists", () => {
+    const links = [...text.matchAll(/\]\((scene|open|without):([^)]*)\)/g)];
+    expect(links).not.toEqual([]);
+    const places = placesIn(scenario.id);
+    const records = recordsOf(scenario).map(({ rule }) => rule);
+    for (const [, way, moment] of links as unknown as [string, string, string][]) {
+      if (way === "scene") expect(places).toContain(moment);
+      else if (way === "without") expect(records).toContain(moment);
+      else {
+        const script = parseScript(
+          scriptOfMoment(scenario.id, moment, scenario.presets),
+          scriptSchemaOf(scenario),
+        );
+        expect(script.until, moment).toBeDefined();
+        const run = new Run(scenario, script);
+        run.seek(script.until!);
+        expect(run.events(1, run.trace.last).map(({ type }) => type)).not.toContain("error");
+      }
+    }
+  });
+}

@@ -1,0 +1,20 @@
+/** The prepared runs of a lesson's scenes: what their comments claim is true. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import type { LessonScenario } from "#sdk";
+import { checkClaims } from "../../sdk/teaching/claims.ts";
+import { scenarioNamedIn } from "./named.ts";
+
+/** Checks each script in the lesson's folder `runs`, if there is one. */
+export function testRuns(scenario: LessonScenario): void {
+  const folder = new URL(`../${scenario.id}/runs/`, import.meta.url);
+  const files = existsSync(folder)
+    ? readdirSync(folder).filter((file) => file.endsWith(".txt"))
+    : [];
+  test.each(files)("what %s says is true", async (file) => {
+    const text = readFileSync(new URL(file, folder), "utf8");
+    const claims = checkClaims(await scenarioNamedIn(text), text);
+    expect(claims.length).toBeGreaterThan(0);
+    expect(claims.filter(({ holds }) => !holds)).toEqual([]);
+  });
+}

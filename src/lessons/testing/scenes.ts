@@ -1,0 +1,127 @@
+/** Plays a lesson's scenes: each beat comes to its end, each turn can be done, and not by doing nothing. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { SECOND, type Intervention, type LessonScenario } from "#sdk";
+import { readLesson, runsBeside } from "../../../tools/vite/lessons.ts";
+import { Run } from "../../sim/run.ts";
+import { parseActions, parseScript } from "../../sim/script.ts";
+import { Attempt } from "../../sdk/teaching/attempt.ts";
+import { FIGURES, type SceneLesson, type Task } from "../../sdk/teaching/scenes.ts";
+import { stopsOf, stretchesOf, type StopEvent } from "../../sdk/teaching/stops.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenarioNamedIn } from "./named.ts";
+
+/** A caption fits under the stage in two lines. */
+const CAPTION = 110;
+/** A turn is over within so long. */
+const TIMEOUT = 60 * SECOND;
+
+function lessonOf(scenario: LessonScenario): SceneLesson {
+  const file = new URL(`../${scenario.id}/lesson.md`, import.meta.url);
+  return readLesson(readFileSync(file, "utf8"), runsBeside(file.pathname));
+}
+
+function eventsOf(run: Run<LessonScenario>): readonly StopEvent[] {
+  const { renderers, nodes } = run.scenario;
+  return run.events(1, run.world.lastEvent).map((event) => {
+    const { time, type, node, peer, message } = event;
+    const sender = nodes.find(({ id }) => id === node)?.kind ?? "";
+    return {
+      time,
+      type,
+      node,
+      peer,
+      message,
+      label: event.type === "send" ? renderers[sender]!.message(event.data.message).label : "",
+      ...(event.type === "stateName" ? { stateName: event.data } : {}),
+    };
+  });
+}
+
+async function play(script: string): Promise<Run<LessonScenario>> {
+  const scenario = await scenarioNamedIn(script);
+  const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
+  run.seek(run.script.until ?? TIMEOUT);
+  return run;
+}
+
+export function testScenes(scenario: LessonScenario): void {
+  const lesson = lessonOf(scenario);
+
+  test("it ends with what to remember and with exam questions", () => {
+    expect(lesson.exam.length).toBeGreaterThanOrEqual(3);
+    for (const { answer } of lesson.exam) expect(answer).not.toBe("");
+  });
+
+  describe.each(lesson.scenes.map((scene) => [scene.title, scene] as const))("%s", (_, scene) => {
+    const { stage, rings, turn, figures, shows } = scene;
+
+    const runs = stretchesOf(scene).map((stretch) => [stretch.first + 1, stretch] as const);
+    test.each(runs)(
+      "from part %i on each beat ends, lights what is there, and has its words",
+      async (_first, stretch) => {
+        const { script, opens, parts } = stretch;
+        const run = await play(script);
+        const stops = stopsOf(stretch, eventsOf(run)).flat();
+        expect(stops).toEqual(stops.toSorted((a, b) => a - b));
+        expect(stops.at(-1) ?? opens).toBeLessThanOrEqual(run.time);
+        const nodes = run.scenario.nodes.map(({ id }) => id);
+        const cast = (stage ?? run.scenario.nodes).map(({ id }) => id);
+        expect(nodes).toEqual(expect.arrayContaining([...cast]));
+        if (rings !== "all") expect(cast).toEqual(expect.arrayContaining([...rings]));
+        const metrics = run.scenario.metrics.flatMap((metric, i) => [
+          ...(metric.figure ? [metric.id] : []),
+          ...(metric.plots?.(run.world.metrics[i], run.world) ?? []).map(({ id }) => id),
+        ]);
+        for (const part of parts) {
+          if (part.type === "question") continue;
+          expect(part.caption.length, part.caption).toBeLessThanOrEqual(CAPTION);
+          expect(part.caption).toMatch(/[.?!”]$/);
+          const { nodes: lit = [], ways = [] } = part.light ?? {};
+          expect(cast).toEqual(
+            expect.arrayContaining([...lit, ...ways.flatMap((way) => way.split(">"))]),
+          );
+          const shown = (part.shows === undefined ? shows : part.shows) ?? [];
+          expect([...FIGURES, ...metrics]).toEqual(
+            expect.arrayContaining([...(part.figures ?? figures)].concat(shown)),
+          );
+        }
+      },
+    );
+
+    // The remaining tests apply only to scenes with an exercise.
+    if (turn === null) return;
+    const attempt = async (task: Task, lines: readonly string[]) => {
+      const run = await play(task.script);
+      const attempted = new Attempt(run, { type: "task", task });
+      const actions = lines.flatMap((line) => parseActions(line, scriptSchemaOf(run.scenario), 0));
+      for (const action of actions) {
+        run.seek(action.at);
+        run.intervene(action);
+      }
+      run.seek(TIMEOUT);
+      return attempted.look();
+    };
+    test("its turn offers the tools that its solution takes", async () => {
+      const schema = scriptSchemaOf((await play(turn.script)).scenario);
+      const steps = parseActions(turn.solution.join("\n"), schema, 0);
+      const isOffered = (what: Intervention): boolean =>
+        turn.tools.some((tool) => {
+          if (what.type === "set") return tool === `set ${what.parameter}`;
+          if (what.type === "rule") return tool === `rule ${what.rule}`;
+          if (what.type === "client")
+            return tool === "client" || tool === `client ${what.operation.f}`;
+          return tool.split(" ")[0] === what.type;
+        });
+      expect(steps.filter(({ what }) => !isOffered(what))).toEqual([]);
+    });
+    test("its turn can be taken, and not by doing nothing", async () => {
+      expect(await attempt(turn, turn.solution), turn.title).toMatchObject({
+        unfit: null,
+        forbidden: null,
+        met: { actions: turn.solution.length },
+      });
+      expect(await attempt(turn, []), turn.title).toMatchObject({ met: null });
+    });
+  });
+}

@@ -1,0 +1,94 @@
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Your party needs something from every shop, and your planner calls them all to set it up. What should the shops do if the planner stops calling?",
+    student:
+      "A booking has to commit in every database or in none. [Three-phase commit](term:three-phase-commit) adds a [pre-commit](term:pre-commit) step to two-phase commit so that the participants can finish without the coordinator, tm.",
+  },
+  mainSetting: { parameter: "protocol" },
+  traffic: workloadTraffic,
+  requests: { "*": ["book mon", "read mon", "cancel mon"] },
+  validRefusals: ["nothing booked", "sold out"],
+  window: 5 * SECOND,
+  stuckAfter: 1.5 * SECOND,
+  metrics: [
+    { type: "gauge", metric: "waiting", label: "participants waiting" },
+    { type: "latency" },
+  ],
+  explanations: [
+    {
+      settings: { protocol: "2PC" },
+      text: {
+        five: "Every party needs the planner and all the shops. A shop that promised has to wait until someone can tell it what was decided.",
+        student:
+          "In 2PC, a commit needs the coordinator and every vote. A participant that voted yes is [blocked](term:blocking) until it reaches a node that knows the decision.",
+      },
+    },
+    {
+      settings: { "ask-the-others": "off" },
+      text: {
+        five: "A shop that gets tired of waiting decides without asking the others. Two shops can end up doing different things.",
+        student:
+          "A participant that times out decides alone: it commits if it has a pre-commit and aborts otherwise. If the pre-commit reached only some participants, they disagree.",
+      },
+    },
+    {
+      settings: { protocol: "E3PC" },
+      text: {
+        five: "The shops can finish without the planner, but only if more than half of them can talk. A new party still needs everyone.",
+        student:
+          "In E3PC, only a [majority](term:majority) of the participants can finish a transaction without the coordinator, and a minority waits. New bookings still need the coordinator and every vote.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "The shops think that anyone who doesn’t pick up is asleep. If the phones break at the wrong moment, one group starts the party while the other calls it off.",
+        student:
+          "3PC assumes that a silent node has crashed. If a partition lets the pre-commit reach only one side, that side commits while the other aborts. A missing vote aborts the booking.",
+      },
+    },
+    {
+      down: "coordinator",
+      text: {
+        five: "The shops finish without the planner. If one heard “Everyone promised,” the party is on, and if none did, it’s off. A new party has to wait for the planner.",
+        student:
+          "The participants finish an open transaction with the [termination protocol](term:termination-protocol). They commit if one of them has a pre-commit and abort otherwise. New bookings have to wait for the coordinator.",
+      },
+    },
+    {
+      text: {
+        five: "The planner calls three times: “Can you promise?” “Everyone promised!” “It’s on!” If a shop says no or doesn’t answer the first call, the party is off.",
+        student:
+          "The coordinator collects the votes, sends a pre-commit, and then commits. It aborts if a vote is missing or if a participant votes no, for example because the day is sold out.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "crash tm",
+      text: {
+        five: "Click the planner, tm, right after the shops promise. Can the shops finish by themselves?",
+        student:
+          "Click tm to crash it just after the participants vote. Can they finish without it?",
+      },
+    },
+    {
+      done: "partition",
+      text: {
+        five: "Use “Heal all.” Draw a line between the shops during the planner’s second call. Do they all do the same thing?",
+        student:
+          "Use “Heal all,” then separate p2 and p3 from the rest while the pre-commits are in flight. Do both sides agree?",
+      },
+    },
+    {
+      done: "set protocol 2PC",
+      text: {
+        five: "Pick 2PC, and put the planner to sleep right after the shops promise. How long do they wait?",
+        student:
+          "Switch to 2PC, and crash tm just after the participants vote. How long do they wait?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,137 @@
+/** The party of two-phase commit, on one day and with one client, decided in three phases or, for comparison, in two. */
+import {
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  serviceLinks,
+  USUAL_FAULTS,
+  type Choices,
+  type LessonVariant,
+  type NodeSpec,
+} from "#sdk";
+import {
+  bookingClient,
+  type BookingClientConfig,
+} from "../../protocols/two-phase-commit/client.ts";
+import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
+import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-commit/coordinator.ts";
+import { locks } from "../../protocols/two-phase-commit/figure.ts";
+import { bookingOperations, commitRenderers } from "../../protocols/two-phase-commit/lesson.ts";
+import { messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
+import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { coordinator } from "../../protocols/three-phase-commit/coordinator.ts";
+import { parameters, rules } from "../../protocols/three-phase-commit/text.ts";
+import { presetTexts } from "./text.ts";
+import { cost, outcome } from "../../protocols/three-phase-commit/metrics.ts";
+import {
+  participant,
+  type ParticipantConfig,
+} from "../../protocols/three-phase-commit/participant.ts";
+import { invariants, SLOWEST } from "../../protocols/three-phase-commit/invariants.ts";
+import { PROTOCOLS } from "../../protocols/three-phase-commit/termination.ts";
+import { legend, renderers } from "../../protocols/three-phase-commit/view.ts";
+import { lab } from "./lab.ts";
+
+const DAY = "mon";
+const GOODS = ["rooms", "cakes", "bands", "tents", "clowns"];
+
+/** More than a question and its answer take. */
+const TIMEOUT = 400 * MILLISECOND;
+
+const asking: CoordinatorConfig = { voteTimeout: TIMEOUT, resend: 600 * MILLISECOND };
+
+const places = (good: string): ParticipantConfig => ({
+  good,
+  places: { [DAY]: 6 },
+  free: { [DAY]: 4 },
+  // A coordinator that runs has told its decision by then: after two timeouts and one message.
+  decisionTimeout: SECOND,
+  ask: 800 * MILLISECOND,
+  cooperative: true,
+  answerTimeout: TIMEOUT,
+  stagger: 200 * MILLISECOND,
+});
+
+const client: BookingClientConfig = {
+  servers: "coordinator",
+  days: [DAY],
+  reads: 0.1,
+  bookings: 0.5,
+  thinkLow: 500 * MILLISECOND,
+  thinkHigh: 1_300 * MILLISECOND,
+  attempt: 3 * SECOND,
+  timeout: 6 * SECOND,
+  retry: 200 * MILLISECOND,
+};
+
+function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
+  const two = protocol === PROTOCOLS.two;
+  const shops = GOODS.slice(0, Number(participants)).map((good, i): NodeSpec => ({
+    id: `p${i + 1}`,
+    kind: "participant",
+    behavior: two ? twoPhaseParticipant : participant,
+    config: places(good),
+  }));
+  const tm = two ? twoPhaseCoordinator : coordinator;
+  const spots = shops.length === 3 ? THREE : FIVE;
+  return {
+    nodes: [
+      { id: "tm", kind: "coordinator", behavior: tm, config: asking },
+      ...shops,
+      { id: "c1", kind: "client", behavior: bookingClient, config: client },
+    ],
+    layout: {
+      tm: { x: 0.42, y: 0.2 },
+      c1: { x: 0.12, y: 0.2 },
+      ...Object.fromEntries(spots.map(([x, y], i) => [`p${i + 1}`, { x, y }])),
+    },
+    renderers: two ? commitRenderers : renderers,
+  } satisfies LessonVariant;
+}
+
+type Spots = readonly (readonly [x: number, y: number])[];
+const THREE: Spots = [
+  [0.2, 0.66],
+  [0.62, 0.68],
+  [0.8, 0.3],
+];
+const FIVE: Spots = [
+  [0.12, 0.52],
+  [0.32, 0.76],
+  [0.62, 0.76],
+  [0.86, 0.52],
+  [0.8, 0.2],
+];
+
+/** The votes arrive at 1.3 s, the pre-commits at 1.4 s. */
+const BOOKING = ["set workload off", "latency all 100ms", `at 1s client c1 book ${DAY}`];
+
+export const scenario = lesson({
+  id: "three-phase-commit",
+  ...variant({}),
+  variant,
+  links: serviceLinks([80 * MILLISECOND, SLOWEST], [80 * MILLISECOND, SLOWEST]),
+  parameters,
+  rules,
+  monitors: invariants,
+  metrics: [outcome, messagesPerCommit, cost, locks],
+  // All may be down at once.
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, down: 6 },
+  operations: bookingOperations,
+  keys: [DAY],
+  legend,
+  presets: presetsOf(presetTexts, {
+    "coordinator-crashes": [...BOOKING, "at 1.25s crash tm"],
+    split: [...BOOKING, "at 1.32s partition tm p1 c1 | p2 p3"],
+    "total-failure": [
+      ...BOOKING,
+      ...["tm", "p1", "p2", "p3"].map((node) => `at 1.45s crash ${node}`),
+      ...["at 2s restart p1", "at 2s restart p2", "at 6s restart p3"],
+    ],
+  }),
+  recovery: 8 * SECOND,
+  lab,
+  counterexamples,
+});

@@ -1,0 +1,47 @@
+/** Two generals, a valley full of enemies between them, and messengers of whom some do not arrive. */
+import { lesson, MILLISECOND, USUAL_FAULTS } from "#sdk";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/two-generals/text.ts";
+import { lastNights, tally } from "../../protocols/two-generals/metrics.ts";
+import {
+  allArrive,
+  coordinatedAttack,
+  onlyTheLast,
+} from "../../protocols/two-generals/invariants.ts";
+import { general, GENERAL } from "../../protocols/two-generals/machine.ts";
+import { legend, renderer } from "../../protocols/two-generals/view.ts";
+import { lab } from "./lab.ts";
+
+export const scenario = lesson({
+  id: "two-generals",
+  nodes: ["g1", "g2"].map((id) => ({ id, kind: GENERAL, behavior: general })),
+  links: () => ({
+    latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND },
+  }),
+  parameters,
+  rules,
+  monitors: [coordinatedAttack, onlyTheLast, allArrive],
+  metrics: [lastNights, tally],
+  faults: { ...USUAL_FAULTS, drift: 0 },
+  presets: [
+    {
+      id: "valley",
+      label: "10% message loss",
+      key: "V",
+      help: "From now on one messenger in ten is caught.",
+      script: () => ["loss all 10%"],
+    },
+    {
+      id: "ten",
+      label: "Ten confirmations",
+      key: "T",
+      help: "A new run: the plan is confirmed ten times, and one messenger in ten is caught.",
+      opens: ["set confirmations 10", "loss all 10%"],
+    },
+  ],
+  renderers: { [GENERAL]: renderer },
+  layout: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
+  legend,
+  lab,
+  counterexamples,
+});

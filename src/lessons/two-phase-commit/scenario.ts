@@ -1,0 +1,133 @@
+/**
+ * Two-phase commit: a party needs a room, a cake and a band of the same day, from three participants that know nothing of
+ * each other; a coordinator that asks and decides; two clients. A lock shows itself to a node that wants the same day.
+ */
+import {
+  availability,
+  group,
+  lesson,
+  MILLISECOND,
+  presetsOf,
+  SECOND,
+  serviceLinks,
+  USUAL_FAULTS,
+  type NodeId,
+  type NodeSpec,
+  type Position,
+  type World,
+} from "#sdk";
+import {
+  bookingClient,
+  type BookingClientConfig,
+} from "../../protocols/two-phase-commit/client.ts";
+import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
+import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
+import { locks } from "../../protocols/two-phase-commit/figure.ts";
+import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
+import { bookingOperations, commitRenderers } from "../../protocols/two-phase-commit/lesson.ts";
+import { blocking, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
+import type { ParticipantConfig } from "../../protocols/two-phase-commit/participant-state.ts";
+import { participant } from "../../protocols/two-phase-commit/participant.ts";
+import { commitLegend } from "../../protocols/two-phase-commit/view.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, presetTexts, rules } from "./text.ts";
+import { bookingFrom, PREPARED, type Booking } from "./moments.ts";
+import { lab } from "./lab.ts";
+
+const DAYS = ["mon", "tue", "wed"];
+
+const asking: CoordinatorConfig = {
+  voteTimeout: 1_500 * MILLISECOND,
+  resend: 600 * MILLISECOND,
+};
+
+function places(good: string): ParticipantConfig {
+  return {
+    good,
+    places: Object.fromEntries(DAYS.map((day) => [day, 6])),
+    free: Object.fromEntries(DAYS.map((day) => [day, 4])),
+    decisionTimeout: 1_000 * MILLISECOND,
+    ask: 800 * MILLISECOND,
+  };
+}
+
+const client: BookingClientConfig = {
+  servers: "coordinator",
+  days: DAYS,
+  reads: 0.35,
+  bookings: 0.6,
+  thinkLow: 500 * MILLISECOND,
+  thinkHigh: 1_300 * MILLISECOND,
+  attempt: 1_800 * MILLISECOND,
+  timeout: 4 * SECOND,
+  retry: 200 * MILLISECOND,
+};
+
+const nodes: NodeSpec[] = [
+  { id: "tm", kind: "coordinator", behavior: coordinator, config: asking },
+  { id: "p1", kind: "participant", behavior: participant, config: places("rooms") },
+  { id: "p2", kind: "participant", behavior: participant, config: places("cakes") },
+  { id: "p3", kind: "participant", behavior: participant, config: places("bands") },
+  ...group(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
+];
+
+const layout: Readonly<Record<NodeId, Position>> = {
+  tm: { x: 0.5, y: 0.17 },
+  p1: { x: 0.2, y: 0.48 },
+  p2: { x: 0.5, y: 0.65 },
+  p3: { x: 0.8, y: 0.48 },
+  c1: { x: 0.14, y: 0.14 },
+  c2: { x: 0.86, y: 0.14 },
+};
+
+/** Strikes at moments of a booking of its own. */
+function striking(
+  strikes: (at: Booking["at"]) => readonly string[],
+): (world: World) => readonly string[] {
+  return (world) => {
+    const booking = bookingFrom(world);
+    return booking ? [...booking.lines, ...strikes(booking.at)] : [];
+  };
+}
+
+/** The coordinator's decision reaches p1 alone, then the coordinator crashes. */
+function tellOnlyOne(at: Booking["at"]): readonly string[] {
+  return [
+    `${at(PREPARED)} cut tm>p2`,
+    `${at(PREPARED)} cut tm>p3`,
+    `${at(710)} crash tm`,
+    `${at(720)} heal tm>p2`,
+    `${at(720)} heal tm>p3`,
+  ];
+}
+
+const presets = presetsOf(presetTexts, {
+  "block-everyone": striking((at) => [`${at(PREPARED)} crash tm`]),
+  "one-is-told": striking(tellOnlyOne),
+  "nap-after-voting": striking((at) => [
+    `${at(PREPARED)} crash p2`,
+    `${at(PREPARED + 40)} restart p2`,
+  ]),
+  "nap-after-deciding": striking((at) => [...tellOnlyOne(at), `${at(1_200)} restart tm`]),
+  "same-day": () => ["client c1 book mon", "client c2 book mon"],
+});
+
+export const scenario = lesson({
+  id: "two-phase-commit",
+  nodes,
+  links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
+  parameters,
+  rules,
+  monitors: atomicCommitment,
+  metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
+  faults: { ...USUAL_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
+  operations: bookingOperations,
+  keys: DAYS,
+  renderers: commitRenderers,
+  layout,
+  legend: commitLegend,
+  presets,
+  recovery: 8 * SECOND,
+  lab,
+  counterexamples,
+});

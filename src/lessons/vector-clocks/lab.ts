@@ -1,0 +1,78 @@
+import { SECOND, type LabGuide } from "#sdk";
+
+export const lab: LabGuide = {
+  about: {
+    five: "Three friends mail postcards. Every card has three numbers that count how many things the writer knows each friend has done.",
+    student:
+      "Three processes each keep a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
+  },
+  mainSetting: { rule: "merge-on-receive" },
+  traffic: { parameter: "workload", values: ["off", "on", "busy"] },
+  start: ["fire p nextLetter to q"],
+  window: 4 * SECOND,
+  metrics: [{ type: "count", events: ["received"], label: "messages received" }],
+  explanations: [
+    {
+      settings: { "merge-on-receive": "off" },
+      text: {
+        five: "The friends ignore the numbers on the cards they get, so they never learn what the others have done.",
+        student:
+          "A receiver increments its own entry but ignores the message’s vector. A send and its receive then look concurrent, even though one caused the other.",
+      },
+    },
+    {
+      settings: { "durable-clock": "off" },
+      text: {
+        five: "These friends forget their numbers when they sleep. They start again from zero, so new things look old.",
+        student:
+          "Clocks aren’t saved to disk, so a restarted process counts from zero. It reuses timestamps, and its new events can look older than earlier ones.",
+      },
+    },
+    {
+      fault: "crash",
+      text: {
+        five: "A sleeping friend does nothing new, so that friend’s number stops growing. The others keep counting.",
+        student:
+          "Only a process can increment its own entry, so a crashed process’s entry stops growing. The others don’t wait for it, and it restarts with the clock on its disk.",
+      },
+    },
+    {
+      fault: "network",
+      text: {
+        five: "A lost card tells you nothing. But news can still reach you through another friend.",
+        student:
+          "A lost message doesn’t affect the receiver’s clock. Entries still spread through other processes, and new events on opposite sides of a partition are concurrent.",
+      },
+    },
+    {
+      text: {
+        five: "When you get a card, you keep the bigger number for each friend. Then you add one to your own.",
+        student:
+          "A receiver takes the maximum of each entry and then increments its own, so its vector counts every event that happened before.",
+      },
+    },
+  ],
+  suggestions: [
+    {
+      done: "cut",
+      text: {
+        five: "Click the line between p and r to cut it. Does r still hear what p has done?",
+        student: "Cut the link between p and r. Does p’s entry in r’s clock keep growing?",
+      },
+    },
+    {
+      done: "crash",
+      text: {
+        five: "Click q to put that friend to sleep. Which numbers stop growing?",
+        student: "Crash q as well. Which entries stop growing?",
+      },
+    },
+    {
+      done: "rule merge-on-receive off",
+      text: {
+        five: "Use “Heal all” and turn off “merge on receive.” Which numbers still change?",
+        student: "Use “Heal all” and turn off merge on receive. Which entries still change?",
+      },
+    },
+  ],
+};

@@ -1,0 +1,39 @@
+/** A process that has forgotten its clock uses names twice; a verdict must tell the two events apart all the same. */
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { Run } from "../../sim/run.ts";
+import { parseScript } from "../../sim/script.ts";
+import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { scenario } from "./scenario.ts";
+
+function results(lines: string) {
+  const text = `scenario vector-clocks\nseed 1\nset workload off\n${lines}`;
+  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
+  run.seek(5 * SECOND);
+  return run.world.results;
+}
+
+test("two events of one name are told apart by their times", () => {
+  const [clockCondition] = results(
+    `rule durable-clock off
+    at 1s fire q nextEvent
+    at 1.5s crash q
+    at 1.6s restart q
+    at 2s fire q nextEvent`,
+  );
+  expect(clockCondition!.verdict).toBe("violated");
+  expect(clockCondition!.expert).toContain("q1 at 1.00 s → q1 at 2.00 s");
+  expect(clockCondition!.eli5).toContain("q1 at 1.00 s came before q1 at 2.00 s");
+});
+
+test("a process whose disk was wiped is not blamed: nothing was promised", () => {
+  for (const { verdict, expert = "Nothing was promised." } of results(
+    `at 1s fire q nextEvent
+    at 1.5s crash q
+    at 1.6s restart q wiped
+    at 2s fire q nextEvent`,
+  )) {
+    expect(verdict).not.toBe("violated");
+    expect(expert).toContain("Nothing was promised.");
+  }
+});

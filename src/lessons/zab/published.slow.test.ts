@@ -1,0 +1,46 @@
+/**
+ * What a crash leaves of two transactions. The other side of the comparison is `multi-paxos/published.slow.test.ts`.
+ * NETSPLIT_SAMPLE plays that many crashes.
+ */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
+import { tally, type Trials } from "../../sdk/crash-experiment.ts";
+import { scenarioNamedIn } from "../testing/named.ts";
+import { play } from "../testing/played.ts";
+import { scenario } from "./scenario.ts";
+
+const CRASHES = Number(process.env["NETSPLIT_SAMPLE"] ?? 400);
+
+function drill(lines: string, crashes: number) {
+  const run = play(scenario, `seed 1; set workload off; set drill on; loss all 30%${lines}`, 0);
+  const counted = () => tally(run.world.metrics[0] as Trials);
+  while (counted().crashes < crashes) run.seek(run.time + 100 * SECOND);
+  return { ...counted(), verdicts: run.world.results.map(({ verdict }) => verdict) };
+}
+
+test("at 30 % loss, the second transaction never survives without the first", () => {
+  const { crashes, secondOnly, verdicts } = drill("", CRASHES);
+  console.log(`second only: ${secondOnly} of ${crashes} crashes, 0 computed`);
+  expect(secondOnly).toBe(0);
+  expect(verdicts).toEqual(["holds", "holds", "holds"]);
+});
+
+test("the same drill finds it when followers accept gaps", () => {
+  expect(drill("; rule no-gaps off", 100).secondOnly).toBeGreaterThan(0);
+});
+
+test.each([
+  ["6-paxos-10", 1_800, 466, 7],
+  ["6-paxos-30", 1_000, 167, 14],
+  ["6-zab-30", 1_500, 205, 0],
+])(
+  "%s at %d s has the counts that its caption quotes",
+  async (name, seconds, crashes, secondOnly) => {
+    const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
+    const named = await scenarioNamedIn(text);
+    const { world } = play(named, `../../zab/runs/${name}.txt`, seconds);
+    const trials = world.metrics[named.metrics.findIndex(({ id }) => id === "drill")] as Trials;
+    expect(tally(trials)).toEqual({ crashes, secondOnly });
+  },
+);

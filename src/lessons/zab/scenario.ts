@@ -1,0 +1,77 @@
+/** Three or five servers keep a counter by Zab, and two clients increment and read it. */
+import {
+  after,
+  drillMetric,
+  group,
+  ifFound,
+  inCircle,
+  isolate,
+  lesson,
+  presetsOf,
+  SECOND,
+  serviceLinks,
+  USUAL_FAULTS,
+  type World,
+} from "#sdk";
+import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
+import counterexamples from "./counterexamples.json" with { type: "json" };
+import { parameters, rules } from "../../protocols/zab/text.ts";
+import { presetTexts } from "./text.ts";
+import { epochs } from "../../protocols/zab/figures.ts";
+import { monitors } from "../../protocols/zab/invariants.ts";
+import { serverNode } from "../../protocols/zab/server.ts";
+import { servers } from "../../protocols/zab/state.ts";
+import { legend, renderers } from "../../protocols/zab/view.ts";
+import { lab } from "./lab.ts";
+
+function ensemble(size: number) {
+  const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
+  return {
+    nodes: [
+      ...group(ids, { kind: "server", behavior: serverNode }),
+      ...group(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
+    ],
+    layout: { ...inCircle(ids, { rx: 0.3 }), c1: { x: 0.08, y: 0.16 }, c2: { x: 0.92, y: 0.88 } },
+    faults: { ...USUAL_FAULTS, stall: true, down: (size - 1) / 2 },
+  };
+}
+
+const leaderOf = (world: World) =>
+  servers.all(world).find(({ status, stateName }) => status === "up" && stateName === "broadcast")
+    ?.spec.id ?? null;
+
+const presets = presetsOf(presetTexts, {
+  "crash-leader": ifFound(leaderOf, (leader, world) => [
+    `crash ${leader}`,
+    after(world, 6_000, `restart ${leader}`),
+  ]),
+  "isolate-leader": ifFound(leaderOf, (leader, world) => [
+    isolate(world, leader, "c1"),
+    after(world, 6_000, "heal"),
+  ]),
+  drill: ["set drill on", "set workload off", "loss all 30%"],
+});
+
+const latencies = serviceLinks([80_000, 120_000], [50_000, 80_000]);
+
+export const scenario = lesson({
+  id: "zab",
+  ...ensemble(3),
+  variant: (choices) => ensemble(Number(choices["servers"])),
+  links(from, to) {
+    const link = latencies(from, to);
+    return link && { ...link, order: "fifo" };
+  },
+  parameters,
+  rules,
+  monitors,
+  metrics: [drillMetric("Zab", () => 0), epochs],
+  dashboard: ["epochs", "drill"],
+  operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),
+  renderers,
+  legend,
+  presets,
+  recovery: 15 * SECOND,
+  lab,
+  counterexamples,
+});

@@ -1,7 +1,0 @@
-/** A lesson in scenes, as `build/lessons.ts` reads it. */
-declare module "*/lesson.md" {
-  import type { SceneLesson } from "#src/sdk/teaching/scenes.ts";
-
-  const lesson: SceneLesson;
-  export default lesson;
-}

@@ -1,0 +1,102 @@
+/** Repair must make the copies equal, without bringing back a deleted row or spreading a damaged one. */
+import {
+  assuming,
+  causeOf,
+  clocksAgree,
+  convergence,
+  defineChecks,
+  disksSurvive,
+  formatSeconds,
+  HOLDS,
+  nodesOf,
+  outOfModel,
+  SECOND,
+  violated,
+  type CheckResult,
+  type EventId,
+  type Happened,
+  type Micros,
+  type World,
+} from "#sdk";
+import { invariantInfo, results, type Keyed, type logEvents } from "./text.ts";
+import { REPLICA, type Replica, type ReplicaMessage } from "./replica.ts";
+import { GRACE, isIntact, type Rows } from "./rows.ts";
+import { isNumbered } from "./table.ts";
+
+const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents, ReplicaMessage>();
+export const replicas = nodesOf<Replica>(REPLICA);
+
+const NONE: Rows = {};
+export const rowsAt = (world: World, id: string) => replicas.knownTo(world.node(id)).rows ?? NONE;
+
+interface Deletes {
+  /** The newest tombstone that each replica has ever had, by replica and key. */
+  readonly had: Readonly<Record<string, { readonly at: Micros; readonly event: EventId }>>;
+  readonly result: CheckResult;
+}
+
+function afterStoring(state: Deletes, row: Keyed, { node, id, time }: Happened<"log">): Deletes {
+  const name = `${node} ${row.key}`;
+  const tombstone = state.had[name];
+  if (row.value === null && row.at > (tombstone?.at ?? -Infinity))
+    return { ...state, had: { ...state.had, [name]: { at: row.at, event: id } } };
+  if (row.value === null || !tombstone || row.at > tombstone.at) return state;
+  if (state.result.verdict === "violated") return state;
+  const sentences = results.resurrected(node, row, tombstone.at);
+  const { result } = violated({ ...sentences, nodes: [node], events: [tombstone.event, id] });
+  const late = time - tombstone.at >= GRACE;
+  return { ...state, result: late ? outOfModel(result, results.tooLate) : result };
+}
+
+const staysDeleted = defineMonitor<Deletes>({
+  ...invariantInfo.staysDeleted,
+  start: () => ({ had: {}, result: HOLDS }),
+  on: { log: { written: afterStoring, stored: afterStoring } },
+  check: ({ result }) => result,
+});
+
+const damageContained = defineInvariant<null>({
+  ...invariantInfo.damageContained,
+  start: () => null,
+  on: {
+    send: {
+      ClientReply(_, { reads: key }, { node, id }, world) {
+        const row = key === undefined ? undefined : rowsAt(world, node)[key];
+        if (!row || isIntact(row)) return null;
+        return violated({ ...results.served(node, key!, row), nodes: [node], events: [id] });
+      },
+    },
+  },
+  step(_, step) {
+    const [before, after] = [replicas.memoryBefore(step), replicas.memoryOf(step.node)];
+    if (!before || !after || before.rows === after.rows) return null;
+    if (!step.events.some(({ type }) => type === "deliver")) return null;
+    const spoiled = Object.entries(after.rows).find(([key, row]) => {
+      const own = before.rows[key];
+      return own !== row && own?.at === row.at && isIntact(own) && !isIntact(row);
+    });
+    if (!spoiled) return null;
+    const sentences = results.spread(after.id, ...spoiled);
+    return violated({ ...sentences, nodes: [after.id], events: [causeOf(step)] });
+  },
+});
+
+/** Versions are compared, not values: a bit may flip at any moment, also just before the judge looks. */
+const converges = convergence({
+  kind: REPLICA,
+  guaranteed: ({ parameters }) => parameters["repair"] === "often",
+  within: 12 * SECOND,
+  trips: 40,
+  copies: (node) =>
+    Object.fromEntries(
+      Object.entries(replicas.knownTo(node).rows ?? NONE)
+        .filter(([key, { value }]) => value !== null && !isNumbered(key))
+        .map(([key, { at }]) => [key, `the version of ${formatSeconds(at)}`]),
+    ),
+});
+
+export const monitors = [
+  assuming(staysDeleted, disksSurvive, clocksAgree),
+  damageContained,
+  converges,
+];

@@ -1,0 +1,38 @@
+/** A Merkle tree over a replica's rows: a leaf is the hash of its rows, any other node the hash of its two children. */
+import { fingerprint, mix } from "#sdk";
+import type { Rows } from "./rows.ts";
+import { leafOf, type Shape } from "./table.ts";
+
+/** The hashes of each level by their places, the root's level first. A node without stored rows is left out and counts as 0. */
+type Tree = readonly ReadonlyMap<number, number>[];
+
+function build(rows: Rows, shape: Shape): Tree {
+  const leaves = new Map<number, number>();
+  for (const [key, { value, at }] of Object.entries(rows)) {
+    const leaf = leafOf(key, shape);
+    // A sum, so that the order of the rows does not matter.
+    leaves.set(
+      leaf,
+      ((leaves.get(leaf) ?? 0) + fingerprint(`${key} ${at} ${JSON.stringify(value)}`)) >>> 0,
+    );
+  }
+  const levels = [leaves];
+  while (levels.length <= shape.depth) {
+    const [below, above] = [levels[0]!, new Map<number, number>()];
+    for (const child of below.keys()) {
+      const [left = 0, right = 0] = [below.get(child & ~1), below.get(child | 1)];
+      above.set(child >> 1, mix(mix(left + 1) ^ right) >>> 0);
+    }
+    levels.unshift(above);
+  }
+  return levels;
+}
+
+/** Rows are immutable, so each state of a table needs its tree only once. */
+const built = new WeakMap<Rows, Tree>();
+
+/** The hash at a place of a level. Hashes have 32 bits and are not cryptographic. */
+export function hashAt(rows: Rows, shape: Shape, level: number, place: number): number {
+  if (built.get(rows)?.length !== shape.depth + 1) built.set(rows, build(rows, shape));
+  return built.get(rows)![level]!.get(place) ?? 0;
+}

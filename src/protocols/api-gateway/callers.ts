@@ -1,0 +1,74 @@
+/** Who calls the API: apps, which wait for each answer, and a bot, which sends at a fixed rate and ignores the answers. */
+import {
+  defineClient,
+  listProtocol,
+  pick,
+  SECOND,
+  type ClientConfig,
+  type NodeId,
+  type Settings,
+} from "#sdk";
+import { API_KEYS, ROUTES, type ApiRequest } from "./api.ts";
+
+type AppConfig = ClientConfig & Pick<ApiRequest, "apiKey">;
+
+export const appConfig = (apiKey: string): AppConfig => ({
+  apiKey,
+  servers: "gateway",
+  thinkLow: 3 * SECOND,
+  thinkHigh: 5 * SECOND,
+  attempt: 2 * SECOND,
+  timeout: 3.5 * SECOND,
+  retry: SECOND,
+});
+
+export const appNode = defineClient<AppConfig, object>({
+  remembers: () => ({}),
+  thinks: (_, random) => ({ f: "request", key: pick(random, Object.keys(ROUTES)) }),
+  adds: ({ config: { apiKey } }) => ({ apiKey }),
+});
+
+export interface Bot extends Pick<Settings, "parameters"> {
+  /** It uses them in turn. */
+  readonly gateways: readonly NodeId[];
+  readonly sent: number;
+}
+
+const kit = listProtocol<Bot, Record<never, never>, ApiRequest>()({
+  guards: {
+    on: ({ parameters }) => parameters["bot"] !== "0",
+    off: ({ parameters }) => parameters["bot"] === "0",
+  },
+  delays: { nextRequest: ({ parameters }) => SECOND / Math.max(1, Number(parameters["bot"])) },
+});
+
+const send = [
+  kit.send(({ gateways, sent }) => ({
+    to: gateways[sent % gateways.length]!,
+    message: {
+      type: "ClientRequest",
+      op: sent + 1,
+      operation: { f: "request", key: "films" },
+      apiKey: API_KEYS.bot,
+    },
+  })),
+  kit.assign(({ sent }) => ({ sent: sent + 1 })),
+];
+
+export const botNode = kit.machine({
+  id: "bot",
+  context: ({ input }) => ({
+    parameters: input.settings.parameters,
+    gateways: input.members["gateway"]!,
+    sent: 0,
+  }),
+  on: { settings: { actions: kit.learnSettings({ bot: ["nextRequest"] }) } },
+  initial: "idle",
+  states: {
+    idle: { always: { guard: "on", target: "sending" } },
+    sending: {
+      always: { guard: "off", target: "idle" },
+      after: { nextRequest: { actions: [...send, kit.restart("nextRequest")] } },
+    },
+  },
+});

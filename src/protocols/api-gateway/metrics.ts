@@ -1,0 +1,141 @@
+/** How many of the bot’s requests really pass, beside the formula; and tables of what the first gateway knows. */
+import {
+  axis,
+  defineChecks,
+  measured,
+  metricValue,
+  MINUTE,
+  picture,
+  published,
+  SECOND,
+  type Micros,
+  type Table,
+  type TableRow,
+  type World,
+} from "#sdk";
+import { API_KEYS, CANARY, ROUTES, STABLE } from "./api.ts";
+import type { logEvents } from "./text.ts";
+import { gateways, resultsOf, type Gateway } from "./gateway.ts";
+import { limiterOf } from "./limiters.ts";
+import { clocksOf } from "./invariants.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+const row = (label: string, ...values: readonly (number | string)[]): TableRow => ({
+  label,
+  cells: values.map((value) => ({ text: String(value) })),
+});
+
+/** The bot’s requests that any gateway has forwarded, in true time. */
+interface Passed {
+  /** Those of the last 60 s. */
+  readonly times: readonly Micros[];
+  /** The most within 1 s, and within 60 s. */
+  readonly second: number;
+  readonly minute: number;
+  readonly curve: readonly (readonly [seconds: number, inLastMinute: number])[];
+}
+
+const MAX_POINTS = 500;
+/** Refused requests extend the curve at most this often, in seconds, which keeps a flood cheap. */
+const RESOLUTION = 0.03;
+
+function count(before: Passed, now: Micros, added: readonly Micros[]): Passed {
+  const [last = 0] = before.curve.at(-1) ?? [];
+  if (added.length === 0 && now / SECOND - last < RESOLUTION) return before;
+  const times = [...before.times.filter((time) => now - time <= MINUTE), ...added];
+  // A flat stretch needs only its two ends.
+  const flat = [-1, -2].every((i) => before.curve.at(i)?.[1] === times.length);
+  return {
+    times,
+    second: Math.max(before.second, times.filter((time) => now - time <= SECOND).length),
+    minute: Math.max(before.minute, times.length),
+    curve: [
+      ...before.curve.slice(-MAX_POINTS, flat ? -1 : undefined),
+      [now / SECOND, times.length],
+    ],
+  };
+}
+
+const boundOf = (span: Micros, world: World): number =>
+  gateways.all(world).length * limiterOf(world.settings).bound(span);
+
+export const worst = defineMetric<Passed>({
+  id: "worst",
+  start: () => ({ times: [], second: 0, minute: 0, curve: [] }),
+  on: {
+    log: {
+      forwarded: (all, { client }, { time }) => (client === "bot" ? count(all, time, [time]) : all),
+      throttled: (all, { client }, { time }) => (client === "bot" ? count(all, time, []) : all),
+    },
+  },
+  read: ({ minute }) => [metricValue("minute", "bot’s peak in 60 s", minute)],
+  figure: ({ second, minute }, world) => ({
+    type: "table",
+    title: "The most that the bot got through",
+    columns: ["measured", "computed"],
+    rows: [
+      row("in 1 s", second, boundOf(SECOND, world)),
+      row("in 60 s", minute, boundOf(MINUTE, world)),
+    ],
+  }),
+  plots({ curve, minute }, { settings }) {
+    const limit = curve.map(([x]) => [x, Number(settings.parameters["limit"])] as const);
+    return [
+      {
+        id: "passed",
+        title: "Let through in the last 60 s",
+        x: axis("time", { unit: "s" }),
+        y: axis("requests", {
+          from: 0,
+          to: 1.2 * Math.max(minute, Number(settings.parameters["limit"])),
+        }),
+        series: [
+          measured("bot", "bot", "steps", curve),
+          published("limit", "limit", "line", limit),
+        ],
+      },
+    ];
+  },
+});
+
+const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table, "type">) =>
+  picture(id, (world) => {
+    const gateway = gateways.memoryOf(gateways.one(world));
+    return gateway && { type: "table", ...draw(gateway, world) };
+  });
+
+export const routes = table("routes", () => ({
+  title: "Routes of g1: path and service",
+  rows: Object.entries(ROUTES).map(([path, service]) => row(`/${path}`, service)),
+}));
+
+export const issued = table("issued", () => ({
+  title: "API keys that g1 knows",
+  rows: Object.entries(API_KEYS).map(([owner, apiKey]) => row(owner, apiKey)),
+}));
+
+/** Up to this limit, each token is drawn. */
+const DRAWN = 3;
+
+export const allowance = table("allowance", (gateway, world) => ({
+  title: gateway.parameters["limiter"] === "bucket" ? "Tokens at g1" : "Requests left at g1",
+  rows: Object.entries(API_KEYS).map(([owner, apiKey]) => {
+    const clocks = clocksOf(gateways.one(world), world);
+    const left = Math.floor(limiterOf(gateway).left(gateway.counters[apiKey] ?? [], clocks));
+    const length = Number(gateway.parameters["limit"]);
+    if (length > DRAWN) return row(owner, left);
+    const cells: TableRow["cells"] = Array.from({ length }, (_, i) =>
+      i < left ? { text: "●", tone: "leader" } : { text: "○", state: "open" },
+    );
+    return { label: owner, cells, note: `${left} left` };
+  }),
+}));
+
+export const versions = table("versions", (gateway) => ({
+  title: "Results at g1, by version",
+  columns: ["OK", "failed"],
+  rows: [STABLE, CANARY].map((id) =>
+    row(id, resultsOf(gateway, id).ok, resultsOf(gateway, id).failed),
+  ),
+}));

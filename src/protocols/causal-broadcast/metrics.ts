@@ -1,0 +1,148 @@
+/** What each member's screen shows, and how often the first answer to a question overtakes it, beside the formula. */
+import {
+  commonLatency,
+  defineChecks,
+  metricValue,
+  nodesOf,
+  picture,
+  plural,
+  ruleOn,
+  share,
+  type NodeId,
+  type TableCell,
+  type World,
+} from "#sdk";
+import type { logEvents } from "./text.ts";
+import { idOf, isSame, formatStamp, type PostId } from "./post.ts";
+import { MEMBER, thinkingOf, type ChatMessage, type Member } from "./machine.ts";
+import { HOLD_BACK_QUEUE } from "./rules.ts";
+import { colorOf } from "./view.ts";
+
+const members = nodesOf<Member>(MEMBER);
+
+export const chats = picture("chats", (world) => ({
+  type: "table",
+  title: "Each one’s chat, in the order shown",
+  rows: members.all(world).map((node) => {
+    const { chat = [], queue = [], vector } = members.knownTo(node);
+    const cells: TableCell[] = [
+      ...chat.map((post) => ({ text: post.text, epoch: colorOf(post) })),
+      ...queue.slice(0, 2).map(({ text }) => ({ text, state: "open" as const })),
+    ];
+    return { label: node.spec.id, cells, note: vector ? formatStamp(vector) : "down" };
+  }),
+}));
+
+/** Where a race ends: at a member's network card, or on its screen. */
+type Goal = "received" | "delivered";
+
+/** A question and its first answer race to each member who wrote neither. */
+interface Race extends Readonly<Record<Goal, Readonly<Record<NodeId, "question" | "decided">>>> {
+  readonly question: PostId;
+  readonly answer?: PostId;
+}
+
+/** Of so many races, each to one member, the answer has won so many. */
+interface Score {
+  readonly races: number;
+  readonly overtaken: number;
+}
+
+interface Overtaking extends Readonly<Record<Goal, Score>> {
+  readonly open: readonly Race[];
+  /** How many have been answered. */
+  readonly questions: number;
+}
+
+/** Races that are still undecided after so many newer questions are left out. */
+const WATCHED = 16;
+const NO_RACES: Score = { races: 0, overtaken: 0 };
+const NOTHING: Overtaking = { open: [], questions: 0, received: NO_RACES, delivered: NO_RACES };
+
+const amend = ({ open }: Overtaking, race: Race, change: Partial<Race>) =>
+  open.map((other) => (other === race ? { ...race, ...change } : other));
+
+/** A member has got a message. A race counts when the answer is there: so its author, who never gets it, is left out. */
+function reach(state: Overtaking, goal: Goal, post: PostId, node: NodeId): Overtaking {
+  const race = state.open.find(
+    (candidate) => isSame(post, candidate.question) || isSame(post, candidate.answer),
+  );
+  if (!race || node === race.question.sender || race[goal][node] === "decided") return state;
+  const isQuestion = isSame(post, race.question);
+  const stands = { ...race[goal], [node]: isQuestion ? "question" : "decided" };
+  const open = amend(state, race, { [goal]: stands });
+  if (isQuestion) return { ...state, open };
+  const { races, overtaken } = state[goal];
+  const won = race[goal][node] === undefined;
+  return { ...state, open, [goal]: { races: races + 1, overtaken: overtaken + Number(won) } };
+}
+
+/**
+ * The chance that the answer is received first; null unless all delays are alike and exponential. Such a delay has no memory: once the
+ * answer has set out, and has passed the fixed part of its delay, a question that is still on its way is as likely to lose as to win.
+ * When the first reader gets it, it is still on its way to all others; when a given friend does, to half of them.
+ */
+function chanceOf({ network, settings }: World): number | null {
+  const delay = commonLatency(network);
+  if (delay?.type !== "exponential") return null;
+  const atOnce = settings.parameters["answers"] === "friend" ? 1 / 4 : 1 / 2;
+  return atOnce * Math.exp(-(thinkingOf(settings) + delay.floor) / delay.mean);
+}
+
+const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
+
+export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMetric<Overtaking>({
+  id: "overtaking",
+  start: () => NOTHING,
+  on: {
+    // What was counted under other settings says nothing about these.
+    intervention: (state, { data: { what } }) =>
+      ["set", "rule", "latency"].includes(what.type) ? NOTHING : state,
+    deliver: { Post: (state, post, { node }) => reach(state, "received", post, node) },
+    log: {
+      delivered: (state, post, { node }) => reach(state, "delivered", post, node),
+      posted(state, post) {
+        if (!post.answers) {
+          const race = { question: idOf(post), received: {}, delivered: {} };
+          return { ...state, open: [...state.open, race].slice(-WATCHED) };
+        }
+        const race = state.open.find(({ question }) => isSame(question, post.answers));
+        if (!race || race.answer) return state;
+        const open = amend(state, race, { answer: idOf(post) });
+        return { ...state, open, questions: state.questions + 1 };
+      },
+    },
+  },
+  read({ received, delivered }, world) {
+    const chance = chanceOf(world);
+    return [
+      share("received", "answer received first", received.overtaken, received.races),
+      metricValue("computed", "computed", chance && Math.round(100 * chance), { unit: "%" }),
+      share("delivered", "answer delivered first", delivered.overtaken, delivered.races),
+    ];
+  },
+  figure(state, world) {
+    if (state.delivered.races === 0) return null;
+    const goals = ["received", "delivered"] as const;
+    const chance = chanceOf(world);
+    const computed = [chance, ruleOn(world.settings, HOLD_BACK_QUEUE) ? 0 : chance];
+    return {
+      type: "table",
+      title: `${plural(state.questions, "{n} question", "{n} questions")}: the answer was first`,
+      columns: goals,
+      rows: [
+        {
+          label: "counted",
+          cells: goals.map((goal) => ({
+            text: percent(state[goal].overtaken / Math.max(1, state[goal].races)),
+            tone: "leader",
+          })),
+        },
+        {
+          label: "computed",
+          cells: computed.map((value) => (value === null ? null : { text: percent(value) })),
+        },
+      ],
+    };
+  },
+});

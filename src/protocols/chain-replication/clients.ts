@@ -1,0 +1,76 @@
+/** Who asks the chain: clients with one operation at a time, and a web server that sends more reads than it can serve. */
+import {
+  defineClient,
+  drawAgain,
+  listProtocol,
+  nextDataOperation,
+  pick,
+  SECOND,
+  type ClientConfig,
+  type Settings,
+} from "#sdk";
+import type { logEvents } from "./text.ts";
+import { MASTER, SERVER, type Chain, type ChainMessage, type ReceivedMessage } from "./messages.ts";
+import { readsAnywhere } from "./server.ts";
+
+export const keys = ["x", "y"];
+
+export const clientConfig: ClientConfig = {
+  servers: SERVER,
+  thinkLow: SECOND / 10,
+  thinkHigh: SECOND / 2,
+  attempt: 2 * SECOND,
+  timeout: 8 * SECOND,
+  retry: SECOND / 4,
+};
+
+/** c1 mostly writes, c2 mostly reads. A client learns the chain from the answers that it gets. */
+export const clientNode = defineClient<
+  ClientConfig,
+  Pick<Chain, "chain"> & Pick<Settings, "rules">
+>({
+  remembers: ({ settings }, _, chain) => ({ chain, rules: settings.rules }),
+  thinks: ({ op, id }, random) =>
+    nextDataOperation({ type: "data", keys, reads: id === "c1" ? 0.2 : 0.95 }, random, op + 1, id),
+  asks(client, { f }, random) {
+    if (f === "write") return client.chain[0]!;
+    return readsAnywhere(client) ? pick(drawAgain(random, 3), client.chain) : client.chain.at(-1)!;
+  },
+  learns: (_, __, { chain }: ReceivedMessage<"ClientReply">) => ({ chain }),
+});
+
+/** Reads a second. They are for a key that nobody writes. */
+const OFFERED = 12_000;
+
+export type Web = Chain & Settings;
+
+const { machine, assign, send, broadcast, restart } = listProtocol<
+  Web,
+  typeof logEvents,
+  ChainMessage
+>()({
+  guards: { "not older": (web, { epoch }: ReceivedMessage<"Chain">) => epoch >= web.epoch },
+  delays: { nextBatch: () => SECOND / 2 },
+});
+
+const askMaster = send(() => ({ to: MASTER, message: { type: "GetChain" } }));
+const sendBatch = broadcast((web) => {
+  const to = readsAnywhere(web) ? web.chain : web.chain.slice(-1);
+  return { to, message: { type: "Reads", count: Math.floor(OFFERED / 2 / to.length) } };
+});
+
+export const webNode = machine({
+  id: "web",
+  context: ({ input }) => ({ ...input.settings, epoch: 0, chain: [] }),
+  entry: askMaster,
+  after: { nextBatch: { actions: [sendBatch, askMaster, restart("nextBatch")] } },
+  on: {
+    Chain: {
+      guard: "not older",
+      target: ".reading",
+      actions: assign((_, { epoch, chain }: ReceivedMessage<"Chain">) => ({ epoch, chain })),
+    },
+  },
+  initial: "starting",
+  states: { starting: {}, reading: {} },
+});

@@ -1,0 +1,65 @@
+/** What must hold, however the chain breaks and mends. */
+import {
+  assuming,
+  defineChecks,
+  disksSurvive,
+  driftWithin,
+  linearizable,
+  nodesOf,
+  USUAL_FAULTS,
+  violated,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { card, diverged, type logEvents } from "./text.ts";
+import type { Master } from "./master.ts";
+import { MASTER, SERVER } from "./messages.ts";
+import { commit, EMPTY, lastSeq } from "./replica.ts";
+import type { Server } from "./server.ts";
+
+export const servers = nodesOf<Server>(SERVER);
+const masters = nodesOf<Master>(MASTER);
+
+/** The chain as the master has decided it. */
+export const chainIn = (world: World) =>
+  masters.knownTo(world.node(MASTER)).chain ?? servers.names(world);
+
+function replicaOf(world: World, id: NodeId | undefined) {
+  const { complete, replica = EMPTY } = id ? servers.knownTo(world.node(id)) : {};
+  return complete ? replica : null;
+}
+
+/** Histories are not kept, so values are compared: a server's must be what its predecessor's were after the same update. */
+const updatePropagation = defineChecks<typeof logEvents>().defineInvariant<null>({
+  ...card,
+  assumes: [disksSurvive],
+  start: () => null,
+  on: {
+    log: {
+      stored(_, __, { id, node }, world) {
+        const chain = chainIn(world);
+        const before = chain[chain.indexOf(node) - 1];
+        const [own, theirs] = [replicaOf(world, node), replicaOf(world, before)];
+        if (!own || !theirs) return null;
+        const seq = lastSeq(own);
+        const [has, due] = [commit(own).values, commit(theirs, seq).values];
+        const key = Object.keys({ ...has, ...due }).find(
+          (candidate) => has[candidate] !== due[candidate],
+        );
+        if (key === undefined) return null;
+        const sentences = diverged(node, before!, seq, key, has[key], due[key]);
+        return violated({ ...sentences, nodes: [before!, node], events: [id] });
+      },
+    },
+  },
+});
+
+export const monitors = [
+  assuming(
+    // Promised from the start, so it never has to ask what is present.
+    linearizable({ invariant: () => "chain", present: () => new Map() }),
+    disksSurvive,
+    driftWithin(USUAL_FAULTS.drift),
+  ),
+  updatePropagation,
+];

@@ -1,0 +1,192 @@
+/**
+ * Load and goodput over time. *Offered* is what the callers send, retries included; *goodput* what is answered in time; what the server
+ * does beside that is wasted on requests that nobody waits for any more.
+ */
+import {
+  axis,
+  badAbove,
+  defineChecks,
+  measured,
+  metricValue,
+  published,
+  SECOND,
+  share,
+  type LogEvents,
+  type Plot,
+  type QueueConfig,
+  type Request,
+  type World,
+} from "#sdk";
+import { speedOf } from "./server.ts";
+import { CALLER, mostAttempts, REJECTED } from "./state.ts";
+import { isServerFree, queueIn, serverIn } from "./selectors.ts";
+
+/** Requests, attempts, and what became of them. */
+interface Counts {
+  readonly asked: number;
+  readonly attempts: number;
+  readonly answered: number;
+  readonly failed: number;
+  readonly wasted: number;
+  /** Of the failed: refused by an open breaker while the server had a worker free. */
+  readonly needless: number;
+}
+
+const NOTHING: Counts = { asked: 0, attempts: 0, answered: 0, failed: 0, wasted: 0, needless: 0 };
+
+/** What happened in one second. */
+export interface Tally extends Counts {
+  /** Its number, from 0. */
+  readonly second: number;
+  /** What the server can serve in a second, and how many were there, both at the end of it. */
+  readonly capacity: number;
+  readonly queue: number;
+}
+
+/** The last minute and a half. */
+const KEPT = 90;
+/** Readings are over so many of the last seconds. */
+const RECENT = 5;
+
+function capacityOf(world: World): number {
+  const { workers, service } = serverIn(world).spec.config as QueueConfig;
+  const { status } = serverIn(world);
+  return status === "up" ? ((workers * SECOND) / service) * speedOf(world.settings) : 0;
+}
+
+function atSecond(tallies: readonly Tally[], world: World): readonly Tally[] {
+  const second = Math.floor(world.time / SECOND);
+  const last = tallies.at(-1);
+  const state = { capacity: capacityOf(world), queue: queueIn(world) };
+  if (last?.second === second) return [...tallies.slice(0, -1), { ...last, ...state }];
+  const fresh: Tally[] = [];
+  for (let each = (last?.second ?? -1) + 1; each <= second; each++)
+    fresh.push({ second: each, ...NOTHING, ...state });
+  return [...tallies, ...fresh].slice(-KEPT);
+}
+
+function counted(before: readonly Tally[], what: keyof Counts, world: World): readonly Tally[] {
+  const tallies = atSecond(before, world);
+  const last = tallies.at(-1)!;
+  return [...tallies.slice(0, -1), { ...last, [what]: last[what] + 1 }];
+}
+
+function sumOf(tallies: readonly Counts[]): Counts {
+  const sum = { ...NOTHING };
+  for (const tally of tallies)
+    for (const what of Object.keys(sum) as (keyof Counts)[]) sum[what] += tally[what];
+  return sum;
+}
+
+/** Requests, attempts, answers, failures and wasted work, second by second. */
+export const loadAndGoodput = defineChecks<LogEvents, Request>().defineMetric<readonly Tally[]>({
+  id: "load",
+  start: (world) => atSecond([], world),
+  on: {
+    call: (tallies, _, world) => counted(tallies, "asked", world),
+    return(tallies, { data: { outcome, data } }, world) {
+      const next = counted(tallies, outcome === "ok" ? "answered" : "failed", world);
+      const needless = data?.["reason"] === REJECTED && isServerFree(world);
+      return needless ? counted(next, "needless", world) : next;
+    },
+    send: { Request: (tallies, _, __, world) => counted(tallies, "attempts", world) },
+  },
+  step(tallies, { node, events }, world) {
+    const wasted =
+      node?.spec.kind === CALLER &&
+      events.some(({ type, data }) => type === "deliver" && data.message.type === "Response") &&
+      !events.some(({ type }) => type === "return");
+    return wasted ? counted(tallies, "wasted", world) : tallies;
+  },
+  read(state, world) {
+    const from = Math.floor(world.time / SECOND) - RECENT;
+    const recent = state.filter(({ second }) => second > from);
+    const { asked, attempts, answered, failed, wasted, needless } = sumOf(recent);
+    const ended = answered + failed;
+    return [
+      share("goodput", "answered in time", answered, ended, {
+        tone: (percent) => (percent >= 90 ? "good" : percent < 50 ? "bad" : "plain"),
+      }),
+      metricValue(
+        "amplification",
+        "attempts a request",
+        asked === 0 ? null : attempts / asked,
+        badAbove(1.3),
+      ),
+      share("wasted", "of the server’s work wasted", wasted, answered + wasted, badAbove(49)),
+      share("needless", "refused beside a free server", needless, ended, {
+        tone: needless > 0.1 * ended ? "bad" : "plain",
+      }),
+      metricValue("queue", "at the server", queueIn(world), badAbove(40)),
+    ];
+  },
+  plots(state, world) {
+    // The present second is not over yet.
+    const over = state.slice(0, -1);
+    const of = (what: keyof Tally) => over.map((tally) => [tally.second, tally[what]] as const);
+    const time = axis("time", { unit: "s" });
+    return [
+      {
+        id: "load",
+        title: "Load and goodput",
+        x: time,
+        y: axis("a second", { from: 0 }),
+        series: [
+          measured("attempts", "attempts", "steps", of("attempts")),
+          measured("asked", "requests", "steps", of("asked")),
+          measured("answered", "goodput", "steps", of("answered")),
+          published("capacity", "capacity", "steps", of("capacity")),
+        ],
+      },
+      {
+        id: "queue",
+        title: "Requests at the server",
+        x: time,
+        y: axis("requests", { from: 0 }),
+        series: [measured("queue", "at the server", "steps", of("queue"))],
+      },
+      amplification(over, world),
+    ];
+  },
+});
+
+/** Attempts a request where each attempt fails with probability `p`, independently, and there are `most` at most. */
+export function expectedAttempts(p: number, most: number): number {
+  let sum = 0;
+  for (let i = 0; i < most; i++) sum += p ** i;
+  return sum;
+}
+
+/** Measured over so many seconds each. */
+const BLOCK = 10;
+
+/** How retries multiply the load as more attempts fail, beside the geometric sum. */
+function amplification(over: readonly Tally[], world: World): Plot {
+  const most = mostAttempts(world.settings.parameters);
+  const ratios: (readonly [number, number])[] = [];
+  for (let i = 0; i + BLOCK <= over.length; i += BLOCK) {
+    const { attempts, asked, answered } = sumOf(over.slice(i, i + BLOCK));
+    if (attempts === 0 || asked === 0) continue;
+    const failed = Math.max(0, Math.min(1, 1 - answered / attempts));
+    ratios.push([Math.round(100 * failed), Math.round((100 * attempts) / asked) / 100]);
+  }
+  ratios.sort(([a], [b]) => a - b);
+  const expected = Array.from(
+    { length: 21 },
+    (_, i) => [5 * i, expectedAttempts(i / 20, most)] as const,
+  );
+  return {
+    id: "amplification",
+    title: "What retries make of the load",
+    x: axis("attempts that failed", { unit: "%", from: 0, to: 100 }),
+    y: axis("attempts a request", { from: 0, to: Math.max(2, most) }),
+    series: [
+      measured("measured", "this run, ten seconds each", "points", ratios),
+      published("geometric", "without breaker and budget: 1 + p + p² + …", "line", expected),
+      published("budget", "a budget of a tenth", "line", [
+        [0, 1.1],
+        [100, 1.1],
+      ]),
+    ],
+  };
+}

@@ -1,0 +1,175 @@
+/** The votes of the last rounds, and how many rounds each consensus has taken, beside the formula. */
+import {
+  axis,
+  defineChecks,
+  measured,
+  metricValue,
+  plural,
+  published,
+  type Happened,
+  type NodeId,
+  type TableCell,
+  type World,
+} from "#sdk";
+import type { logEvents, Stated } from "./text.ts";
+import type { Place } from "./machine.ts";
+import type { Bit, Group } from "./round.ts";
+import { chanceOfEscape, peers } from "./scheduler.ts";
+import { colorOf } from "./view.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+interface Round extends Place {
+  readonly votes: Readonly<Record<NodeId, Bit>>;
+  readonly decided: Bit | null;
+}
+
+const SHOWN = 5;
+
+/** Changes a round that is shown, or begins a later one. */
+function amend(
+  rounds: readonly Round[],
+  { instance, round }: Place,
+  change: (round: Round) => Partial<Round>,
+): readonly Round[] {
+  const last = rounds.at(-1);
+  if (last && instance < last.instance) return rounds;
+  const kept = last?.instance === instance ? rounds : [];
+  const all =
+    round > (kept.at(-1)?.round ?? 0)
+      ? [...kept.slice(1 - SHOWN), { instance, round, votes: {}, decided: null }]
+      : kept;
+  return all.map((other) => (other.round === round ? { ...other, ...change(other) } : other));
+}
+
+export const votes = defineMetric<readonly Round[]>({
+  id: "votes",
+  start: () => [],
+  on: {
+    log: {
+      voted: (rounds, said, { node }) =>
+        amend(rounds, said, (round) => ({ votes: { ...round.votes, [node]: said.value } })),
+      decided: (rounds, said) => amend(rounds, said, () => ({ decided: said.value })),
+    },
+  },
+  read: (rounds) => [metricValue("round", "round", rounds.at(-1)?.round ?? null)],
+  figure(rounds, world) {
+    const names = peers.names(world);
+    const cell = (vote: Bit | undefined): TableCell | null =>
+      vote === undefined ? null : { text: String(vote), epoch: colorOf(vote) };
+    const rows = rounds.map((round) => ({
+      label: `round ${round.round}`,
+      cells: names.map((id) => cell(round.votes[id])),
+      ...(round.decided !== null && { note: `decides ${round.decided}` }),
+    }));
+    const none = [{ label: "round 1", cells: names.map(() => null) }];
+    return { type: "table", title: "Votes", columns: names, rows: rows.length > 0 ? rows : none };
+  },
+});
+
+export interface Lengths {
+  /** The last instance that was counted, or during which a setting changed. */
+  readonly counted: number;
+  readonly begun: number;
+  /** How many instances were decided in each round, since the last change of a setting. */
+  readonly byRound: Readonly<Record<number, number>>;
+}
+
+export function summaryOf({ byRound }: Lengths): { readonly count: number; readonly mean: number } {
+  const all = Object.entries(byRound);
+  const count = all.reduce((sum, [, times]) => sum + times, 0);
+  return {
+    count,
+    mean: all.reduce((sum, [round, times]) => sum + Number(round) * times, 0) / count,
+  };
+}
+
+/** The chance of each round after the first to decide; null where the formula does not apply. */
+function chanceIn({ settings: { parameters }, nodes }: World): number | null {
+  const applies =
+    nodes.every(({ status }) => status === "up") &&
+    parameters["fallback"] === "coin" &&
+    parameters["scheduler"] === "hostile" &&
+    parameters["limit"] === "none" &&
+    parameters["inputs"]!.startsWith("most");
+  return applies ? chanceOfEscape(nodes[0]!.spec.config as Group) : null;
+}
+
+const tenths = (value: number): number => Math.round(10 * value) / 10;
+const PLOTTED = Array.from({ length: 15 }, (_, i) => i + 1);
+
+export const lengths = defineMetric<Lengths>({
+  id: "average",
+  start: () => ({ counted: 0, begun: 0, byRound: {} }),
+  on: {
+    intervention: (state, { data }: Happened<"intervention">) =>
+      data.what.type === "set" ? { ...state, counted: state.begun, byRound: {} } : state,
+    log: {
+      voted: (state, { instance }) =>
+        instance > state.begun ? { ...state, begun: instance } : state,
+      decided: (state, { instance, round }: Stated) =>
+        instance <= state.counted
+          ? state
+          : {
+              ...state,
+              counted: instance,
+              byRound: { ...state.byRound, [round]: (state.byRound[round] ?? 0) + 1 },
+            },
+    },
+  },
+  read(state, world) {
+    const [{ count, mean }, chance] = [summaryOf(state), chanceIn(world)];
+    if (count < 2) return [];
+    const computed =
+      chance === null ? [] : [metricValue("computed", "computed", tenths(1 + 1 / chance))];
+    return [metricValue("mean", "rounds on average", tenths(mean)), ...computed];
+  },
+  figure(state, world) {
+    const [{ count, mean }, chance] = [summaryOf(state), chanceIn(world)];
+    if (count === 0) return null;
+    const longest = Math.max(...Object.keys(state.byRound).map(Number));
+    return {
+      type: "table",
+      title: plural(count, "Rounds, in {n} decision", "Rounds, in {n} decisions"),
+      columns: ["average", "longest"],
+      rows: [
+        {
+          label: "measured",
+          cells: [
+            { text: mean.toFixed(1), tone: "leader" },
+            { text: String(longest), tone: "leader" },
+          ],
+        },
+        ...(chance === null
+          ? []
+          : [
+              {
+                label: "computed",
+                cells: [{ text: (1 + 1 / chance).toFixed(1) }, { text: "no limit" }],
+              },
+            ]),
+      ],
+    };
+  },
+  plots(state, world) {
+    const [{ count }, chance] = [summaryOf(state), chanceIn(world)];
+    if (count === 0) return [];
+    const percent = (share: (round: number) => number) =>
+      PLOTTED.map((round) => [round, tenths(100 * share(round))] as const);
+    const counted = percent((round) => (state.byRound[round] ?? 0) / count);
+    const formula = (p: number) =>
+      percent((round) => (round === 1 ? 0 : p * (1 - p) ** (round - 2)));
+    return [
+      {
+        id: "rounds",
+        title: "The round in which they decide",
+        x: axis("round"),
+        y: axis("of all decisions", { unit: "%", from: 0 }),
+        series: [
+          measured("run", "measured", "bars", counted),
+          ...(chance === null ? [] : [published("formula", "computed", "line", formula(chance))]),
+        ],
+      },
+    ];
+  },
+});

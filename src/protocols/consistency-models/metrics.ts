@@ -1,0 +1,219 @@
+/**
+ * What operations cost, beside what theory says they must (Attiya & Welch 1994), where messages take between d − u and d: a linearizable read
+ * takes at least u/4 and a write u/2 in the worst case; a read and a write together take at least d, when they are linearizable or sequentially
+ * consistent (Lipton & Sandberg 1988). Measured at the replica, which to theory is the process itself: from a request’s arrival to its answer.
+ * What a fault may have touched does not count, and whatever changes d or u begins the count anew.
+ */
+import {
+  axis,
+  defineChecks,
+  faultlessWhen,
+  measured,
+  MILLISECOND,
+  published,
+  span,
+  type ClientReply,
+  type ClientRequest,
+  type Latency,
+  type Micros,
+  type Network,
+  type Plot,
+  type VisualMetric,
+  type World,
+} from "#sdk";
+import type { logEvents } from "./text.ts";
+import { STORES, type Store } from "./store.ts";
+import { REPLICA } from "./selectors.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, ClientRequest | ClientReply>();
+
+/** How long messages between replicas take: at most d, at least d − u. */
+export interface Delays {
+  readonly d: Micros;
+  readonly u: Micros;
+}
+
+/** The least worst-case times that a store’s promise allows, in µs; null where theory asks for nothing. */
+export interface Bounds {
+  readonly read: Micros | null;
+  readonly write: Micros | null;
+  readonly together: Micros | null;
+}
+
+/** Attiya & Welch 1994; for both together Lipton & Sandberg 1988. */
+export function boundsOf(store: Store, { d, u }: Delays): Bounds {
+  switch (store) {
+    case "strong":
+      return { read: u / 4, write: u / 2, together: d };
+    case "sequential":
+      return { read: null, write: null, together: d };
+    default:
+      return { read: null, write: null, together: null };
+  }
+}
+
+/** The most that this lesson’s replicas need: to the sequencer and back, or nothing. */
+export function needsOf(store: Store, { d }: Delays): { read: Micros; write: Micros } {
+  return { read: store === "strong" ? 2 * d : 0, write: STORES.indexOf(store) < 2 ? 2 * d : 0 };
+}
+
+interface Cost {
+  readonly network: Network;
+  readonly delays: Delays;
+  /** By client and operation: when its request came. */
+  readonly arrived: Readonly<Record<string, Micros>>;
+  /** The longest of each kind so far; null before the first. */
+  readonly read: Micros | null;
+  readonly write: Micros | null;
+}
+
+const known = new WeakMap<Network, Delays>();
+
+/** Networks are immutable, so each is looked at once. */
+function delaysIn({ network, nodes }: World): Delays {
+  let delays = known.get(network);
+  if (delays === undefined) {
+    let [d, least] = [0, Infinity];
+    for (const [from, to] of network.directions()) {
+      if (nodes[from]!.spec.kind !== REPLICA || nodes[to]!.spec.kind !== REPLICA) continue;
+      const [low, high] = rangeOf(network.link(from, to)!.conditions.latency);
+      d = Math.max(d, high);
+      least = Math.min(least, low);
+    }
+    known.set(network, (delays = { d, u: d - least }));
+  }
+  return delays;
+}
+
+function rangeOf(latency: Latency): readonly [Micros, Micros] {
+  switch (latency.type) {
+    case "fixed":
+      return [latency.value, latency.value];
+    case "uniform":
+      return [latency.low, latency.high];
+    case "exponential":
+      // It has no most; its mean stands for it.
+      return [latency.floor, latency.floor + latency.mean];
+  }
+}
+
+const faultless = faultlessWhen(() => true);
+
+const inMs = (micros: Micros): number => micros / MILLISECOND;
+
+/** The meter of a store. */
+export function costOf(store: Store): VisualMetric<Cost> {
+  return defineMetric<Cost>({
+    id: "cost",
+    start: (world) => ({
+      network: world.network,
+      delays: delaysIn(world),
+      arrived: {},
+      read: null,
+      write: null,
+    }),
+    on: {
+      intervention: (cost, { data }) =>
+        data.what.type === "client" ? cost : { ...cost, arrived: {} },
+      deliver: {
+        ClientRequest(cost, { op }, { peer, time }, world) {
+          const name = `${peer} ${op}`;
+          return faultless(world) && cost.arrived[name] === undefined
+            ? { ...cost, arrived: { ...cost.arrived, [name]: time } }
+            : cost;
+        },
+      },
+      return(cost, { node, data }) {
+        const { [`${node} ${data.op}`]: _, ...arrived } = cost.arrived;
+        return { ...cost, arrived };
+      },
+      send: {
+        ClientReply(cost, { op }, { peer, time }, world) {
+          const began = cost.arrived[`${peer} ${op}`];
+          const call = world.node(peer).calls.find((candidate) => candidate.op === op);
+          if (began === undefined || !call) return cost;
+          const f = call.operation.f === "read" ? "read" : "write";
+          return time - began > (cost[f] ?? -1) ? { ...cost, [f]: time - began } : cost;
+        },
+      },
+    },
+    step(cost, _, world) {
+      const { network } = world;
+      if (network === cost.network) return cost;
+      const delays = delaysIn(world);
+      const same = delays.d === cost.delays.d && delays.u === cost.delays.u;
+      return { ...cost, network, delays, ...(same ? {} : { read: null, write: null }) };
+    },
+    read: ({ read, write, delays }) => [
+      span("slowest-read", "slowest read", read),
+      span("slowest-write", "slowest write", write),
+      span("bound", "together, at least", boundsOf(store, delays).together ?? 0),
+    ],
+    plots: (cost) => [operations(store, cost), stores(store, cost)],
+  });
+}
+
+function sumOf({ read, write }: Pick<Cost, "read" | "write">): Micros | null {
+  return read === null || write === null ? null : read + write;
+}
+
+/** The values that are known, each at its place. */
+function points(values: readonly (Micros | null)[]): (readonly [number, number])[] {
+  return values.flatMap((value, i) => (value === null ? [] : [[i, inMs(value)] as const]));
+}
+
+function operations(store: Store, cost: Cost): Plot {
+  const least = boundsOf(store, cost.delays);
+  const most = needsOf(store, cost.delays);
+  return {
+    id: "operations",
+    title: "What an operation costs, at worst",
+    x: axis("", { names: ["read", "write", "read and write"] }),
+    y: axis("at the replica", { unit: "ms", from: 0, to: inMs(4 * cost.delays.d) }),
+    series: [
+      measured("measured", "this run", "bars", points([cost.read, cost.write, sumOf(cost)])),
+      published(
+        "least",
+        "no algorithm does with less",
+        "steps",
+        points([least.read ?? 0, least.write ?? 0, least.together ?? 0]),
+      ),
+      published(
+        "most",
+        "this one needs no more",
+        "points",
+        points([most.read, most.write, sumOf(most)]),
+      ),
+    ],
+  };
+}
+
+function stores(store: Store, cost: Cost): Plot {
+  const { delays } = cost;
+  return {
+    id: "stores",
+    title: "A read and a write, store by store",
+    x: axis("", { names: STORES }),
+    y: axis("at worst", { unit: "ms", from: 0, to: inMs(4 * delays.d) }),
+    series: [
+      measured(
+        "measured",
+        "this run",
+        "bars",
+        points(STORES.map((other) => (other === store ? sumOf(cost) : null))),
+      ),
+      published(
+        "least",
+        "no algorithm does with less",
+        "steps",
+        points(STORES.map((other) => boundsOf(other, delays).together ?? 0)),
+      ),
+      published(
+        "most",
+        "these need no more",
+        "points",
+        points(STORES.map((other) => sumOf(needsOf(other, delays)))),
+      ),
+    ],
+  };
+}

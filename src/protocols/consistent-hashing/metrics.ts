@@ -1,0 +1,244 @@
+/** What comes and goes costs, and how evenly keys lie, beside what is published of both. */
+import {
+  axis,
+  capacityOf,
+  defineChecks,
+  expectedSpread,
+  fingerprint,
+  measured,
+  metricValue,
+  published,
+  spreadOf,
+  virtualNodes,
+  type NodeId,
+  type Plot,
+  type Series,
+  type World,
+} from "#sdk";
+import { cameOrWent } from "./invariants.ts";
+import type { Change, HashingMessage, NewView, Transfer } from "./messages.ts";
+import type { logEvents } from "./text.ts";
+import { NODE } from "./node-state.ts";
+import {
+  expectedMoves,
+  movedBetween,
+  PLACEMENT_NAMES,
+  PLACEMENTS,
+  type Placement,
+} from "./placement.ts";
+import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, HashingMessage>();
+
+const percent = (part: number, whole: number): number => (100 * part) / whole;
+
+/** To a tenth, as a curve shows it. */
+const rounded = (value: number): number => Math.round(10 * value) / 10;
+
+// ── Keys that move ────────────────────────────────────────────────────────────────────────────────────────────
+
+/** What one change has moved so far. */
+interface Moved {
+  readonly change: Change;
+  readonly keys: ReadonlySet<string>;
+}
+
+interface Moves {
+  readonly last: Moved | null;
+  /** The last join or leave under each placement. */
+  readonly turns: Partial<Readonly<Record<Placement, Moved>>>;
+}
+
+/** How many members there are with the one that comes or goes; null where nobody does. */
+function largerOf(change: Change): number | null {
+  const turn = cameOrWent(change);
+  if (turn === null || (turn.came ?? turn.went) === null) return null;
+  return Math.max(change.before!.members.length, change.now.members.length);
+}
+
+/** The share of keys that are expected to move with a change, in percent; null where there is no formula. */
+function expectedOf(change: Change, placement: Placement): number | null {
+  const larger = largerOf(change);
+  const share = larger === null ? null : expectedMoves(placement, larger);
+  return share === null ? null : 100 * share;
+}
+
+/** The keys that the last change has moved, beside the share that the literature expects. */
+export const keysMoved = defineMetric<Moves>({
+  id: "moved",
+  start: () => ({ last: null, turns: {} }),
+  on: { send: { NewView: follow, Transfer: follow } },
+  read({ last }, world) {
+    const expected = last === null ? null : expectedOf(last.change, last.change.now.placement);
+    const moved = last === null ? null : percent(last.keys.size, keysIn(world));
+    return [
+      metricValue("moved", "keys moved", moved, {
+        unit: "%",
+        tone: moved === null ? "plain" : moved > 50 ? "bad" : "good",
+      }),
+      metricValue("expected", "published", expected, { unit: "%" }),
+    ];
+  },
+  plots({ last, turns }, world) {
+    const keys = keysIn(world);
+    const names = PLACEMENTS.map((placement) => PLACEMENT_NAMES[placement]);
+    const change = last !== null && largerOf(last.change) !== null ? last.change : null;
+    const byPlacement = (share: (placement: Placement) => number | null): Series["points"] =>
+      PLACEMENTS.flatMap((placement, i) => {
+        const value = share(placement);
+        return value === null ? [] : [[i, rounded(value)] as const];
+      });
+    const inThisRun = byPlacement((placement) => {
+      const turn = turns[placement];
+      return turn ? percent(turn.keys.size, keys) : null;
+    });
+    const computed = ({ before, now }: Change) =>
+      byPlacement((placement) => {
+        const moved = movedBetween({ ...before!, placement }, { ...now, placement }, keys);
+        return percent(moved.length, keys);
+      });
+    return [
+      {
+        id: "moved",
+        title: "Keys that move when a node joins or leaves",
+        x: axis("placement", { from: -0.5, to: names.length - 0.5, names }),
+        y: axis("keys moved", { unit: "%", from: 0, to: 100 }),
+        series: [
+          measured("run", "in this run", "bars", inThisRun),
+          ...(change === null
+            ? []
+            : [
+                measured(
+                  "computed",
+                  "the last change, for each placement",
+                  "points",
+                  computed(change),
+                ),
+                published(
+                  "expected",
+                  "expected",
+                  "points",
+                  byPlacement((placement) => expectedOf(change, placement)),
+                ),
+              ]),
+        ],
+      },
+    ];
+  },
+});
+
+/** Counts the keys that the newest change moves. */
+function follow(state: Moves, message: NewView | Transfer): Moves {
+  const { change } = message;
+  const { epoch, placement } = change.now;
+  const newest = state.last?.change.now.epoch ?? 1;
+  if (epoch < newest || epoch === 1) return state;
+  const before = epoch === newest ? state.last : null;
+  const keys = new Set(before?.keys);
+  if (message.type === "Transfer") for (const { key } of message.keys) keys.add(key);
+  if (keys.size === before?.keys.size) return state;
+  const last = { change, keys };
+  return largerOf(change) === null || keys.size === 0
+    ? { ...state, last }
+    : { last, turns: { ...state.turns, [placement]: last } };
+}
+
+// ── How evenly keys lie ───────────────────────────────────────────────────────────────────────────────────────
+
+interface Loads {
+  readonly counts: Readonly<Record<NodeId, number>>;
+  /** The newest view: what is expected of it changes with it. */
+  readonly change: Change | null;
+}
+
+/** Numbers of virtual nodes for which evenness is shown. */
+const VIRTUAL = [1, 2, 5, 10, 20, 35, 50, 75, 100, 150, 200];
+
+const countOf = (node: Parameters<typeof storeOf>[0]) => Object.keys(storeOf(node)).length;
+
+/** The fullest node against the mean, keys at each node beside K/N, and evenness by the number of virtual nodes. */
+export const loadSpread = defineMetric<Loads>({
+  id: "loads",
+  start: () => ({ counts: {}, change: null }),
+  step(state, { node }, world) {
+    if (node === null) return state;
+    const { kind, id } = node.spec;
+    if (kind === NODE) {
+      const count = countOf(node);
+      return state.counts[id] === count
+        ? state
+        : { ...state, counts: { ...state.counts, [id]: count } };
+    }
+    const change = changeIn(world);
+    return change === state.change || change === undefined ? state : { ...state, change };
+  },
+  read({ counts, change }, world) {
+    if (change === null) return [];
+    const mean = keysIn(world) / change.now.members.length;
+    const most = Math.max(...change.now.members.map((id) => counts[id] ?? 0));
+    return [
+      metricValue("fullest", "fullest × K/N", rounded(most / mean), {
+        tone: most > 2 * mean ? "bad" : "plain",
+      }),
+    ];
+  },
+  plots: ({ change }, world) =>
+    change === null ? [] : [loadsNow(change, world), unevenness(change.now.members)],
+});
+
+function loadsNow({ now: { members, placement, bound } }: Change, world: World): Plot {
+  const keys = keysIn(world);
+  const nodes = nodesIn(world);
+  const level = (id: string, label: string, value: number): Series =>
+    published(id, label, "line", [
+      [-0.5, rounded(value)],
+      [nodes.length - 0.5, rounded(value)],
+    ]);
+  return {
+    id: "loads",
+    title: "Keys at each node",
+    x: axis("node", {
+      from: -0.5,
+      to: nodes.length - 0.5,
+      names: nodes.map(({ spec }) => spec.id),
+    }),
+    y: axis("keys", { from: 0 }),
+    series: [
+      measured(
+        "now",
+        "now",
+        "bars",
+        nodes.map((node, i) => [i, countOf(node)] as const),
+      ),
+      level("mean", "K/N", keys / members.length),
+      ...(placement === "bounded"
+        ? [level("bound", "⌈c·K/N⌉", capacityOf(bound, keys, members.length))]
+        : []),
+    ],
+  };
+}
+
+function unevenness(members: readonly NodeId[]): Plot {
+  const byVirtual = (share: (virtual: number) => number): Series["points"] =>
+    VIRTUAL.map((virtual) => [virtual, rounded(100 * share(virtual))]);
+  return {
+    id: "spread",
+    title: "How uneven the ring is, by virtual nodes",
+    x: axis("virtual nodes of each node", { from: 1, to: VIRTUAL.at(-1)! }),
+    y: axis("standard deviation of shares, of the mean", { unit: "%", from: 0 }),
+    series: [
+      measured(
+        "measured",
+        "the ring of these nodes",
+        "points",
+        byVirtual((virtual) => spreadOf(virtualNodes(members, virtual, fingerprint))),
+      ),
+      published(
+        "expected",
+        "expected, about 1/√V",
+        "line",
+        byVirtual((virtual) => expectedSpread(members.length, virtual)),
+      ),
+    ],
+  };
+}

@@ -1,0 +1,163 @@
+/** What replicated objects come to, in numbers: how far replicas are apart, how long news takes, and what it weighs. */
+import {
+  compareTags,
+  defineChecks,
+  jsonLength,
+  metricValue,
+  span,
+  type Assignment,
+  type Micros,
+  type World,
+} from "#sdk";
+import type { Update } from "./messages.ts";
+import type { logEvents } from "./text.ts";
+import { OP_BASED, SPREAD, STATE_BASED } from "./state.ts";
+import { changedReplica, knownTo, REPLICA, replicasOf, schemaOf, valuesHeld } from "./selectors.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+// ── Agreement ─────────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Agreement {
+  /** How many replicas show the same as most others do. */
+  readonly alike: number;
+  /** Updates that not everybody has seen, and when they were made. */
+  readonly under: readonly (Pick<Update, "origin" | "number"> & { readonly at: Micros })[];
+  /** How long the last ones took until everybody had seen them. */
+  readonly took: readonly Micros[];
+}
+
+/** So many updates count. */
+const LATEST = 20;
+
+function alikeIn(world: World): number {
+  const counts = new Map<string, number>();
+  for (const node of replicasOf(world)) {
+    const held = JSON.stringify(valuesHeld(node));
+    counts.set(held, (counts.get(held) ?? 0) + 1);
+  }
+  return Math.max(...counts.values());
+}
+
+/** How many replicas show the same, and how long an update takes until everybody has it (the median of the last ones). */
+export const agreement = defineMetric<Agreement>({
+  id: "agreement",
+  start: (world) => ({ alike: alikeIn(world), under: [], took: [] }),
+  on: {
+    log: {
+      updated: (state, { origin, number }, { time: at }) => ({
+        ...state,
+        under: [...state.under, { origin, number, at }],
+      }),
+    },
+  },
+  step(state, step, world) {
+    if (changedReplica(step) === null) return state;
+    const alike = alikeIn(world);
+    const seen = replicasOf(world).map((node) => knownTo(node).seen ?? {});
+    const under = state.under.filter(({ origin, number }) =>
+      seen.some((item) => (item[origin] ?? 0) < number),
+    );
+    if (under.length === state.under.length)
+      return alike === state.alike ? state : { ...state, alike };
+    const arrived = state.under.filter((update) => !under.includes(update));
+    const took = [...state.took, ...arrived.map(({ at }) => world.time - at)].slice(-LATEST);
+    return { alike, under, took };
+  },
+  read({ alike, took }, world) {
+    const { length } = replicasOf(world);
+    const median = took.toSorted((a, b) => a - b)[took.length >> 1];
+    return [
+      metricValue("alike", `of ${length} replicas alike`, alike, {
+        tone: alike === length ? "good" : "plain",
+      }),
+      span("everywhere", "until all have it", median ?? null),
+    ];
+  },
+});
+
+// ── Lost writes ───────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Assigned {
+  readonly update: Update;
+  readonly lost: boolean;
+}
+
+/** So many assignments are remembered: those before are known to all who write now. */
+const REMEMBERED = 60;
+
+function saw(later: Update, earlier: Update): boolean {
+  return (later.saw[earlier.origin] ?? 0) >= earlier.number;
+}
+
+/** Of two assignments that did not know of each other, the one that is dropped. */
+function loserOf(a: Update, b: Update): Update | null {
+  if (a === b || a.key !== b.key || saw(a, b) || saw(b, a)) return null;
+  const stamp = (update: Update) => (update.operation as Assignment).stamp;
+  return compareTags(stamp(a), stamp(b)) < 0 ? a : b;
+}
+
+interface Losses {
+  readonly assigned: readonly Assigned[];
+  readonly count: number;
+}
+
+/** Assignments to registers that were answered “done” and that a concurrent one has displaced. */
+export const lostWrites = defineMetric<Losses>({
+  id: "lost-writes",
+  start: () => ({ assigned: [], count: 0 }),
+  on: {
+    log: {
+      updated(state, update, { node }, world) {
+        if (schemaOf(world.node(node))[update.key] !== "lww-register") return state;
+        const all = [...state.assigned, { update, lost: false }];
+        const isLost = (each: Assigned) =>
+          !each.lost && all.some((other) => loserOf(each.update, other.update) === each.update);
+        return {
+          assigned: all
+            .map((assigned) => (isLost(assigned) ? { ...assigned, lost: true } : assigned))
+            .slice(-REMEMBERED),
+          count: state.count + all.filter(isLost).length,
+        };
+      },
+    },
+  },
+  read: ({ count }) => [
+    metricValue("lost-writes", "writes lost", count, { tone: count > 0 ? "bad" : "plain" }),
+  ],
+});
+
+// ── Weight ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Load {
+  readonly updates: number;
+  /** Characters of JSON between replicas. */
+  readonly sent: number;
+}
+
+const NOTHING: Load = { updates: 0, sent: 0 };
+
+/** What replicas send to each other for each update, in either way of spreading. */
+export const load = defineMetric<Readonly<Record<string, Load>>>({
+  id: "load",
+  start: () => ({}),
+  step(state, { node, events }, { settings }) {
+    if (node?.spec.kind !== REPLICA) return state;
+    let [updates, sent] = [0, 0];
+    for (const event of events) {
+      if (event.type === "log" && event.data.name === "updated") updates++;
+      if (event.type === "send" && event.data.message.type !== "ClientReply")
+        sent += jsonLength(event.data.message);
+    }
+    if (updates === 0 && sent === 0) return state;
+    const way = settings.parameters[SPREAD] ?? STATE_BASED;
+    const before = state[way] ?? NOTHING;
+    return { ...state, [way]: { updates: before.updates + updates, sent: before.sent + sent } };
+  },
+  read: (state) =>
+    [OP_BASED, STATE_BASED].map((way) => {
+      const { updates, sent } = state[way] ?? NOTHING;
+      const each = updates === 0 ? null : Math.round(sent / updates);
+      return metricValue(way, `characters an update, ${way}`, each);
+    }),
+});

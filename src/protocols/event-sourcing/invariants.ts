@@ -1,0 +1,96 @@
+/** The log is the truth: each event was decided on all before it, reaches the queue, and shows in the projection as it stands there. */
+import {
+  causeOf,
+  defineChecks,
+  disksSurvive,
+  nodesOf,
+  violated,
+  type EventId,
+  type World,
+} from "#sdk";
+import { balanceOf, isSameCommand, type AccountEvent } from "./account.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
+import type { Handler } from "./handler.ts";
+import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
+import type { Stored } from "./store.ts";
+import { logOf, queuedIn } from "./selectors.ts";
+
+const { defineInvariant } = defineChecks<typeof logEvents>();
+const handlers = nodesOf<Handler>(HANDLER);
+
+const projectionIsFold = defineInvariant<null>({
+  ...invariantInfo.projectionIsFold,
+  assumes: [disksSurvive],
+  start: () => null,
+  on: {
+    log: {
+      applied(_, { version, balance }, { id }, world) {
+        const log = logOf(world);
+        const fold = balanceOf(log.slice(0, version));
+        if (version <= log.length && fold === balance) return null;
+        const told =
+          version > log.length
+            ? verdicts.unsaved(version)
+            : verdicts.differs(version, balance, fold);
+        return violated({ ...told, nodes: [VIEW, STORE], events: [id] });
+      },
+    },
+  },
+});
+
+/** It remembers the append before. */
+const noLostUpdate = defineInvariant<EventId>({
+  ...invariantInfo.noLostUpdate,
+  assumes: [disksSurvive],
+  start: () => 0,
+  on: {
+    log: {
+      appended(before, { version, expected }, { id }, world) {
+        if (expected === version - 1) return id;
+        const told = verdicts.lostUpdate(version, expected, balanceOf(logOf(world)));
+        return violated({ ...told, nodes: [STORE], events: [before, id] });
+      },
+    },
+  },
+});
+
+/** Whether an event is in the outbox, on its way to the queue, or with a handler that may yet publish it. */
+function isPending(event: AccountEvent, world: World): boolean {
+  const has = (events: readonly AccountEvent[] = []) =>
+    events.some((candidate) => isSameCommand(candidate, event));
+  if (has((world.node(STORE).disk as Partial<Stored>).outbox)) return true;
+  const sent = [...[...world.packets.values()].map(({ message }) => message), ...world.arriving()];
+  return (
+    (sent as Message[]).some((message) => message.type === "Publish" && has(message.events)) ||
+    handlers
+      .all(world)
+      .some(
+        (node) =>
+          node.stateName === "appending" && isSameCommand(handlers.memoryOf(node)!.command!, event),
+      )
+  );
+}
+
+/** It remembers the events that are saved and not yet in the queue. */
+const savedIsPublished = defineInvariant<readonly (AccountEvent & { readonly saved: EventId })[]>({
+  ...invariantInfo.savedIsPublished,
+  assumes: [disksSurvive],
+  start: () => [],
+  on: {
+    log: {
+      appended: (open, _, { id }, world) => [...open, { ...logOf(world).at(-1)!, saved: id }],
+    },
+  },
+  step(open, step, world) {
+    if (open.length === 0) return open;
+    const gone = open.filter((event) => !isPending(event, world));
+    const lost = gone.find(
+      (event) => !queuedIn(world).findLast((candidate) => isSameCommand(candidate, event)),
+    );
+    if (!lost) return gone.length === 0 ? open : open.filter((event) => !gone.includes(event));
+    const events = [lost.saved, causeOf(step)];
+    return violated({ ...verdicts.unpublished(lost.version), nodes: [STORE, QUEUE], events });
+  },
+});
+
+export const invariants = [projectionIsFold, noLostUpdate, savedIsPublished];

@@ -1,0 +1,94 @@
+/**
+ * The false alarms of a run's first hour, found without playing it. A hundred nodes send 36 million heartbeats in that time, far too
+ * many to deliver. But their times are known, and the network can tell which of them it will lose.
+ */
+import {
+  axis,
+  defineChecks,
+  measured,
+  MINUTE,
+  published,
+  SECOND,
+  willLose,
+  type Micros,
+  type Network,
+  type Plot,
+  type World,
+} from "#sdk";
+import { PERIOD, secondsBetweenAlarms } from "./detectors.ts";
+import { members } from "./machine.ts";
+
+const MISSED = 3;
+const MINUTES = 60;
+const lost = willLose("Heartbeat");
+
+/**
+ * Calls `found` for each run of three or more lost heartbeats on a link, with the time at which the third is sent. All nodes must be
+ * up and undisturbed. Times are simulated µs.
+ */
+export function findLosses(
+  { nodes, network }: World,
+  until: Micros,
+  found: (time: Micros) => void,
+): void {
+  for (const from of nodes) {
+    const { phase } = members.memoryOf(from)!;
+    for (const to of nodes) {
+      if (from === to) continue;
+      const link = network.link(from.index, to.index)!;
+      // It is enough to look at every third heartbeat, and around those that are lost.
+      for (let time = phase; time < until; time += MISSED * PERIOD) {
+        if (!lost(link, time)) continue;
+        let first = time;
+        while (first > phase && lost(link, first - PERIOD)) first -= PERIOD;
+        while (time < until && lost(link, time)) time += PERIOD;
+        if (time - first >= MISSED * PERIOD) found(first + (MISSED - 1) * PERIOD);
+      }
+    }
+  }
+}
+
+function plotsOf(world: World): Plot[] {
+  const { loss } = world.network.link(1, 0)!.conditions;
+  if (loss === 0) return [];
+  const counts = Array.from({ length: MINUTES + 1 }, () => 0);
+  findLosses(world, MINUTES * MINUTE, (time) => counts[Math.ceil(time / MINUTE)]!++);
+  let sum = 0;
+  const points = counts.map((count, minute) => [minute, (sum += count)] as const);
+  const computed =
+    (MINUTES * MINUTE) / SECOND / secondsBetweenAlarms(world.nodes.length, loss, MISSED);
+  return [
+    {
+      id: "hour",
+      title: "Looking ahead: three heartbeats lost in a row",
+      x: axis("minutes", { from: 0, to: MINUTES }),
+      y: axis("cases so far", { from: 0 }),
+      series: [
+        measured("counted", "counted", "steps", points),
+        published("computed", "computed", "line", [
+          [0, 0],
+          [MINUTES, computed],
+        ]),
+      ],
+    },
+  ];
+}
+
+/** The page asks for plots again and again. */
+const known = new WeakMap<Network, Plot[]>();
+
+/** Remembers whether the run is undisturbed: otherwise heartbeats may be sent at other times, and there is no forecast. */
+export const forecast = defineChecks().defineMetric<boolean>({
+  id: "forecast",
+  start: () => true,
+  on: {
+    intervention: (undisturbed, { data: { what, initially } }) =>
+      undisturbed && initially === true && (what.type === "loss" || what.type === "latency"),
+  },
+  read: () => [],
+  plots(undisturbed, world) {
+    if (!undisturbed) return [];
+    if (!known.has(world.network)) known.set(world.network, plotsOf(world));
+    return known.get(world.network)!;
+  },
+});

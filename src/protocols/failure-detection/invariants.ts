@@ -1,0 +1,75 @@
+/** Completeness and accuracy, in forms that a finite run can break. Each is judged at the watching node's own steps, by its own clock. */
+import { defineChecks, formatSpan, readMonotonic, violated } from "#sdk";
+import { CHANDRA_TOUEG, type logEvents } from "./text.ts";
+import { members, timeoutOf, watchOf } from "./machine.ts";
+
+const { defineInvariant } = defineChecks<typeof logEvents>();
+const common = { source: CHANDRA_TOUEG, start: () => null };
+
+export const completeness = defineInvariant<null>({
+  ...common,
+  id: "completeness",
+  title: "Completeness: a crashed node is suspected",
+  eli5: "If a friend has fallen asleep, everybody notices.",
+  on: {
+    timer(_, { node, id }, world) {
+      const watcher = world.node(node);
+      const state = members.memoryOf(watcher);
+      const now = readMonotonic(watcher.clock, world.time);
+      const missed = state?.watches.find(
+        (watch) =>
+          !watch.suspected &&
+          now - watch.last > timeoutOf(state, watch) &&
+          world.node(watch.peer).status === "crashed",
+      );
+      if (!missed) return null;
+      return violated({
+        eli5: `${missed.peer} is asleep, and ${node} does not notice.`,
+        expert: `${missed.peer} has crashed. ${node} still trusts it after ${formatSpan(now - missed.last)} of silence.`,
+        nodes: [node, missed.peer],
+        events: [id],
+      });
+    },
+  },
+});
+
+/** Without it, suspecting every node for ever would keep all promises. */
+export const mistakesEnd = defineInvariant<null>({
+  ...common,
+  id: "mistakes-end",
+  title: "A heartbeat ends a suspicion",
+  eli5: "If you hear a friend knock, you no longer think they are asleep.",
+  step(_, { node, events }) {
+    const state = members.memoryOf(node);
+    const arrival = events.find(({ type }) => type === "deliver");
+    if (!state || !arrival || !watchOf(state, arrival.peer!).suspected) return null;
+    return violated({
+      eli5: `${arrival.peer} has knocked, but ${arrival.node} still says “asleep”.`,
+      expert: `${arrival.node} has received a heartbeat from ${arrival.peer} and still suspects it.`,
+      nodes: [arrival.node!, arrival.peer!],
+      events: [arrival.id],
+    });
+  },
+});
+
+/** No complete detector can promise it while delays have no bound. */
+export const accuracy = defineInvariant<null>({
+  ...common,
+  id: "accuracy",
+  title: "Accuracy: only crashed nodes are suspected",
+  eli5: "You never say “asleep” about a friend who is awake.",
+  guaranteed: () => false,
+  on: {
+    log: {
+      suspected: (_, { peer }, { node, id }, world) =>
+        world.node(peer).status === "crashed"
+          ? null
+          : violated({
+              eli5: `${node} said that ${peer} was asleep, but ${peer} was awake.`,
+              expert: `${node} suspected ${peer} while ${peer} was alive.`,
+              nodes: [node, peer],
+              events: [id],
+            }),
+    },
+  },
+});

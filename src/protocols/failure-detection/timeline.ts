@@ -1,0 +1,63 @@
+/** The textbook's figure: what n2 really does, when its heartbeats reach n1, and what n1 makes of them. */
+import { defineChecks, SECOND, type Micros, type TimeLine } from "#sdk";
+import { members } from "./machine.ts";
+
+const SHOWN = 10 * SECOND;
+const KEPT = 30;
+const TONES = {
+  up: "follower",
+  paused: "leader",
+  crashed: "crashed",
+  trusts: "follower",
+  suspects: "candidate",
+} as const;
+
+type Spans = TimeLine["spans"];
+interface Lines {
+  readonly truth: Spans;
+  readonly opinion: Spans;
+  readonly arrivals: readonly Micros[];
+}
+
+function continued(spans: Spans, text: keyof typeof TONES, time: Micros): Spans {
+  if (spans.at(-1)?.text === text) return spans;
+  const ended = spans.slice(-KEPT).map((span) => ({ ...span, to: span.to ?? time }));
+  return [...ended, { from: time, to: null, text, tone: TONES[text] }];
+}
+
+export const timeline = defineChecks().defineMetric<Lines>({
+  id: "timeline",
+  start: () => ({ truth: [], opinion: [], arrivals: [] }),
+  on: {
+    deliver: (lines, { node, peer, time }) =>
+      node === "n1" && peer === "n2"
+        ? { ...lines, arrivals: [...lines.arrivals.slice(-KEPT), time] }
+        : lines,
+  },
+  step(lines, _, { nodes: [n1, n2], time }) {
+    const watch = members.memoryOf(n1!)?.watches[0];
+    const says = watch?.suspected ? "suspects" : "trusts";
+    const truth = continued(lines.truth, n2!.status, time);
+    const opinion = continued(lines.opinion, watch ? says : "crashed", time);
+    return truth === lines.truth && opinion === lines.opinion
+      ? lines
+      : { ...lines, truth, opinion };
+  },
+  read: () => [],
+  figure({ truth, opinion, arrivals }, { time }) {
+    const from = Math.max(0, time - SHOWN);
+    const visible = (spans: Spans): Spans => spans.filter(({ to }) => (to ?? time) > from);
+    const marks = arrivals.filter((at) => at >= from).map((at) => ({ at, text: "♥" }));
+    return {
+      type: "times",
+      title: "What n2 does, and what n1 thinks of it",
+      from,
+      to: from + SHOWN,
+      lines: [
+        { label: "n2", spans: visible(truth) },
+        { label: "heard", spans: [], marks },
+        { label: "n1", spans: visible(opinion) },
+      ],
+    };
+  },
+});

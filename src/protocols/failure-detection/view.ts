@@ -1,0 +1,58 @@
+/** How nodes and their heartbeats show. */
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  rendererOf,
+  SECOND,
+  type MessageStyles,
+  type StateStyle,
+} from "#sdk";
+import { logEvents } from "./text.ts";
+import { timeoutOf, type Heartbeat, type Member, type Watch } from "./machine.ts";
+
+const stateStyles = {
+  up: {
+    role: "node",
+    tone: "follower",
+    shape: "circle",
+    ring: "timeout",
+    legend: "trusts all others",
+  },
+  "up.suspecting": {
+    role: "node",
+    tone: "candidate",
+    shape: "hexagon",
+    legend: "suspects another node",
+  },
+} satisfies Record<string, StateStyle>;
+
+const messages: MessageStyles<Heartbeat> = {
+  Heartbeat: { glyph: "circle", tone: "follower", label: "heartbeat", legend: "heartbeat" },
+};
+
+/** So many peers can be named under a node. */
+const FEW = 2;
+
+export const legend = legendOf([stateStyles], messages);
+
+export const renderer = rendererOf<Member>({
+  stateStyles,
+  logEvents,
+  help: { suspects: "The peers that have been silent for longer than their timeout." },
+  message: messageView(messages),
+  view(node) {
+    const suspects = node.watches.filter(({ suspected }) => suspected).map(({ peer }) => peer);
+    const named = suspects.length > FEW ? `${suspects.length} nodes` : suspects.join(", ");
+    const cellOf = (watch: Watch) => ({
+      text: `${watch.peer}: ${(timeoutOf(node, watch) / SECOND).toFixed(1)} s`,
+      settled: !watch.suspected,
+      title: `The timeout for ${watch.peer}`,
+    });
+    return {
+      ...(named !== "" && { caption: `suspects ${named}` }),
+      cells: node.peers.length > FEW ? [] : node.watches.map(cellOf),
+      fields: inMemory({ suspects: suspects.join(", ") || "nobody" }),
+    };
+  },
+});

@@ -1,0 +1,39 @@
+/** Puts the banks' parts together, as an onlooker who sees them all. */
+import type { EventId, Happened, NodeId, World } from "#sdk";
+import { CAPITAL, inChannels, type Part } from "./state.ts";
+
+/** A snapshot that all banks have finished. */
+export interface Whole {
+  readonly snapshot: number;
+  /** Balances and channels together, in coins. */
+  readonly sum: number;
+  /** What it should be. */
+  readonly money: number;
+  readonly nodes: readonly NodeId[];
+  readonly events: readonly EventId[];
+}
+
+export interface Collecting {
+  /** The finished parts of snapshots that are not whole yet. */
+  readonly parts: readonly (Part & { readonly node: NodeId; readonly event: EventId })[];
+}
+
+/** What to do with the note `finished`. `done`: what becomes of a memory once a snapshot is whole. */
+export function whenWhole<M extends Collecting, R>(done: (state: M, whole: Whole) => M | R) {
+  return (state: M, part: Part, { node, id }: Happened<"log">, { nodes }: World): M | R => {
+    const { snapshot } = part;
+    const all = [...state.parts, { ...part, node, event: id }];
+    const its = all.filter((item) => item.snapshot === snapshot);
+    if (its.length < nodes.length) return { ...state, parts: all };
+    return done(
+      { ...state, parts: all.filter((item) => item.snapshot !== snapshot) },
+      {
+        snapshot,
+        sum: its.reduce((sum, item) => sum + item.balance + inChannels(item), 0),
+        money: CAPITAL * nodes.length,
+        nodes: its.map((item) => item.node),
+        events: its.map(({ event }) => event),
+      },
+    );
+  };
+}

@@ -1,0 +1,81 @@
+/** What a snapshot promises: its cut is consistent, and it has all the money, once. */
+import {
+  defineChecks,
+  disksSurvive,
+  forget,
+  remember,
+  violated,
+  type EventId,
+  type NodeId,
+  type Violation,
+} from "#sdk";
+import { whenWhole, type Collecting } from "./collected.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
+
+const { defineInvariant } = defineChecks<typeof logEvents>();
+
+/** A payment's sending: after its sender had recorded this snapshot, and before it recorded the next. */
+interface Sending {
+  readonly after: number;
+  readonly event: EventId;
+}
+
+interface Cuts {
+  /** The last snapshot that each bank has recorded. */
+  readonly recorded: Readonly<Record<NodeId, number>>;
+  /** Payments that are not credited yet. */
+  readonly sent: ReadonlyMap<string, Sending>;
+  /** For each bank, a payment that it has credited and that was sent beyond the cut that it is yet to record. */
+  readonly orphans: Readonly<
+    Record<NodeId, { readonly from: NodeId; readonly amount: number; readonly events: EventId[] }>
+  >;
+}
+
+/** So many payments on their way are remembered. */
+const WATCHED = 500;
+
+export const consistentCut = defineInvariant<Cuts>({
+  ...invariantInfo.consistentCut,
+  assumes: [disksSurvive],
+  start: () => ({ recorded: {}, sent: new Map(), orphans: {} }),
+  on: {
+    log: {
+      paid(cuts, { to, number }, { node, id }) {
+        const sending = { after: cuts.recorded[node] ?? 0, event: id };
+        return { ...cuts, sent: remember(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED) };
+      },
+      credited(cuts, { from, number, amount }, { node, id }) {
+        const key = `${from}>${node} ${number}`;
+        const sending = cuts.sent.get(key);
+        const next = { ...cuts, sent: forget(cuts.sent, key) };
+        if (!sending || sending.after <= (cuts.recorded[node] ?? 0)) return next;
+        const orphan = { from, amount, events: [sending.event, id] };
+        return { ...next, orphans: { ...cuts.orphans, [node]: orphan } };
+      },
+      recorded(cuts, { snapshot }, { node, id }) {
+        const orphan = cuts.orphans[node];
+        if (!orphan) return { ...cuts, recorded: { ...cuts.recorded, [node]: snapshot } };
+        return violated({
+          ...verdicts.orphan(snapshot, orphan.from, node, orphan.amount),
+          nodes: [orphan.from, node],
+          events: [...orphan.events, id],
+        });
+      },
+    },
+  },
+});
+
+export const conservation = defineInvariant<Collecting>({
+  ...invariantInfo.conservation,
+  assumes: [disksSurvive],
+  start: () => ({ parts: [] }),
+  on: {
+    log: {
+      finished: whenWhole<Collecting, Violation>((state, { nodes, events, ...whole }) =>
+        whole.sum === whole.money
+          ? state
+          : violated({ ...verdicts.wrongSum(whole), nodes, events }),
+      ),
+    },
+  },
+});

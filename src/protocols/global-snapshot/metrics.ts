@@ -1,0 +1,153 @@
+/** The latest snapshot as a table, and how many snapshots show a state that never was, beside the formula. */
+import {
+  commonLatency,
+  defineChecks,
+  errorCount,
+  metricValue,
+  nodesOf,
+  picture,
+  plural,
+  ruleOn,
+  SECOND,
+  share,
+  type Happened,
+  type NodeId,
+  type TableCell,
+  type World,
+} from "#sdk";
+import { whenWhole, type Collecting } from "./collected.ts";
+import type { logEvents } from "./text.ts";
+import { rateOf } from "./machine.ts";
+import {
+  BANK,
+  CAPITAL,
+  FIFO_CHANNELS,
+  inChannels,
+  isOpen,
+  RECORD_CHANNELS,
+  type Bank,
+} from "./state.ts";
+
+const banks = nodesOf<Bank>(BANK);
+
+export const latestSnapshot = picture("snapshot", (world) => {
+  const names = banks.names(world);
+  const all = banks.all(world).map((node) => banks.knownTo(node).parts ?? []);
+  const number = Math.max(0, ...all.flat().map(({ snapshot }) => snapshot));
+  if (number === 0) return null;
+  const parts = all.map((own) => own.find(({ snapshot }) => snapshot === number));
+  const sum = parts.reduce((so, part) => so + (part ? part.balance + inChannels(part) : 0), 0);
+  const whole = parts.every((part) => part && !isOpen(part));
+  const senders = ruleOn(world.settings, RECORD_CHANNELS) ? names : [];
+  return {
+    type: "table",
+    title: `Snapshot ${number}: what each bank has recorded`,
+    columns: ["balance", ...senders.map((name) => `from ${name}`)],
+    rows: parts.map((part, i) => {
+      const channels = senders.map((from): TableCell | null => {
+        if (!part || from === names[i]) return null;
+        const text = String(part.coins[from] ?? 0);
+        return part.awaited.includes(from) ? { text, state: "open" } : { text, tone: "follower" };
+      });
+      const balance = part ? { text: String(part.balance), tone: "leader" as const } : null;
+      return { label: names[i]!, cells: [balance, ...channels] };
+    }),
+    below: `${whole ? "Sum" : "So far"}: ${sum} of ${CAPITAL * names.length} coins`,
+  };
+});
+
+interface Tally extends Collecting {
+  /** The last snapshot that each bank has recorded. */
+  readonly recorded: Readonly<Record<NodeId, number>>;
+  /** The last snapshot beyond whose cut money has moved. */
+  readonly passed: number;
+  /** Snapshots before whose cut money has moved after that. */
+  readonly neverWere: readonly number[];
+  readonly counted: { readonly all: number; readonly never: number; readonly wrong: number };
+}
+
+const NONE: Tally["counted"] = { all: 0, never: 0, wrong: 0 };
+
+/** The system has been in a snapshot's state exactly if all that is before the cut has happened before all that is beyond it. */
+function moneyMoves(tally: Tally, _: unknown, { node }: Happened<"log">): Tally {
+  const after = tally.recorded[node] ?? 0;
+  if (after > tally.passed) return { ...tally, passed: after };
+  if (after === tally.passed) return tally;
+  const late = Array.from({ length: tally.passed - after }, (__, i) => after + 1 + i);
+  return { ...tally, neverWere: [...new Set([...tally.neverWere, ...late])] };
+}
+
+/**
+ * The chance of a state that never was; null unless all delays are the same and banks pay by themselves. The initiator records one delay
+ * before the others. In that time it has `a` events on average and the others `b`, and the state is real if all of theirs come first.
+ */
+function chanceOf({ network, settings, nodes }: World): number | null {
+  const delay = commonLatency(network);
+  if (delay?.type !== "fixed") return null;
+  const a = (2 * rateOf(settings) * delay.value) / SECOND;
+  if (a === 0) return null;
+  const b = a * (nodes.length - 1);
+  return 1 - (a === b ? Math.exp(-a) * (1 + a) : (b * Math.exp(-a) - a * Math.exp(-b)) / (b - a));
+}
+
+const percent = (part: number): string => `${(100 * part).toFixed(1)} %`;
+
+export const tally = defineChecks<typeof logEvents>().defineMetric<Tally>({
+  id: "tally",
+  start: () => ({ parts: [], recorded: {}, passed: 0, neverWere: [], counted: NONE }),
+  on: {
+    // What was counted under other settings says nothing about these.
+    intervention: (state, { data: { what } }) =>
+      ["set", "rule", "latency"].includes(what.type) ? { ...state, counted: NONE } : state,
+    log: {
+      paid: moneyMoves,
+      credited: moneyMoves,
+      recorded: (state, { snapshot }, { node }) => ({
+        ...state,
+        recorded: { ...state.recorded, [node]: snapshot },
+      }),
+      finished: whenWhole<Tally, never>((state, { snapshot, sum, money }) => {
+        const { all, never, wrong } = state.counted;
+        return {
+          ...state,
+          neverWere: state.neverWere.filter((value) => value !== snapshot),
+          counted: {
+            all: all + 1,
+            never: never + Number(state.neverWere.includes(snapshot)),
+            wrong: wrong + Number(sum !== money),
+          },
+        };
+      }),
+    },
+  },
+  read({ counted: { all, never, wrong } }, world) {
+    const chance = chanceOf(world);
+    return [
+      metricValue("snapshots", "snapshots", all),
+      share("never", "state never was", never, all),
+      ...(chance === null ? [] : [share("computed", "computed", chance, 1)]),
+      errorCount("wrong", "wrong sums", wrong),
+    ];
+  },
+  figure({ counted: { all, never, wrong } }, world) {
+    if (all === 0) return null;
+    const correct = [FIFO_CHANNELS, RECORD_CHANNELS].every((rule) => ruleOn(world.settings, rule));
+    return {
+      type: "table",
+      title: plural(all, "{n} snapshot", "{n} snapshots"),
+      columns: ["state never was", "wrong sum"],
+      rows: [
+        {
+          label: "counted",
+          cells: [never, wrong].map((count) => ({ text: percent(count / all), tone: "leader" })),
+        },
+        {
+          label: "computed",
+          cells: [chanceOf(world), correct ? 0 : null].map((chance) =>
+            chance === null ? null : { text: percent(chance) },
+          ),
+        },
+      ],
+    };
+  },
+});

@@ -1,0 +1,97 @@
+/** The queue in numbers: how much waits, how much is in flight, and what at-least-once comes to. */
+import {
+  defineChecks,
+  errorCount,
+  metricValue,
+  type Annotation,
+  type EventId,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { remarks, type logEvents } from "./text.ts";
+import { after, type Outcomes } from "./outcomes.ts";
+import { capacityOf, type StoredMessage } from "./state.ts";
+import { deadOf, queueOf } from "./selectors.ts";
+
+interface Tally {
+  readonly outcomes: Outcomes;
+  readonly queue: readonly StoredMessage[];
+  readonly dead: readonly StoredMessage[];
+  readonly capacity: number;
+  /** How often a message was handed out that had been handed out before. */
+  readonly redeliveries: number;
+  /** Jobs done; how often one was done that had been done before. */
+  readonly done: number;
+  readonly duplicates: number;
+  /** What was last noticed. */
+  readonly remark: Annotation | null;
+}
+
+/** On the node that the job came from: its name is in the job's. */
+function remarkTwice(job: string, times: number, worker: NodeId, cause: EventId): Annotation {
+  return {
+    node: job.slice(0, job.lastIndexOf(".")),
+    ...remarks.doneTwice(job, worker, times),
+    cause,
+  };
+}
+
+const sizes = (world: World) => ({
+  queue: queueOf(world),
+  dead: deadOf(world),
+  capacity: capacityOf(world.settings),
+});
+
+export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
+  id: "queue",
+  start: (world) => ({
+    outcomes: new Map(),
+    ...sizes(world),
+    redeliveries: 0,
+    done: 0,
+    duplicates: 0,
+    remark: null,
+  }),
+  on: {
+    log: {
+      accepted: (tally, about, event) => ({
+        ...tally,
+        outcomes: after.accepted(tally.outcomes, about, event),
+      }),
+      "handed-out": (tally, { again }) =>
+        again > 0 ? { ...tally, redeliveries: tally.redeliveries + again } : tally,
+      done(tally, about, { id, node }) {
+        const outcomes = after.done(tally.outcomes, about);
+        const times = outcomes.get(about.job)?.done ?? 0;
+        if (times === 0) return tally;
+        if (times === 1) return { ...tally, outcomes, done: tally.done + 1 };
+        const remark = remarkTwice(about.job, times, node, id);
+        return { ...tally, outcomes, duplicates: tally.duplicates + 1, remark };
+      },
+      "dead-lettered": (tally, about) => ({
+        ...tally,
+        outcomes: after["dead-lettered"](tally.outcomes, about),
+      }),
+    },
+  },
+  step(tally, _, world) {
+    const { queue, dead, capacity } = sizes(world);
+    const same = queue === tally.queue && dead === tally.dead && capacity === tally.capacity;
+    return same ? tally : { ...tally, queue, dead, capacity };
+  },
+  read: ({ queue, dead, capacity, done, redeliveries, duplicates }) => [
+    metricValue("depth", "in the queue", queue.length, {
+      tone: queue.length > capacity ? "bad" : "plain",
+    }),
+    metricValue(
+      "in-flight",
+      "in flight",
+      queue.filter(({ visibleAt }) => visibleAt !== null).length,
+    ),
+    metricValue("done", "done", done),
+    metricValue("redeliveries", "redeliveries", redeliveries),
+    errorCount("duplicates", "done again", duplicates),
+    metricValue("dead", "dead-lettered", dead.length),
+  ],
+  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
+});

@@ -1,0 +1,66 @@
+/** The copies become equal, and no write disappears unseen. */
+import {
+  assuming,
+  causeOf,
+  convergence,
+  defineChecks,
+  disksSurvive,
+  formatValue,
+  hasSeen,
+  nodesOf,
+  SECOND,
+  violated,
+} from "#sdk";
+import { card, lost, type logEvents } from "./text.ts";
+import { LEADER, rowsIn, type Leader } from "./leader.ts";
+import { byTimestamp, dropped, EMPTY, rowAt, type Row } from "./rows.ts";
+
+export const leaders = nodesOf<Leader>(LEADER);
+
+/** A write that is gone although no write that is kept had seen it. */
+const unseen = (all: Row, kept: Row) =>
+  dropped(all, kept).find((write) => !kept.some(({ vector }) => hasSeen(vector, write)));
+
+const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
+  ...card,
+  guaranteed: (settings) => !byTimestamp(settings),
+  assumes: [disksSurvive],
+  start: () => null,
+  on: {
+    log: {
+      written: (_, { key, write, kept }, { id, node }) =>
+        write === kept
+          ? null
+          : violated({ ...lost(node, key, write, kept), nodes: [node], events: [id] }),
+    },
+  },
+  step(_, step) {
+    const [before, after] = [leaders.memoryBefore(step), leaders.memoryOf(step.node)];
+    const got = step.events.find((event) => event.type === "deliver");
+    if (!before || !after || !got || before.received === after.received) return null;
+    for (const [key, arriving] of Object.entries(rowsIn(got.data.message))) {
+      const kept = rowAt(after.table, key);
+      const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
+      if (!gone) continue;
+      const nodes = [...new Set([after.id, gone.tag.by, kept[0]!.tag.by])];
+      return violated({ ...lost(after.id, key, gone, kept[0]!), nodes, events: [causeOf(step)] });
+    }
+    return null;
+  },
+});
+
+/** Only the clients' rows: the load never stops writing. */
+const converges = convergence({
+  kind: LEADER,
+  guaranteed: () => true,
+  within: 14 * SECOND,
+  copies: (node) =>
+    Object.fromEntries(
+      Object.entries((leaders.knownTo(node).table ?? EMPTY)[0]!).map(([key, row]) => [
+        key,
+        row.map(({ value }) => formatValue(value)).join(" or "),
+      ]),
+    ),
+});
+
+export const monitors = [noWriteLost, assuming(converges, disksSurvive)];

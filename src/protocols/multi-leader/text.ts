@@ -1,0 +1,172 @@
+/** The text that this protocol shows to learners. */
+import {
+  formatValue,
+  workloadParameter,
+  type LogEvents,
+  type NodeId,
+  type Parameter,
+  type Rule,
+} from "#sdk";
+import { VECTORS, type Write } from "./rows.ts";
+
+// What leaders tell of themselves. For a child, each house of a family has a calendar, and changes travel by postcard.
+
+export const GRAY = "Gray et al. 1996";
+export const PARKER = "Parker et al. 1983";
+
+interface Valued {
+  readonly key: string;
+  readonly value: unknown;
+}
+interface Kept {
+  readonly key: string;
+  readonly values: readonly unknown[];
+}
+
+const listed = ({ values }: Kept) => values.map(formatValue).join(" and ");
+
+export const logEvents = {
+  written: (leader, { key, write, kept }: { key: string; write: Write; kept: Write }) => ({
+    eli5:
+      write === kept
+        ? `${leader} writes ${formatValue(write.value)} in its calendar and sends postcards.`
+        : `${leader} leaves ${formatValue(kept.value)} in its calendar, because that has a later time.`,
+    expert: `${leader} accepts ${key} = ${formatValue(write.value)}${write === kept ? "" : `, but keeps ${formatValue(kept.value)}, which has a higher timestamp`}.`,
+    mark: formatValue(write.value),
+    source: GRAY,
+  }),
+  applied: (leader, kept: Kept) => ({
+    eli5: `${leader} copies ${listed(kept)} from the postcard.`,
+    expert: `${leader} sets ${kept.key} to ${listed(kept)}.`,
+    mark: listed(kept),
+    weight: "detail",
+  }),
+  ignored: (leader, { key, value }: Valued) => ({
+    eli5: `${leader} throws the postcard with ${formatValue(value)} away.`,
+    expert: `${leader} keeps its own version of ${key} and ignores ${formatValue(value)}.`,
+    weight: "detail",
+  }),
+  conflict: (leader, kept: Kept) => ({
+    eli5: `${leader} cannot tell which is newer, and keeps ${listed(kept)}.`,
+    expert: `The version vectors show a conflict: ${leader} keeps ${listed(kept)} as siblings of ${kept.key}.`,
+    source: PARKER,
+    weight: "turn",
+  }),
+  resolved: (leader, { key, value }: Valued) => ({
+    eli5: `${leader} rubs out the different plans and writes ${formatValue(value)}.`,
+    expert: `At ${leader}, ${formatValue(value)} replaces the siblings of ${key}.`,
+    source: PARKER,
+  }),
+  gap: (leader, { from }: { from: NodeId }) => ({
+    eli5: `${leader} sees that a postcard from ${from} is missing, and asks for it.`,
+    expert: `${leader} finds a gap in the writes of ${from} and asks for the changed rows.`,
+    weight: "detail",
+  }),
+} satisfies LogEvents;
+
+// What the promise is called, and what is said when it breaks.
+
+export const card = {
+  id: "no-write-lost",
+  title: "No write is lost silently",
+  eli5: "A write is replaced only by one whose leader had seen it.",
+  source: GRAY,
+};
+
+export const lost = (leader: NodeId, key: string, gone: Write, kept: Write) => ({
+  eli5: `${leader} has thrown ${formatValue(gone.value)} away and keeps ${formatValue(kept.value)}. Nobody decided that, and nobody is told.`,
+  expert: `${leader} drops the acknowledged write ${key} = ${formatValue(gone.value)} in favour of ${formatValue(kept.value)}, which ${kept.tag.by} accepted without having seen it.`,
+});
+
+/** What the inspector’s rows are for. */
+export const help = {
+  writes: "How many writes this leader has accepted. Each gets the next number.",
+  vector: "Its version vector: the last write of each leader that this version includes.",
+};
+
+// The rule by which conflicts are found, and who keeps it.
+
+export const rules: readonly Rule[] = [
+  {
+    id: VECTORS,
+    label: "compare version vectors",
+    eli5: "Each postcard says which other postcards its writer had read. Without that, every card looks like the newest plan.",
+    expert:
+      "A version replaces another only if its vector includes it. Off: whatever arrives overwrites the row. Last write wins does not use the vectors.",
+    source: PARKER,
+    realWorld:
+      "Parker et al. (1983) introduced version vectors for the operating system LOCUS. Amazon’s Dynamo (2007) used them to keep concurrent versions of a shopping cart.",
+  },
+];
+
+// What a learner may set: how conflicts are handled, and what makes them frequent.
+
+const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
+
+export const parameters: readonly Parameter[] = [
+  {
+    id: "resolution",
+    label: "Conflict resolution",
+    help: "What a leader does with two concurrent writes to one row.",
+    values: [
+      { value: "siblings", label: "Siblings", help: "It keeps both, and a read returns both." },
+      {
+        value: "merge",
+        label: "Merge",
+        help: "Values are sets, such as milk+tea. A read returns the union of the siblings.",
+      },
+      { value: "lww", label: "Last write wins", help: "It keeps the higher timestamp." },
+    ],
+    atStart: true,
+  },
+  {
+    id: "routing",
+    label: "Write routing",
+    help: "Where a client sends its writes first.",
+    values: [
+      { value: "nearest", label: "Nearest leader" },
+      { value: "home", label: "Home leader", help: "x is written at n1, all other rows at n2." },
+    ],
+  },
+  {
+    id: "leaders",
+    label: "Leaders",
+    help: "How many nodes accept writes.",
+    values: [
+      ...plain("3", "2"),
+      ...plain("10", "100").map((item) => ({ ...item, costly: true as const })),
+    ],
+    atStart: true,
+  },
+  {
+    id: "load",
+    label: "Background writes",
+    help: "Whether each leader also writes one random row a second.",
+    values: [
+      { value: "off", label: "Off" },
+      { value: "on", label: "On" },
+    ],
+    atStart: true,
+  },
+  {
+    id: "rows",
+    label: "Rows",
+    help: "How many rows the load chooses from.",
+    values: plain("100", "1000", "10000"),
+  },
+  {
+    id: "told",
+    label: "Propagation",
+    help: "How long a write takes to reach the other leaders.",
+    values: [
+      { value: "at-once", label: "Simultaneous", help: "Each gets it after 500 ms." },
+      {
+        value: "in-turn",
+        label: "Staggered",
+        help: "The first gets it after 100 ms, the second after 200 ms, and so on.",
+      },
+    ],
+    atStart: true,
+  },
+  workloadParameter,
+];

@@ -1,0 +1,70 @@
+/** What must hold of the log, and of what clients are told. */
+import {
+  assuming,
+  defineChecks,
+  disksSurvive,
+  linearizable,
+  violated,
+  type EventId,
+  type NodeId,
+} from "#sdk";
+import { oneValueCard, twoValues, type Acceptance, type logEvents } from "./text.ts";
+import { phase2Quorum } from "./state.ts";
+
+type Vote = Acceptance & { readonly node: NodeId; readonly event: EventId };
+
+/** The votes for one slot that are no quorum yet, and the first that were one. */
+interface Slot {
+  readonly slot: number;
+  readonly votes: readonly Vote[];
+  readonly chosen: readonly Vote[] | null;
+}
+
+/** The last PAGE² slots, in a ring of pages: a vote copies one page only. */
+type Slots = readonly (readonly (Slot | undefined)[] | undefined)[];
+const PAGE = 64;
+const placeOf = (slot: number) => [Math.floor(slot / PAGE) % PAGE, slot % PAGE] as const;
+
+function withSlot(slots: Slots, slot: Slot): Slots {
+  const [page, line] = placeOf(slot.slot);
+  const [pages, lines] = [slots.slice(), slots[page]?.slice() ?? []];
+  lines[line] = slot;
+  pages[page] = lines;
+  return pages;
+}
+
+/** Judged from the acceptors' votes: a value is chosen whether anybody knows it or not. */
+const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
+  ...oneValueCard,
+  assumes: [disksSurvive],
+  start: () => [],
+  on: {
+    log: {
+      accepted(slots, accepted, { node, id: event }, { settings }) {
+        const { slot, ballot, id } = accepted;
+        const [page, line] = placeOf(slot);
+        const known = slots[page]?.[line];
+        const { votes = [], chosen = null } = known?.slot === slot ? known : {};
+        if (chosen?.[0]!.id === id) return slots;
+        const alike = votes.filter((vote) => vote.ballot === ballot && vote.id === id);
+        if (alike.some((vote) => vote.node === node)) return slots;
+        const vote = { ...accepted, node, event };
+        const quorum = [...alike, vote];
+        if (quorum.length < phase2Quorum(settings))
+          return withSlot(slots, { slot, votes: [...votes, vote], chosen });
+        if (!chosen) return withSlot(slots, { slot, votes, chosen: quorum });
+        const both = [...chosen, ...quorum];
+        return violated({
+          ...twoValues(chosen[0]!, vote),
+          nodes: [...new Set(both.map((other) => other.node))],
+          events: both.map((other) => other.event),
+        });
+      },
+    },
+  },
+});
+
+/** It is promised from the start under all settings, so no values are left over from a time without the promise. */
+const likeOneCopy = linearizable({ invariant: () => "multi-paxos", present: () => new Map() });
+
+export const monitors = [oneValue, assuming(likeOneCopy, disksSurvive)];

@@ -1,0 +1,117 @@
+/** A server's log of slots, and the state machine that applies the chosen ones in order (Lamport 2001, §3). */
+import type { DrillCommand, NodeId, Operation } from "#sdk";
+
+/** The value of a slot. Only a client's request changes the store. */
+export interface Command {
+  /** The same in all copies of a command, and in no other. */
+  readonly id: string;
+  readonly label: string;
+  readonly request?: {
+    readonly client: NodeId;
+    readonly op: number;
+    readonly operation: Operation;
+  };
+  readonly drill?: DrillCommand;
+}
+
+export const NO_OP: Command = { id: "no-op", label: "no-op" };
+
+/** What a server has accepted for a slot, or knows to be chosen. Slots count from 1. */
+export interface Entry {
+  readonly slot: number;
+  readonly ballot: number;
+  readonly command: Command;
+  readonly chosen: boolean;
+}
+
+/** A key-value store after the slots up to `applied`, with each client's last request and its answer. */
+interface StateMachine {
+  readonly applied: number;
+  readonly store: Readonly<Record<string, unknown>>;
+  readonly sessions: Readonly<Record<NodeId, { readonly op: number; readonly value: unknown }>>;
+}
+
+export interface Log {
+  /** The slots up to this one live on in the state machine only. */
+  readonly base: number;
+  /** The slots after `base`; null where the server has nothing. */
+  readonly entries: readonly (Entry | null)[];
+  readonly machine: StateMachine;
+}
+
+/** What one log has beyond a slot: its entries, and a snapshot where they do not reach back far enough. */
+export interface Excerpt {
+  readonly entries: readonly Entry[];
+  readonly snapshot?: StateMachine;
+}
+
+export const EMPTY_LOG: Log = {
+  base: 0,
+  entries: [],
+  machine: { applied: 0, store: {}, sessions: {} },
+};
+
+/** So many applied slots are kept. */
+const KEPT = 16;
+
+export const lastSlot = ({ base, entries }: Log): number => base + entries.length;
+
+export const entryAt = ({ base, entries }: Log, slot: number): Entry | null =>
+  entries[slot - base - 1] ?? null;
+
+/** How many slots are chosen but cannot be applied, because a slot before them is not. */
+export function waiting({ base, entries, machine }: Log): number {
+  let count = 0;
+  for (let i = machine.applied - base; i < entries.length; i++) if (entries[i]?.chosen) count++;
+  return count;
+}
+
+/** The log with this entry in its slot. What is known to be chosen stays. */
+export function withEntry(log: Log, entry: Entry): Log {
+  if (entry.slot <= log.machine.applied || entryAt(log, entry.slot)?.chosen) return log;
+  const entries = log.entries.slice();
+  const at = entry.slot - log.base - 1;
+  while (entries.length < at) entries.push(null);
+  entries[at] = entry;
+  return { base: log.base, entries, machine: log.machine };
+}
+
+export function excerptAfter({ base, entries, machine }: Log, slot: number): Excerpt {
+  const from = slot < base ? machine.applied : slot;
+  const later = entries.slice(from - base).filter((entry) => entry !== null);
+  return slot < base ? { entries: later, snapshot: machine } : { entries: later };
+}
+
+/** The log with all that an excerpt proves to be chosen. */
+export function withChosen(log: Log, { entries, snapshot }: Excerpt): Log {
+  const start =
+    snapshot && snapshot.applied > log.machine.applied
+      ? truncated(log, snapshot.applied, snapshot)
+      : log;
+  return entries.filter(({ chosen }) => chosen).reduce(withEntry, start);
+}
+
+/** Applies chosen slots up to the first gap. `each` sees every command with the state machine after it. */
+export function applyChosen(log: Log, each: (command: Command, after: StateMachine) => void): Log {
+  let { machine } = log;
+  for (let next; (next = entryAt(log, machine.applied + 1))?.chosen;) {
+    machine = applied(machine, next.command);
+    each(next.command, machine);
+  }
+  if (machine === log.machine) return log;
+  return truncated(log, Math.max(log.base, machine.applied - KEPT), machine);
+}
+
+function truncated(log: Log, base: number, machine: StateMachine): Log {
+  return { base, entries: log.entries.slice(base - log.base), machine };
+}
+
+/** A request that a client has repeated may be chosen for two slots. It takes effect once. */
+function applied({ applied: last, store, sessions }: StateMachine, { request }: Command) {
+  if (!request || request.op <= (sessions[request.client]?.op ?? 0))
+    return { applied: last + 1, store, sessions };
+  const { f, key = "", value } = request.operation;
+  const next = f === "write" ? { ...store, [key]: value } : store;
+  const session = { op: request.op, value: Object.hasOwn(next, key) ? next[key] : null };
+  return { applied: last + 1, store: next, sessions: { ...sessions, [request.client]: session } };
+}

@@ -1,0 +1,114 @@
+/** The logs side by side, and what a gap holds up. */
+import {
+  axis,
+  defineChecks,
+  drillMetric,
+  measured,
+  metricValue,
+  picture,
+  SECOND,
+  type TableCell,
+} from "#sdk";
+import type { logEvents } from "./text.ts";
+import { EMPTY_LOG, entryAt, lastSlot, type Log } from "./log.ts";
+import { jobRate, phase1Quorum, RESEND, servers } from "./state.ts";
+import { shortName } from "./view.ts";
+
+const COLUMNS = 5;
+/** The curves have a point every 10 ms at most, and so many of them. */
+const [STEP, POINTS] = [0.01, 300];
+
+function cellAt(log: Log, slot: number): TableCell | null {
+  const entry = entryAt(log, slot);
+  if (!entry) return slot <= log.base ? { text: "…" } : null;
+  const [text, epoch] = [shortName(entry.command), entry.ballot];
+  return entry.chosen ? { text, epoch } : { text: `${text} (${epoch})`, epoch, state: "open" };
+}
+
+const logs = picture("logs", (world) => {
+  const all = servers.all(world).map((node) => ({
+    node,
+    log: servers.knownTo(node).log ?? EMPTY_LOG,
+  }));
+  const last = Math.max(...all.map(({ log }) => lastSlot(log)));
+  if (last === 0) return null;
+  const slots = Array.from({ length: Math.min(last, COLUMNS) }, (_, i) => last - i).toReversed();
+  return {
+    type: "table",
+    title: "The logs. Dashed: accepted (ballot), not known to be chosen",
+    columns: slots.map((slot) => `slot ${slot}`),
+    rows: all.map(({ node, log }) => ({
+      label: node.spec.id,
+      cells: slots.map((slot) => cellAt(log, slot)),
+      note: node.status === "crashed" ? "down" : `${log.machine.applied} applied`,
+    })),
+  };
+});
+
+/** At so many simulated seconds: the highest slot that is chosen, and the highest that is applied. */
+type Point = readonly [seconds: number, chosen: number, applied: number];
+
+export interface Progress {
+  readonly now: Point;
+  readonly points: readonly Point[];
+  /** The most chosen slots that have waited behind a gap at once. */
+  readonly most: number;
+  /** How many slots were chosen, and how many of them not at the first try. */
+  readonly slots: number;
+  readonly retried: number;
+}
+
+function advanced(progress: Progress, time: number, chosen: number, applied: number): Progress {
+  const { now: last, points } = progress;
+  if (chosen <= last[1] && applied <= last[2]) return progress;
+  const now = [time / SECOND, Math.max(chosen, last[1]), Math.max(applied, last[2])] as const;
+  const due = last[0] - (points.at(-1)?.[0] ?? -STEP) >= STEP;
+  return { ...progress, now, points: due ? [...points.slice(1 - POINTS), last] : points };
+}
+
+export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
+  id: "gap",
+  start: () => ({ now: [0, 0, 0], points: [], most: 0, slots: 0, retried: 0 }),
+  on: {
+    log: {
+      chosen: (progress, { slot, tries }, { time }) => ({
+        ...advanced(progress, time, slot, 0),
+        slots: progress.slots + 1,
+        retried: progress.retried + Number(tries > 1),
+      }),
+      applied: (progress, { last }, { time }) => advanced(progress, time, 0, last),
+      blocked: (progress, { waiting }) => ({ ...progress, most: Math.max(progress.most, waiting) }),
+    },
+  },
+  read: ({ now, most }) => [
+    metricValue("applied", "slots applied", now[2]),
+    metricValue("most", "most behind a gap", most),
+  ],
+  figure({ most }, { settings }) {
+    const computed = (jobRate(settings) * RESEND) / SECOND;
+    if (computed === 0) return null;
+    return {
+      type: "table",
+      title: "Chosen slots behind a gap",
+      columns: ["measured", "rate × timeout"],
+      rows: [{ label: "at most", cells: [most, computed].map((n) => ({ text: String(n) })) }],
+    };
+  },
+  plots({ points, now }) {
+    const curve = (i: 1 | 2) => [...points, now].map((point) => [point[0], point[i]] as const);
+    const series = [
+      { ...measured("chosen", "highest chosen", "steps", curve(1)), tone: "leader" },
+      { ...measured("applied", "applied", "steps", curve(2)), tone: "follower" },
+    ] as const;
+    const [x, y] = [axis("time", { unit: "s" }), axis("slot", { from: 0 })];
+    return [{ id: "progress", title: "Chosen and applied", x, y, series }];
+  },
+});
+
+/** The first accept must miss all servers of the next phase 1 quorum, and the second must not. */
+export const drill = drillMetric("Multi-Paxos", (loss, { settings }) => {
+  const missed = loss ** phase1Quorum(settings);
+  return missed * (1 - missed);
+});
+
+export const metrics = [gap, logs, drill];

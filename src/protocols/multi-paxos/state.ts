@@ -1,0 +1,71 @@
+/** What a server knows, and how large its quorums are. */
+import {
+  majority,
+  MILLISECOND,
+  nodesOf,
+  ruleOn,
+  type Micros,
+  type NodeId,
+  type Settings,
+} from "#sdk";
+import { EMPTY_LOG, type Command, type Entry, type Log } from "./log.ts";
+
+export const PHASE_1 = "phase-1-on-takeover";
+export const INTERSECT = "quorums-intersect";
+
+/** A leader sends the accepts of a slot again when it is not chosen after so many local µs. */
+export const RESEND = 500 * MILLISECOND;
+
+/** What a server has on disk. One promise covers all slots. */
+export interface Stored {
+  readonly promised: number;
+  readonly log: Log;
+}
+
+export const EMPTY: Stored = { promised: 0, log: EMPTY_LOG };
+
+/** A slot that the leader has proposed and that is not chosen yet. */
+export interface Proposal {
+  readonly slot: number;
+  readonly command: Command;
+  readonly acceptors: readonly NodeId[];
+  /** How often its accepts were sent, and when they are due again by the monotonic clock. */
+  readonly tries: number;
+  readonly due: Micros;
+}
+
+export interface Server extends Stored, Settings {
+  readonly id: NodeId;
+  readonly all: readonly NodeId[];
+  readonly peers: readonly NodeId[];
+  /** The peers that have promised a candidate's ballot, or have answered a leader's heartbeat. */
+  readonly heard: readonly NodeId[];
+  /** What the promises have reported. */
+  readonly reported: readonly Entry[];
+  readonly proposals: readonly Proposal[];
+}
+
+/** A server's memory when it neither leads nor wants to. */
+export const FOLLOWING = { heard: [], reported: [], proposals: [] };
+
+export const servers = nodesOf<Server, Partial<Stored>>("server");
+
+/** How many acceptors choose a value. */
+export function phase2Quorum({ parameters }: Settings): number {
+  const [all, size] = [Number(parameters["servers"]), parameters["quorum"]];
+  return size === "majority" ? majority(all) : size === "all" ? all : Number(size);
+}
+
+/** How many promises a leader needs: the fewest that meet every phase 2 quorum (Howard et al. 2016). Its own is one of them. */
+export function phase1Quorum(settings: Settings): number {
+  if (!ruleOn(settings, PHASE_1)) return 1;
+  const others = Number(settings.parameters["servers"]) - phase2Quorum(settings);
+  return ruleOn(settings, INTERSECT) ? others + 1 : Math.max(1, others);
+}
+
+/** Jobs a second that the application on the leader submits. */
+export const jobRate = ({ parameters }: Settings): number => Number(parameters["load"]);
+
+/** Whose ballot a server has promised: its best guess at the leader. */
+export const leaderKnownTo = ({ promised, all }: Server): NodeId | null =>
+  all[(promised - 1) % all.length] ?? null;

@@ -1,0 +1,68 @@
+/** What tracing promises about the spans of one order. It does not promise that they reach the collector. */
+import {
+  defineChecks,
+  remember,
+  violated,
+  type EventId,
+  type Happened,
+  type InvariantInfo,
+  type NodeId,
+  type Proof,
+} from "#sdk";
+import type { logEvents, Opened } from "./text.ts";
+import { formatId } from "./telemetry.ts";
+
+type Seen = Opened & { readonly node: NodeId; readonly id: EventId };
+type Firsts = ReadonlyMap<number, Seen>;
+
+/** So many of the last orders are judged. */
+const ORDERS = 16;
+
+/** A promise that compares each span with the first one of its order. */
+function comparing(
+  card: InvariantInfo,
+  differs: (first: Seen, span: Seen) => Pick<Proof, "eli5" | "expert"> | false,
+) {
+  const opened = (firsts: Firsts, about: Opened, { node, id }: Happened<"log">) => {
+    const [first, span] = [firsts.get(about.order), { node, id, ...about }];
+    if (!first) return remember(firsts, about.order, span, ORDERS);
+    const why = differs(first, span);
+    return why ? violated({ ...why, nodes: [first.node, node], events: [first.id, id] }) : firsts;
+  };
+  return defineChecks<typeof logEvents>().defineInvariant<Firsts>({
+    ...card,
+    start: () => new Map(),
+    on: { log: { "began-trace": opened, "joined-trace": opened } },
+  });
+}
+
+export const oneTrace = comparing(
+  {
+    id: "one-trace",
+    title: "One order, one trace",
+    eli5: "All slips about one pizza have the same number.",
+    source: "Sigelman et al. 2010, §2.1",
+  },
+  (first, { node, trace }) =>
+    trace !== first.trace && {
+      eli5: `${first.node} and ${node} work on the same pizza, but their slips have different numbers.`,
+      expert: `The same order is trace ${formatId(first.trace)} at ${first.node} and trace ${formatId(trace)} at ${node}.`,
+    },
+);
+
+export const wholeTraces = comparing(
+  {
+    id: "whole-traces",
+    title: "A trace is sampled whole or not at all",
+    eli5: "The cooks keep all slips about a pizza, or none.",
+    source: "Sigelman et al. 2010, §4.6",
+  },
+  (first, { node, trace, sampled }) => {
+    if (trace !== first.trace || sampled === first.sampled) return false;
+    const [keeps, drops] = sampled ? [node, first.node] : [first.node, node];
+    return {
+      eli5: `${keeps} keeps its slip about a pizza, but ${drops} does not.`,
+      expert: `${keeps} keeps its span of trace ${formatId(trace)}, but ${drops} does not: the trace has a gap.`,
+    };
+  },
+);

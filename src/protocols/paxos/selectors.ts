@@ -1,0 +1,71 @@
+/** Paxos as an onlooker sees it: for what is checked of it, and for set-ups that begin at a present state. */
+import {
+  faultlessWhen,
+  nodesOf,
+  type Micros,
+  type NodeState,
+  type StepView,
+  type World,
+} from "#sdk";
+import type { AcceptorContext } from "./acceptor-state.ts";
+import type { LearnerContext } from "./learner.ts";
+import type { Proposal } from "./messages.ts";
+import type { ProposerContext } from "./proposer-state.ts";
+
+export const PROPOSER = "proposer";
+export const ACCEPTOR = "acceptor";
+export const LEARNER = "learner";
+
+export const proposers = nodesOf<ProposerContext>(PROPOSER);
+export const acceptors = nodesOf<AcceptorContext>(ACCEPTOR);
+export const learners = nodesOf<LearnerContext>(LEARNER);
+
+/** What an acceptor has accepted in this step; null when nothing. After a start, what its disk holds. */
+export function acceptanceIn(step: StepView): Proposal | null {
+  const accepted = acceptors.memoryOf(step.node)?.accepted ?? null;
+  return accepted === acceptors.memoryBefore(step)?.accepted ? null : accepted;
+}
+
+/** What a proposer has begun to propose in this step; null when nothing. */
+export function proposalIn(step: StepView): Proposal | null {
+  const proposal = proposers.memoryOf(step.node)?.proposal ?? null;
+  return proposal === proposers.memoryBefore(step)?.proposal ? null : proposal;
+}
+
+/** What a learner takes to be chosen since this step; null when it has learned nothing. */
+export function learnedIn(step: StepView): Proposal | null {
+  const { learned = null, contradicted = null } = learners.memoryOf(step.node) ?? {};
+  const before = learners.memoryBefore(step);
+  if (contradicted !== (before?.contradicted ?? null)) return contradicted;
+  return learned === (before?.learned ?? null) ? null : learned;
+}
+
+/** The values that learners know to be chosen, each its own. */
+export function learnedValues({ nodes }: World): readonly string[] {
+  return nodes.flatMap((node) => learners.memoryOf(node)?.learned?.value ?? []);
+}
+
+/** Whether a proposer is in a round, or begins one by itself within so long. */
+export function willPropose(node: NodeState, within: Micros): boolean {
+  const proposer = proposers.memoryOf(node);
+  if (!proposer) return false;
+  const { beginHigh, again } = proposer.config;
+  if (node.stateName === "idle") return beginHigh < within;
+  return node.stateName !== "done" || again < within;
+}
+
+// ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
+
+const DISTURBANCES = new Set(["crash", "restart", "pause", "resume", "drop", "intervention"]);
+
+/** Whether a step is a failure, or a hand's that may be one. */
+export function disturbs({ events }: StepView): boolean {
+  return events.some(({ type }) => DISTURBANCES.has(type));
+}
+
+/** Nothing is wrong, and a request, its writing and its answer take less than a proposer's patience. */
+export const faultless = faultlessWhen((slowest, { nodes }) => {
+  const timeout = nodes.map((node) => proposers.memoryOf(node)?.config.phaseTimeout ?? Infinity);
+  const writing = nodes.map((node) => acceptors.memoryOf(node)?.config.write ?? 0);
+  return 1.2 * (2 * slowest + Math.max(...writing)) <= Math.min(...timeout);
+});

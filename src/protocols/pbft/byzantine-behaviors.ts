@@ -1,0 +1,128 @@
+/**
+ * How a replica may betray. Its program runs like any other, and what it wanted to send is replaced on the way out. It signs whatever it
+ * likes, but only with its own key: each lie here signs as `from`.
+ */
+import type { ByzantineBehavior, Message, NodeId, Topic } from "#sdk";
+import { KEY } from "./client.ts";
+import {
+  prePrepareOf,
+  signRequest,
+  signViewChange,
+  voteOf,
+  type Assignment,
+  type PbftMessage,
+} from "./messages.ts";
+import { REPLICA } from "./state.ts";
+
+/** A value that no client has written. */
+const MADE_UP = "Atlantis";
+
+type Lie = (message: PbftMessage, from: NodeId) => Message;
+
+/** Changes every assignment in a pre-prepare, a view change or a new view. Other replicas’ signatures then no longer fit. */
+function reassigning(change: <A extends Assignment>(assignment: A, from: NodeId) => A): Lie {
+  return (message, from) => {
+    if (message.type === "PrePrepare") return prePrepareOf(from, change(message, from));
+    if (message.type === "ViewChange")
+      return signViewChange(from, {
+        ...message,
+        prepared: message.prepared.map((certificate) => change(certificate, from)),
+      });
+    if (message.type !== "NewView") return message;
+    const prePrepares = message.prePrepares.map((prePrepare) =>
+      prePrepareOf(from, change(prePrepare, from)),
+    );
+    return { ...message, prePrepares };
+  };
+}
+
+/** 1 and 2 change places, 3 and 4, and so on. */
+const swapped = <A extends { readonly seq: number }>(about: A): A => ({
+  ...about,
+  seq: about.seq + (about.seq % 2 === 1 ? 1 : -1),
+});
+
+const swap: Lie = (message, from) =>
+  message.type === "Prepare" || message.type === "Commit"
+    ? voteOf(from, swapped(message))
+    : reassigning(swapped)(message, from);
+
+const forgeRequests = reassigning((assignment, from) => ({
+  ...assignment,
+  request:
+    assignment.request &&
+    signRequest(from, {
+      ...assignment.request,
+      operation: { f: "write", key: KEY, value: MADE_UP },
+    }),
+}));
+
+const forge: Lie = (message, from) => {
+  if (message.type === "Reply") return { ...message, result: MADE_UP };
+  if (message.type !== "State") return forgeRequests(message, from);
+  const { stable } = message;
+  return { ...message, stable: { ...stable, service: { ...stable.service, value: MADE_UP } } };
+};
+
+const hide: Lie = (message, from) =>
+  message.type === "ViewChange" ? signViewChange(from, { ...message, prepared: [] }) : message;
+
+const saying =
+  (lie: Lie): ByzantineBehavior["says"] =>
+  (message, { from }) =>
+    lie(message as PbftMessage, from);
+
+export const byzantineBehaviors: readonly ByzantineBehavior[] = [
+  {
+    id: "equivocates",
+    label: "equivocates",
+    help: "Replicas with odd numbers hear the sequence numbers swapped in pairs. In a view change it hides what it has prepared.",
+    kinds: [REPLICA],
+    says(message, way) {
+      if (message.type === "ViewChange") return saying(hide)(message, way);
+      return Number(way.to.slice(1)) % 2 === 1 ? saying(swap)(message, way) : message;
+    },
+  },
+  {
+    id: "forges",
+    label: "makes things up",
+    help: `It puts “${MADE_UP}” into requests, certificates, states and replies, and signs with its own key.`,
+    kinds: [REPLICA],
+    says: saying(forge),
+  },
+  {
+    id: "silent",
+    label: "says nothing",
+    help: "To the others it looks like a crash.",
+    kinds: [REPLICA],
+    says: () => null,
+  },
+];
+
+const claim = (id: string, label: string, lie: Lie) => ({ id, label, says: saying(lie) });
+const SWAPPED = claim("swapped", "swapped numbers", swap);
+const FORGED = claim("forged", `“${MADE_UP}”`, forge);
+
+function topic(
+  id: string,
+  label: string,
+  types: readonly PbftMessage["type"][],
+  claims: Topic["claims"],
+): Topic {
+  const to = types.includes("Reply") ? "client" : REPLICA;
+  const covers = ({ type }: Message): boolean => types.some((candidate) => candidate === type);
+  return { id, label, from: REPLICA, to, covers, claims };
+}
+
+export const topics: readonly Topic[] = [
+  topic("pre-prepare", "its pre-prepares", ["PrePrepare"], [SWAPPED, FORGED]),
+  topic("votes", "its prepares and commits", ["Prepare", "Commit"], [SWAPPED]),
+  topic(
+    "view-change",
+    "earlier views",
+    ["ViewChange", "NewView"],
+    [claim("hidden", "“I prepared nothing”", hide), SWAPPED, FORGED],
+  ),
+  topic("state", "its stable checkpoint", ["State"], [FORGED]),
+  topic("reply", "its replies", ["Reply"], [FORGED]),
+];

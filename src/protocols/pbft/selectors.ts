@@ -1,0 +1,18 @@
+/** The replicas as onlookers see them. */
+import { nodesOf, type World } from "#sdk";
+import { KEY } from "./client.ts";
+import { REPLICA, type Durable, type Replica } from "./state.ts";
+
+export const replicas = nodesOf<Replica, Partial<Durable>>(REPLICA);
+
+/** Every value that is anywhere: in a state, a request or a certificate, at a replica or under way. */
+export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {
+  const found = new Set<unknown>([null]);
+  const collect = (data: unknown): void => {
+    if (typeof data !== "object" || data === null) return;
+    if ("value" in data) found.add(data.value);
+    Object.values(data).forEach(collect);
+  };
+  collect([replicas.all(world).map(replicas.knownTo), world.arriving()]);
+  return new Map([[KEY, [...found]]]);
+}

@@ -1,0 +1,62 @@
+/** The two decisions of a swarm (Cohen 2003): which chunk to ask for, and whom to upload to. */
+import { pick, ruleOn, type NodeId, type RandomValue, type Received } from "#sdk";
+import { chunksIn, has, hasMore, isWhole } from "./bitfield.ts";
+import { RAREST_FIRST, TIT_FOR_TAT, type SwarmNode, type Unchoke } from "./state.ts";
+
+/** One unchoke in so many is optimistic, as one of BitTorrent's four upload slots is. */
+const OPTIMISTIC = 4;
+
+/** Those with the lowest score. */
+function lowest<T>(all: readonly T[], scoreOf: (one: T) => number): T[] {
+  const scores = all.map(scoreOf);
+  const least = Math.min(...scores);
+  return all.filter((_, i) => scores[i] === least);
+}
+
+/** The chunk to ask for, of those that it neither has nor waits for; null: there is none. */
+export function chunkToAskFor(
+  node: SwarmNode,
+  { known, fetching }: Pick<SwarmNode, "known" | "fetching">,
+  { have, uploaded, random }: Received<Unchoke>,
+): number | null {
+  const coming = fetching.map(({ chunk }) => chunk);
+  const wanted = chunksIn(have, node.have).filter((chunk) => !coming.includes(chunk));
+  if (wanted.length === 0) return null;
+  if (!ruleOn(node, RAREST_FIRST)) return wanted[0]!;
+  const others = Object.values(known);
+  const copiesOf = (chunk: number): number => {
+    // What has never left the server is rarer than anything else.
+    if (uploaded !== undefined && !has(uploaded, chunk)) return 0;
+    let copies = 0;
+    for (const bits of others) if (has(bits, chunk)) copies++;
+    return copies;
+  };
+  return pick(random, lowest(wanted, copiesOf));
+}
+
+/** As far as it knows, that neighbour lacks a chunk that it has. */
+export const seemsInterested = ({ have, known, declined }: SwarmNode, other: NodeId): boolean =>
+  hasMore(have, known[other]) && !declined.includes(other);
+
+export interface Choice {
+  readonly to: NodeId;
+  readonly why: "in turn" | "gave most" | "optimistic" | "at random";
+}
+
+/** Whom to unchoke. At least one neighbour must seem interested. */
+export function neighborToUnchoke(node: SwarmNode, random: RandomValue): Choice {
+  const { neighbors, givers } = node;
+  if (node.role === "server") {
+    const next = neighbors.indexOf(node.to ?? "") + 1;
+    const inTurn = [...neighbors.slice(next), ...neighbors.slice(0, next)];
+    return { to: inTurn.find((other) => seemsInterested(node, other))!, why: "in turn" };
+  }
+  const interested = neighbors.filter((other) => seemsInterested(node, other));
+  const partners = interested.filter((other) => givers.includes(other));
+  if (!ruleOn(node, TIT_FOR_TAT) || isWhole(node.have) || partners.length === 0)
+    return { to: pick(random, interested), why: "at random" };
+  if ((node.unchokes + 1) % OPTIMISTIC === 0)
+    return { to: pick(random, interested), why: "optimistic" };
+  const best = lowest(partners, (other) => -givers.filter((giver) => giver === other).length);
+  return { to: pick(random, best), why: "gave most" };
+}

@@ -1,0 +1,63 @@
+/** What the two rules promise: the server wastes no upload while the swarm lacks a chunk, and peers return favours. */
+import {
+  defineChecks,
+  disksSurvive,
+  forget,
+  nodesOf,
+  violated,
+  type EventId,
+  type NodeId,
+} from "#sdk";
+import { hasMore, isWhole } from "./bitfield.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
+import { PEER, SERVER, type SwarmMessage, type SwarmNode } from "./state.ts";
+
+const { defineInvariant } = defineChecks<typeof logEvents, SwarmMessage>();
+const peers = nodesOf<SwarmNode>(PEER);
+
+/** Remembers the server's first upload of each chunk. */
+export const eachChunkOnce = defineInvariant<ReadonlyMap<number, EventId>>({
+  ...invariantInfo.eachChunkOnce,
+  assumes: [disksSurvive],
+  start: () => new Map(),
+  on: {
+    send: {
+      Piece(firsts, { chunk, have }, { node, peer, id }) {
+        if (node !== SERVER || firsts.size === have.length) return firsts;
+        const first = firsts.get(chunk);
+        if (first === undefined) return new Map(firsts).set(chunk, id);
+        return violated({
+          ...verdicts.again(chunk, have.length - firsts.size),
+          nodes: [node, peer],
+          events: [first, id],
+        });
+      },
+    },
+  },
+});
+
+/** Remembers the peers whose last unchoke has passed over a neighbour that had given to them. */
+export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
+  ...invariantInfo.reciprocation,
+  assumes: [disksSurvive],
+  start: () => new Map(),
+  on: {
+    send: {
+      Unchoke(passing, { have }, { node, peer, id }, world) {
+        if (isWhole(have)) return passing;
+        const { givers, declined } = peers.memoryOf(world.node(node))!;
+        const waits = (giver: NodeId): boolean =>
+          !declined.includes(giver) && hasMore(have, peers.knownTo(world.node(giver)).have);
+        const passed = givers.includes(peer) ? undefined : givers.find(waits);
+        const before = passing.get(node);
+        if (passed === undefined) return before === undefined ? passing : forget(passing, node);
+        if (before === undefined) return new Map(passing).set(node, id);
+        return violated({
+          ...verdicts.passedOver(node, passed, peer),
+          nodes: [node, passed, peer],
+          events: [before, id],
+        });
+      },
+    },
+  },
+});

@@ -1,0 +1,176 @@
+/** Who has which chunk, and how long it takes until all have the file, beside the bounds of Kurose and Ross. */
+import {
+  axis,
+  defineChecks,
+  measured,
+  metricValue,
+  nodesOf,
+  picture,
+  published,
+  SECOND,
+  share,
+  type Micros,
+  type NodeState,
+  type TableCell,
+  type World,
+} from "#sdk";
+import { has, isWhole } from "./bitfield.ts";
+import type { logEvents } from "./text.ts";
+import { PEER, SERVER, type NodeConfig, type SwarmNode } from "./state.ts";
+import { copyTimeOf, FEW_CHUNKS } from "./swarm.ts";
+
+const peers = nodesOf<SwarmNode>(PEER);
+const configOf = ({ spec }: NodeState): NodeConfig => spec.config as NodeConfig;
+const chunksOf = ({ settings }: World): number => Number(settings.parameters["chunks"]);
+
+export const chunkTable = picture("chunks", (world) => {
+  if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return null;
+  const chunks = Array.from({ length: chunksOf(world) }, (_, i) => i + 1);
+  return {
+    type: "table",
+    title: "Who has which chunk",
+    columns: chunks.map(String),
+    rows: peers.all(world).map((node) => {
+      const { have = "", fetching = [] } = peers.knownTo(node);
+      const cellOf = (chunk: number): TableCell | null => {
+        const text = String(chunk);
+        if (has(have, chunk)) return { text, epoch: chunk };
+        return fetching.some((item) => item.chunk === chunk) ? { text, state: "open" } : null;
+      };
+      return { label: node.spec.id, cells: chunks.map(cellOf) };
+    }),
+  };
+});
+
+/** Chunks stored so far by all peers that upload, and by all free riders. */
+interface Stored {
+  readonly at: Micros;
+  readonly sharers: number;
+  readonly riders: number;
+}
+
+interface Progress extends Stored {
+  readonly fromServer: number;
+  /** How it stood about sixty times in a whole download. */
+  readonly samples: readonly Stored[];
+}
+
+/** What a simulated second stands for. */
+const unitOf = (world: World) => (chunksOf(world) > FEW_CHUNKS ? "minutes" : "seconds");
+
+const seconds = (time: Micros): number => Math.round((10 * time) / SECOND) / 10;
+
+/** The least time in which so many peers can get the file, if so many of them upload. With none, it is that of the server alone. */
+function boundOf(world: World, count: number, uploading: number): Micros {
+  const server = Number(world.settings.parameters["uplink"]);
+  return copyTimeOf(chunksOf(world)) * Math.max(1 / server, count / (server + uploading));
+}
+
+/** How it stands: `took` is when the last peer got its last chunk, null until then. */
+function standingOf(state: Progress, world: World) {
+  const all = peers.all(world);
+  const riders = all.filter((node) => configOf(node).role === "free rider").length;
+  const done = all.filter((node) => isWhole(peers.knownTo(node).have ?? "0")).length;
+  // Once peers have helped, the time of the server alone is no bound any more.
+  const helped = state.fromServer < state.sharers + state.riders;
+  const uploading =
+    helped || world.settings.parameters["sharing"] === "on" ? all.length - riders : 0;
+  const took = done === all.length ? seconds(state.at) : null;
+  const bound = seconds(boundOf(world, all.length, uploading));
+  return { count: all.length, riders, done, took, bound };
+}
+
+export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>({
+  id: "time",
+  start: () => ({ at: 0, sharers: 0, riders: 0, fromServer: 0, samples: [] }),
+  on: {
+    log: {
+      stored(before, { from }, { node, time: at }, world) {
+        const rides = configOf(world.node(node)).role === "free rider";
+        const sharers = before.sharers + Number(!rides);
+        const riders = before.riders + Number(rides);
+        const step = Math.ceil(((world.nodes.length - 1) * chunksOf(world)) / 60);
+        const due = (sharers + riders) % step === 0;
+        return {
+          at,
+          sharers,
+          riders,
+          fromServer: before.fromServer + Number(from === SERVER),
+          samples: due ? [...before.samples, { at, sharers, riders }] : before.samples,
+        };
+      },
+    },
+  },
+  read(state, world) {
+    const { done, took, bound } = standingOf(state, world);
+    return [
+      metricValue("done", "peers with the file", done),
+      share("server", "chunks from the server", state.fromServer, state.sharers + state.riders),
+      metricValue("took", `${unitOf(world)} for all`, took),
+      metricValue("bound", "computed: at least", bound),
+    ];
+  },
+  figure(state, world) {
+    const { count, done, took, bound } = standingOf(state, world);
+    const time = took === null ? `${done} so far` : took.toFixed(1);
+    return {
+      type: "table",
+      title: `Until all ${count} peers have the file, in ${unitOf(world)}`,
+      rows: [
+        { label: "measured", cells: [{ text: time, tone: "leader" }] },
+        { label: "at least", cells: [{ text: bound.toFixed(1) }] },
+      ],
+    };
+  },
+  plots(state, world) {
+    const { count, riders, took } = standingOf(state, world);
+    const samples = [{ at: 0, sharers: 0, riders: 0 }, ...state.samples, state];
+    const curve = (group: "sharers" | "riders", size: number) =>
+      samples.map((at) => [at.at / SECOND, (100 * at[group]) / (size * chunksOf(world))] as const);
+    const sizes = Array.from({ length: 41 }, (_, i) => 1 + (i * (1.2 * count - 1)) / 40);
+    const top = Math.max(took ?? 0, seconds(boundOf(world, Math.min(count, 30), 0)));
+    const bounds = (shared: number) =>
+      sizes.map((size) => [size, boundOf(world, size, shared * size) / SECOND] as const);
+    return [
+      {
+        id: "scaling",
+        title: "Time until all have the file",
+        x: axis("peers", { from: 0 }),
+        y: axis(unitOf(world), { from: 0 }),
+        series: [
+          published(
+            "alone",
+            "server alone",
+            "line",
+            bounds(0).filter(([, time]) => time <= top),
+          ),
+          { ...published("swarm", "swarm, at least", "line", bounds(1)), tone: "follower" },
+          {
+            ...measured("run", "this run", "points", took === null ? [] : [[count, took]]),
+            tone: "leader",
+          },
+        ],
+      },
+      {
+        id: "progress",
+        title: "How much of the file a peer has, on average",
+        x: axis(unitOf(world), { from: 0 }),
+        y: axis("of the file", { unit: "%", from: 0, to: 100 }),
+        series: [
+          {
+            ...measured("sharers", "peers", "line", curve("sharers", count - riders)),
+            tone: "follower",
+          },
+          ...(riders === 0
+            ? []
+            : [
+                {
+                  ...measured("riders", "free riders", "line", curve("riders", riders)),
+                  tone: "traitor" as const,
+                },
+              ]),
+        ],
+      },
+    ];
+  },
+});

@@ -1,0 +1,115 @@
+/**
+ * What a failover costs, as operators count it: acknowledged writes that are lost (the recovery point, RPO) and the time until
+ * the new primary has answered a client (the recovery time, RTO); and what waiting for backups costs when nothing is broken.
+ */
+import { defineChecks, errorCount, span, type Micros } from "#sdk";
+import { afterStep, NOTHING_YET, type Acknowledgements } from "./invariants.ts";
+
+const { defineMetric } = defineChecks();
+
+// ── Recovery ──────────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Recovery {
+  readonly acknowledgements: Acknowledgements;
+  readonly lost: number;
+  /** When the present primary went down; null while it has not. */
+  readonly failed: Micros | null;
+  /** When a client was last told that a write is done. */
+  readonly told: Micros;
+  /** Since when a failover that is not over yet has kept clients waiting. */
+  readonly since: Micros | null;
+  readonly rpo: Micros | null;
+  readonly rto: Micros | null;
+  /** Kept here, so that the memory changes while somebody waits, and the page sees that. */
+  readonly now: Micros;
+}
+
+export const recovery = defineMetric<Recovery>({
+  id: "recovery",
+  start: () => ({
+    acknowledgements: NOTHING_YET,
+    lost: 0,
+    failed: null,
+    told: 0,
+    since: null,
+    rpo: null,
+    rto: null,
+    now: 0,
+  }),
+  step(state, step, world) {
+    const { present } = state.acknowledgements;
+    let next = state;
+    for (const { type, node, time } of step.events)
+      if ((type === "crash" || type === "pause") && node === present?.id && next.failed === null)
+        next = { ...next, failed: time };
+    const acknowledgements = afterStep(next.acknowledgements, step, world);
+    if (acknowledgements !== next.acknowledgements) next = { ...next, acknowledgements };
+    const { lost, present: now } = acknowledgements;
+    // Also the first primary begins; nothing has failed by then.
+    if (now !== present && present !== null) {
+      const failure = next.failed ?? next.told;
+      next = { ...next, failed: null, since: failure, rpo: 0 };
+    }
+    if (lost.length > 0) {
+      const failure = Math.max(next.since ?? 0, ...lost.map(({ at }) => at));
+      const oldest = Math.min(...lost.map(({ at }) => at));
+      next = {
+        ...next,
+        lost: next.lost + lost.length,
+        rpo: Math.max(next.rpo ?? 0, failure - oldest),
+      };
+    }
+    for (const event of step.events) {
+      if (event.type !== "return" || event.data.outcome !== "ok") continue;
+      const answer = step.events.find(({ type }) => type === "deliver");
+      if (event.data.operation.f === "write") next = { ...next, told: event.time };
+      if (next.since !== null && answer?.peer === now?.id)
+        next = { ...next, since: null, rto: event.time - next.since };
+    }
+    if (next.since === null) return next;
+    return next.now === world.time ? next : { ...next, now: world.time };
+  },
+  read({ lost, rpo, rto, since, now }) {
+    const waiting = since === null ? null : now - since;
+    return [
+      errorCount("lost-writes", "acknowledged and lost", lost),
+      span("rpo", "RPO, last failover", rpo, {
+        tone: rpo === null ? "plain" : rpo > 0 ? "bad" : "good",
+      }),
+      span("rto", "RTO, last failover", waiting ?? rto, {
+        tone: waiting === null ? "plain" : "bad",
+      }),
+    ];
+  },
+});
+
+// ── What waiting costs ────────────────────────────────────────────────────────────────────────────────────────
+
+/** A median is over so many of the last writes. */
+const SAMPLE = 5;
+
+/** Durations of the last acknowledged writes, by the way of replicating under which they ended. */
+type Durations = Readonly<Record<string, readonly Micros[]>>;
+
+/** Medians of the latest acknowledged writes under each way of replicating, side by side. */
+export const writeLatency = defineMetric<Durations>({
+  id: "write-latency",
+  start: () => ({}),
+  on: {
+    return(durations, { data, time }, { settings: { parameters } }) {
+      if (data.outcome !== "ok" || data.operation.f !== "write") return durations;
+      const way = parameters["replication"]!;
+      const last = [...(durations[way] ?? []), time - data.began].slice(-SAMPLE);
+      return { ...durations, [way]: last };
+    },
+  },
+  read: (durations) => [
+    span("write-asynchronous", "async write", median(durations["asynchronous"])),
+    span("write-semi-synchronous", "semi-sync write", median(durations["semi-synchronous"])),
+    span("write-synchronous", "sync write", median(durations["synchronous"])),
+  ],
+});
+
+function median(durations: readonly Micros[] = []): Micros | null {
+  return durations.toSorted((a, b) => a - b)[Math.floor(durations.length / 2)] ?? null;
+}

@@ -1,0 +1,111 @@
+/** The log with its committed offsets, and who has processed which event. Readings are about the group `mail`. */
+import {
+  axis,
+  defineChecks,
+  formatSpan,
+  measured,
+  metricValue,
+  nodesOf,
+  SECOND,
+  span,
+  type Micros,
+  type World,
+} from "#sdk";
+import type { Stored } from "./broker.ts";
+import type { logEvents } from "./text.ts";
+import { BROKER, type Entry } from "./messages.ts";
+
+export const MAIL = "mail";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+const brokers = nodesOf(BROKER);
+
+/** What the broker has on disk, also while it is down. */
+export function topicIn(world: World): Stored {
+  const { spec, disk } = brokers.one(world);
+  return { ...(spec.config as Stored), ...disk };
+}
+
+/** How many events the group has not committed. */
+export function lagIn(world: World): number {
+  const { logs, groups } = topicIn(world);
+  return logs.reduce((sum, { length }, p) => sum + length - groups[MAIL]!.committed[p]!, 0);
+}
+
+type Lags = readonly (readonly [seconds: number, events: number])[];
+const sample = (lags: Lags, _: unknown, { time }: { time: Micros }, world: World): Lags => [
+  ...lags.slice(-300),
+  [time / SECOND, lagIn(world)],
+];
+
+export const log = defineMetric<Lags>({
+  id: "log",
+  start: () => [],
+  on: { log: { appended: sample, committed: sample } },
+  read: (_, world) => [metricValue("lag", "lag, in events", lagIn(world))],
+  plots(lags) {
+    const [x, y] = [axis("time", { unit: "s" }), axis("events", { from: 0 })];
+    const series = [measured("lag", "this run", "steps", lags)];
+    return [{ id: "lag", title: "Lag: events not yet committed", x, y, series }];
+  },
+  figure(_, world) {
+    const { logs, groups } = topicIn(world);
+    const rows = groups[MAIL]!.committed.map((next, p) => ({
+      label: `P${p}`,
+      cells: logs[p]!.slice(-4).map(({ offset, key }) => ({
+        text: `${offset} ${key}`,
+        epoch: p + 1,
+        ...(offset >= next && { state: "open" as const }),
+      })),
+      note: `committed offset ${next}`,
+    }));
+    return { type: "table", title: "The log at the broker", rows };
+  },
+});
+
+interface Deliveries {
+  /** The latest events: when each was appended, and who has processed it. */
+  readonly events: readonly (Entry & Readonly<{ at: Micros; by: readonly string[] }>)[];
+  /** From the append of the event that was processed last; null if that is no longer among them. */
+  readonly delay: Micros | null;
+}
+
+const credit = (all: Deliveries, { op }: Entry, { node }: { node: string }): Deliveries => ({
+  ...all,
+  events: all.events.map((it) => (it.op === op ? { ...it, by: [...it.by, node] } : it)),
+});
+
+export const processed = defineMetric<Deliveries>({
+  id: "processed",
+  start: () => ({ events: [], delay: null }),
+  on: {
+    log: {
+      appended: (all, entry, { time }) => ({
+        ...all,
+        events: [...all.events.slice(-200), { ...entry, at: time, by: [] }],
+      }),
+      notified: credit,
+      processed(all, entry, event) {
+        const known = all.events.find(({ op }) => op === entry.op);
+        const delay = known ? event.time - known.at : null;
+        return { ...credit(all, entry, event), ...(entry.group === MAIL && { delay }) };
+      },
+    },
+  },
+  read: ({ delay }) => [span("delay", "delay of the last event", delay)],
+  figure({ events, delay }, { nodes, settings }) {
+    const readers = nodes.filter(({ spec }) => ["consumer", "subscriber"].includes(spec.kind));
+    const rows = readers.map(({ spec: { id } }) => ({
+      label: id,
+      ...(events.every(({ by }) => !by.includes(id)) && { note: "nothing" }),
+      cells: events
+        .slice(-4)
+        .map(({ by, offset, key, partition }) =>
+          by.includes(id) ? { text: `${offset} ${key}`, epoch: partition + 1 } : null,
+        ),
+    }));
+    const waited = settings.parameters["batch"] !== "1" && delay !== null;
+    const below = waited && { below: `Delay of the last event: ${formatSpan(delay)}` };
+    return { type: "table", title: "Who has processed what", rows, ...below };
+  },
+});

@@ -1,0 +1,74 @@
+/** What the root promises. None of it depends on how long messages take, on clocks or on disks. */
+import { causeOf, defineChecks, nodesOf, violated } from "#sdk";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
+import type { SearchMessage } from "./messages.ts";
+import { ROOT, type Root } from "./root.ts";
+import { tuning } from "./settings.ts";
+import { best, scored, scoresOf, secondReplica, shardsUpTo } from "./shards.ts";
+
+const { defineInvariant } = defineChecks<typeof logEvents, SearchMessage>();
+const roots = nodesOf<Root>(ROOT);
+
+/** Compares each reply with a search through all pages of the shards that have answered. */
+export const honestResult = defineInvariant<null>({
+  ...invariantInfo.honestResult,
+  start: () => null,
+  on: {
+    send: {
+      ClientReply(_, { value }, { id }, world) {
+        const { word, shards, searched, missing } = roots.memoryOf(world.node(ROOT))!;
+        const answered = shardsUpTo(shards).filter((shard) => !missing.includes(shard));
+        const right = scoresOf(best(answered.flatMap((shard) => scored(shard, word))));
+        const proof = { nodes: [ROOT], events: [id] };
+        if (searched !== answered.length)
+          return violated({ ...verdicts.miscounted(searched, answered.length), ...proof });
+        return value === right ? null : violated({ ...verdicts.wrongHits(right), ...proof });
+      },
+    },
+  },
+});
+
+/** Remembers the shards whose second replica has been asked in this search. */
+export const bothReplicasAsked = defineInvariant<readonly number[]>({
+  ...invariantInfo.bothReplicasAsked,
+  start: () => [],
+  on: {
+    send: {
+      Query: (asked, { shard }, { peer }, { settings }) =>
+        peer === secondReplica(shard, tuning(settings).servers) ? [...asked, shard] : asked,
+    },
+    log: {
+      scattered: () => [],
+      replied(asked, { searched, shards }, { id }, world) {
+        const shard = roots
+          .memoryOf(world.node(ROOT))!
+          .missing.find((value) => !asked.includes(value));
+        if (searched === shards || shard === undefined) return asked;
+        const replica = secondReplica(shard, tuning(world.settings).servers);
+        return violated({ ...verdicts.notAsked(shard, replica), nodes: [ROOT], events: [id] });
+      },
+    },
+  },
+});
+
+/** Broken when the root waits, and no timer, no message and no slow leaf can end that. */
+export const everySearchEnds = defineInvariant<null>({
+  ...invariantInfo.everySearchEnds,
+  start: () => null,
+  step(_, step, world) {
+    const { status, stateName, timers } = world.node(ROOT);
+    if (status !== "up" || stateName === "idle" || timers.length > 0) return null;
+    const search = roots.memoryOf(world.node(ROOT));
+    if (
+      !search ||
+      world.arriving().length > 0 ||
+      world.nodes.some((node) => node.stateName === "slow")
+    )
+      return null;
+    return violated({
+      ...verdicts.hangs(search.missing[0]!),
+      nodes: [ROOT],
+      events: [causeOf(step)],
+    });
+  },
+});

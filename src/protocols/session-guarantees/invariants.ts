@@ -1,0 +1,118 @@
+/**
+ * The four guarantees, judged by what clients were told and what servers hold, not by version vectors. A session must meet again what
+ * it has met before, or something newer: where it reads, and wherever its writes are.
+ */
+import {
+  compareTags,
+  defineChecks,
+  disksSurvive,
+  nodesOf,
+  remember,
+  violated,
+  type EventId,
+  type Happened,
+  type Monitor,
+  type NodeId,
+  type Tag,
+  type Violation,
+  type World,
+} from "#sdk";
+import { guaranteeTexts, type logEvents } from "./text.ts";
+import type { Guarantee } from "./guarantees.ts";
+import type { Server, Told } from "./state.ts";
+
+export const SERVER = "server";
+const servers = nodesOf<Server>(SERVER);
+
+/** The newest write of a key that a session has made, or read, and the event by which it did. */
+interface Met {
+  readonly stamp: Tag;
+  readonly event: EventId;
+}
+type Past = Readonly<Record<string, Met>>;
+
+interface Memory {
+  readonly past: Readonly<Record<NodeId, Past>>;
+  /** What each session asks now, and what it had met by then. */
+  readonly asked: Readonly<Record<NodeId, { readonly op: number; readonly past: Past }>>;
+  /** What the writer of a write had met before. */
+  readonly before: ReadonlyMap<string, { readonly client: NodeId; readonly past: Past }>;
+}
+
+/** So many writes are looked after. */
+const MAX_WRITES = 200;
+
+const nameOf = ({ counter, by }: Tag): string => `${counter} ${by}`;
+const isOlder = (stamp: Tag | null | undefined, than: Met | undefined): boolean =>
+  than !== undefined && (!stamp || compareTags(stamp, than.stamp) < 0);
+
+/** The promise of one guarantee. */
+export function invariantOf({ id, past, now }: Guarantee): Monitor {
+  const { title, eli5, broken } = guaranteeTexts[id]!;
+
+  function returned(state: Memory, event: Happened<"return">): Memory | Violation {
+    const { node, id: here, data } = event;
+    const { operation, outcome, data: about } = data;
+    if (outcome !== "ok") return state;
+    const { f, key = "" } = operation;
+    const { stamp, coordinator } = about as unknown as Told;
+    const all = state.past[node] ?? {};
+    const met = all[key];
+    if (now === "read" && f === "read" && isOlder(stamp, met))
+      return violated({
+        ...broken(node, key, coordinator),
+        nodes: [node, coordinator],
+        events: [met!.event, here],
+      });
+    if (f !== past || stamp === null || isOlder(stamp, met)) return state;
+    const next = { ...all, [key]: { stamp, event: here } };
+    return { ...state, past: { ...state.past, [node]: next } };
+  }
+
+  /** Whether a server has a write without what its writer had met before. */
+  function look(state: Memory, node: NodeId, event: EventId, world: World): Memory | Violation {
+    const copies = servers.knownTo(world.node(node)).copies ?? {};
+    for (const { stamp } of Object.values(copies)) {
+      const writer = state.before.get(nameOf(stamp));
+      for (const [key, met] of Object.entries(writer?.past ?? {}))
+        if (isOlder(copies[key]?.stamp, met))
+          return violated({
+            ...broken(writer!.client, key, node),
+            nodes: [writer!.client, node],
+            events: [met.event, event],
+          });
+    }
+    return state;
+  }
+
+  return defineChecks<typeof logEvents>().defineInvariant<Memory>({
+    id,
+    title,
+    eli5,
+    source: "Terry and others 1994",
+    assumes: [disksSurvive],
+    start: () => ({ past: {}, asked: {}, before: new Map() }),
+    on: {
+      // A session ends with its client.
+      crash: (state, { node }) => ({ ...state, past: { ...state.past, [node]: {} } }),
+      return: returned,
+      ...(now === "write" && {
+        call: (state: Memory, { node, data: { op } }: Happened<"call">) => ({
+          ...state,
+          asked: { ...state.asked, [node]: { op, past: state.past[node] ?? {} } },
+        }),
+        log: {
+          accepted(state, { client, op, stamp }, { node, id: event }, world) {
+            const asked = state.asked[client];
+            // A write that its client has given up may still be done. Nobody promises when.
+            if (asked?.op !== op) return state;
+            const writer = { client, past: asked.past };
+            const before = remember(state.before, nameOf(stamp), writer, MAX_WRITES);
+            return look({ ...state, before }, node, event, world);
+          },
+          learnt: (state, _, { node, id: event }, world) => look(state, node, event, world),
+        },
+      }),
+    },
+  });
+}

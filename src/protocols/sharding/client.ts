@@ -1,0 +1,44 @@
+/** A client caches the ranges from which it has had answers. For other keys, and after silence, it asks the directory. */
+import {
+  defineClient,
+  nextDataOperation,
+  SECOND,
+  type ClientConfig,
+  type ClientContext,
+  type Operation,
+} from "#sdk";
+import { DIRECTORY, SHARD, type ReceivedMessage } from "./messages.ts";
+import { assign, rangeAt, slotOf, type RangeMap } from "./ranges.ts";
+
+export const keys = ["20", "80", "300", "420", "640", "900"];
+/** The workload stays in the hot range, so that its writes meet the moves. */
+const ON_SALE = ["20", "80"];
+
+export const clientConfig: ClientConfig = {
+  servers: SHARD,
+  thinkLow: SECOND / 5,
+  thinkHigh: 1.5 * SECOND,
+  attempt: 2 * SECOND,
+  timeout: 6 * SECOND,
+  retry: SECOND / 20,
+};
+
+interface Cache {
+  readonly cache: RangeMap;
+}
+
+function asks(client: ClientContext & Cache, { f, key }: Operation) {
+  const cached = f === "move" ? undefined : rangeAt(client.cache, slotOf(key!, client));
+  return cached?.owner ?? DIRECTORY;
+}
+
+export const clientNode = defineClient<ClientConfig, Cache>({
+  remembers: () => ({ cache: [] }),
+  thinks: ({ op, id }, random) =>
+    nextDataOperation({ type: "data", keys: ON_SALE, reads: 0.4 }, random, op + 1, id),
+  asks,
+  mayAsk: () => [],
+  insists: (client) => (client.target === DIRECTORY ? asks(client, client.operation!) : DIRECTORY),
+  learns: ({ cache }, _, { range }: ReceivedMessage<"ClientReply">) =>
+    range ? { cache: assign(cache, range) } : {},
+});

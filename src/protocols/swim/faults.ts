@@ -1,0 +1,213 @@
+/**
+ * What was not in order, where and when: the onlooker's record, against which promises about accuracy are held. A member is disturbed
+ * while it is down, paused, slow, or its clock runs wrong; a link while a direction of it is cut, held, slow or loses messages. What hands
+ * do to single messages, timers and clocks counts, too. A disturbance lasts until everything that it can have delayed is over.
+ */
+import {
+  longestOf,
+  TRUE_RATE,
+  type Intervention,
+  type Micros,
+  type Network,
+  type NodeId,
+  type NodeState,
+  type StepView,
+  type World,
+} from "#sdk";
+import type { MemberConfig } from "./state.ts";
+
+/** A member, a link (`n1|n2`), or everything at once. */
+type Where = string;
+const EVERYWHERE: Where = "*";
+
+interface Disturbance {
+  readonly where: Where;
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+export interface Disturbances {
+  readonly network: Network;
+  readonly holdTimers: boolean;
+  /** Since when what is disturbed now has been. */
+  readonly present: ReadonlyMap<Where, Micros>;
+  readonly past: readonly Disturbance[];
+}
+
+/** Older ones are forgotten. */
+const REMEMBERED = 200;
+
+export function calm(world: World): Disturbances {
+  return { network: world.network, holdTimers: false, present: disturbed(world), past: [] };
+}
+
+export function linkOf(a: NodeId, b: NodeId): Where {
+  return a < b ? `${a}|${b}` : `${b}|${a}`;
+}
+
+/** After a step. The same one when it changed nothing. */
+export function afterStep(before: Disturbances, { events }: StepView, world: World): Disturbances {
+  let next = before;
+  const changes = events.some(({ type }) =>
+    ["intervention", "crash", "restart", "pause", "resume"].includes(type),
+  );
+  if (changes || world.network !== before.network || world.holdTimers !== before.holdTimers) {
+    const now = disturbed(world);
+    const over = [...before.present]
+      .filter(([where]) => !now.has(where))
+      .map(([where, from]): Disturbance => ({ where, from, to: world.time }));
+    for (const where of now.keys()) now.set(where, before.present.get(where) ?? world.time);
+    next = {
+      network: world.network,
+      holdTimers: world.holdTimers,
+      present: now,
+      past: [...before.past, ...over].slice(-REMEMBERED),
+    };
+  }
+  for (const event of events) {
+    if (event.type === "intervention") next = afterHand(next, event.data.what, world);
+    else if (event.type === "drop" && event.data.reason !== "crashed")
+      next = during(next, linkOf(event.node!, event.peer!), world.time, world.time);
+  }
+  return next;
+}
+
+function during(before: Disturbances, where: Where, from: Micros, to: Micros): Disturbances {
+  return { ...before, past: [...before.past, { where, from, to }].slice(-REMEMBERED) };
+}
+
+/** What a hand does at one moment. */
+function afterHand(before: Disturbances, what: Intervention, world: World): Disturbances {
+  const { time } = world;
+  switch (what.type) {
+    case "delay":
+    case "move":
+    case "deliver": {
+      const packet = world.packets.get(what.message);
+      const ends = packet && [packet.from, packet.to].map((index) => world.nodes[index]!.spec.id);
+      return during(before, ends ? linkOf(ends[0]!, ends[1]!) : EVERYWHERE, time, time);
+    }
+    // A timer that has rung too early, a clock that has jumped: suspicions may end before their time.
+    case "fire":
+    case "clock":
+    case "drift":
+      return during(before, what.node, time - MAX_SUSPICION_TIME, time + MAX_SUSPICION_TIME);
+    // It still works off what has come while it was slow.
+    case "slow":
+      return during(before, what.node, time, world.node(what.node).busyUntil);
+    // What was learned without a rule, or under other times, is not held against the rules in force.
+    case "set":
+      return during(before, EVERYWHERE, -MAX_SUSPICION_TIME, time + MAX_PERIOD);
+    case "rule":
+      return what.on ? during(before, EVERYWHERE, -MAX_SUSPICION_TIME, time) : before;
+    default:
+      return before;
+  }
+}
+
+/** A probe that has begun under another period goes on for so long. */
+const MAX_PERIOD: Micros = 2_000_000;
+
+/** Longer than any suspicion lasts. */
+const MAX_SUSPICION_TIME: Micros = 120_000_000;
+
+/** Everything that is disturbed at this moment. */
+function disturbed(world: World): Map<Where, Micros> {
+  const now = new Map<Where, Micros>();
+  for (const node of world.nodes) if (!isWell(node)) now.set(node.spec.id, world.time);
+  for (const where of brokenLinks(world)) now.set(where, world.time);
+  if (world.holdTimers) now.set(EVERYWHERE, world.time);
+  return now;
+}
+
+function isWell({ status, slow, traitor, clock }: NodeState): boolean {
+  return status === "up" && slow === 0 && traitor === null && clock.rate === TRUE_RATE;
+}
+
+/** A network is immutable and stands for many steps. */
+const known = new WeakMap<Network, readonly Where[]>();
+
+function brokenLinks({ network, nodes }: World): readonly Where[] {
+  let broken = known.get(network);
+  if (broken === undefined) {
+    const found = new Set<Where>();
+    const { ackTimeout } = nodes[0]!.spec.config as MemberConfig;
+    for (const [from, to] of network.directions()) {
+      const { cut, held, conditions } = network.link(from, to)!;
+      // A message there and an answer back may take longer than members wait.
+      const late = 2 * longestOf(conditions.latency) > ackTimeout;
+      if (cut || held || conditions.loss > 0 || late)
+        found.add(linkOf(nodes[from]!.spec.id, nodes[to]!.spec.id));
+    }
+    known.set(network, (broken = [...found]));
+  }
+  return broken;
+}
+
+// ── Asking ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** Disturbances that reach into a span, each with `linger` behind its end: until what it delayed is over. */
+function within(
+  { present, past }: Disturbances,
+  from: Micros,
+  to: Micros,
+  linger: Micros,
+): Disturbance[] {
+  const lasting = [...present].map(([where, since]): Disturbance => ({ where, from: since, to }));
+  return [...past, ...lasting]
+    .map((disturbance) => ({ ...disturbance, to: disturbance.to + linger }))
+    .filter((item) => item.to >= from && item.from <= to);
+}
+
+/** The longest stretch of a span in which none of these places was disturbed. */
+export function longestCalm(
+  disturbances: Disturbances,
+  places: readonly Where[],
+  from: Micros,
+  to: Micros,
+  linger: Micros,
+): Micros {
+  const bad = within(disturbances, from, to, linger)
+    .filter(({ where }) => where === EVERYWHERE || places.includes(where))
+    .toSorted((a, b) => a.from - b.from);
+  let longest = 0;
+  let calmSince = from;
+  for (const disturbance of bad) {
+    longest = Math.max(longest, disturbance.from - calmSince);
+    calmSince = Math.max(calmSince, disturbance.to);
+  }
+  return Math.max(longest, to - calmSince);
+}
+
+/**
+ * How many ways between two members may have been disturbed at one time or another in a span; null when one of the two was disturbed itself.
+ * Each disturbance spoils one way at most: the link between the two, or the way by one other member.
+ */
+export function spoiltWays(
+  disturbances: Disturbances,
+  [one, other]: readonly [NodeId, NodeId],
+  from: Micros,
+  to: Micros,
+  linger: Micros,
+): number | null {
+  const spoilt = new Set<Where>();
+  for (const { where } of within(disturbances, from, to, linger)) {
+    if (where === EVERYWHERE || where === one || where === other) return null;
+    const ends = where.split("|");
+    const touches = ends.some((end) => end === one || end === other);
+    // The way by a member is spoilt once, however many of its links are.
+    if (ends.length === 1) spoilt.add(where);
+    else if (touches) spoilt.add(ends.find((end) => end !== one && end !== other) ?? "direct");
+  }
+  return spoilt.size;
+}
+
+/** Since when nothing has been disturbed but for these members being down; null while something is. */
+export function calmSince(
+  { present, past }: Disturbances,
+  isDown: (where: Where) => boolean,
+): Micros | null {
+  for (const where of present.keys()) if (!isDown(where)) return null;
+  const ends = [...past.map(({ to }) => to), ...present.values()];
+  return ends.reduce((latest, end) => Math.max(latest, end), 0);
+}

@@ -1,0 +1,290 @@
+/** How quickly failures are noticed and told, and how often somebody is accused who is well: measured, beside what is published. */
+import {
+  axis,
+  defineChecks,
+  errorCount,
+  measured,
+  MILLISECOND,
+  published,
+  span,
+  type Happened,
+  type Micros,
+  type NodeId,
+  type Plot,
+  type Series,
+  type World,
+} from "#sdk";
+import type { SwimMessage } from "./messages.ts";
+import type { logEvents } from "./text.ts";
+import { probeOrder, protocolPeriod, suspicionPeriods } from "./parameters.ts";
+import * as formulas from "./published.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, SwimMessage>();
+
+// ── The first ping ────────────────────────────────────────────────────────────────────────────────────────────
+
+/** The curve's longest wait, in periods. */
+const MAX_PERIODS = 8;
+
+interface FirstPings {
+  /** What measurements of before cannot be laid beside. */
+  readonly setting: string;
+  /** Moments from then on count: everybody is up and has begun. */
+  readonly since: Micros;
+  /** When each member was last pinged by anybody on its own behalf. */
+  readonly pinged: Readonly<Record<NodeId, Micros>>;
+  /** Waits that have ended, of moments of which others may still go on: when each began, and in which period it ended. */
+  readonly fresh: readonly (readonly [at: Micros, periods: number])[];
+  /** How often a wait came to i + 1 periods. */
+  readonly waits: readonly number[];
+}
+
+/**
+ * Waits count so many periods after they began, when hardly any of that moment still goes on: otherwise those that are long would be
+ * missing.
+ */
+const ENDED = 10;
+
+function settingOf({ settings: { parameters } }: World): string {
+  return [parameters["period"], parameters["order"]].join(" ");
+}
+
+/**
+ * If a member crashed at this moment, when would the next ping come to it? Asked of every member once in a period, at the same moments for
+ * all, while everybody is up: a member need not crash for the wait to be known.
+ */
+export const firstPings = defineMetric<FirstPings>({
+  id: "first-ping",
+  start: measureFromNow,
+  on: {
+    intervention: (state, _, world) =>
+      settingOf(world) === state.setting ? state : measureFromNow(world),
+    crash: measureAnew,
+    pause: measureAnew,
+    restart: measureAnew,
+    resume: measureAnew,
+    send: {
+      Ping: (state, ping, { peer, time }, world) =>
+        ping.for === null ? pingTo(state, peer, time, world) : state,
+    },
+  },
+  read({ waits }, world) {
+    const n = world.nodes.length;
+    const count = sumOf(waits);
+    const sum = sumOf(waits.map((other, i) => (i + 1) * other));
+    const expected =
+      probeOrder(world.settings) === "random"
+        ? formulas.expectedFirstDetection(n)
+        : formulas.expectedRoundRobin(n);
+    const wait = (periods: number) =>
+      count === 0 ? null : periods * protocolPeriod(world.settings);
+    return [
+      span("first-ping", "to the next ping", wait(sum / count)),
+      span("first-ping-published", "published", wait(expected)),
+    ];
+  },
+  plots: ({ waits }, world) => [distribution(waits, world)],
+});
+
+function sumOf(counts: readonly number[]): number {
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
+function measureFromNow(world: World): FirstPings {
+  // A member that starts now begins within a period.
+  const since = world.time + protocolPeriod(world.settings);
+  return { setting: settingOf(world), since, pinged: {}, fresh: [], waits: [] };
+}
+
+/** What was measured before somebody came or went still counts. */
+function measureAnew({ waits }: FirstPings, _: unknown, world: World): FirstPings {
+  return { ...measureFromNow(world), waits };
+}
+
+/** Of each of the moments since the last ping, the wait ends now. */
+function pingTo(state: FirstPings, to: NodeId, time: Micros, world: World): FirstPings {
+  const period = protocolPeriod(world.settings);
+  if (time < state.since || world.nodes.some(({ status }) => status !== "up")) return state;
+  const from = Math.max(state.since - 1, state.pinged[to] ?? 0);
+  const fresh = [...state.fresh];
+  for (let at = Math.floor(from / period) * period + period; at < time; at += period)
+    fresh.push([at, Math.ceil((time - at) / period)]);
+  const isOver = ([at]: FirstPings["fresh"][number]): boolean => at < time - ENDED * period;
+  const waits = [...state.waits];
+  for (const [, periods] of fresh.filter(isOver)) {
+    while (waits.length < periods) waits.push(0);
+    waits[periods - 1]!++;
+  }
+  return {
+    ...state,
+    pinged: { ...state.pinged, [to]: time },
+    fresh: fresh.filter((item) => !isOver(item)),
+    waits,
+  };
+}
+
+function distribution(waits: readonly number[], world: World): Plot {
+  const n = world.nodes.length;
+  const count = sumOf(waits);
+  const shares = (share: (period: number) => number): Series["points"] =>
+    Array.from({ length: MAX_PERIODS }, (_, i) => [i + 1, hundredths(100 * share(i + 1))]);
+  return {
+    id: "first-ping",
+    title: "How many periods pass until a member is pinged",
+    x: axis("periods"),
+    y: axis("share of moments", { unit: "%", from: 0 }),
+    series: [
+      measured(
+        "measured",
+        "measured",
+        "bars",
+        count === 0 ? [] : shares((period) => (waits[period - 1] ?? 0) / count),
+      ),
+      published(
+        "random",
+        "at random: geometric (§3.1)",
+        "points",
+        shares((period) => formulas.geometricShare(n, period)),
+      ),
+      published(
+        "round-robin",
+        "round robin (§4.3)",
+        "line",
+        shares((period) => formulas.roundRobinShare(n, period)),
+      ),
+    ],
+  };
+}
+
+function hundredths(value: number): number {
+  return Math.round(100 * value) / 100;
+}
+
+// ── A crash, and who knows ────────────────────────────────────────────────────────────────────────────────────
+
+/** When each member knew, in µs after the crash, in the order of happening. */
+type Times = ReadonlyMap<NodeId, Micros>;
+
+interface Failure {
+  readonly member: NodeId;
+  readonly at: Micros;
+  readonly suspected: Times;
+  readonly confirmed: Times;
+}
+
+interface Failures {
+  /** The last crash. */
+  readonly last: Failure | null;
+  /** Suspicions and confirmations of members that had not crashed, each counted where it arose. */
+  readonly falseSuspicions: number;
+  readonly falseConfirmations: number;
+}
+
+/** A member knows of the suspicion or the confirmation of another. `mistakes`: what it counts as where that one has not crashed. */
+const knows =
+  (what: "suspected" | "confirmed", mistakes?: "falseSuspicions" | "falseConfirmations") =>
+  (
+    state: Failures,
+    { member }: { readonly member: NodeId },
+    { node, time }: Happened<"log">,
+    world: World,
+  ): Failures => {
+    const { last } = state;
+    if (world.node(member).status !== "crashed")
+      return mistakes ? { ...state, [mistakes]: state[mistakes] + 1 } : state;
+    if (last?.member !== member || last[what].has(node)) return state;
+    const times = new Map(last[what]).set(node, time - last.at);
+    return { ...state, last: { ...last, [what]: times } };
+  };
+
+/** When the last crash was suspected and confirmed, by the first and by all; and how often somebody was accused wrongly. */
+export const failures = defineMetric<Failures>({
+  id: "failures",
+  start: () => ({ last: null, falseSuspicions: 0, falseConfirmations: 0 }),
+  on: {
+    crash: (state, { node, time }) => ({
+      ...state,
+      last: { member: node, at: time, suspected: new Map(), confirmed: new Map() },
+    }),
+    log: {
+      suspects: knows("suspected", "falseSuspicions"),
+      "hears-suspicion": knows("suspected"),
+      confirms: knows("confirmed", "falseConfirmations"),
+      "hears-failure": knows("confirmed"),
+    },
+  },
+  read({ last, falseSuspicions, falseConfirmations }, world) {
+    const others = world.nodes.length - 1;
+    return [
+      span("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
+      span("confirmed", "confirmed by all", timesOf(last?.confirmed)[others - 1] ?? null),
+      errorCount("false-suspicions", "falsely suspected", falseSuspicions),
+      errorCount("false-confirmations", "falsely confirmed", falseConfirmations),
+    ];
+  },
+  plots: ({ last }, world) => [spread(last, world), patience(last, world)],
+});
+
+function timesOf(times: Times | undefined): readonly Micros[] {
+  return [...(times?.values() ?? [])];
+}
+
+/** The curves of infection are drawn for so many periods. */
+const SPREADING = 8;
+
+/** How many know it after how many ms; nothing before the first crash. */
+function stepsOf(times: Times | undefined): Series["points"] {
+  if (!times) return [];
+  return [[0, 0], ...timesOf(times).map((time, i) => [ms(time), i + 1] as const)];
+}
+
+const ms = (time: Micros): number => Math.round(time / MILLISECOND);
+
+function spread(last: Failure | null, world: World): Plot {
+  const n = world.nodes.length;
+  const period = protocolPeriod(world.settings);
+  const [first] = timesOf(last?.suspected);
+  const model = Array.from({ length: 4 * SPREADING + 1 }, (_, i): readonly [number, number] => {
+    return [ms((first ?? 0) + (i / 4) * period), hundredths(formulas.infectedAfter(n - 1, i / 4))];
+  });
+  return {
+    id: "spread",
+    title: "How the news of the last crash spreads",
+    x: axis("since the crash", { unit: "ms", from: 0 }),
+    y: axis("members that have heard", { from: 0, to: n - 1 }),
+    series: [
+      measured("suspected", "measured", "steps", stepsOf(last?.suspected)),
+      published(
+        "model",
+        "infection, by the paper’s model (§4.1)",
+        "line",
+        first === undefined ? [] : model,
+      ),
+    ],
+  };
+}
+
+function patience(last: Failure | null, world: World): Plot {
+  const { settings } = world;
+  const n = world.nodes.length;
+  const mark = (id: string, label: string, periods: number): Series => {
+    const [first = 0] = timesOf(last?.suspected);
+    const at = ms(first + periods * protocolPeriod(settings));
+    const line = [
+      [at, 0],
+      [at, n - 1],
+    ] as const;
+    return published(id, label, "line", last === null ? [] : line);
+  };
+  return {
+    id: "patience",
+    title: "How long the last crash was only suspected",
+    x: axis("since the crash", { unit: "ms", from: 0 }),
+    y: axis("members that have confirmed it", { from: 0, to: n - 1 }),
+    series: [
+      measured("confirmed", "measured", "steps", stepsOf(last?.confirmed)),
+      mark("timeout", "time-out of the first suspicion", suspicionPeriods(settings, n)),
+      mark("memberlist", "memberlist’s, multiplier 4", formulas.memberlistSuspicion(4, n)),
+    ],
+  };
+}

@@ -1,0 +1,15 @@
+/** What onlookers (judges, meters, set-ups) may see of the members. */
+import { nodesOf, type NodeId, type World } from "#sdk";
+import type { Status } from "./messages.ts";
+import type { MemberContext } from "./state.ts";
+
+/** The kind of node that is a member of the group. */
+export const MEMBER = "member";
+
+/** What a member has in memory; null while it is down. */
+export const { memoryOf } = nodesOf<MemberContext>(MEMBER);
+
+/** What one member holds of another; null while it is down. */
+export function standingOf(world: World, who: NodeId, whom: NodeId): Status | null {
+  return memoryOf(world.node(who))?.members[whom]?.status ?? null;
+}

@@ -1,0 +1,50 @@
+/** The five conditions of atomic commitment. Without quorums, three-phase commit promises the first only while silence means a crash. */
+import {
+  assuming,
+  clocksAgree,
+  disksSurvive,
+  formatSeconds,
+  longestOf,
+  MILLISECOND,
+  type Assumption,
+  type Intervention,
+  type Monitor,
+} from "#sdk";
+import { atomicCommitment, sameDecision } from "../two-phase-commit/invariants.ts";
+import { breaches, onlyCrashes, SYNCHRONY } from "./text.ts";
+import { PROTOCOLS } from "./termination.ts";
+
+/** All timeouts are made for messages that take no longer, in simulated µs. */
+export const SLOWEST = 120 * MILLISECOND;
+
+/** How an intervention lets a running node seem silent; undefined when it does not. */
+function violationBy(what: Intervention): string | undefined {
+  if (what.type === "latency" && longestOf(what.latency) <= SLOWEST) return undefined;
+  if ((what.type === "loss" && what.share === 0) || (what.type === "slow" && what.by === 0))
+    return undefined;
+  return breaches[what.type];
+}
+
+/** The synchronous model: a node that does not answer in time has crashed. */
+const silenceMeansCrash: Assumption = (known, event) => {
+  const told = event.type === "intervention" ? violationBy(event.data.what) : undefined;
+  if (told === undefined || known.some(({ what }) => what.startsWith(told))) return known;
+  return [
+    ...known,
+    {
+      what: `${told} at ${formatSeconds(event.time)}`,
+      needs: SYNCHRONY,
+      until: Infinity,
+      amend: (what) => (violationBy(what) === told ? null : what),
+    },
+  ];
+};
+
+const [oneDecision, ...others] = atomicCommitment;
+const underCrashes: Monitor = { ...sameDecision, ...onlyCrashes };
+
+export const invariants: readonly Monitor[] = [
+  { ...oneDecision!, guaranteed: ({ parameters }) => parameters["protocol"] !== PROTOCOLS.three },
+  assuming(underCrashes, disksSurvive, clocksAgree, silenceMeansCrash),
+  ...others,
+];

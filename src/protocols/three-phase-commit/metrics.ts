@@ -1,0 +1,82 @@
+/** What has become of the latest transaction, and what it has cost in messages. */
+import { defineChecks, metricValue, nodesOf, type VisualMetric, type World } from "#sdk";
+import type { Tx } from "../two-phase-commit/messages.ts";
+import type { ParticipantRecord } from "../two-phase-commit/participant-state.ts";
+import { PARTICIPANT } from "../two-phase-commit/selectors.ts";
+import type { Message } from "./messages.ts";
+import { PROTOCOLS } from "./termination.ts";
+
+const { defineMetric } = defineChecks();
+const participants = nodesOf<never>(PARTICIPANT);
+
+/** Where each participant that has heard of the latest transaction stands in it, by its disk. */
+function standings(world: World): readonly ParticipantRecord["standing"][] {
+  const records = participants
+    .all(world)
+    .flatMap(({ disk }) => (disk["log"] as readonly ParticipantRecord[] | undefined) ?? []);
+  const latest = Math.max(...records.map(({ tx }) => tx));
+  return records.filter(({ tx }) => tx === latest).map(({ standing }) => standing);
+}
+
+/** It remembers the last write to a disk, because readings are taken anew only when a memory has changed. */
+export const outcome: VisualMetric<number> = defineMetric<number>({
+  id: "outcome",
+  start: () => 0,
+  on: { persist: (_, { id }) => id },
+  read(_, world) {
+    const all = standings(world);
+    const count = (standing: string): number => all.filter((status) => status === standing).length;
+    const tone = count("commit") > 0 && count("abort") > 0 ? "bad" : "plain";
+    return [
+      metricValue("committed", "committed", count("commit"), { tone }),
+      metricValue("aborted", "aborted", count("abort"), { tone }),
+      metricValue("waiting", "waiting", count("yes")),
+    ];
+  },
+});
+
+interface Sent {
+  readonly tx: Tx;
+  readonly counts: Readonly<Partial<Record<string, number>>>;
+}
+
+const PHASES = [
+  ["votes", "VoteReq", "Yes"],
+  ["pre-commit", "PreCommit", "PreAck"],
+  ["commit", "Commit", "Ack"],
+] as const satisfies readonly (readonly [string, Message["type"], Message["type"]])[];
+
+/** The messages of the latest transaction by phase, beside 2 × phases × participants. */
+export const cost = defineMetric<Sent>({
+  id: "cost",
+  start: () => ({ tx: 0, counts: {} }),
+  on: {
+    send(sent, { data }) {
+      const { type, tx = -1 } = data.message as { readonly type: string; readonly tx?: Tx };
+      if (tx < sent.tx) return sent;
+      const counts = tx === sent.tx ? sent.counts : {};
+      return { tx, counts: { ...counts, [type]: (counts[type] ?? 0) + 1 } };
+    },
+  },
+  read: () => [],
+  figure({ tx, counts }, world) {
+    if (tx === 0) return null;
+    const two = world.settings.parameters["protocol"] === PROTOCOLS.two;
+    const phases = PHASES.filter(([name]) => !two || name !== "pre-commit");
+    const [each, n] = [2 * phases.length, participants.all(world).length];
+    const total = Object.values(counts).reduce((sum: number, count = 0) => sum + count, 0);
+    return {
+      type: "table",
+      title: `Messages of T${tx}`,
+      columns: ["out", "back"],
+      rows: phases.map(([label, out, back]) => ({
+        label,
+        cells: [
+          { text: String(counts[out] ?? 0), tone: "leader" },
+          { text: String(counts[back] ?? 0), tone: "follower" },
+        ],
+      })),
+      below: `Counted: ${total}. Computed: ${each} × ${n} = ${each * n}.`,
+    };
+  },
+});

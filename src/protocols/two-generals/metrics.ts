@@ -1,0 +1,199 @@
+/** What the nights have come to: the last ones message by message, and all of them counted beside the formula. */
+import {
+  axis,
+  defineChecks,
+  measured,
+  metricValue,
+  plural,
+  published,
+  type TableRow,
+  type World,
+} from "#sdk";
+import type { logEvents } from "./text.ts";
+import { oddsOf, type Odds } from "./probabilities.ts";
+import { atDawn, BEFORE_DAWN, type Dawn, type Outcome } from "./outcome.ts";
+import type { Letter } from "./machine.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+const ENDS = { both: "both", alone: "one alone", nobody: "nobody" } as const;
+const endOf = ({ attackers }: Outcome): keyof Odds =>
+  attackers.length === 2 ? "both" : attackers.length === 1 ? "alone" : "nobody";
+
+// ── The last nights ─────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Night {
+  readonly night: number;
+  readonly last: number;
+  readonly received: number;
+  readonly end: string;
+}
+interface Nights extends Dawn {
+  readonly nights: readonly Night[];
+}
+
+const SHOWN = 4;
+
+/** Changes what is remembered of one night. */
+const amend = (state: Nights, night: number, change: Partial<Night>): Nights => ({
+  ...state,
+  nights: state.nights.map((other) => (other.night === night ? { ...other, ...change } : other)),
+});
+
+/** In each row who has received which message; struck through: it was lost. */
+function rowOf({ night, last, received, end }: Night, { packets, nodes }: World): TableRow {
+  const isUnderWay = (number: number): boolean =>
+    [...packets.values()].some(({ message }) => {
+      const letter = message as Letter;
+      return letter.night === night && letter.number === number;
+    });
+  const cells = Array.from({ length: last + 1 }, (_, number) => {
+    if (number > received + 1) return null;
+    const receiver = number % 2 === 0 ? 1 : 0;
+    const text = nodes[receiver]!.spec.id;
+    // Each general has a colour, so that one can compare what it knew in each night.
+    if (number <= received) return { text, epoch: receiver + 1 };
+    return { text, state: isUnderWay(number) ? ("open" as const) : ("gone" as const) };
+  });
+  return { label: `night ${night}`, cells, note: end };
+}
+
+export const lastNights = defineMetric<Nights>({
+  id: "nights",
+  start: () => ({ ...BEFORE_DAWN, nights: [] }),
+  on: {
+    log: {
+      planned: (state, { night, last }) => ({
+        ...state,
+        nights: [...state.nights.slice(1 - SHOWN), { night, last, received: -1, end: "" }],
+      }),
+      received: (state, { night, number }) => amend(state, night, { received: number }),
+      ...atDawn<Nights, never>((state, outcome) => {
+        const end = endOf(outcome);
+        const told = {
+          both: "both attack",
+          alone: `only ${outcome.attackers[0]} attacks`,
+          nobody: "nobody attacks",
+        }[end];
+        return amend(state, outcome.night, { end: told });
+      }),
+    },
+  },
+  read: () => [],
+  figure({ nights }, world) {
+    if (nights.length === 0) return null;
+    const most = Math.max(...nights.map(({ last }) => last));
+    return {
+      type: "table",
+      title: "Who has received what",
+      columns: Array.from({ length: most + 1 }, (_, i) => (i === 0 ? "plan" : String(i))),
+      rows: nights.map((night) => rowOf(night, world)),
+    };
+  },
+});
+
+// ── All nights, counted ─────────────────────────────────────────────────────────────────────────────────────────
+
+/** The nights under one setting. */
+export interface Tried extends Odds {
+  readonly loss: number;
+  readonly confirmations: number;
+  readonly copies: number;
+}
+interface Tally extends Dawn {
+  /** The latest setting last. */
+  readonly tried: readonly Tried[];
+}
+
+function settingOf({ network, nodes, settings }: World, confirmations: number) {
+  const [first, second] = nodes;
+  const { loss } = network.link(first!.index, second!.index)!.conditions;
+  return { loss, confirmations, copies: Number(settings.parameters["copies"]) };
+}
+type Setting = ReturnType<typeof settingOf>;
+
+const isSame = (a: Setting, b: Setting): boolean =>
+  a.loss === b.loss && a.confirmations === b.confirmations && a.copies === b.copies;
+const nightsOf = ({ both, alone, nobody }: Odds): number => both + alone + nobody;
+/** In per cent, with one digit behind the point. */
+const percent = (share: number): number => Math.round(1_000 * share) / 10;
+/** Rounding must not turn “unlikely” into “impossible”. */
+function chance(share: number): string {
+  if (share > 0 && percent(share) === 0) return "< 0.1 %";
+  return share < 1 && percent(share) === 100 ? "> 99.9 %" : `${percent(share)} %`;
+}
+const shareOf = (tried: Tried, end: keyof Odds): number => percent(tried[end] / nightsOf(tried));
+const expected = ({ loss, confirmations, copies }: Setting): Odds =>
+  oddsOf(loss, confirmations, copies);
+
+export const tally = defineMetric<Tally>({
+  id: "tally",
+  start: () => ({ ...BEFORE_DAWN, tried: [] }),
+  on: {
+    log: atDawn<Tally, never>((state, outcome, world) => {
+      if (outcome.last < 0) return state;
+      const setting = settingOf(world, outcome.last);
+      const before = state.tried.find((tried) => isSame(tried, setting));
+      const counted = { ...setting, both: 0, alone: 0, nobody: 0, ...before };
+      const now = { ...counted, [endOf(outcome)]: counted[endOf(outcome)] + 1 };
+      return { ...state, tried: [...state.tried.filter((tried) => tried !== before), now] };
+    }),
+  },
+  read({ tried }) {
+    const now = tried.at(-1);
+    if (!now) return [];
+    return [
+      metricValue("nights", "nights", nightsOf(now)),
+      metricValue("alone", "one attacks alone", shareOf(now, "alone"), { unit: "%" }),
+      metricValue("formula", "computed", percent(expected(now).alone), { unit: "%" }),
+    ];
+  },
+  plots({ tried }) {
+    const now = tried.at(-1);
+    if (!now) return [];
+    const alike = tried
+      .filter((candidate) => isSame({ ...now, confirmations: candidate.confirmations }, candidate))
+      .toSorted((a, b) => a.confirmations - b.confirmations);
+    const all = Array.from({ length: 11 }, (_, k) => k);
+    return [
+      {
+        id: "alone",
+        title: "Nights on which one attacks alone",
+        x: axis("confirmations", { from: 0, to: 10 }),
+        y: axis("of all nights", { unit: "%", from: 0 }),
+        series: [
+          measured(
+            "run",
+            "counted",
+            "points",
+            alike.map((other) => [other.confirmations, shareOf(other, "alone")]),
+          ),
+          published(
+            "formula",
+            "computed",
+            "line",
+            all.map((k) => [k, percent(expected({ ...now, confirmations: k }).alone)]),
+          ),
+        ],
+      },
+    ];
+  },
+  figure({ tried }) {
+    const now = tried.at(-1);
+    if (!now) return null;
+    const ends = ["both", "alone", "nobody"] as const;
+    const odds = expected(now);
+    return {
+      type: "table",
+      title: plural(nightsOf(now), "{n} night", "{n} nights"),
+      columns: ends.map((end) => ENDS[end]),
+      rows: [
+        {
+          label: "counted",
+          cells: ends.map((end) => ({ text: `${shareOf(now, end)} %`, tone: "leader" })),
+        },
+        { label: "computed", cells: ends.map((end) => ({ text: chance(odds[end]) })) },
+      ],
+    };
+  },
+});

@@ -1,0 +1,78 @@
+/** Two-phase commit as an onlooker sees it: for what is checked and measured of it, and for set-ups that begin at a present state. */
+import { faultlessWhen, nodesOf, type StepView } from "#sdk";
+import type { CoordinatorContext } from "./coordinator-state.ts";
+import type { Decision, Tx } from "./messages.ts";
+import { isPrepared, type ParticipantContext } from "./participant-state.ts";
+
+export const COORDINATOR = "coordinator";
+export const PARTICIPANT = "participant";
+
+const coordinators = nodesOf<CoordinatorContext>(COORDINATOR);
+const participants = nodesOf<ParticipantContext>(PARTICIPANT);
+
+export const coordinatorIn = coordinators.memoryOf;
+export const { memoryOf: participantIn, names: participantsOf } = participants;
+
+/** Where a process stands in a transaction. */
+export interface Position {
+  readonly tx: Tx;
+  readonly decision: Decision | null;
+}
+
+/** Where a process stands after a step, in each transaction that it knows; nothing when the step has left it there. */
+export function positionsOf(step: StepView): readonly Position[] {
+  const now = positions(coordinatorIn(step.node), participantIn(step.node));
+  const was = positions(coordinators.memoryBefore(step), participants.memoryBefore(step));
+  return now === was ? [] : now;
+}
+
+const NOWHERE: readonly Position[] = [];
+const known = new WeakMap<object, readonly Position[]>();
+
+/** States are immutable, and so each list of transactions is looked at once. */
+function positions(
+  coordinator: CoordinatorContext | null,
+  participant: ParticipantContext | null,
+): readonly Position[] {
+  const list = coordinator?.transactions ?? participant?.entries;
+  if (!list) return NOWHERE;
+  let found = known.get(list);
+  if (!found) {
+    found =
+      coordinator?.transactions.map(({ tx, decision }) => ({ tx, decision })) ??
+      participant!.entries.map(({ tx, standing }) => ({
+        tx,
+        decision: standing === "commit" || standing === "abort" ? standing : null,
+      }));
+    known.set(list, found);
+  }
+  return found;
+}
+
+/** The transactions that a participant holds locks for. */
+export function preparedOf(context: ParticipantContext): readonly Tx[] {
+  return context.entries.filter(isPrepared).map(({ tx }) => tx);
+}
+
+// ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
+
+/** Whether a step is a failure, or a hand's that may be one. */
+export function disturbs(step: StepView): boolean {
+  return step.events.some(
+    ({ type, data }) =>
+      type === "crash" ||
+      type === "restart" ||
+      type === "pause" ||
+      type === "resume" ||
+      type === "drop" ||
+      (type === "intervention" && data.what.type !== "client"),
+  );
+}
+
+/** Nothing is wrong, and a question and its answer take less than the coordinator's patience. */
+export const faultless = faultlessWhen((slowest, { nodes }) => {
+  const timeout = nodes
+    .map((node) => coordinatorIn(node)?.config.voteTimeout ?? Number.POSITIVE_INFINITY)
+    .reduce((a, b) => Math.min(a, b));
+  return 3 * slowest <= timeout;
+});

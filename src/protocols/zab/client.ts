@@ -1,0 +1,30 @@
+/** A client increments the counter at the leader, and reads it at any server. It tells each server the latest zxid that it has seen. */
+import {
+  defineClient,
+  drawAgain,
+  happens,
+  MILLISECOND,
+  pick,
+  SECOND,
+  type ClientConfig,
+} from "#sdk";
+import { NO_ZXID, type Zxid } from "./history.ts";
+import type { ReceivedMessage } from "./messages.ts";
+
+export const clientConfig: ClientConfig = {
+  servers: "server",
+  thinkLow: 300 * MILLISECOND,
+  thinkHigh: 1.2 * SECOND,
+  attempt: 3.5 * SECOND,
+  timeout: 8 * SECOND,
+  retry: 200 * MILLISECOND,
+};
+
+export const clientNode = defineClient<ClientConfig, { readonly seen: Zxid }>({
+  remembers: () => ({ seen: NO_ZXID }),
+  thinks: (_, random) => ({ f: happens(drawAgain(random, 1), 0.2) ? "read" : "increment" }),
+  asks: ({ servers, target }, { f }, random) =>
+    f === "read" ? pick(drawAgain(random, 2), servers) : target,
+  adds: ({ seen }) => ({ seen }),
+  learns: ({ seen }, _, { zxid = seen }: ReceivedMessage<"ClientReply">) => ({ seen: zxid }),
+});

@@ -1,0 +1,104 @@
+/** What a server does for its leader. */
+import type { ProtocolNode } from "#sdk";
+import type { logEvents } from "./text.ts";
+import {
+  after,
+  appended,
+  applied,
+  compacted,
+  compare,
+  isSame,
+  lastZxid,
+  type History,
+  type Zxid,
+} from "./history.ts";
+import type { ReceivedMessage, ZabMessage } from "./messages.ts";
+import { UNATTACHED, type Server } from "./state.ts";
+
+export type ZabNode = ProtocolNode<ZabMessage, typeof logEvents, Server>;
+
+export function promise(node: ZabNode, { from, epoch }: ReceivedMessage<"NewEpoch">): void {
+  const { acceptedEpoch, currentEpoch, history } = node.context;
+  if (epoch > acceptedEpoch) node.log("promised", { epoch, leader: from });
+  node.assign({ ...UNATTACHED, leader: from, acceptedEpoch: epoch });
+  node.reply({ type: "AckEpoch", epoch, currentEpoch, history });
+}
+
+/** Replaces its history. What the snapshot covers was delivered elsewhere, so it may skip to there. */
+export function adopt(node: ZabNode, history: History): void {
+  const { state, history: own } = node.context;
+  if (isSame(own, history)) return;
+  const dropped = after(own, history.snapshot.zxid).filter(
+    ({ zxid }) =>
+      !history.transactions.some((transaction) => compare(transaction.zxid, zxid) === 0),
+  );
+  for (const { zxid } of dropped) node.log("discarded", zxid);
+  const behind = compare(state.zxid, history.snapshot.zxid) < 0;
+  node.assign({ history, state: behind ? history.snapshot : state });
+}
+
+/** Epoch and history reach the disk together. A late copy of a NEWLEADER does not shorten the history. */
+export function synchronize(
+  node: ZabNode,
+  { from, epoch, history }: ReceivedMessage<"NewLeader">,
+): void {
+  const { currentEpoch, history: own } = node.context;
+  if (history && (epoch > currentEpoch || compare(lastZxid(history), lastZxid(own)) > 0)) {
+    adopt(node, history);
+    node.log("synchronised", { leader: from, epoch });
+  }
+  node.assign({ ...UNATTACHED, leader: from, acceptedEpoch: epoch, currentEpoch: epoch });
+  node.reply({ type: "AckLeader", epoch, zxid: lastZxid(node.context.history) });
+}
+
+function acknowledge(node: ZabNode, { epoch }: ReceivedMessage<"Propose" | "Ping">): void {
+  node.reply({ type: "Ack", epoch, zxid: lastZxid(node.context.history) });
+}
+
+export function append(node: ZabNode, proposal: ReceivedMessage<"Propose">): void {
+  node.assign({ history: appended(node.context.history, proposal.transaction) });
+  acknowledge(node, proposal);
+}
+
+/** Follows the sender of a ping, and delivers everything that the ping says is committed. */
+export function answerPing(node: ZabNode, ping: ReceivedMessage<"Ping">): void {
+  node.assign({ ...UNATTACHED, leader: ping.from });
+  deliver(node, ping);
+  acknowledge(node, ping);
+}
+
+/** Rejects a proposal that would leave a gap in the history, and asks to be synchronized again. */
+export function rejectGap(node: ZabNode, proposal: ReceivedMessage<"Propose">): void {
+  node.log("gap", { ...proposal.transaction.zxid, previous: lastZxid(node.context.history) });
+  rejoin(node, proposal);
+}
+
+/** Like a follower whose connection has broken, it asks to be synchronised anew. */
+export function rejoin(node: ZabNode, { from }: ReceivedMessage<"Propose" | "Ping">): void {
+  node.assign({ ...UNATTACHED, leader: from });
+  node.reply({ type: "CEpoch", epoch: node.context.acceptedEpoch });
+}
+
+/** Delivers its history up to a committed transaction. A leader answers the clients. */
+export function deliver(node: ZabNode, upTo: { readonly zxid: Zxid }, leads = false): void {
+  for (const transaction of after(node.context.history, node.context.state.zxid)) {
+    const { zxid, value, request, drill } = transaction;
+    if (compare(zxid, upTo.zxid) > 0) break;
+    const { history, state: before } = node.context;
+    const state = applied(before, transaction);
+    node.assign({ state, history: compacted(history, zxid) });
+    node.log("delivered", { ...zxid, value, position: state.length, previous: before.zxid });
+    if (drill) node.log("survived", drill);
+    if (leads && request) answer(node, request.client, request.op, value);
+  }
+}
+
+export function answer(node: ZabNode, client: string, op: number, value: number): void {
+  const { zxid } = node.context.state;
+  node.send(client, { type: "ClientReply", op, ok: true, value, reads: "x", leader: null, zxid });
+}
+
+/** From its own copy, without asking anybody. */
+export function read(node: ZabNode, { from, op }: ReceivedMessage<"ClientRequest">): void {
+  answer(node, from, op, node.context.state.value);
+}

@@ -1,0 +1,88 @@
+/** The properties of primary order broadcast (Junqueira et al. 2011), judged at each delivery. */
+import { defineChecks, disksSurvive, remember, violated, type EventId, type NodeId } from "#sdk";
+import { invariantInfo, results, type Change, type logEvents } from "./text.ts";
+import { compare, follows } from "./history.ts";
+
+const { defineInvariant } = defineChecks<typeof logEvents>();
+
+/** So many positions and epochs are remembered. */
+const REMEMBERED = 64;
+
+/** A transaction where it was proposed or delivered. */
+type Seen = Change & { readonly node: NodeId; readonly event: EventId };
+
+const evidence = (...seen: readonly Seen[]) => ({
+  nodes: [...new Set(seen.map(({ node }) => node))],
+  events: seen.map(({ event }) => event),
+});
+
+/** Local and global at once: a server delivers each epoch's transactions from the first on, and epochs in rising order. */
+const primaryOrder = defineInvariant<null>({
+  ...invariantInfo.primaryOrder,
+  assumes: [disksSurvive],
+  start: () => null,
+  on: {
+    log: {
+      delivered: (_, change, { node, id }) =>
+        follows(change, change.previous)
+          ? null
+          : violated({ ...results.skipped(node, change), nodes: [node], events: [id] }),
+    },
+  },
+});
+
+/** All servers deliver the same transaction at the same position. That is agreement, too. */
+const totalOrder = defineInvariant<ReadonlyMap<number, Seen>>({
+  ...invariantInfo.totalOrder,
+  assumes: [disksSurvive],
+  start: () => new Map(),
+  on: {
+    log: {
+      delivered(firsts, { position, ...change }, { node, id }) {
+        const [first, now] = [firsts.get(position), { ...change, node, event: id }];
+        if (!first) return remember(firsts, position, now, REMEMBERED);
+        if (compare(first, now) === 0) return firsts;
+        return violated({ ...results.differ(position, first, now), ...evidence(first, now) });
+      },
+    },
+  },
+});
+
+interface Epochs {
+  /** The first proposal of each recent epoch. */
+  readonly openings: readonly Seen[];
+  readonly latestDelivered: Seen | null;
+}
+
+/** Whether an epoch was opened without a delivered transaction of an earlier one. */
+const misses = (opening: Seen, delivered: Seen) =>
+  delivered.epoch < opening.epoch && compare(delivered, opening.previous) > 0;
+
+const missed = (opening: Seen, delivered: Seen) =>
+  violated({ ...results.missed(opening, delivered), ...evidence(delivered, opening) });
+
+const primaryIntegrity = defineInvariant<Epochs>({
+  ...invariantInfo.primaryIntegrity,
+  assumes: [disksSurvive],
+  start: () => ({ openings: [], latestDelivered: null }),
+  on: {
+    log: {
+      proposed(epochs, change, { node, id }) {
+        if (change.counter > 1) return epochs;
+        const [opening, { latestDelivered }] = [{ ...change, node, event: id }, epochs];
+        if (latestDelivered && misses(opening, latestDelivered))
+          return missed(opening, latestDelivered);
+        return { latestDelivered, openings: [...epochs.openings.slice(1 - REMEMBERED), opening] };
+      },
+      delivered(epochs, change, { node, id }) {
+        const [delivered, { openings, latestDelivered }] = [{ ...change, node, event: id }, epochs];
+        const opening = openings.find((candidate) => misses(candidate, delivered));
+        if (opening) return missed(opening, delivered);
+        const isLatest = !latestDelivered || compare(delivered, latestDelivered) > 0;
+        return isLatest ? { openings, latestDelivered: delivered } : epochs;
+      },
+    },
+  },
+});
+
+export const monitors = [primaryOrder, totalOrder, primaryIntegrity];

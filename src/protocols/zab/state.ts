@@ -1,0 +1,50 @@
+/** What a server knows. */
+import { majority, nodesOf, type NodeId, type Settings } from "#sdk";
+import { INITIAL, type History, type State, type Zxid } from "./history.ts";
+
+export const NO_GAPS = "no-gaps";
+export const LATEST = "latest-history";
+export const SYNC = "sync-before-broadcast";
+
+/** What a server has on disk. */
+export interface Stored {
+  /** The last NEWEPOCH that it has acknowledged: the paper's f.p. */
+  readonly acceptedEpoch: number;
+  /** The last NEWLEADER that it has acknowledged: the paper's f.a. */
+  readonly currentEpoch: number;
+  readonly history: History;
+  /** What it has delivered. */
+  readonly state: State;
+}
+
+export const EMPTY: Stored = {
+  acceptedEpoch: 0,
+  currentEpoch: 0,
+  history: { snapshot: INITIAL, transactions: [] },
+  state: INITIAL,
+};
+
+/** A server's history as discovery compares it. */
+export type Report = Pick<Stored, "currentEpoch" | "history"> & { readonly from: NodeId };
+
+export interface Server extends Stored, Settings {
+  readonly id: NodeId;
+  readonly peers: readonly NodeId[];
+  /** Whom it follows. */
+  readonly leader: NodeId | null;
+  /** The peers that have answered it in this phase; during broadcast, since the last quorum check. */
+  readonly heard: readonly NodeId[];
+  /** The highest epoch that a CEPOCH has named. */
+  readonly highestEpoch: number;
+  /** The latest history that discovery has found. */
+  readonly latest: Report | null;
+  /** How far each follower has the leader's history. */
+  readonly acks: Readonly<Record<NodeId, Zxid>>;
+}
+
+/** A server's memory when it neither leads nor follows. */
+export const UNATTACHED = { leader: null, heard: [], highestEpoch: 0, latest: null, acks: {} };
+
+export const servers = nodesOf<Server, Partial<Stored>>("server");
+
+export const quorumOf = ({ peers }: Server): number => majority(peers.length + 1);

@@ -1,0 +1,56 @@
+/** A recording's operations, for the judge. */
+import { readHistory, type ReadHistory } from "../checker/formats/read-history.ts";
+import { HistoryError } from "../checker/history-error.ts";
+import type { Fault } from "../checker/operation.ts";
+import type { ParseOptions } from "../checker/parse-options.ts";
+import { disturbancesIn } from "./faults.ts";
+import { initialOf } from "./initial.ts";
+import { isRecordingFile } from "./kinds.ts";
+import { readRecording } from "./read.ts";
+import { RecordingError, type Recording } from "./recording.ts";
+
+/** Reads a recording as a history, and any other text as `readHistory` does. @throws HistoryError */
+export function readHistoryOrRecording(text: string, reading: ParseOptions = {}): ReadHistory {
+  if (!isRecordingFile(text)) return readHistory(text, reading);
+  try {
+    return historyOf(readRecording(text), reading);
+  } catch (error) {
+    throw error instanceof RecordingError ? new HistoryError(error.line, error.what) : error;
+  }
+}
+
+function historyOf(recording: Recording, reading: ParseOptions): ReadHistory {
+  const { header, entries } = recording;
+  const operations = entries.filter((entry) => entry.kind === "operation");
+  if (operations.length === 0 || header.model === "none")
+    throw new HistoryError(
+      0,
+      "no client asks about shared data in this recording, so there is nothing to judge",
+    );
+  // Netsplit's JSON with each operation on its own line, so that a proof quotes the recording's lines.
+  const lines = Array.from({ length: Math.max(...operations.map(({ line }) => line)) }, () => "");
+  lines[0] = initialOf(recording)
+    .map((item) => JSON.stringify({ client: null, ...item, called: 0, returned: 0, outcome: "ok" }))
+    .join(" ");
+  for (const { line, client, operation, time, took, outcome, answer } of operations) {
+    const returned = took === null ? null : time + took;
+    lines[line - 1] = JSON.stringify({
+      client,
+      operation,
+      called: time,
+      returned,
+      outcome,
+      value: answer,
+    });
+  }
+  const model = header.model === "" ? {} : { model: header.model };
+  const read = readHistory(lines.join("\n"), { ...model, ...reading });
+  const faults = disturbancesIn(recording).map(({ label, ...time }): Fault => ({
+    label,
+    from: 0,
+    to: null,
+    time,
+  }));
+  const format = `Recording of ${header.product} ${header.release}`.trim();
+  return { ...read, history: { ...read.history, faults }, format };
+}

@@ -1,0 +1,79 @@
+/**
+ * The script of a recording: what links, files and the terminal carry. A lesson's recording is named,
+ *
+ *     scenario raft-election
+ *     recording etcd-leader-cut
+ *     until 3s
+ *
+ * and any other is its own file, which may end with such an `until`.
+ */
+import { ScriptError } from "../sim/script.ts";
+import { parseDuration, formatDuration, type Micros } from "../sim/time.ts";
+import { unknownWord } from "../sim/suggest.ts";
+import { isRecordingFile } from "./kinds.ts";
+import { readRecording } from "./read.ts";
+import { RecordingError } from "./recording.ts";
+import { playable, type Playable } from "./scenario.ts";
+import { differencesIn, readTwin } from "./simulated-counterpart.ts";
+
+/** The lessons' recordings and twins, each fetched when it is wanted, by its path: `/src/lessons/cap/recordings/galera.jsonl`. */
+export type RecordingLoaders = Readonly<Record<string, () => Promise<string>>>;
+
+export interface OpenRecording extends Playable {
+  /** The script of the simulation beside it; null where there is none. */
+  readonly twin: string | null;
+  /** Its script as text, standing at a time. */
+  print(this: void, until: Micros | undefined): string;
+}
+
+const NAMED = /^\s*scenario ([\w-]+)\s+recording ([\w-]+)$/;
+
+/** @throws ScriptError */
+export async function openRecording(text: string, shelf: RecordingLoaders): Promise<OpenRecording> {
+  const { source, until } = parted(text);
+  try {
+    const { twin, ...opened } = isRecordingFile(source)
+      ? { ...playable(readRecording(source)), twin: null }
+      : await fromShelf(source, shelf);
+    return {
+      ...opened,
+      script: { ...opened.script, ...(until !== null && { until }) },
+      twin,
+      print: (time) => `${source}\n${time === undefined ? "" : `until ${formatDuration(time)}\n`}`,
+    };
+  } catch (error) {
+    throw error instanceof RecordingError ? new ScriptError(error.line, error.what) : error;
+  }
+}
+
+function parted(text: string): { readonly source: string; readonly until: Micros | null } {
+  const whole = text.trimEnd();
+  const last = whole.lastIndexOf("\n") + 1;
+  const until = whole.startsWith("until ", last) ? parseDuration(whole.slice(last + 6)) : null;
+  return { source: until === null ? whole : whole.slice(0, last).trimEnd(), until };
+}
+
+async function fromShelf(source: string, shelf: RecordingLoaders) {
+  const [, lesson, name] = NAMED.exec(source.slice(0, 500)) ?? [];
+  if (lesson === undefined || name === undefined)
+    throw new ScriptError(
+      0,
+      "a recording cannot be changed: its script has the lines “scenario”, “recording” and “until”, and no others",
+    );
+  const folder = `/src/lessons/${lesson}/recordings/`;
+  const load = shelf[`${folder}${name}.jsonl`];
+  if (!load) {
+    const known = Object.keys(shelf)
+      .filter((path) => path.startsWith(folder) && path.endsWith(".jsonl"))
+      .map((path) => path.slice(folder.length, -".jsonl".length));
+    throw new ScriptError(0, unknownWord("recording", name, known));
+  }
+  const [file, twinFile] = await Promise.all([load(), shelf[`${folder}${name}.txt`]?.()]).catch(
+    () => {
+      throw new ScriptError(0, "this recording could not be loaded");
+    },
+  );
+  const twin = twinFile === undefined ? null : readTwin(twinFile);
+  const differences = twin && differencesIn(twin);
+  return { ...playable(readRecording(file), { lesson, differences }), twin: twin?.script ?? null };
+}

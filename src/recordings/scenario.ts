@@ -1,0 +1,121 @@
+/** A recording as a scenario, so that runs, frames, diagrams and judges take it like any other. */
+import type { Behavior } from "../sim/behavior.ts";
+import type { Script } from "../sim/intervention.ts";
+import type { Differences, Recorded } from "../sdk/recorded.ts";
+import type { NodeSpec } from "../sim/scenario.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import { disturbancesIn } from "./faults.ts";
+import { initialOf } from "./initial.ts";
+import { layoutOf } from "./layout.ts";
+import { stylesOf, UNKNOWN, type Shown } from "./styles.ts";
+import { Player } from "./player.ts";
+import type { Recording } from "./recording.ts";
+import { scheduleOf } from "./schedule.ts";
+
+/** The scenario's id of a recording that belongs to no lesson. */
+const OF_NO_LESSON = "recording";
+
+/** A recording's scenario with its only script. */
+export interface Playable {
+  readonly scenario: LessonScenario & { readonly recorded: Recorded };
+  readonly script: Script;
+}
+
+/** What a lesson adds to its recording. */
+interface InLesson {
+  readonly lesson: string;
+  readonly differences: Differences | null;
+}
+
+export function playable(recording: Recording, inLesson?: InLesson): Playable {
+  const { header, entries, duration } = recording;
+  const { nodes: servers, clients, roles: _, initial: __, ...card } = header;
+  const schedule = scheduleOf(recording);
+  const messages = entries.filter((entry) => entry.kind === "message");
+  const times = messages
+    .flatMap(({ took }) => took ?? [])
+    .filter((took) => took < schedule.stretch)
+    .sort((a, b) => a - b);
+  const steps = entries.flatMap((entry) =>
+    entry.kind === "intervention" ? { at: entry.time, what: entry.what } : [],
+  );
+  const ways = new Set([
+    ...messages.map(({ from, to }) => `${from} ${to}`),
+    ...[...clients].flatMap(([client, asked]) => asked.map((node) => `${client} ${node}`)),
+  ]);
+  // A cluster's servers can all reach each other; the services of a trace are shown with the ways that were used.
+  const meshed = steps.length > 0 || messages.length === 0;
+  const behavior = behaviorOf(recording);
+  const nodes = [...servers, ...clients.keys()].map((id): NodeSpec => ({
+    id,
+    kind: clients.has(id) ? "client" : "server",
+    behavior,
+  }));
+  const events = { began: new Map(), arrived: new Map() };
+  const scenario: Playable["scenario"] = {
+    id: inLesson?.lesson ?? OF_NO_LESSON,
+    version: 1,
+    nodes,
+    links: (a, b) =>
+      (meshed && a.kind === "server" && b.kind === "server") ||
+      ways.has(`${a.id} ${b.id}`) ||
+      ways.has(`${b.id} ${a.id}`)
+        ? {}
+        : null,
+    ...NOTHING_TO_DO,
+    object: { initially: initialOf(recording) },
+    ...stylesOf(recording),
+    layout: layoutOf(header),
+    pace: schedule.pace,
+    recorded: {
+      facts: {
+        ...card,
+        duration,
+        stretch: schedule.stretch,
+        usual: times[times.length >> 1] ?? null,
+        disturbances: disturbancesIn(recording),
+        differences: inLesson?.differences ?? null,
+      },
+      steps,
+    },
+    player: (options) => new Player(scenario, schedule, events, options),
+  };
+  return { scenario, script: { scenario: scenario.id, seed: 0, parameters: {}, rules: {}, steps } };
+}
+
+const NOTHING_TO_DO = {
+  parameters: [],
+  rules: [],
+  monitors: [],
+  metrics: [],
+  operations: [],
+  keys: [],
+  timers: [],
+  presets: [],
+  recovery: 0,
+  faults: {
+    crash: false,
+    cut: false,
+    partition: false,
+    pause: false,
+    loss: 0,
+    duplication: 0,
+    drift: 0,
+    down: 0,
+  },
+} as const satisfies Partial<LessonScenario>;
+
+/** A recorded node has no program. Its chart only lists its modes, by which diagrams colour its line. */
+function behaviorOf({ entries }: Recording): Behavior<Shown> {
+  const modes = new Set(entries.flatMap((entry) => (entry.kind === "mode" ? entry.mode : [])));
+  return {
+    boot: () => ({ state: UNKNOWN, effects: [] }),
+    react: (state) => ({ state, effects: [] }),
+    stateName: ({ mode }) => mode,
+    data: (state) => state,
+    chart: () => ({
+      states: [...modes].map((id) => ({ id, name: id, parent: null, initial: false })),
+      transitions: [],
+    }),
+  };
+}

@@ -1,0 +1,176 @@
+/** How a recording shows. It knows no protocol: modes and messages are drawn by their names. */
+import type { Message } from "../sim/behavior.ts";
+import { describeOperation, formatValue } from "../sim/operation.ts";
+import { formatDuration, type Micros } from "../sim/time.ts";
+import type { Glyph, LegendEntry, NodeView, NodeRenderer, Tone } from "../sdk/view/view.ts";
+import { plural } from "../sim/text/plural.ts";
+import type { Header, RecordedMessage, RecordedOperation, Recording, Role } from "./recording.ts";
+
+/** All that is known of a node at a moment. */
+export interface Shown {
+  readonly mode: string;
+  readonly term: number | null;
+  readonly detail: string;
+  /** Its last operation: `write x 1 …`, `read x = 1`. */
+  readonly asked?: string;
+}
+
+export const UNKNOWN: Shown = { mode: "", term: null, detail: "" };
+
+interface Captured extends Message {
+  readonly bytes: number | null;
+  readonly term: number | null;
+  readonly took: Micros | null;
+}
+
+/** The type of a message of which only the size is known. */
+const BYTES = "bytes";
+
+export function messageOf({ type, term, took }: RecordedMessage): Captured {
+  return typeof type === "number"
+    ? { type: BYTES, bytes: type, term, took }
+    : { type, bytes: null, term, took };
+}
+
+/** An operation in a few words, while it is open or once it has ended. */
+export function askedOf({ operation, outcome, answer }: RecordedOperation, ended: boolean): string {
+  const asked = describeOperation(operation).slice(0, 40);
+  if (!ended) return `${asked} …`;
+  if (outcome !== "ok") return `${asked} ${outcome === "fail" ? "failed" : "?"}`;
+  if (Array.isArray(answer))
+    return `${asked}: ${plural(answer.length, "{n} element", "{n} elements")}`;
+  return answer === undefined ? `${asked} done` : `${asked} = ${formatValue(answer).slice(0, 20)}`;
+}
+
+const USUAL_ROLES: readonly (readonly [RegExp, Role])[] = [
+  [/^(leader|leading|master|primary|holds the lock)$/i, "leader"],
+  [/^(follower|following|replica|standby|backup|secondary)$/i, "follower"],
+  [/^(candidate|pre-?candidate|looking|no leader)$/i, "candidate"],
+];
+
+const SHAPES = {
+  leader: "hexagon",
+  follower: "circle",
+  candidate: "dashed",
+  plain: "circle",
+} as const;
+
+function roleOf({ roles }: Header, mode: string): Role {
+  return roles.get(mode) ?? USUAL_ROLES.find(([name]) => name.test(mode))?.[1] ?? "plain";
+}
+
+type NodeStyle = Pick<NodeView, "tone" | "shape" | "isLeader">;
+
+function styleOf(header: Header, mode: string, isClient: boolean): NodeStyle {
+  const role = roleOf(header, mode);
+  return {
+    tone: isClient && role === "plain" ? "client" : role,
+    shape: isClient ? "rounded" : SHAPES[role],
+    ...(role === "leader" && { isLeader: true }),
+  };
+}
+
+type MessageStyle = { readonly glyph: Glyph; readonly tone: Tone };
+
+/** For the most frequent types, in that order. */
+const MESSAGE_STYLES: readonly MessageStyle[] = [
+  { glyph: "triangle", tone: "leader" },
+  { glyph: "circle", tone: "follower" },
+  { glyph: "square", tone: "candidate" },
+  { glyph: "diamond", tone: "client" },
+  { glyph: "star", tone: "leader" },
+  { glyph: "bar", tone: "follower" },
+];
+const OTHER: MessageStyle = { glyph: "ring", tone: "plain" };
+const MAX_MODES = 6;
+
+/** A type without what varies from message to message: `App` of `App 1`. */
+const familyOf = (type: string): string => type.replace(/ \d.*/, "");
+
+/** The presenters of servers and clients, and the legend that goes with them. */
+export function stylesOf({ header, entries }: Recording): {
+  readonly renderers: Readonly<Record<"server" | "client", NodeRenderer>>;
+  readonly legend: readonly LegendEntry[];
+} {
+  const types = byFrequency(
+    entries.flatMap((entry) => (entry.kind === "message" ? familyOf(messageOf(entry).type) : [])),
+  );
+  const styles = new Map(
+    types.slice(0, MESSAGE_STYLES.length).map((type, i) => [type, MESSAGE_STYLES[i]!]),
+  );
+  const modes = new Map<string, LegendEntry>();
+  for (const entry of entries) {
+    if (entry.kind !== "mode") continue;
+    const style = styleOf(header, entry.mode, header.clients.has(entry.node));
+    // Modes that look alike are told apart by the words under their nodes.
+    const key = `${style.tone} ${style.shape}`;
+    if (!modes.has(key) && roleOf(header, entry.mode) !== "plain")
+      modes.set(key, { label: entry.mode, ...style });
+  }
+  return {
+    renderers: {
+      server: rendererOf(header, styles, false),
+      client: rendererOf(header, styles, true),
+    },
+    legend: [
+      ...[...modes.values()].slice(0, MAX_MODES),
+      ...[...styles].map(([type, style]) => ({
+        label: type === BYTES ? "message, not decoded" : type,
+        ...style,
+      })),
+      ...(types.length > styles.size ? [{ label: "other", ...OTHER }] : []),
+    ],
+  };
+}
+
+function byFrequency(words: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1]).map(([word]) => word);
+}
+
+function rendererOf(
+  header: Header,
+  styles: ReadonlyMap<string, MessageStyle>,
+  isClient: boolean,
+): NodeRenderer {
+  return {
+    tone: (mode) => styleOf(header, mode, isClient).tone,
+    view(state) {
+      const { mode, term, detail, asked = "" } = state as Shown;
+      // A client's shape has no room for its mode.
+      const caption = detail || (isClient && mode) || asked;
+      return {
+        role: mode === "" && isClient ? "client" : mode,
+        ...styleOf(header, mode, isClient),
+        ...(term !== null && { badge: { text: String(term), epoch: term, title: `term ${term}` } }),
+        ...(caption !== "" && { caption }),
+        fields: [],
+        cells: [],
+      };
+    },
+    down: () => ({ fields: [], cells: [] }),
+    message(message) {
+      const { type, bytes, term, took } = message as Captured;
+      const name = bytes === null ? type : plural(bytes, "{n} byte", "{n} bytes");
+      const traveled =
+        took === null ? "it never arrived" : formatDuration(took).replace("us", "µs");
+      return {
+        ...(styles.get(familyOf(type)) ?? OTHER),
+        label: term === null ? name : `${name}, term ${term}`,
+        fields: header.timed ? [{ name: "took", value: traveled }] : [],
+      };
+    },
+    narrate(note, about, node) {
+      if (note === "log") {
+        const text = String(about["text"]);
+        const sentence = `${node}: ${text}`;
+        return { label: text.slice(0, 60), eli5: sentence, expert: sentence, weight: "turn" };
+      }
+      const { mode, term, detail } = about as Partial<Shown>;
+      const label = `${mode}${term === null ? "" : `, term ${term}`}${detail ? ` (${detail})` : ""}`;
+      const sentence = `${node} now reports: ${label}.`;
+      return { label, eli5: sentence, expert: sentence, weight: "event" };
+    },
+  };
+}

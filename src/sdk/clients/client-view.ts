@@ -1,0 +1,59 @@
+/** How the clients of {@link defineClient} show. */
+import type { Message } from "../../sim/behavior.ts";
+import { describeOperation, formatValue } from "../../sim/operation.ts";
+import type { MessageView, NodeRenderer } from "../view/view.ts";
+import { REFUSED, type ClientContext } from "./client.ts";
+import { inMemory, onDisk, rendererOf, type StateStyle } from "../styles.ts";
+
+export const clientStyle = {
+  role: "client",
+  tone: "client",
+  shape: "rounded",
+  legend: "client",
+} satisfies StateStyle;
+
+/** @param message how the protocol's messages show */
+export function clientRenderer(message: (message: Message) => MessageView): NodeRenderer {
+  return rendererOf<ClientContext>({
+    stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
+    logEvents: {},
+    message,
+    view(client, mode) {
+      const { op, operation, target, attempts, parameters, queue } = client;
+      const busy = mode !== "idle" && operation !== null;
+      const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(client);
+      return {
+        tone: clientStyle.tone,
+        ...(caption === undefined ? {} : { caption }),
+        fields: [
+          ...onDisk([
+            "operations",
+            op,
+            "How many it has asked; the number is kept, so that none is used twice.",
+          ]),
+          ...inMemory(
+            ["asks", target, "The server it takes for the right one to ask."],
+            ["attempts", attempts, "How often it has asked for the present operation."],
+            ["workload", workloadLabel(parameters)],
+          ),
+          ...inMemory({ waiting: queue.map(describeOperation).join(", ") || null }),
+        ],
+      };
+    },
+  });
+}
+
+/** Describes a client's workload in the inspector: off, light, on, or heavy. It's on in lessons without that setting. */
+export function workloadLabel({ workload = "on" }: ClientContext["parameters"]): string {
+  return workload === "busy" ? "heavy" : workload;
+}
+
+/** What became of its last operation. */
+export function outcomeOf({ last }: Pick<ClientContext, "last">): string | undefined {
+  if (!last) return undefined;
+  const asked = describeOperation(last.operation);
+  if (last.outcome !== "ok" && last.value === null) return `${asked} no answer`;
+  if (last.outcome === "fail" || last.value === REFUSED) return `${asked} refused`;
+  if (last.outcome === "unknown") return `${asked}: unknown`;
+  return last.operation.f === "read" ? `${asked} = ${formatValue(last.value)}` : `${asked} done`;
+}

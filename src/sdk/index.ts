@@ -1,0 +1,348 @@
+/**
+ * The SDK: everything that a protocol or a lesson may use from the framework. Import it as `#sdk`.
+ *
+ * To write a protocol, start with {@link protocol}. To turn it into a lesson, start with {@link lesson}.
+ */
+
+// Writing a protocol
+export {
+  logEventIn,
+  narrator,
+  type LogDataOf,
+  type LogEvents,
+  type Logged,
+  type LogText,
+} from "./logs.ts";
+export type { Action } from "./protocol/chart.ts";
+export {
+  listProtocol,
+  type ManualRequest,
+  type Params,
+  type Started,
+} from "./protocol/list-protocol.ts";
+export {
+  contextOf,
+  type CommonEvent,
+  type Received,
+  type StepInput,
+  type TimerEvent,
+} from "./protocol/machine.ts";
+export type { LogData, ProtocolNode, TimerOptions } from "./protocol/node.ts";
+export { protocol, type BaseContext, type Protocol } from "./protocol/protocol.ts";
+export type {
+  Behavior,
+  Boot,
+  Command,
+  Disk,
+  EffectParams,
+  Message,
+  NodeEvent,
+  NodeId,
+  Operation,
+  Outcome,
+} from "../sim/behavior.ts";
+export {
+  between,
+  drawAgain,
+  drawAt,
+  exponential,
+  fingerprint,
+  happens,
+  mix,
+  pick,
+  streamOf,
+  type RandomValue,
+  type Seed,
+} from "../sim/random.ts";
+export {
+  ruleOn,
+  type Parameter,
+  type ParameterValue,
+  type Rule,
+  type Settings,
+} from "../sim/settings.ts";
+export type { Snapshot } from "../sim/statechart/stepper.ts";
+export {
+  formatDuration,
+  formatSeconds,
+  formatSpan,
+  later,
+  MAX_TIME,
+  MILLISECOND,
+  MINUTE,
+  parseDuration,
+  SECOND,
+  soon,
+  type Micros,
+} from "../sim/time.ts";
+
+// Clients and request queues
+export {
+  atWorkload,
+  enqueue,
+  idleState,
+  lastOp,
+  MAX_WAITING,
+  thinkTime,
+  timeoutOutcome,
+  type ClosedLoop,
+  type Completed,
+  type NextOperation,
+  type ThinkTime,
+} from "./clients/client-parts.ts";
+export { clientRenderer, clientStyle, outcomeOf, workloadLabel } from "./clients/client-view.ts";
+export {
+  defineClient,
+  type ClientConfig,
+  type ClientContext,
+  type ClientReply,
+  type ClientRequest,
+  type ClientStrategy,
+} from "./clients/client.ts";
+export {
+  clientTimers,
+  dataOperations,
+  nextDataOperation,
+  readsAndWrites,
+  serviceLinks,
+  workloadParameter,
+  workloadTraffic,
+  writeThenRead,
+  type DataWorkload,
+} from "./clients/workload.ts";
+export {
+  furtherAttempt,
+  queueDress,
+  queueFields,
+  requestsField,
+  requestStyles,
+  shortId,
+  startsField,
+} from "./request-queue-view.ts";
+export {
+  exponentialTime,
+  lengthOf,
+  queueNode,
+  type Alive,
+  type Discipline,
+  type Job,
+  type Probe,
+  type QueueConfig,
+  type QueueContext,
+  type Rejected,
+  type Request,
+  type Reset,
+  type Response,
+} from "./request-queue.ts";
+export { describeOperation, formatValue } from "../sim/operation.ts";
+
+// Invariants and metrics
+export { availability, latencies } from "../checker/availability.ts";
+export { historyOf } from "../checker/formats/client-operations.ts";
+export { register } from "../checker/models/register.ts";
+export { checkSequential } from "../checker/offline/sequential/check.ts";
+export { isolation } from "../checker/offline/transactions/isolation.ts";
+export { LEVELS, type Level } from "../checker/offline/transactions/result.ts";
+export { transactionsOf } from "../checker/offline/transactions/transaction.ts";
+export { convergence } from "../checker/online/convergence.ts";
+export { linearizable } from "../checker/online/linearizability.ts";
+export { staleReads } from "../checker/online/staleness.ts";
+export type { HistoryOperation, MicroOperation } from "../checker/operation.ts";
+export { operationsIn } from "../checker/run-operations.ts";
+export {
+  drillLogEvents,
+  drillMetric,
+  drillParameter,
+  inDrill,
+  RESTART_DELAY,
+  stoppedLook,
+  type DrillCommand,
+} from "./crash-experiment.ts";
+export {
+  causeOf,
+  defineChecks,
+  forget,
+  outOfModel,
+  picture,
+  remember,
+  violated,
+  Violation,
+  type Happened,
+  type InvariantInfo,
+  type Proof,
+} from "./invariants.ts";
+export {
+  axis,
+  badAbove,
+  errorCount,
+  measured,
+  metricValue,
+  percentile,
+  published,
+  share,
+  span,
+} from "./metrics.ts";
+export { commonLatency, nodesOf, valuesByKey } from "./selectors.ts";
+export {
+  assuming,
+  clocksAgree,
+  disksSurvive,
+  driftWithin,
+  timersRing,
+  type Assumption,
+} from "../sim/assumptions.ts";
+export {
+  HOLDS,
+  type Annotation,
+  type CheckResult,
+  type MetricValue,
+  type Monitor,
+  type StepView,
+} from "../sim/monitor.ts";
+
+// Drawing and text
+export {
+  inMemory,
+  legendOf,
+  messageFields,
+  messageView,
+  onDisk,
+  rendererOf,
+  type MessageStyle,
+  type MessageStyles,
+  type NodeStyle,
+  type Row,
+  type Rows,
+  type StateStyle,
+} from "./styles.ts";
+export type {
+  Color,
+  Figure,
+  Outline,
+  Owned,
+  Ring,
+  RingKey,
+  RingPoint,
+  Spacetime,
+  Table,
+  TableCell,
+  TableRow,
+  TimeLine,
+  TreeBlock,
+  Waterfall,
+} from "./view/figure.ts";
+export type { Plot, Series } from "./view/plot.ts";
+export type { Position } from "./view/scenario-view.ts";
+export type {
+  Badge,
+  Cell,
+  Field,
+  Glyph,
+  LegendEntry,
+  MessageView,
+  Narration,
+  NodeRenderer,
+  NodeView,
+  Tone,
+} from "./view/view.ts";
+export type { VisualMetric } from "./view/visual-meter.ts";
+export { numeral, plural } from "../sim/text/plural.ts";
+
+// Data structures
+export { nextBallot } from "./structures/ballots.ts";
+export { boundedOwners, capacityOf } from "./structures/bounded-loads.ts";
+export {
+  enterJointTo,
+  isJoint,
+  isVoter,
+  leaveJointOf,
+  membersOf,
+  votersOf,
+  votersOnly,
+  type Configuration,
+} from "./structures/configuration.ts";
+export { gCounter, total, type GCounter } from "./structures/g-counter.ts";
+export {
+  clockwiseFrom,
+  expectedSpread,
+  ownerAt,
+  ringOf,
+  spreadOf,
+  virtualNodes,
+  type HashRing,
+} from "./structures/hash-ring.ts";
+export { jointCommitted, jointVote } from "./structures/joint-quorum.ts";
+export { jumpHash } from "./structures/jump-hash.ts";
+export {
+  compactTo,
+  EMPTY_LOG,
+  entriesAfter,
+  entryAt,
+  isUpToDate,
+  lastIndex,
+  lastTerm,
+  logOf,
+  termAt,
+  type Log,
+  type LogEntry,
+} from "./structures/log.ts";
+export { lwwRegister, type Assignment, type LWWRegister } from "./structures/lww-register.ts";
+export { elementsOf, orSet, type ORSet, type SetOperation } from "./structures/or-set.ts";
+export { kStaleness, type QuorumSizes } from "./structures/partial-quorum.ts";
+export { balance, pnCounter, type Count, type PNCounter } from "./structures/pn-counter.ts";
+export { majority } from "./structures/quorum.ts";
+export { rendezvous } from "./structures/rendezvous-hash.ts";
+export type { ReplicatedType } from "./structures/replicated-type.ts";
+export { lettersOf, rga, textOf, type RGA, type TextUpdate } from "./structures/rga.ts";
+export {
+  compareTags,
+  hasSeen,
+  keepBoth,
+  lastWriteWins,
+  newest,
+  overwrite,
+  sameVersions,
+  seenBy,
+  type Merge,
+  type Siblings,
+  type Tag,
+  type Version,
+} from "./structures/siblings.ts";
+export {
+  advance,
+  covers,
+  formatVector,
+  join,
+  type VersionVector,
+} from "./structures/version-vector.ts";
+
+// Writing a lesson
+export type { LessonScenario, LessonVariant } from "./lesson-scenario.ts";
+export { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "./lesson.ts";
+export { after, ifFound, isolate, presetsOf } from "./presets.ts";
+export type { LabGuide } from "./teaching/lab-guide.ts";
+export type { LessonMeta } from "./teaching/lesson-meta.ts";
+export type { FaultPreset, Preset } from "./teaching/preset.ts";
+export type { Term } from "./teaching/term.ts";
+export type { ByzantineBehavior, NodeSpec, OperationSpec } from "../sim/scenario.ts";
+
+// Reading the simulated world
+export { TRUTH, type Topic } from "../sim/byzantine.ts";
+export { offsetOf, readClock, readMonotonic, TRUE_RATE, type Clock } from "../sim/clock.ts";
+export {
+  formatLatency,
+  longestOf,
+  sampleLatency,
+  type Latency,
+  type LinkConditions,
+} from "../sim/conditions.ts";
+export { Engine } from "../sim/engine.ts";
+export type { Intervention, MessageId } from "../sim/intervention.ts";
+export { faultlessWhen } from "../sim/is-healthy.ts";
+export { jsonLength } from "../sim/json-length.ts";
+export { LARGE_CLUSTER } from "../sim/large-cluster.ts";
+export { willLose } from "../sim/message-transport.ts";
+export { Network, type Link } from "../sim/network.ts";
+export type { EventId, TraceEvent, TraceEventType } from "../sim/trace.ts";
+export type { Choices } from "../sim/variant.ts";
+export { World, type InFlightMessage, type NodeState } from "../sim/world.ts";

@@ -1,0 +1,115 @@
+import { describe, expect, it } from "vitest";
+import type { Message } from "../sim/behavior.ts";
+import { HOLDS, type Metric, type Monitor, type StepView } from "../sim/monitor.ts";
+import { TraceRecord, type TraceEvent, type TraceEventType } from "../sim/trace.ts";
+import type { World } from "../sim/world.ts";
+import { defineChecks, violated } from "./invariants.ts";
+import type { LogEvents } from "./logs.ts";
+
+const logEvents = {
+  granted: (_, { token }: { readonly token: number }) => ({
+    eli5: `You have number ${token}.`,
+    expert: `Token ${token} is granted.`,
+    source: "",
+    weight: "event",
+  }),
+} satisfies LogEvents;
+
+type Letter = (Message & { type: "Ask"; asks: number }) | (Message & { type: "Answer" });
+
+const { defineInvariant, defineMonitor, defineMetric } = defineChecks<typeof logEvents, Letter>();
+const world = {} as World;
+
+let events = 0;
+function happened(kind: TraceEventType, data: unknown): TraceEvent {
+  return new TraceRecord(++events, 0, kind, "a", "b", 0, 0, data) as TraceEvent;
+}
+const granted = (token: number) => happened("log", { name: "granted", data: { token } });
+const sent = (message: Letter) => happened("send", { message });
+
+/** Folds steps of these events; each memory that it went through. */
+function contextsOf<M>(fold: Monitor<M> | Metric<M>, ...steps: readonly TraceEvent[][]): M[] {
+  const memories = [fold.start(world)];
+  for (const other of steps) {
+    const step: StepView = { node: null, before: undefined, events: other, replay: null };
+    memories.push(fold.observe(memories.at(-1)!, step, world));
+  }
+  return memories;
+}
+
+describe("a promise", () => {
+  const grows = defineInvariant<number>({
+    id: "tokens",
+    title: "Tokens grow",
+    eli5: "",
+    source: "",
+    start: () => 0,
+    on: {
+      log: {
+        granted: (last, { token }, { id, node }) =>
+          token > last
+            ? token
+            : violated({ eli5: "s", expert: `${token}`, nodes: [node], events: [0, id] }),
+      },
+    },
+  });
+
+  it("remembers what concerns it, and else gives the very same memory back", () => {
+    const [begun, first, same] = contextsOf(
+      grows,
+      [granted(2), granted(3)],
+      [sent({ type: "Answer" })],
+    );
+    expect(begun).toEqual({ state: 0, result: HOLDS });
+    expect(first).toEqual({ state: 3, result: HOLDS });
+    expect(same).toBe(first);
+  });
+
+  it("is broken once and for all, by the first violation", () => {
+    const late = granted(3);
+    const [, , broken, later] = contextsOf(grows, [granted(4)], [late, granted(2)], [granted(1)]);
+    expect(grows.check(broken!, world)).toEqual({
+      verdict: "violated",
+      ...{ eli5: "s", expert: "3", nodes: ["a"], events: [late.id] },
+    });
+    expect(later).toBe(broken);
+  });
+});
+
+describe("a monitor", () => {
+  it("may hold again", () => {
+    const even = defineMonitor<number>({
+      id: "even",
+      title: "The last token is even",
+      eli5: "",
+      source: "",
+      start: () => 0,
+      on: { log: { granted: (_, { token }) => token } },
+      check: (token) => (token % 2 === 0 ? HOLDS : { verdict: "violated" }),
+    });
+    const memories = contextsOf(even, [granted(1)], [granted(2)]);
+    expect(memories.map((state) => even.check(state, world).verdict)).toEqual([
+      "holds",
+      "violated",
+      "holds",
+    ]);
+  });
+});
+
+describe("a meter", () => {
+  const asked = defineMetric<{ readonly asks: number; readonly steps: number }>({
+    id: "asked",
+    start: () => ({ asks: 0, steps: 0 }),
+    on: { send: { Ask: (state, { asks }) => ({ ...state, asks: state.asks + asks }) } },
+    step: (state, { events: { length } }) =>
+      length === 0 ? state : { ...state, steps: state.steps + 1 },
+    read: () => [],
+  });
+
+  it("sees messages by their types, and then the step", () => {
+    const ask = sent({ type: "Ask", asks: 2 });
+    const memories = contextsOf(asked, [ask, sent({ type: "Answer" }), ask], []);
+    expect(memories[1]).toEqual({ asks: 4, steps: 1 });
+    expect(memories[2]).toBe(memories[1]);
+  });
+});

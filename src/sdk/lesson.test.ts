@@ -1,0 +1,75 @@
+/** What `lesson` fills in, and the words for nodes, places and presets. */
+import { expect, test } from "vitest";
+import { emptyScript } from "../sim/intervention.ts";
+import { Run } from "../sim/run.ts";
+import { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "./lesson.ts";
+import { after, ifFound, isolate, presetsOf } from "./presets.ts";
+import { listProtocol } from "./protocol/list-protocol.ts";
+
+function nodesWith(timer: string) {
+  const { machine } = listProtocol()({ guards: {}, delays: { [timer]: () => 1_000 } });
+  const behavior = machine({
+    id: "node",
+    context: {},
+    initial: "waiting",
+    states: { waiting: { after: { [timer]: "done" } }, done: {} },
+  });
+  return group(["n1", "n2", "n3"], { kind: "node", behavior });
+}
+
+const own = {
+  id: "small",
+  nodes: nodesWith("tick"),
+  links: () => ({ latency: uniformMs(1, 2) }),
+  renderers: {},
+  monitors: [],
+  layout: {},
+  legend: [],
+};
+const { world } = new Run(lesson(own), emptyScript(own.id, 1));
+
+test("what a lesson says goes before the defaults", () => {
+  expect(lesson({ ...own, pace: 2 })).toMatchObject({ pace: 2, rules: [], faults: USUAL_FAULTS });
+});
+
+test("timers are those of the statecharts, in each variant its own, unless they are named", () => {
+  const variant = () => ({ nodes: nodesWith("tock") });
+  const found = lesson({ ...own, variant });
+  expect([found.timers, found.variant?.({}, 1).timers]).toEqual([["tick"], ["tock"]]);
+  const named = lesson({ ...own, variant, timers: ["alarm"] });
+  expect([named.timers, named.variant?.({}, 1).timers]).toEqual([["alarm"], undefined]);
+});
+
+test("a variant that asks for the seed gets it", () => {
+  expect(lesson({ ...own, variant: (_, seed) => ({ pace: seed }) }).variant?.({}, 7)).toEqual({
+    pace: 7,
+  });
+});
+
+test("a circle goes clockwise from the top", () => {
+  expect(inCircle(["a", "b", "c", "d"], { y: 0.5, rx: 0.4, ry: 0.2 })).toEqual({
+    a: { x: 0.5, y: 0.3 },
+    b: { x: 0.9, y: 0.5 },
+    c: { x: 0.5, y: 0.7 },
+    d: { x: 0.1, y: 0.5 },
+  });
+});
+
+test("a preset acts on the run if it is a function, and opens one if it is a list", () => {
+  const texts = {
+    calm: { label: "Calm", help: "Begins anew." },
+    heal: { label: "Heal", help: "Heals." },
+  };
+  const heal = () => ["heal"];
+  expect(presetsOf(texts, { heal, calm: ["seed 2"] })).toEqual([
+    { id: "heal", ...texts.heal, script: heal },
+    { id: "calm", ...texts.calm, opens: ["seed 2"] },
+  ]);
+});
+
+test("a preset's lines follow from the moment", () => {
+  const cutOff = (id: string) => [isolate(world, id)];
+  expect(ifFound(() => "n2", cutOff)(world)).toEqual(["partition n2 | n1 n3"]);
+  expect(ifFound(() => null, cutOff)(world)).toEqual([]);
+  expect(after({ time: 100_000 }, 250, "heal")).toBe("at 350ms heal");
+});

@@ -1,0 +1,129 @@
+/** The words of a state machine, on a node that counts. */
+import { expect, expectTypeOf, test } from "vitest";
+import type { Boot } from "../../sim/behavior.ts";
+import { contextOf } from "./machine.ts";
+import type { LogEvent, LogEvents } from "../logs.ts";
+import { listProtocol, type Started } from "./list-protocol.ts";
+
+interface Counter {
+  readonly count: number;
+  readonly parameters: Readonly<Record<string, string>>;
+}
+
+interface Add {
+  readonly amount: number;
+}
+
+const kit = listProtocol<
+  Counter,
+  { started: LogEvent<{ at: number }>; large: LogEvent<{ count: number }> }
+>()({
+  guards: { positive: (_, { amount }: Add) => amount > 0 },
+  delays: {
+    tick: ({ parameters }, random, { monotonic }) =>
+      Number(parameters["pace"]) + random + monotonic,
+  },
+});
+
+const counter = (on = {}) =>
+  kit.machine({
+    id: "counter",
+    context: ({ input }) => ({ count: 0, parameters: input.settings.parameters }),
+    entry: kit.log("started", (_, { now }: Started) => ({ at: now })),
+    after: { tick: { actions: kit.restart("tick") } },
+    on: {
+      Add: {
+        guard: "positive",
+        actions: [
+          kit.assign(({ count }, { amount }: Add) => ({ count: count + amount })),
+          kit.persist(({ count }) => ({ count })),
+          kit.reply(({ count }) => (count > 9 ? { type: "Full" } : null)),
+          kit.log("large", ({ count }) => (count > 9 ? { count } : null)),
+        ],
+      },
+      Wait: { actions: kit.restart("tick") },
+      ...on,
+    },
+  });
+
+test("what is written for one message does not type-check under another", () => {
+  type Vote = { type: "Vote"; term: number };
+  const { machine, assign } = listProtocol<{ term: number }, LogEvents, Vote | { type: "Ping" }>()({
+    guards: { newer: (own, { term }: Vote) => term > own.term },
+    delays: {},
+  });
+  type On = NonNullable<Parameters<typeof machine>[0]["on"]>;
+  const adopt = { actions: assign((_, { term }: Vote) => ({ term })) };
+  expectTypeOf(adopt).toExtend<On["Vote"]>();
+  expectTypeOf(adopt).not.toExtend<On["Ping"]>();
+  expectTypeOf({ guard: "newer" } as const).toExtend<On["Vote"]>();
+  expectTypeOf({ guard: "newer" } as const).not.toExtend<On["Ping"]>();
+});
+
+const clocks = { now: 5_000, monotonic: 20, random: 3 };
+const settingsAt = (pace: string) => ({ parameters: { pace }, rules: { careful: true } });
+const boot: Boot = {
+  id: "n1",
+  peers: [],
+  members: {},
+  disk: {},
+  settings: settingsAt("100"),
+  config: null,
+  ...clocks,
+};
+
+/** What a node that has just started does about an event from n2. */
+function deliver(type: string, fields = {}, node = counter()) {
+  const { state, effects } = node.react(node.boot(boot).state, {
+    type,
+    from: "n2",
+    ...clocks,
+    ...fields,
+  });
+  return {
+    memory: contextOf<Counter>({ state })!,
+    effects: effects.map((effect) => [effect.type, effect.params]),
+  };
+}
+
+test("actions and delays see clocks and chance at the start", () => {
+  const params = counter()
+    .boot(boot)
+    .effects.map((effect) => effect.params);
+  expect(params).toContainEqual({ name: "started", data: { at: 5_000 } });
+  expect(params).toContainEqual(expect.objectContaining({ label: "tick", delay: 123 }));
+});
+
+test("a guard sees the message", () => {
+  expect(deliver("Add", { amount: -1 })).toMatchObject({ memory: { count: 0 }, effects: [] });
+});
+
+test("effects see the change before them, and a reply goes to the sender", () => {
+  expect(deliver("Add", { amount: 10 }).effects).toEqual([
+    ["persist", { count: 10 }],
+    ["send", { to: "n2", message: { type: "Full" } }],
+    ["log", { name: "large", data: { count: 10 } }],
+  ]);
+});
+
+test("a reply or a note that comes out as null is left out", () => {
+  expect(deliver("Add", { amount: 1 }).effects).toEqual([["persist", { count: 1 }]]);
+});
+
+test("a restarted timer draws its delay again", () => {
+  expect(deliver("Wait", { random: 9 }).effects).toEqual([
+    ["restartTimer", { label: "tick", delay: 129 }],
+  ]);
+});
+
+test("a node learns those settings that have a place in its memory", () => {
+  const { memory } = deliver("settings", { settings: settingsAt("200") });
+  expect(memory).toEqual({ count: 0, parameters: { pace: "200" } });
+});
+
+test("a paced timer restarts only when its knob has changed", () => {
+  const paced = counter({ settings: { actions: kit.learnSettings({ pace: ["tick"] }) } });
+  const set = (pace: string) => deliver("settings", { settings: settingsAt(pace) }, paced).effects;
+  expect(set("200")).toEqual([["restartTimer", { label: "tick", delay: 223 }]]);
+  expect(set("100")).not.toContainEqual(["restartTimer", { label: "tick", delay: 123 }]);
+});

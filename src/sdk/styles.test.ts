@@ -1,0 +1,91 @@
+/** Presenter and legend, from the tables of a small protocol. */
+import { expect, test } from "vitest";
+import {
+  inMemory,
+  legendOf,
+  messageView,
+  onDisk,
+  rendererOf,
+  type MessageStyles,
+} from "./styles.ts";
+
+interface Vote {
+  readonly type: "Vote";
+  readonly granted: boolean;
+}
+
+const follower = { role: "follower", tone: "follower", shape: "circle" } as const;
+const stateStyles = {
+  up: { ...follower, legend: "follower" },
+  "up.leading": {
+    role: "leader",
+    tone: "leader",
+    shape: "hexagon",
+    isLeader: true,
+    legend: "leader",
+  },
+  starting: follower,
+} as const;
+const messages: MessageStyles<Vote> = {
+  Vote: {
+    glyph: "ring",
+    tone: "plain",
+    label: ({ granted }) => (granted ? "yes" : "no"),
+    legend: "vote",
+    varies: ({ granted }) => (granted ? {} : { glyph: "cross" }),
+  },
+};
+const renderer = rendererOf<{ term: number }, { term: number }>({
+  stateStyles,
+  logEvents: {},
+  help: { term: "The latest term." },
+  message: messageView(messages),
+  view: ({ term }) => ({ fields: onDisk({ term }) }),
+  down: ({ term = 0 }) => ({ fields: onDisk(["term", term, "What is left."]) }),
+});
+const viewIn = (value: unknown) => renderer.view({ value, context: { term: 2 } }, { id: "n1" });
+const viewOf = (type: string, fields: object) => renderer.message({ type, ...fields });
+
+test("a substate looks like its state, unless it has a look of its own", () => {
+  expect(viewIn({ up: "waiting" })).toMatchObject(follower);
+  expect(viewIn({ up: "leading" })).toMatchObject({ role: "leader", isLeader: true });
+});
+
+test("a row is explained by its name, unless it brings its own help", () => {
+  expect(viewIn("starting").fields).toEqual([
+    { name: "term", value: "2", durable: true, help: "The latest term." },
+  ]);
+  expect(renderer.down({}).fields).toMatchObject([{ value: "0", help: "What is left." }]);
+});
+
+test("only null leaves a row out", () => {
+  expect(inMemory({ votes: 0, leader: null }, ["voted", false])).toEqual([
+    { name: "votes", value: "0", durable: false },
+    { name: "voted", value: "false", durable: false },
+  ]);
+});
+
+test("a message shows by its type and its contents", () => {
+  expect(viewOf("Vote", { granted: true })).toEqual({
+    glyph: "ring",
+    tone: "plain",
+    label: "yes",
+    fields: [{ name: "granted", value: "true" }],
+  });
+  expect(viewOf("Vote", { granted: false })).toMatchObject({ glyph: "cross", label: "no" });
+});
+
+test.each([
+  ["done", { ok: true }],
+  ["x = 1", { ok: true, reads: "x", value: 1 }],
+  ["refused", { ok: false, reason: "full" }],
+  ["ask n2", { ok: false, leader: "n2" }],
+  ["not the leader", { ok: false, leader: null }],
+])("a reply to a client needs no look: %s", (label, reply) => {
+  expect(viewOf("ClientReply", reply).label).toBe(label);
+});
+
+test("the legend names each meaning once, nodes before messages", () => {
+  const labels = legendOf([stateStyles, stateStyles], messages).map(({ label }) => label);
+  expect(labels).toEqual(["follower", "leader", "down", "vote"]);
+});

@@ -1,0 +1,32 @@
+import { isLargeCluster } from "../sim/large-cluster.ts";
+import type { Script } from "../sim/intervention.ts";
+import type { Scenario } from "../sim/scenario.ts";
+import { canWork, startingSettings } from "../sim/settings.ts";
+import { scenarioAt } from "../sim/variant.ts";
+import type { Rng } from "./rng.ts";
+
+/**
+ * Random knobs for the start of a run, those that are turned before the start too. The given ones stay. What cannot work is left out, and so
+ * are crowds and costly values, unless given: such a run takes seconds.
+ */
+export function drawParameters(
+  scenario: Scenario,
+  { parameters: given, rules }: Pick<Script, "parameters" | "rules">,
+  rng: Rng,
+): Script["parameters"] {
+  const parameters: Record<string, string> = { ...given };
+  const crowdGiven = isLargeCluster(scenarioAt(scenario, given).nodes);
+  for (const { id, values, excludeFromSearch } of scenario.parameters) {
+    if (excludeFromSearch) continue;
+    const changed = rng.chance(0.75);
+    const { value, costly } = rng.pick(values);
+    if (!changed || costly || Object.hasOwn(parameters, id) || value === values[0]!.value) continue;
+    const settings = startingSettings(scenario, {
+      rules,
+      parameters: { ...parameters, [id]: value },
+    });
+    const crowd = isLargeCluster(scenarioAt(scenario, settings.parameters).nodes) && !crowdGiven;
+    if (!crowd && canWork(scenario, settings)) parameters[id] = value;
+  }
+  return parameters;
+}

@@ -1,0 +1,122 @@
+import { describe, expect, test } from "vitest";
+import { assuming, clocksAgree, disksSurvive, timersRing, type Assumption } from "./assumptions.ts";
+import { readClock } from "./clock.ts";
+import { HOLDS, type Monitor } from "./monitor.ts";
+import { Run } from "./run.ts";
+import { parseScript } from "./script.ts";
+import { chatterScenario } from "./testing/chatter.ts";
+import { SECOND, type Micros } from "./time.ts";
+import { scriptSchemaOf } from "./script-schema.ts";
+
+interface Memory {
+  readonly broken: string | null;
+  readonly count: number;
+  readonly talked: Micros;
+}
+
+/** A promise that lives on much: n1 is up and talks, n2 counts on, and its clock is right. */
+const allIsWell: Monitor<Memory> = {
+  id: "all-is-well",
+  title: "All is well",
+  eli5: "All is well.",
+  source: "",
+  start: () => ({ broken: null, count: 0, talked: 0 }),
+  observe({ broken, count: last, talked: before }, { events }, world) {
+    const count = Number(world.node("n2").disk["said"] ?? 0);
+    const talks = events.some(({ type, node }) => type === "send" && node === "n1");
+    const talked = talks ? world.time : before;
+    const lately =
+      (world.node("n1").status !== "up" && "n1 is down.") ||
+      (count < last && "n2 counts anew.") ||
+      (readClock(world.node("n2").clock, world.time) !== world.time && "n2’s clock is wrong.") ||
+      (world.time - talked > SECOND / 2 && "n1 is silent.");
+    return { broken: broken ?? (lately || null), count, talked };
+  },
+  check: ({ broken }) => (broken ? { verdict: "violated", eli5: broken } : HOLDS),
+};
+
+function resultAt(second: number, steps: readonly string[], ...assumptions: Assumption[]) {
+  const scenario = {
+    ...chatterScenario(),
+    monitors: [assuming(allIsWell, ...assumptions)],
+  };
+  const run = new Run(
+    scenario,
+    parseScript(["scenario chatter", "seed 1", ...steps].join("\n"), scriptSchemaOf(scenario)),
+  );
+  run.seek(second * SECOND);
+  return run.world.results[0]!;
+}
+
+describe("a promise with an assumption", () => {
+  test("is broken while the assumption holds", () => {
+    expect(resultAt(2, ["at 1s crash n1"], disksSurvive)).toEqual({
+      verdict: "violated",
+      eli5: "n1 is down.",
+      guaranteed: true,
+    });
+  });
+
+  test("is nobody's fault where only the breach broke it, and says why", () => {
+    const wiped = ["at 1s crash n2", "at 1.2s restart n2 wiped"];
+    const { verdict, eli5 } = resultAt(3, wiped, disksSurvive);
+    expect(verdict).toBe("unknown");
+    expect(eli5).toBe(
+      "n2 counts anew. But n2’s disk was wiped at 1.20 s, and this holds only while disks survive. Nothing was promised.",
+    );
+  });
+
+  test("is broken all the same where the breach has nothing to do with it", () => {
+    const other = ["at 1s crash n3", "at 1.2s restart n3 wiped"];
+    expect(resultAt(3, [...other, "at 2s crash n1"], disksSurvive).verdict).toBe("violated");
+    const { verdict, eli5 } = resultAt(
+      3,
+      [...other, "at 2s crash n2", "at 2.2s restart n2 wiped"],
+      disksSurvive,
+    );
+    expect(verdict).toBe("unknown");
+    expect(eli5).toContain("n2’s disk was wiped at 2.20 s");
+  });
+
+  test("is not excused by what became of a client", () => {
+    const scenario = chatterScenario();
+    const [first, second, ...others] = scenario.nodes;
+    const nodes = [first!, { ...second!, kind: "client" }, ...others];
+    const run = new Run(
+      { ...scenario, nodes, monitors: [assuming(allIsWell, disksSurvive)] },
+      parseScript(
+        "scenario chatter\nseed 1\nat 1s crash n2\nat 1.2s restart n2 wiped\nat 2s crash n1",
+        scriptSchemaOf(scenario),
+      ),
+    );
+    run.seek(3 * SECOND);
+    expect(run.world.results[0]!.verdict).toBe("violated");
+  });
+
+  test("stays broken when the breach comes later", () => {
+    const later = ["at 1s crash n1", "at 1.5s crash n2", "at 2s restart n2 wiped"];
+    expect(resultAt(3, later, disksSurvive).verdict).toBe("violated");
+  });
+
+  test("counts again some time after timers have been released", () => {
+    const held = ["at 1s hold timers", "at 1.8s crash n3"];
+    expect(resultAt(3, held, timersRing(2 * SECOND))).toMatchObject({
+      verdict: "unknown",
+      eli5: expect.stringMatching(/^n1 is silent\. But timers were held by hand from 1\.00 s on/),
+    });
+    const briefly = ["at 1s hold timers", "at 1.1s release timers"];
+    expect(resultAt(6, [...briefly, "at 5s crash n1"], timersRing(2 * SECOND)).verdict).toBe(
+      "violated",
+    );
+    // What began while nothing was promised is not held against the system later.
+    const long = [...held, "at 2s release timers"];
+    expect(resultAt(6, long, timersRing(2 * SECOND)).verdict).toBe("unknown");
+  });
+
+  test("about clocks is breached by one that was wrong for a moment, where that broke it", () => {
+    const corrected = ["at 1s clock n2 +3s", "at 1.5s clock n2 +0s"];
+    expect(resultAt(3, corrected, clocksAgree).verdict).toBe("unknown");
+    const other = ["at 1s clock n3 +3s", "at 1.5s clock n3 +0s"];
+    expect(resultAt(3, [...other, "at 2s crash n1"], clocksAgree).verdict).toBe("violated");
+  });
+});

@@ -1,0 +1,649 @@
+import { aimed, aimedStep } from "./message-ref.ts";
+import type { Behavior, Boot, Effect, Message, NodeId, Step, NodeEvent } from "./behavior.ts";
+import { drawAt, fingerprint, streamOf, type Seed } from "./random.ts";
+import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
+import type { Intervention } from "./intervention.ts";
+import { Journal, type BreakReason, type Emit, type JournalOptions } from "./journal.ts";
+import { MANUAL, told, withLie } from "./byzantine.ts";
+import { Network } from "./network.ts";
+import { hashCall, hashResult, runHash } from "./run-hash.ts";
+import { membersOf, type Scenario, type ByzantineBehavior } from "./scenario.ts";
+import { applySetting, type Settings } from "./settings.ts";
+import { HOLDS, type CheckResult, type Replay } from "./monitor.ts";
+import type { Micros } from "./time.ts";
+import type { EventId } from "./trace.ts";
+import { offTheLink, Traffic } from "./message-transport.ts";
+import {
+  freshNode,
+  World,
+  type Entry,
+  type InFlightMessage,
+  type NodeState,
+  type Timer,
+} from "./world.ts";
+
+const NO_DISK = {};
+
+/** What a node's program was given, and what it answered. */
+export interface Reaction {
+  readonly behavior: Behavior;
+  readonly before: unknown;
+  readonly event: NodeEvent;
+  readonly step: Step<unknown>;
+}
+
+/**
+ * The simulation's clockwork: takes the earliest entry of the queue (or an intervention), lets the node concerned
+ * react, and turns its effects into future entries and trace events. It holds one world and knows no history;
+ * `run.ts` gives it one. The same scenario, seed, settings and interventions make the same trace, always.
+ */
+export class Engine {
+  world: World;
+  /** Set by a step that ended a promise or broke a machine; the driver clears it. */
+  breakReason: BreakReason | null = null;
+
+  /** Counts the reactions of nodes. */
+  reaction = 0;
+  /** Is told of every reaction, before its effects are carried out. */
+  onReaction: ((reaction: Reaction) => void) | null = null;
+  /** Writes a trace event. */
+  readonly emit: Emit;
+
+  private readonly journal: Journal;
+  private readonly traffic: Traffic;
+  private readonly members: Readonly<Record<string, readonly NodeId[]>>;
+  /** Fingerprints of message and timer types, which salt their luck. */
+  private readonly salts = new Map<string, number>();
+  /** The timer whose ringing is being reacted to: `restartTimer` may start it again. */
+  private ringing: Timer | null = null;
+
+  constructor(
+    readonly scenario: Scenario,
+    readonly seed: Seed,
+    settings: Settings,
+    options: JournalOptions = {},
+  ) {
+    const nodes = scenario.nodes.map((spec, i) => freshNode(spec, i, streamOf(seed, spec.id)));
+    this.world = new World(nodes, Network.of(scenario, seed), settings);
+    this.journal = new Journal(this, scenario, options, this.replay);
+    this.emit = this.journal.emit;
+    this.traffic = new Traffic(this, scenario);
+    this.members = membersOf(scenario.nodes);
+    this.journal.open();
+  }
+
+  /** Starts every node, at time zero, under the conditions with which the run begins. */
+  start(initially: readonly Intervention[] = []): void {
+    this.world.past = { ...this.world.past, initially };
+    for (const what of initially) {
+      if (what.type === "crash") this.world.node(what.node).status = "crashed";
+      else this.intervene(what, 0);
+    }
+    this.world.network = this.world.network.asUsual();
+    for (const node of this.world.nodes)
+      if (node.status !== "crashed")
+        this.boot(node, this.emit("boot", node.spec.id, null, 0, 0, { disk: false }));
+    // Judges and meters see them as they see what is done later.
+    for (const what of initially) {
+      const event = this.emit("intervention", null, null, 0, 0, { what, initially: true });
+      if (what.type === "crash") this.emit("crash", what.node, null, 0, event, null);
+      this.conclude(what.type === "crash" ? this.world.node(what.node) : null, undefined);
+    }
+  }
+
+  /** Processes the next entry that is due at `limit` or before. False when there is none; time then stands still. */
+  next(limit: Micros): boolean {
+    const world = this.world;
+    const queue = world.queue;
+    for (;;) {
+      const entry = queue.peek();
+      if (entry === undefined || entry.time > limit) return false;
+      queue.pop();
+      if (!this.counts(entry)) continue;
+      world.time = entry.time;
+      world.steps++;
+      if (entry.type === "packet") this.traffic.arrive(entry);
+      else if (entry.type === "timer") this.comeDue(entry);
+      else this.traffic.stalls.comeDue(entry);
+      return true;
+    }
+  }
+
+  /** Lets time pass to `time` where nothing is due before. */
+  idle(time: Micros): void {
+    if (time > this.world.time) this.world.time = time;
+  }
+
+  /** An entry counts as long as nothing has taken its place. */
+  private counts(entry: Entry): boolean {
+    if (entry.type === "packet")
+      return (
+        this.world.packets.get(entry.id) === entry &&
+        (entry.waits === null || entry.waits === "turn")
+      );
+    if (entry.type === "timer") return this.world.nodes[entry.node]!.timers.includes(entry);
+    return this.world.connections.get(entry.from * this.world.network.size + entry.to) === entry;
+  }
+
+  // ── Timers ──────────────────────────────────────────────────────────────────────────────────────────────────
+
+  private startTimer(
+    node: NodeState,
+    id: string,
+    label: string,
+    delay: Micros,
+    event: { readonly type: string },
+    cause: EventId,
+  ): void {
+    const world = this.world;
+    const timer: Timer = {
+      type: "timer",
+      time: world.time + realDelay(node.clock, delay),
+      sequence: ++world.sequence,
+      node: node.index,
+      id,
+      label,
+      event,
+      set: world.time,
+      cause,
+      waits: null,
+    };
+    const place = node.timers.findIndex((other) => other.id === id);
+    if (place < 0) node.timers.push(timer);
+    else node.timers[place] = timer;
+    world.queue.push(timer);
+  }
+
+  /** A timer is due. It rings, unless its node is paused or slow, or a hand holds it. */
+  private comeDue(timer: Timer): void {
+    const world = this.world;
+    const node = world.nodes[timer.node]!;
+    if (node.status === "paused") {
+      node.timers = node.timers.filter((other) => other !== timer);
+      node.backlog.push(timer);
+    } else if (world.holdTimers) {
+      replace(node.timers, timer, { ...timer, waits: "hand" });
+    } else if (timer.waits === null && (node.slow > 0 || node.busyUntil > world.time)) {
+      const time = this.turnOf(node);
+      const waiting: Timer = { ...timer, waits: "turn", time, sequence: ++world.sequence };
+      replace(node.timers, timer, waiting);
+      world.queue.push(waiting);
+    } else this.ring(timer, timer.cause);
+  }
+
+  /** When a slow node has handled one thing more than what has come already. */
+  turnOf(node: NodeState): Micros {
+    node.busyUntil = Math.max(this.world.time, node.busyUntil) + node.slow;
+    return node.busyUntil;
+  }
+
+  private ring(timer: Timer, cause: EventId, told = timer.event): void {
+    const world = this.world;
+    const node = world.nodes[timer.node]!;
+    const place = node.timers.indexOf(timer);
+    if (place >= 0) node.timers.splice(place, 1);
+    world.counters.timers++;
+    const event = this.emit("timer", node.spec.id, null, 0, cause, { label: timer.label });
+    this.ringing = timer;
+    this.react(node, this.event(node, told), event);
+    this.ringing = null;
+  }
+
+  // ── Nodes ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  private boot(node: NodeState, cause: EventId): void {
+    const { spec } = node;
+    const ofKind = this.members[spec.kind] ?? [];
+    const input: Boot = {
+      id: spec.id,
+      peers: ofKind.toSpliced(ofKind.indexOf(spec.id), 1),
+      members: this.members,
+      disk: node.disk,
+      settings: this.world.settings,
+      config: spec.config,
+      ...this.clocks(node),
+      random: drawAt(node.stream, this.world.time, this.salt("boot")),
+    };
+    this.carryOut(node, () => spec.behavior.boot(input), cause);
+  }
+
+  /** A message reaches a running node. */
+  deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void {
+    const { now, monotonic } = this.clocks(node);
+    const random = drawAt(
+      node.stream,
+      this.world.time,
+      this.salt(packet.message.type) + packet.from,
+    );
+    const nodeEvent: NodeEvent = Object.assign({ from, now, monotonic, random }, packet.message);
+    this.react(node, nodeEvent, event);
+  }
+
+  private react(node: NodeState, event: NodeEvent, cause: EventId): void {
+    const { behavior } = node.spec;
+    const before = node.state;
+    const program = (): Step<unknown> => {
+      const step = behavior.react(before, event);
+      this.onReaction?.({ behavior, before, event, step });
+      return step;
+    };
+    this.carryOut(node, program, cause);
+  }
+
+  /** Runs one step of a node's program and does what it asks. A program that throws takes its node down, seen. */
+  private carryOut(node: NodeState, program: () => Step<unknown>, cause: EventId): void {
+    const before = node.state;
+    this.reaction++;
+    try {
+      const { state, effects } = program();
+      if (state !== before) {
+        node.state = state;
+        const stateName = node.spec.behavior.stateName(state);
+        if (stateName !== node.stateName) {
+          this.emit("stateName", node.spec.id, null, 0, cause, {
+            from: node.stateName,
+            to: stateName,
+          });
+          node.stateName = stateName;
+        }
+      }
+      for (const effect of effects) this.perform(node, effect, cause);
+    } catch (error) {
+      const event = this.emit("error", node.spec.id, null, 0, cause, {
+        error: error instanceof Error ? error.message : String(error),
+      });
+      this.down(node, event);
+      this.breakReason = { type: "error", event };
+    }
+    this.conclude(node, before);
+  }
+
+  private perform(node: NodeState, effect: Effect, cause: EventId): void {
+    switch (effect.type) {
+      case "send":
+        this.send(node, effect.params.to, effect.params.message, cause);
+        return;
+      case "broadcast":
+        for (const to of effect.params.to) this.send(node, to, effect.params.message, cause);
+        return;
+      case "setTimer":
+        this.startTimer(
+          node,
+          effect.params.id,
+          effect.params.label,
+          effect.params.delay,
+          effect.params.event,
+          cause,
+        );
+        return;
+      case "sendEach":
+        for (const { to, message } of effect.params) this.send(node, to, message, cause);
+        return;
+      case "restartTimer": {
+        const { label, delay } = effect.params;
+        const rung = this.ringing;
+        if (rung?.label === label) this.startTimer(node, rung.id, label, delay, rung.event, cause);
+        for (const timer of node.timers) {
+          if (timer.label === label)
+            this.startTimer(node, timer.id, label, delay, timer.event, cause);
+        }
+        return;
+      }
+      case "cancelTimer": {
+        const place = node.timers.findIndex((timer) => timer.id === effect.params.id);
+        if (place >= 0) node.timers.splice(place, 1);
+        // A timer that rang while the node was paused has not been heard yet and can still be cancelled.
+        else if (node.backlog.length > 0)
+          node.backlog = node.backlog.filter(
+            (entry) => entry.type !== "timer" || entry.id !== effect.params.id,
+          );
+        return;
+      }
+      case "persist":
+        node.disk = { ...node.disk, ...effect.params };
+        this.emit("persist", node.spec.id, null, 0, cause, { keys: Object.keys(effect.params) });
+        return;
+      case "call": {
+        const { op, operation } = effect.params;
+        this.world.counters.calls++;
+        hashCall(this.world, operation);
+        const call = this.emit("call", node.spec.id, null, 0, cause, { op, operation });
+        node.calls.push({ op, operation, call, began: this.world.time });
+        return;
+      }
+      case "return":
+        this.finish(node, effect.params, cause);
+        return;
+      case "log":
+        this.emit("log", node.spec.id, null, 0, cause, effect.params);
+        return;
+    }
+  }
+
+  /** A message sets out, or what a traitor puts in its place. */
+  private send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
+    const sent =
+      node.traitor === null
+        ? message
+        : this.byzantineBehavior(node).says(message, { from: node.spec.id, to });
+    if (sent !== null) this.traffic.send(node, to, sent, cause);
+  }
+
+  private byzantineBehavior(node: NodeState): Pick<ByzantineBehavior, "says"> {
+    if (node.traitor === MANUAL)
+      return { says: (message, way) => told(this.scenario, node.lies, message, way) };
+    const found = this.scenario.byzantineBehaviors?.find(
+      (byzantineBehavior) => byzantineBehavior.id === node.traitor,
+    );
+    if (!found) throw new Error(`nobody here can betray by “${node.traitor}”`);
+    return found;
+  }
+
+  private finish(
+    node: NodeState,
+    result: Extract<Effect, { type: "return" }>["params"],
+    cause: EventId,
+  ): void {
+    const place = node.calls.findIndex((open) => open.op === result.op);
+    const open = node.calls[place];
+    if (!open)
+      throw new Error(
+        `${node.spec.id} returns from operation ${result.op}, which it has not called`,
+      );
+    node.calls.splice(place, 1);
+    node.annotation = null;
+    const { operation, call, began } = open;
+    const { counters } = this.world;
+    counters.returns++;
+    if (result.outcome === "ok") {
+      counters.ok++;
+      counters.latency += this.world.time - began;
+    } else if (result.outcome === "fail") counters.failed++;
+    else counters.unknown++;
+    hashResult(this.world, result.outcome, result.value);
+    this.emit(
+      "return",
+      node.spec.id,
+      null,
+      0,
+      cause,
+      Object.assign({}, result, { operation, call, began }),
+    );
+  }
+
+  /** Everything volatile goes. What its client operations did by then nobody knows. */
+  private down(node: NodeState, cause: EventId): void {
+    const about = { reason: `${node.spec.id} crashed`, answered: false };
+    for (const { op } of node.calls.slice())
+      this.finish(node, { op, outcome: "unknown", data: about }, cause);
+    for (const entry of node.backlog)
+      if (entry.type === "packet") this.traffic.drop(entry, "crashed", cause);
+    for (const packet of [...this.world.packets.values()])
+      if (packet.waits === "turn" && packet.to === node.index)
+        this.traffic.drop(packet, "crashed", cause);
+    this.traffic.stalls.reset(node.index, cause);
+    node.status = "crashed";
+    node.state = undefined;
+    node.stateName = "";
+    node.timers = [];
+    node.backlog = [];
+    node.busyUntil = 0;
+  }
+
+  // ── Interventions ───────────────────────────────────────────────────────────────────────────────────────────
+
+  /**
+   * A hand acts, after everything that was due at `time` or before. One that finds nothing to act on (a message
+   * long delivered) leaves its mark in the trace and changes nothing.
+   */
+  apply(time: Micros, what: Intervention): void {
+    while (this.next(time)) {
+      // The instant is settled first, so that a replay finds the same world as the hand did.
+    }
+    const world = this.world;
+    const { past } = world;
+    world.past = { ...past, steps: [...past.steps, aimedStep(world, { at: time, what })] };
+    this.idle(time);
+    world.steps++;
+    const event = this.emit("intervention", null, null, 0, 0, { what });
+    this.intervene(what, event);
+    this.conclude(null, undefined);
+  }
+
+  /** Plays the run again, aside, for a monitor that wants to know what was to blame. */
+  private readonly replay: Replay = (monitor, amend, spare) => {
+    const { time, past } = this.world;
+    const aside = new Engine(this.scenario, this.seed, past.settings, { replays: false });
+    const at = this.scenario.monitors.findIndex(({ id }) => id === monitor);
+    const found = (): CheckResult => {
+      const result = aside.world.results[at]!;
+      // What was never promised is no promise broken.
+      return result.verdict === "violated" && result.guaranteed === false ? HOLDS : result;
+    };
+    aside.start(past.initially.flatMap((what) => amend(what) ?? []));
+    for (const step of past.steps) {
+      while (aside.next(step.at)) continue;
+      const what = aimed(aside.world, step);
+      const amended = what && amend(what);
+      if (amended) aside.apply(step.at, amended);
+    }
+    while (aside.next(time)) continue;
+    while (found().verdict === "holds" && aside.next(time + spare)) continue;
+    return found();
+  };
+
+  private intervene(what: Intervention, event: EventId): void {
+    const world = this.world;
+    switch (what.type) {
+      case "crash": {
+        const node = world.node(what.node);
+        if (node.status === "crashed") return;
+        const before = node.state;
+        const crash = this.emit("crash", node.spec.id, null, 0, event, null);
+        this.down(node, crash);
+        const { closes } = node.spec;
+        if (closes) this.traffic.send(node, closes.to, closes.message, crash);
+        this.conclude(node, before);
+        return;
+      }
+      case "restart": {
+        const node = world.node(what.node);
+        if (node.status !== "crashed") return;
+        if (what.wiped) node.disk = NO_DISK;
+        node.status = "up";
+        this.boot(node, this.emit("restart", node.spec.id, null, 0, event, { wiped: what.wiped }));
+        return;
+      }
+      case "pause": {
+        const node = world.node(what.node);
+        if (node.status !== "up") return;
+        node.status = "paused";
+        this.emit("pause", node.spec.id, null, 0, event, null);
+        return;
+      }
+      case "resume": {
+        const node = world.node(what.node);
+        if (node.status !== "paused") return;
+        node.status = "up";
+        this.emit("resume", node.spec.id, null, 0, event, null);
+        this.catchUp(node);
+        return;
+      }
+      case "hold":
+      case "release":
+        if (what.link === "timers") this.holdTimers(what.type === "hold");
+        else this.traffic.rewire(world.network.after(what), event);
+        return;
+      case "slow":
+        world.node(what.node).slow = what.by;
+        return;
+      case "traitor":
+        world.node(what.node).traitor = what.as;
+        world.node(what.node).lies = [];
+        return;
+      case "lie": {
+        const node = world.node(what.node);
+        node.lies = withLie(node.lies, { to: what.to, topic: what.topic, claim: what.claim });
+        node.traitor = node.lies.length > 0 ? MANUAL : null;
+        return;
+      }
+      case "cut":
+      case "stall":
+      case "heal":
+      case "partition":
+      case "latency":
+      case "loss":
+      case "duplication":
+      case "order":
+        this.traffic.rewire(world.network.after(what), event);
+        return;
+      case "drop": {
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.drop(packet, "hand", event);
+        return;
+      }
+      case "delay": {
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.delay(packet, what.by);
+        return;
+      }
+      case "move": {
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.move(packet, what.to);
+        return;
+      }
+      case "duplicate": {
+        const packet = world.packets.get(what.message);
+        if (packet) this.traffic.duplicate(packet, event);
+        return;
+      }
+      case "deliver": {
+        const packet = world.packets.get(what.message);
+        if (packet && !offTheLink(packet)) this.traffic.deliver(packet, event);
+        return;
+      }
+      case "clock": {
+        const node = world.node(what.node);
+        node.clock = withOffset(node.clock, world.time, what.offset);
+        return;
+      }
+      case "drift":
+        this.drift(world.node(what.node), what.rate);
+        return;
+      case "fire": {
+        const node = world.node(what.node);
+        const timers = node.timers.filter(
+          (timer) => what.timer === null || timer.label === what.timer,
+        );
+        const first = timers.sort((a, b) => a.time - b.time || a.sequence - b.sequence)[0];
+        if (!first || node.status !== "up") return;
+        this.ring(first, event, { ...first.event, ...(what.to !== undefined && { to: what.to }) });
+        return;
+      }
+      case "set":
+      case "rule": {
+        const settings = applySetting(world.settings, what);
+        if ((this.scenario.validateSettings?.(settings) ?? null) === null)
+          this.change(settings, event);
+        return;
+      }
+      case "client": {
+        const node = world.node(what.client);
+        if (node.status !== "up") return;
+        this.react(node, this.event(node, { type: "command", operation: what.operation }), event);
+        return;
+      }
+    }
+  }
+
+  /** Held timers wait when they are due; let go, those that waited ring one after the other, the first due first. */
+  private holdTimers(hold: boolean): void {
+    const world = this.world;
+    world.holdTimers = hold;
+    if (hold) return;
+    const waiting = world.nodes
+      .flatMap((node) => node.timers)
+      .filter((timer) => timer.waits === "hand")
+      .sort((a, b) => a.time - b.time || a.sequence - b.sequence);
+    for (const timer of waiting) {
+      const next: Timer = { ...timer, waits: null, time: world.time, sequence: ++world.sequence };
+      replace(world.nodes[timer.node]!.timers, timer, next);
+      world.queue.push(next);
+    }
+  }
+
+  /** What a paused node missed comes now, in the order in which it came. */
+  private catchUp(node: NodeState): void {
+    const world = this.world;
+    const backlog = node.backlog;
+    node.backlog = [];
+    for (const entry of backlog) {
+      const again = { ...entry, waits: null, time: world.time, sequence: ++world.sequence };
+      if (again.type === "packet") world.packets.set(again.id, again);
+      else node.timers.push(again);
+      world.queue.push(again);
+    }
+  }
+
+  private drift(node: NodeState, rate: number): void {
+    const world = this.world;
+    const old = node.clock;
+    node.clock = withRate(old, world.time, rate);
+    // Timers have so much local time left; at the new rate that takes another while.
+    for (const timer of node.timers.slice()) {
+      if (timer.waits !== null) continue;
+      const left = Math.round(((timer.time - world.time) * old.rate) / 1_000_000);
+      const next: Timer = {
+        ...timer,
+        time: world.time + realDelay(node.clock, left),
+        sequence: ++world.sequence,
+      };
+      replace(node.timers, timer, next);
+      world.queue.push(next);
+    }
+  }
+
+  /** Everybody who is up learns of new settings at once: a switch is the learner's, not a message. */
+  private change(settings: Settings, event: EventId): void {
+    this.world.settings = settings;
+    const told = { type: "settings", settings };
+    for (const node of this.world.nodes) {
+      if (node.status !== "crashed") this.react(node, this.event(node, told), event);
+    }
+  }
+
+  /** A stimulus that no message brought. */
+  private event<T extends { type: string }>(node: NodeState, event: T): T & NodeEvent {
+    const random = drawAt(node.stream, this.world.time, this.salt(event.type));
+    const { now, monotonic } = this.clocks(node);
+    // Not `{ ...event, luck }`: V8 makes a new hidden class each time a field is added to a spread copy.
+    return Object.assign({}, event, { now, monotonic, random });
+  }
+
+  /** What a node's clocks show now. */
+  private clocks({ clock }: NodeState): Pick<NodeEvent, "now" | "monotonic"> {
+    const { time } = this.world;
+    return { now: readClock(clock, time), monotonic: readMonotonic(clock, time) };
+  }
+
+  /** Folds the step into monitors and meters and hands its events on. */
+  conclude(node: NodeState | null, before: unknown): void {
+    this.journal.conclude(node, before);
+  }
+
+  /** Returns the hash of the run's observable behavior so far. See `run-hash.ts`. */
+  hash(): string {
+    return runHash(this.world);
+  }
+
+  /** A number for a type of message or timer, which salts its luck. */
+  salt(type: string): number {
+    let salt = this.salts.get(type);
+    if (salt === undefined) this.salts.set(type, (salt = fingerprint(type)));
+    return salt;
+  }
+}
+
+function replace(timers: Timer[], old: Timer, next: Timer): void {
+  timers[timers.indexOf(old)] = next;
+}

@@ -1,0 +1,387 @@
+import type { Message, NodeId } from "./behavior.ts";
+import { drawAgain, drawAt, fingerprint, fraction, happens, type RandomValue } from "./random.ts";
+import { sampleLatency } from "./conditions.ts";
+import { jsonLength } from "./json-length.ts";
+import type { MessageId } from "./intervention.ts";
+import type { Emit } from "./journal.ts";
+import type { Link, Network } from "./network.ts";
+import { hashMessage } from "./run-hash.ts";
+import type { Scenario } from "./scenario.ts";
+import { Stalls } from "./stall.ts";
+import type { Micros } from "./time.ts";
+import type { DropReason, EventId } from "./trace.ts";
+import { progressAt, type InFlightMessage, type NodeState, type World } from "./world.ts";
+
+/** What messages need of the engine. */
+export interface TrafficHost {
+  readonly world: World;
+  readonly emit: Emit;
+  conclude(node: NodeState | null, before: unknown): void;
+  /** Counts the nodes' reactions: messages of one reaction to one receiver have luck of their own. */
+  readonly reaction: number;
+  /** A number for a message's type, which salts its luck. */
+  salt(type: string): number;
+  /** When a slow node has handled one thing more. */
+  turnOf(node: NodeState): Micros;
+  /** A message reaches a running node. */
+  deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void;
+}
+
+/**
+ * Messages from sending to arrival: latency, loss, duplication, order, cuts, holds, and hands that delay, drop, double or
+ * deliver. A message's fate is decided when it is sent; it is lost when and where that shows.
+ */
+export class Traffic {
+  readonly stalls: Stalls;
+  private readonly index: ReadonlyMap<NodeId, number>;
+  /** How many messages this reaction has sent to each node. */
+  private readonly ordinals: Int32Array;
+  private readonly ordinalStep: Float64Array;
+  private weighed: Message | null = null;
+  private weight = 0;
+
+  constructor(
+    private readonly host: TrafficHost,
+    private readonly scenario: Scenario,
+  ) {
+    this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
+    this.stalls = new Stalls(host, (packet, reason, cause) => this.drop(packet, reason, cause));
+    this.ordinals = new Int32Array(scenario.nodes.length);
+    this.ordinalStep = new Float64Array(scenario.nodes.length);
+  }
+
+  /** A node sends: chance decides here and now how long it takes and whether it is lost on the way or doubled. */
+  send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
+    const world = this.host.world;
+    const target = this.index.get(to);
+    const link = target === undefined ? null : world.network.link(node.index, target);
+    if (target === undefined || link === null)
+      throw new Error(`${node.spec.id} sends ${message.type} to ${to}, but no link leads there`);
+    const salt = this.host.salt(message.type);
+    const random = drawAt(link.stream, world.time, salt + this.ordinal(target));
+    hashMessage(world, salt, target);
+    const id = ++world.lastMessage;
+    world.counters.sent++;
+    world.counters.bytes += this.weigh(message);
+    const arrives = this.arrival(link, node.index, target, random);
+    const event = this.host.emit("send", node.spec.id, to, id, cause, { message, arrives });
+    this.launch(link, id, node.index, target, message, event, arrives, random);
+    if (
+      link.conditions.duplication > 0 &&
+      happens(drawAgain(random, 3), link.conditions.duplication)
+    ) {
+      this.copy(link, node.index, target, message, id, event, drawAgain(random, 4));
+    }
+  }
+
+  /** A message's length as JSON; what is sent to several is measured once. */
+  private weigh(message: Message): number {
+    if (message !== this.weighed) {
+      this.weighed = message;
+      this.weight = jsonLength(message);
+    }
+    return this.weight;
+  }
+
+  private copy(
+    link: Link,
+    from: number,
+    to: number,
+    message: Message,
+    of: MessageId,
+    cause: EventId,
+    random: RandomValue,
+  ): void {
+    const id = ++this.host.world.lastMessage;
+    const arrives = this.arrival(link, from, to, random);
+    const event = this.host.emit("duplicate", this.name(from), this.name(to), id, cause, {
+      message,
+      arrives,
+      of,
+    });
+    this.launch(link, id, from, to, message, event, arrives, random);
+  }
+
+  private arrival(link: Link, from: number, to: number, random: RandomValue): Micros {
+    const world = this.host.world;
+    let arrives = world.time + sampleLatency(link.conditions.latency, random);
+    if (link.conditions.order === "fifo") {
+      const direction = from * world.network.size + to;
+      arrives = Math.max(arrives, world.tails.get(direction) ?? 0);
+      world.tails.set(direction, arrives);
+    }
+    return arrives;
+  }
+
+  private launch(
+    link: Link,
+    id: MessageId,
+    from: number,
+    to: number,
+    message: Message,
+    cause: EventId,
+    arrives: Micros,
+    random: RandomValue,
+  ): void {
+    const world = this.host.world;
+    const now = world.time;
+    let fate: InFlightMessage["fate"] = "arrives";
+    let time = arrives;
+    if (link.cut) {
+      // It sets out and dies at the fault line, half-way, where it can be seen.
+      fate = "cut";
+      time = now + Math.ceil((arrives - now) / 2);
+    } else if (isLost(link, random)) {
+      fate = "lost";
+      time = now + Math.ceil((arrives - now) * (0.25 + fraction(drawAgain(random, 2)) / 2));
+    }
+    const sequence = ++world.sequence;
+    const packet: InFlightMessage = {
+      type: "packet",
+      time,
+      sequence,
+      id,
+      from,
+      to,
+      message,
+      cause,
+      sent: now,
+      arrives,
+      fate,
+      since: now,
+      progress: 0,
+      waits: null,
+    };
+    if ((world.network.stalls || world.connections.size > 0) && this.stalls.takes(packet)) return;
+    world.packets.set(id, packet);
+    world.queue.push(packet);
+  }
+
+  /** A message has come as far as it comes by itself. */
+  arrive(packet: InFlightMessage): void {
+    if (packet.waits === "turn") {
+      this.handOver(packet, packet.cause);
+      return;
+    }
+    if (packet.fate !== "arrives") {
+      this.drop(packet, packet.fate, packet.cause);
+      this.host.conclude(null, undefined);
+      return;
+    }
+    if (this.host.world.network.link(packet.from, packet.to)?.held) {
+      this.host.world.packets.set(packet.id, {
+        ...packet,
+        waits: "hand",
+        since: this.host.world.time,
+        progress: 1,
+      });
+      this.host.emit(
+        "held",
+        this.name(packet.from),
+        this.name(packet.to),
+        packet.id,
+        packet.cause,
+        {
+          message: packet.message,
+        },
+      );
+      this.host.conclude(null, undefined);
+      return;
+    }
+    const late =
+      packet.progress < 1 ? (this.scenario.scheduler?.(packet, this.host.world) ?? 0) : 0;
+    if (late > 0) this.delay(packet, late);
+    else this.receive(packet, packet.cause);
+  }
+
+  /** A message is at its receiver, who may be slow. */
+  private receive(packet: InFlightMessage, cause: EventId): void {
+    const world = this.host.world;
+    const node = world.nodes[packet.to]!;
+    if (node.status !== "up" || (node.slow === 0 && node.busyUntil <= world.time)) {
+      this.handOver(packet, cause);
+      return;
+    }
+    const waiting: InFlightMessage = {
+      ...packet,
+      waits: "turn",
+      time: this.host.turnOf(node),
+      sequence: ++world.sequence,
+      since: world.time,
+      progress: 1,
+    };
+    world.packets.set(packet.id, waiting);
+    world.queue.push(waiting);
+  }
+
+  /** A message comes to its receiver, who may be down or paused. */
+  private handOver(packet: InFlightMessage, cause: EventId): void {
+    const world = this.host.world;
+    const node = world.nodes[packet.to]!;
+    if (node.status === "paused") {
+      const waiting: InFlightMessage = { ...packet, waits: "node", since: world.time, progress: 1 };
+      world.packets.set(packet.id, waiting);
+      node.backlog.push(waiting);
+      return;
+    }
+    if (node.status === "crashed") {
+      this.drop(packet, "crashed", cause);
+      this.host.conclude(null, undefined);
+      return;
+    }
+    world.packets.delete(packet.id);
+    world.counters.delivered++;
+    const from = this.name(packet.from);
+    const event = this.host.emit("deliver", node.spec.id, from, packet.id, cause, {
+      message: packet.message,
+    });
+    this.host.deliver(node, packet, from, event);
+  }
+
+  /** A message is lost, where it is. */
+  drop(packet: InFlightMessage, reason: DropReason, cause: EventId): void {
+    const world = this.host.world;
+    world.packets.delete(packet.id);
+    if (reason === "cut" || reason === "timeout" || reason === "reset") world.counters.cut++;
+    else if (reason === "crashed") world.counters.refused++;
+    else world.counters.lost++;
+    const at = progressAt(packet, world.time);
+    this.host.emit("drop", this.name(packet.from), this.name(packet.to), packet.id, cause, {
+      message: packet.message,
+      reason,
+      at,
+    });
+  }
+
+  /** The network is another from now on: what is on a direction that has been cut dies, what was held goes on. */
+  rewire(network: Network, event: EventId): void {
+    const world = this.host.world;
+    const old = world.network;
+    world.network = network;
+    if (network.stalls || world.connections.size > 0) this.stalls.rewire(event);
+    for (const packet of [...world.packets.values()]) {
+      const link = network.link(packet.from, packet.to);
+      if (link?.cut && !old.link(packet.from, packet.to)?.cut && !offTheLink(packet))
+        this.drop(packet, "cut", event);
+      else if (packet.waits === "hand" && !link?.held)
+        this.reschedule({ ...packet, waits: null, arrives: world.time });
+    }
+  }
+
+  /** A hand hastens or delays a message. */
+  delay(packet: InFlightMessage, by: Micros): void {
+    const world = this.host.world;
+    if (world.network.link(packet.from, packet.to)?.conditions.order !== "fifo") {
+      this.postpone(packet, by);
+      return;
+    }
+    // On a link that keeps order nothing overtakes: not what was sent before, nor what was sent after.
+    const queue = [...world.packets.values()].filter(
+      (other) => other.from === packet.from && other.to === packet.to && other.waits === null,
+    );
+    const ahead = queue.filter((other) => other.id < packet.id).map((other) => other.arrives);
+    let tail = Math.max(world.time, packet.arrives + by, ...ahead);
+    this.postpone(packet, tail - packet.arrives);
+    for (const other of queue) {
+      if (other.id <= packet.id) continue;
+      tail = Math.max(tail, other.arrives);
+      this.postpone(other, tail - other.arrives);
+    }
+    const direction = packet.from * world.network.size + packet.to;
+    world.tails.set(direction, Math.max(tail, world.tails.get(direction) ?? 0));
+  }
+
+  /** A hand puts a message elsewhere on its link; from there it goes on at its own pace. */
+  move(packet: InFlightMessage, to: number): void {
+    const { time } = this.host.world;
+    const left = packet.progress < 1 ? 1 - packet.progress : 0;
+    const whole = left > 0 ? (packet.arrives - packet.since) / left : packet.arrives - packet.sent;
+    this.delay(packet, time + Math.round((1 - to) * whole) - packet.arrives);
+    const moved = this.host.world.packets.get(packet.id);
+    if (moved) this.reschedule(moved, to);
+  }
+
+  private postpone(packet: InFlightMessage, by: Micros): void {
+    this.reschedule({
+      ...packet,
+      waits: null,
+      arrives: Math.max(this.host.world.time, packet.arrives + by),
+    });
+  }
+
+  /** The flight goes on from where it is, or from where a hand has put it, to arrive at its new time. */
+  private reschedule(packet: InFlightMessage, from?: number): void {
+    const world = this.host.world;
+    const progress = from ?? progressAt(world.packets.get(packet.id) ?? packet, world.time);
+    const time =
+      packet.fate === "arrives"
+        ? packet.arrives
+        : Math.min(packet.arrives, Math.max(world.time, packet.time));
+    const next: InFlightMessage = {
+      ...packet,
+      since: world.time,
+      progress,
+      time,
+      sequence: ++world.sequence,
+    };
+    world.packets.set(packet.id, next);
+    world.queue.push(next);
+  }
+
+  /** A hand delivers a message now; on a link that keeps order, with all that is ahead of it. */
+  deliver(packet: InFlightMessage, event: EventId): void {
+    const world = this.host.world;
+    const link = world.network.link(packet.from, packet.to);
+    if (!link || link.cut) return;
+    const ahead =
+      link.conditions.order === "fifo"
+        ? [...world.packets.values()].filter(
+            (other) =>
+              other.from === packet.from &&
+              other.to === packet.to &&
+              other.id < packet.id &&
+              !offTheLink(other),
+          )
+        : [];
+    for (const message of [...ahead, packet])
+      if (world.packets.get(message.id) === message) this.receive(message, event);
+  }
+
+  /** A hand doubles a message that is on its way. */
+  duplicate(packet: InFlightMessage, event: EventId): void {
+    const { from, to, message, id } = packet;
+    const link = this.host.world.network.link(from, to);
+    if (link)
+      this.copy(link, from, to, message, id, event, drawAt(link.stream, this.host.world.time, id));
+  }
+
+  private ordinal(target: number): number {
+    if (this.ordinalStep[target] !== this.host.reaction) {
+      this.ordinalStep[target] = this.host.reaction;
+      this.ordinals[target] = 0;
+    }
+    return this.ordinals[target]!++;
+  }
+
+  private name(index: number): NodeId {
+    return this.scenario.nodes[index]!.id;
+  }
+}
+
+/** Whether a message has come to its receiver's door, or still waits at its sender: no hand and no cut reaches it there. */
+export function offTheLink(packet: InFlightMessage): boolean {
+  return packet.waits !== null && packet.waits !== "hand";
+}
+
+function isLost({ conditions: { loss } }: Link, random: RandomValue): boolean {
+  return loss > 0 && happens(drawAgain(random, 1), loss);
+}
+
+/**
+ * Whether a link will lose a message of this type that is sent at `time`, in simulated µs. Chance has no state, so this is known
+ * without playing the run. It holds for the first message that a reaction sends on the link.
+ */
+export function willLose(type: string): (link: Link, time: Micros) => boolean {
+  const salt = fingerprint(type);
+  return (link, time) => isLost(link, drawAt(link.stream, time, salt));
+}

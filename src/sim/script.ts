@@ -1,0 +1,598 @@
+import { parseLatency } from "./conditions.ts";
+import type { Intervention, LinkRef, Script, TimedIntervention } from "./intervention.ts";
+import { wrongWithLie } from "./byzantine.ts";
+import { RUN_HASH_PREFIX } from "./run-hash.ts";
+import { HONEST } from "./script-text.ts";
+import { applySetting, type Settings } from "./settings.ts";
+import { MINUTE, parseDuration, formatDuration, type Micros } from "./time.ts";
+import type { ScriptSchema } from "./script-schema.ts";
+import { unknownWord } from "./suggest.ts";
+
+/** Longest script text read, in characters; more is refused before any of it is looked at. */
+export const MAX_SCRIPT_LENGTH = 256 * 1024;
+/** Most interventions in one script. */
+export const MAX_STEPS = 5_000;
+
+/** What is wrong with a script, in one sentence that names the line. `line` is 1-based; 0 when it is not about one. */
+export class ScriptError extends Error {
+  override readonly name = "ScriptError";
+  constructor(
+    readonly line: number,
+    readonly what: string,
+  ) {
+    super(line > 0 ? `line ${line}: ${what}` : what);
+  }
+}
+
+/** Thrown inside while the line is not known. */
+class Wrong extends Error {}
+
+/** The scenario that a script names, before anything else of it is read; null when it names none. */
+export function scenarioOf(text: string): string | null {
+  return /^\s*scenario\s+(\S+)\s*(#.*)?$/m.exec(text.slice(0, MAX_SCRIPT_LENGTH))?.[1] ?? null;
+}
+
+/**
+ * Reads a whole script. With a vocabulary every word is checked against the scenario's own.
+ * @throws ScriptError with the line and what is wrong, and the nearest word that would have been right.
+ */
+export function parseScript(text: string, schema?: ScriptSchema): Script {
+  if (text.length > MAX_SCRIPT_LENGTH)
+    throw new ScriptError(
+      0,
+      `the script has ${text.length} characters; at most ${MAX_SCRIPT_LENGTH} are read`,
+    );
+  const head: { -readonly [K in "scenario" | "version" | "seed" | "until" | "hash"]?: Script[K] } =
+    {};
+  const parameters: Record<string, string> = {};
+  const rules: Record<string, boolean> = {};
+  const initially: Intervention[] = [];
+  const steps: TimedIntervention[] = [];
+  let chosen: ScriptSchema | undefined;
+  /** The settings that the lines so far lead to, and the last line that sets how the run starts. */
+  let settings: Settings | undefined;
+  let settled = 0;
+  /** Lines with which the run begins, and which its settings may give a meaning: a node may be there by a choice. */
+  const conditions: { readonly words: readonly string[]; readonly line: number }[] = [];
+  /** The lines that say how the run starts are all read: what stands below is about a run that goes on. */
+  const begin = () => {
+    if (schema && !settings) {
+      settings = schema.start({ parameters, rules });
+      const why = schema.validateSettings(settings);
+      if (why !== null) throw new ScriptError(settled, why);
+      chosen = schema.under(parameters, head.seed);
+    }
+    for (const { words, line } of conditions.splice(0))
+      atLine(line, () => initially.push(readIntervention(words, chosen)));
+  };
+  eachLine(text, (words, line) => {
+    const [verb, ...rest] = words;
+    switch (verb) {
+      case "scenario":
+        head.scenario = one(rest, "scenario raft-election");
+        return;
+      case "version":
+        head.version = wholeNumber(one(rest, "version 1"), 1, 1_000_000, "a version");
+        return;
+      case "seed":
+        head.seed = wholeNumber(one(rest, "seed 7"), 0, Number.MAX_SAFE_INTEGER, "a seed");
+        return;
+      case "until":
+        head.until = time(one(rest, "until 30s"));
+        return;
+      case "hash": {
+        const hash = readHash(rest);
+        if (hash !== null) head.hash = hash;
+        return;
+      }
+      case "set":
+      case "rule": {
+        if (steps.length > 0) throw new Wrong(tooLate(verb));
+        const what = readIntervention(words, schema);
+        if (what.type === "set") parameters[what.parameter] = what.value;
+        else if (what.type === "rule") rules[what.rule] = what.on;
+        settled = line;
+        return;
+      }
+      case "at": {
+        begin();
+        const step = readStep(rest, chosen, steps.at(-1)?.at ?? 0);
+        if (settings && (step.what.type === "set" || step.what.type === "rule")) {
+          settings = applySetting(settings, step.what);
+          const why = schema!.validateSettings(settings);
+          if (why !== null) throw new Wrong(why);
+        }
+        steps.push(step);
+        if (steps.length > MAX_STEPS) throw new Wrong(`more than ${MAX_STEPS} interventions`);
+        return;
+      }
+      default: {
+        if (INITIAL.some((item) => item === verb)) {
+          if (steps.length > 0) throw new Wrong(tooLate(verb!));
+          conditions.push({ words, line });
+          if (conditions.length > MAX_STEPS)
+            throw new Wrong(`more than ${MAX_STEPS} lines about the start`);
+          return;
+        }
+        if (verb !== undefined && Object.hasOwn(USAGE, verb))
+          throw new Wrong(`“${verb}” needs a time, like “at 2s ${words.join(" ")}”`);
+        throw new Wrong(unknownWord("line", verb ?? "", [...HEAD, ...INITIAL]));
+      }
+    }
+  });
+  if (head.scenario === undefined)
+    throw new ScriptError(
+      0,
+      "the script names no scenario; its first line should be like “scenario cap”",
+    );
+  begin();
+  return {
+    seed: 1,
+    ...head,
+    scenario: head.scenario,
+    parameters,
+    rules,
+    ...(initially.length > 0 && { initially }),
+    steps,
+  };
+}
+
+/** What a run may begin with, written without `at`: nobody did it, it holds from the start. */
+export const INITIAL: readonly Intervention["type"][] = [
+  "latency",
+  "loss",
+  "duplication",
+  "order",
+  "cut",
+  "stall",
+  "partition",
+  "hold",
+  "clock",
+  "drift",
+  "slow",
+  "traitor",
+  "lie",
+  "crash",
+];
+
+/** What other lines of a script begin with. */
+const HEAD = ["scenario", "version", "seed", "set", "rule", "at", "until", "hash"];
+
+function tooLate(verb: string): string {
+  return `“${verb}” without “at” sets how the run starts and stands before the first “at”`;
+}
+
+/**
+ * Reads lines that act on a run: `crash n1`, or with a time of their own `at 5s crash n1`; lines end at a line break
+ * or a semicolon. Without `at` a line acts at `now`. @throws ScriptError
+ */
+export function parseActions(
+  text: string,
+  schema: ScriptSchema | undefined,
+  now: Micros,
+): TimedIntervention[] {
+  if (text.length > MAX_SCRIPT_LENGTH)
+    throw new ScriptError(
+      0,
+      `the script has ${text.length} characters; at most ${MAX_SCRIPT_LENGTH} are read`,
+    );
+  const steps: TimedIntervention[] = [];
+  eachLine(text.replaceAll(";", "\n"), (words) => {
+    if (words[0] === "at") steps.push(readStep(words.slice(1), schema, steps.at(-1)?.at ?? 0));
+    else
+      steps.push({
+        at: Math.max(now, steps.at(-1)?.at ?? 0),
+        what: readAction(words, schema),
+      });
+    if (steps.length > MAX_STEPS) throw new Wrong(`more than ${MAX_STEPS} interventions`);
+  });
+  if (steps.length === 0)
+    throw new ScriptError(0, "nothing to do: write an action such as “crash n1”");
+  return steps;
+}
+
+function eachLine(text: string, read: (words: string[], line: number) => void): void {
+  text.split(/\r?\n/).forEach((line, i) => {
+    const words = line
+      .replace(/#.*$/, "")
+      .trim()
+      .split(/\s+/)
+      .filter((word) => word !== "");
+    if (words.length > 0) atLine(i + 1, () => read(words, i + 1));
+  });
+}
+
+/** What is wrong with what is read here is wrong with this line. */
+function atLine(line: number, read: () => void): void {
+  try {
+    read();
+  } catch (error) {
+    if (error instanceof Wrong) throw new ScriptError(line, error.message);
+    throw error;
+  }
+}
+
+function readStep(
+  words: readonly string[],
+  schema: ScriptSchema | undefined,
+  previous: Micros,
+): TimedIntervention {
+  const [when, ...rest] = words;
+  if (when === undefined || rest.length === 0)
+    throw new Wrong("“at” needs a time and an action, like “at 2s crash n1”");
+  const at = time(when);
+  if (at < previous)
+    throw new Wrong(
+      `${when} lies before ${formatDuration(previous)}, the time of the line above; lines stand in the order of time`,
+    );
+  return { at, what: readAction(rest, schema) };
+}
+
+/** What is done to a run that goes on. */
+function readAction(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
+  const what = readIntervention(words, schema);
+  if (what.type === "set" && schema?.atStart.includes(what.parameter))
+    throw new Wrong(
+      `${what.parameter} is chosen before the run starts; write “set ${what.parameter} ${what.value}” before the first “at”`,
+    );
+  return what;
+}
+
+/** How each action is written; also what the error of a misspelt one shows. */
+export const USAGE: Readonly<Record<Intervention["type"], string>> = {
+  crash: "crash n1",
+  restart: "restart n1, or restart n1 wiped",
+  pause: "pause n1",
+  resume: "resume n1",
+  cut: "cut n1-n2, or cut n1>n2 for one direction",
+  stall: "stall n1-n2, or stall n1>n2, or stall n1 n2 | n3, or stall n1-n2 timeout 10s",
+  heal: "heal, or heal n1-n2",
+  partition: "partition n1 n2 | n3 n4 n5",
+  hold: "hold n1-n2, or hold all, or hold timers",
+  release: "release n1-n2, or release all, or release timers",
+  slow: "slow n1 50ms, or slow n1 0ms to make it well",
+  traitor: "traitor n1 lies, or traitor n1 honest",
+  lie: "lie g0>g1 order retreat (who to whom, about what, what it says), or lie g0>g1 order truth",
+  latency: "latency n1>n2 80ms, or latency all 20ms..40ms",
+  loss: "loss n1>n2 30%, or loss all 5%",
+  duplication: "duplication n1>n2 10%",
+  order: "order n1>n2 fifo, or order all any",
+  drop: "drop m17",
+  duplicate: "duplicate m17",
+  deliver: "deliver m17",
+  delay: "delay m17 200ms",
+  move: "move m17 40%",
+  clock: "clock n1 +50ms",
+  drift: "drift n1 1.1",
+  fire: "fire n1, or fire n1 electionTimeout, or fire p nextLetter to q",
+  set: "set mode AP",
+  rule: "rule pre-vote off",
+  client: "client c1 write x 1, or client c1 write x 1 via n2",
+};
+
+function readIntervention(
+  words: readonly string[],
+  schema: ScriptSchema | undefined,
+): Intervention {
+  const [verb, ...rest] = words;
+  if (verb === undefined || !Object.hasOwn(USAGE, verb))
+    throw new Wrong(unknownWord("action", verb ?? "", Object.keys(USAGE)));
+  const what = verb as Intervention["type"];
+  const exactly = (count: number): void => {
+    if (rest.length !== count) throw new Wrong(`“${what}” is written ${USAGE[what]}`);
+  };
+  const word = (i: number): string => {
+    const found = rest[i];
+    if (found === undefined) throw new Wrong(`“${what}” is written ${USAGE[what]}`);
+    return found;
+  };
+  switch (what) {
+    case "crash":
+    case "pause":
+    case "resume":
+      exactly(1);
+      return { type: what, node: node(word(0), schema) };
+    case "restart":
+      if (rest.length === 2 && rest[1] !== "wiped")
+        throw new Wrong(`“restart” is written ${USAGE.restart}`);
+      exactly(rest.length === 2 ? 2 : 1);
+      return { type: "restart", node: node(word(0), schema), wiped: rest.length === 2 };
+    case "cut":
+      exactly(1);
+      return { type: "cut", link: link(word(0), schema) };
+    case "stall":
+      return readStall(rest, schema);
+    case "heal":
+      exactly(Math.min(1, rest.length));
+      return { type: "heal", link: rest.length === 0 ? null : links(word(0), schema) };
+    case "partition":
+      return { type: "partition", groups: groups(rest, schema) };
+    case "hold":
+    case "release":
+      exactly(1);
+      return { type: what, link: word(0) === "timers" ? "timers" : links(word(0), schema) };
+    case "slow": {
+      exactly(2);
+      const by = time(word(1));
+      if (by > MINUTE)
+        throw new Wrong(`“${clip(word(1))}” is too slow; at most ${formatDuration(MINUTE)}`);
+      return { type: "slow", node: node(word(0), schema), by };
+    }
+    case "traitor":
+      exactly(2);
+      return readTraitor(node(word(0), schema), word(1), schema);
+    case "lie": {
+      exactly(3);
+      const { from, to, both } = link(word(0), schema);
+      if (both) throw new Wrong(`a lie goes one way; write ${from}>${to}`);
+      const lie = { to, topic: word(1), claim: word(2) };
+      const why = schema && wrongWithLie(schema.topics, from, lie);
+      if (why) throw new Wrong(why);
+      return { type: "lie", node: from, ...lie };
+    }
+    case "latency": {
+      exactly(2);
+      const latency = parseLatency(word(1));
+      if (!latency)
+        throw new Wrong(`“${clip(word(1))}” is no latency; write 80ms, 20ms..40ms or 20ms+10ms`);
+      return { type: "latency", link: links(word(0), schema), latency };
+    }
+    case "loss":
+    case "duplication":
+      exactly(2);
+      return { type: what, link: links(word(0), schema), share: percent(word(1)) };
+    case "order": {
+      exactly(2);
+      const order = word(1);
+      if (order !== "any" && order !== "fifo")
+        throw new Wrong(unknownWord("order", order, ["any", "fifo"]));
+      return { type: "order", link: links(word(0), schema), order };
+    }
+    case "drop":
+    case "duplicate":
+    case "deliver":
+      exactly(1);
+      return { type: what, message: message(word(0)) };
+    case "delay":
+      exactly(2);
+      return { type: "delay", message: message(word(0)), by: signed(word(1)) };
+    case "move":
+      exactly(2);
+      return { type: "move", message: message(word(0)), to: percent(word(1)) };
+    case "clock":
+      exactly(2);
+      return { type: "clock", node: node(word(0), schema), offset: signed(word(1)) };
+    case "drift":
+      exactly(2);
+      return { type: "drift", node: node(word(0), schema), rate: rate(word(1)) };
+    case "fire": {
+      exactly(rest[2] === "to" ? 4 : Math.min(2, Math.max(1, rest.length)));
+      const timer = rest[1] ?? null;
+      if (timer !== null && schema && !schema.timers.includes(timer))
+        throw new Wrong(unknownWord("timer", timer, schema.timers));
+      const fire = { type: "fire", node: node(word(0), schema), timer } as const;
+      return rest.length < 4 ? fire : { ...fire, to: receiver(word(3), word(0), word(1), schema) };
+    }
+    case "set": {
+      exactly(2);
+      const parameter = word(0);
+      const value = word(1);
+      if (schema) {
+        const values = Object.hasOwn(schema.parameters, parameter)
+          ? schema.parameters[parameter]!
+          : null;
+        if (!values)
+          throw new Wrong(unknownWord("knob", parameter, Object.keys(schema.parameters)));
+        if (!values.includes(value))
+          throw new Wrong(unknownWord(`value of ${parameter}`, value, values));
+      }
+      return { type: "set", parameter, value };
+    }
+    case "rule": {
+      exactly(2);
+      const rule = currentRuleId(word(0), schema);
+      if (schema && !schema.rules.includes(rule))
+        throw new Wrong(unknownWord("rule", rule, schema.rules));
+      if (rest[1] !== "on" && rest[1] !== "off")
+        throw new Wrong(`a rule is “on” or “off”, not “${clip(word(1))}”`);
+      return { type: "rule", rule, on: rest[1] === "on" };
+    }
+    case "client":
+      return readClient(rest, schema);
+  }
+}
+
+function readStall(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
+  const timed = words.at(-2) === "timeout";
+  const where = timed ? words.slice(0, -2) : words;
+  const limit = timed ? { timeout: time(words.at(-1)!) } : {};
+  if (limit.timeout === 0)
+    throw new Wrong("a timeout is longer than 0s; a cut loses messages at once");
+  if (where.some((word) => word.includes("|")))
+    return { type: "stall", groups: groups(where, schema), ...limit };
+  if (where.length !== 1) throw new Wrong(`“stall” is written ${USAGE.stall}`);
+  return { type: "stall", link: link(where[0]!, schema), ...limit };
+}
+
+function readTraitor(who: string, as: string, schema: ScriptSchema | undefined): Intervention {
+  if (as === HONEST) return { type: "traitor", node: who, as: null };
+  const known = schema?.byzantineBehaviors;
+  if (known) {
+    const words = Object.keys(known);
+    if (words.length === 0) throw new Wrong("nobody can be a traitor in this lesson");
+    if (!Object.hasOwn(known, as))
+      throw new Wrong(unknownWord("treachery", as, [...words, HONEST]));
+    if (!known[as]!.includes(who)) throw new Wrong(`${who} cannot be a traitor by “${as}”`);
+  }
+  return { type: "traitor", node: who, as };
+}
+
+function readClient(words: readonly string[], schema: ScriptSchema | undefined): Intervention {
+  const told = words.length > 3 && words.at(-2) === "via";
+  const [client, f, ...given] = told ? words.slice(0, -2) : words;
+  if (client === undefined || f === undefined)
+    throw new Wrong(`“client” is written ${USAGE.client}`);
+  if (schema && !schema.clients.includes(client))
+    throw new Wrong(unknownWord("client", client, schema.clients));
+  let wanted: readonly ("key" | "value")[] =
+    given.length > 1 ? ["key", "value"] : given.length === 1 ? ["key"] : [];
+  if (schema) {
+    if (!Object.hasOwn(schema.operations, f))
+      throw new Wrong(unknownWord("operation", f, Object.keys(schema.operations)));
+    wanted = schema.operations[f]!;
+  }
+  const example = { key: schema?.keys[0] ?? "x", value: "1" };
+  const like = ["client", client, f, ...wanted.map((item) => example[item])].join(" ");
+  if (given.length !== wanted.length)
+    throw new Wrong(
+      wanted.length === 0
+        ? `“${f}” takes nothing, like “${like}”`
+        : `“${f}” takes ${wanted.map(nameOfArgument).join(" and ")}, like “${like}”`,
+    );
+  const operation: { f: string; key?: string; value?: string; via?: string } = { f };
+  wanted.forEach((name, i) => (operation[name] = given[i]!));
+  if (schema && operation.key !== undefined && !schema.keys.includes(operation.key))
+    throw new Wrong(unknownWord("key", operation.key, schema.keys));
+  if (told) operation.via = server(words.at(-1)!, client, f, schema);
+  return { type: "client", client, operation };
+}
+
+/** Whom a node's timer is to concern. */
+function receiver(
+  word: string,
+  node: string,
+  timer: string,
+  schema: ScriptSchema | undefined,
+): string {
+  if (!schema) return word;
+  const known = schema.receivers.get(timer)?.filter((item) => item !== node);
+  if (!known) throw new Wrong(`${timer} takes no receiver; leave out “to ${clip(word)}”`);
+  if (!known.includes(word)) throw new Wrong(unknownWord(`receiver for ${node}`, word, known));
+  return word;
+}
+
+/** Whom the client is to ask. */
+function server(word: string, client: string, f: string, schema: ScriptSchema | undefined): string {
+  const known = schema?.servers(client, f);
+  if (known?.length === 0)
+    throw new Wrong(
+      `${client} chooses by itself whom it asks to ${f}; leave out “via ${clip(word)}”`,
+    );
+  if (known && !known.includes(word))
+    throw new Wrong(unknownWord(`server of ${client}`, word, known));
+  return word;
+}
+
+/** Maps the former ID of each renamed rule to its current ID, so that old links keep working. */
+const RENAMED_RULES: ReadonlyMap<string, string> = new Map([
+  ["wait-when-uncertain", "wait-when-prepared"],
+]);
+
+function currentRuleId(id: string, schema: ScriptSchema | undefined): string {
+  const renamed = RENAMED_RULES.get(id);
+  return renamed !== undefined && schema?.rules.includes(renamed) ? renamed : id;
+}
+
+/**
+ * Reads the argument of a `hash` line. Returns null for the earlier format, which has no prefix: such a hash can't be compared with
+ * a run hash, so the script plays as if it had none.
+ */
+function readHash(words: readonly string[]): string | null {
+  const hash = one(words, `hash ${RUN_HASH_PREFIX}0123456789abcdef`);
+  const isCurrent = hash.startsWith(RUN_HASH_PREFIX);
+  if (!/^[0-9a-f]{16}$/.test(isCurrent ? hash.slice(RUN_HASH_PREFIX.length) : hash))
+    throw new Wrong(
+      `“${clip(hash)}” is not a run hash; expected “${RUN_HASH_PREFIX}” and 16 hexadecimal digits`,
+    );
+  return isCurrent ? hash : null;
+}
+
+function nameOfArgument(name: "key" | "value"): string {
+  return name === "key" ? "key" : "value";
+}
+
+function one(words: readonly string[], usage: string): string {
+  if (words.length !== 1) throw new Wrong(`write it like “${usage}”`);
+  return words[0]!;
+}
+
+function clip(word: string): string {
+  return word.length > 40 ? `${word.slice(0, 40)}…` : word;
+}
+
+function time(word: string): Micros {
+  const micros = parseDuration(word);
+  if (micros === null)
+    throw new Wrong(`“${clip(word)}” is no time; write 2s, 2.5s, 200ms or 150us, at most a day`);
+  return micros;
+}
+
+function signed(word: string): Micros {
+  const sign = word.startsWith("-") ? -1 : 1;
+  const size = time(word.replace(/^[+-]/, ""));
+  return size === 0 ? 0 : sign * size;
+}
+
+function wholeNumber(word: string, low: number, high: number, what: string): number {
+  const value = /^\d+$/.test(word) ? Number(word) : Number.NaN;
+  if (!(value >= low && value <= high))
+    throw new Wrong(`“${clip(word)}” is not ${what}: a whole number from ${low} to ${high}`);
+  return value;
+}
+
+function percent(word: string): number {
+  const match = /^(\d+(?:\.\d{1,4})?)%$/.exec(word);
+  const value = match ? Number(match[1]) : Number.NaN;
+  if (!(value <= 100)) throw new Wrong(`“${clip(word)}” is not a share; write 0% to 100%`);
+  return Math.round(value * 10_000) / 1_000_000;
+}
+
+function rate(word: string): number {
+  const value = /^\d+(\.\d+)?$/.test(word) ? Math.round(Number(word) * 1_000_000) : Number.NaN;
+  if (!(value >= 100_000 && value <= 10_000_000))
+    throw new Wrong(
+      `“${clip(word)}” is not a clock rate; 1 is a true clock, 0.1 to 10 are possible`,
+    );
+  return value;
+}
+
+function message(word: string): number {
+  const match = /^m([1-9]\d{0,14})$/.exec(word);
+  if (!match) throw new Wrong(`“${clip(word)}” is no message; messages are called m1, m2, …`);
+  return Number(match[1]);
+}
+
+function node(word: string, schema: ScriptSchema | undefined): string {
+  if (schema && !schema.nodes.includes(word))
+    throw new Wrong(unknownWord("node", word, schema.nodes));
+  return word;
+}
+
+function link(word: string, schema: ScriptSchema | undefined): LinkRef {
+  const match = /^([^->]+)([->])([^->]+)$/.exec(word);
+  if (!match)
+    throw new Wrong(`“${clip(word)}” is no link; write n1-n2 for both directions or n1>n2 for one`);
+  const from = node(match[1]!, schema);
+  const to = node(match[3]!, schema);
+  if (from === to) throw new Wrong(`a link joins two different nodes, not ${from} with itself`);
+  if (schema && !schema.linked(from, to)) throw new Wrong(`no link leads from ${from} to ${to}`);
+  return { from, to, both: match[2] === "-" };
+}
+
+function links(word: string, schema: ScriptSchema | undefined): LinkRef | null {
+  return word === "all" ? null : link(word, schema);
+}
+
+function groups(words: readonly string[], schema: ScriptSchema | undefined): string[][] {
+  const found: string[][] = [[]];
+  for (const word of words.join(" ").replaceAll("|", " | ").split(" ").filter(Boolean)) {
+    if (word === "|") found.push([]);
+    else found.at(-1)!.push(node(word, schema));
+  }
+  const names = found.flat();
+  const twice = names.find((name, i) => names.indexOf(name) !== i);
+  if (twice !== undefined) throw new Wrong(`${twice} stands in two groups of the partition`);
+  if (found.length < 2 || found.some((group) => group.length === 0))
+    throw new Wrong(`a partition has two groups or more, like “${USAGE.partition}”`);
+  return found;
+}

@@ -1,0 +1,209 @@
+/**
+ * Compiles an XState machine into direct transitions. XState works out at every step which transitions an event may take, and which
+ * states they exit and enter (the SCXML algorithm). That depends on the chart alone, so here it is worked out once.
+ *
+ * Covered: nested states, parallel regions at the root, guards, `always`, `after`, `reenter`, `raise`, `assign` by a function, sequential actions, and the kernel's effects.
+ * XState is the oracle: the tests of every lesson give each stimulus to both, and compare states and effects.
+ */
+import type { AnyStateMachine, AnyStateNode, EventObject, StateValue } from "xstate";
+import type { Effect, Step } from "../behavior.ts";
+import { Draft } from "./draft.ts";
+import {
+  firstMicrostep,
+  microstepsFrom,
+  NotCovered,
+  valueOf,
+  type Microstep,
+} from "./microsteps.ts";
+import { effects, stateNameOf, timerLabel, type Snapshot, type Stepper } from "./stepper.ts";
+
+/** A step in the making. Guards and actions get it in place of XState's `{ context, event }`. */
+interface Frame {
+  context: object;
+  readonly draft: Draft;
+  event: EventObject;
+  leaf: Leaf;
+  readonly effects: Effect[];
+  raised: EventObject[] | null;
+}
+
+type Expression<T> = (frame: Frame) => T;
+
+interface Transition {
+  readonly guard: Expression<boolean> | null;
+  /** Exit actions, the transition's own, entry actions. */
+  readonly actions: readonly Expression<void>[];
+  readonly target: Leaf;
+}
+
+/** An atomic state, or one of each region, with all transitions that can be taken in it: its own first, then its ancestors'. */
+interface Leaf {
+  readonly value: StateValue;
+  readonly stateName: string;
+  readonly on: Map<string, Transition[]>;
+  readonly always: Transition[];
+}
+
+/** Leaf and draft are private, so that a snapshot compares and prints as plain data. */
+class Compiled implements Snapshot {
+  readonly value: StateValue;
+  readonly context: object;
+  readonly #leaf: Leaf;
+  readonly #draft: Draft;
+
+  constructor({ leaf, context, draft }: Frame) {
+    this.value = leaf.value;
+    this.context = context;
+    this.#leaf = leaf;
+    this.#draft = draft;
+  }
+
+  get leaf(): Leaf {
+    return this.#leaf;
+  }
+
+  get draft(): Draft {
+    return this.#draft;
+  }
+}
+
+/** Parallel regions multiply their states. A chart with more combinations than these is left to XState. */
+const MAX_LEAVES = 200;
+
+/** Null when the chart uses what is not covered, such as final states. Its steps throw what guards and actions throw. */
+export function compile(machine: AnyStateMachine): Stepper | null {
+  let start: Transition;
+  try {
+    start = compileChart(machine);
+  } catch (error) {
+    if (error instanceof NotCovered) return null;
+    throw error;
+  }
+  const begin = expression<object | undefined, { input: unknown }>(machine.config.context);
+  return {
+    boot(input) {
+      const event = { type: "xstate.init", input };
+      const frame = frameOf({ ...begin({ input }) }, event, start.target, new Draft());
+      takeFirst([start], frame);
+      return settle(frame, null);
+    },
+    react(state: Compiled, event) {
+      const frame = frameOf(state.context, event, state.leaf, state.draft);
+      takeFirst(frame.leaf.on.get(event.type), frame);
+      return settle(frame, state);
+    },
+    stateName: (state: Compiled) => state.leaf.stateName,
+  };
+}
+
+function frameOf(context: object, event: EventObject, leaf: Leaf, draft: Draft): Frame {
+  return { context, draft, event, leaf, effects: [], raised: null };
+}
+
+function takeFirst(candidates: readonly Transition[] | undefined, frame: Frame): void {
+  if (candidates === undefined) return;
+  for (const { guard, actions, target } of candidates) {
+    if (guard !== null && !guard(frame)) continue;
+    for (const action of actions) action(frame);
+    frame.leaf = target;
+    return;
+  }
+}
+
+/** Takes eventless transitions as long as they change something, then the next raised event, until nothing is left. */
+function settle(frame: Frame, before: Compiled | null): Step<Snapshot> {
+  for (;;) {
+    const { context, leaf } = frame;
+    takeFirst(leaf.always, frame);
+    if (frame.context !== context || frame.leaf !== leaf) continue;
+    const event = frame.raised?.shift();
+    if (event === undefined) {
+      const same = before?.context === context && before.leaf === leaf;
+      return { state: same ? before : new Compiled(frame), effects: frame.effects };
+    }
+    frame.event = event;
+    takeFirst(leaf.on.get(event.type), frame);
+  }
+}
+
+/** The transition that starts the machine; all else is reached from its target. @throws NotCovered */
+function compileChart(machine: AnyStateMachine): Transition {
+  const leaves = new Map<string, Leaf>();
+
+  function leafOf(states: readonly AnyStateNode[]): Leaf {
+    const key = states.map(({ order }) => order).join();
+    const known = leaves.get(key);
+    if (known) return known;
+    if (leaves.size >= MAX_LEAVES) throw new NotCovered();
+    const value = valueOf(states);
+    const leaf: Leaf = { value, stateName: stateNameOf(value), on: new Map(), always: [] };
+    leaves.set(key, leaf);
+    const { on, always } = microstepsFrom(machine.root, states);
+    for (const [type, candidates] of on) leaf.on.set(type, candidates.map(transitionOf));
+    leaf.always.push(...always.map(transitionOf));
+    return leaf;
+  }
+
+  function transitionOf({ guards, actions, targets }: Microstep): Transition {
+    const tests = guards.map((guard) => compileGuard(machine, guard));
+    return {
+      guard: tests.length > 1 ? (frame) => tests.every((test) => test(frame)) : (tests[0] ?? null),
+      actions: actions.map((action) => compileAction(machine, action as Action)),
+      target: leafOf(targets),
+    };
+  }
+
+  return transitionOf(firstMicrostep(machine.root));
+}
+
+function compileGuard(machine: AnyStateMachine, guard: unknown): Expression<boolean> {
+  const test: unknown = typeof guard === "string" ? machine.implementations.guards[guard] : guard;
+  // `and`, `or`, `not` and `stateIn` do their work in `check`.
+  if (typeof test !== "function" || "check" in test) throw new NotCovered();
+  return test as Expression<boolean>;
+}
+
+/** What XState's built-in actions, sequential actions, and effects carry, each some of it. */
+interface Action {
+  readonly type: string;
+  /** A sequential action, which works directly on the frame. */
+  readonly run?: Expression<void>;
+  readonly params?: unknown;
+  readonly assignment?: unknown;
+  readonly event?: unknown;
+  readonly id?: string;
+  readonly delay?: unknown;
+  readonly sendId?: unknown;
+}
+
+/** XState takes most parameters as a value or as a function. */
+function expression<T, A = Frame>(given: unknown): (args: A) => T {
+  return typeof given === "function" ? (given as (args: A) => T) : () => given as T;
+}
+
+function compileAction(machine: AnyStateMachine, action: Action): Expression<void> {
+  if (action.run) return action.run;
+  const { type, assignment, id, delay } = action;
+  if (typeof assignment === "function") return (frame) => assign(frame, assignment(frame));
+  if (Object.hasOwn(effects, type)) return effectBy(type, expression(action.params));
+  if (type === "xstate.cancel" && typeof action.sendId === "string")
+    return effectBy("cancelTimer", expression({ id: action.sendId }));
+  if (type !== "xstate.raise") throw new NotCovered();
+  const event = expression<EventObject>(action.event);
+  if (delay === undefined) return (frame) => void (frame.raised ??= []).push(event(frame));
+  const named: unknown = typeof delay === "string" ? machine.implementations.delays[delay] : delay;
+  if (id === undefined || named === undefined) throw new NotCovered();
+  const [label, after] = [timerLabel(id), expression<number>(named)];
+  return effectBy("setTimer", (frame) => ({ id, label, delay: after(frame), event: event(frame) }));
+}
+
+function effectBy(type: string, paramsOf: Expression<unknown>): Expression<void> {
+  return (frame) => {
+    const params = paramsOf(frame);
+    if (params !== null) frame.effects.push({ type, params } as Effect);
+  };
+}
+
+function assign(frame: Frame, change: object): void {
+  frame.context = frame.draft.change(frame.context, change);
+}

@@ -1,0 +1,29 @@
+/** XState's interpreter as the oracle of compiled statecharts. */
+import { expect } from "vitest";
+import type { AnyStateMachine } from "xstate";
+import type { Step } from "../../behavior.ts";
+import { interpret } from "../interpret.ts";
+import type { Snapshot, Stepper } from "../stepper.ts";
+
+/** The same steps, each also taken by XState. A step throws when state, mode or effects differ. */
+export function checkedByXState(stepper: Stepper, machine: AnyStateMachine): Stepper {
+  const oracle = interpret(machine);
+  const twins = new WeakMap<Snapshot, Snapshot>();
+  const print = (by: Stepper, { state, effects }: Step<Snapshot>) =>
+    JSON.stringify([by.stateName(state), state.value, state.context, effects]);
+
+  function compare(step: Step<Snapshot>, expected: Step<Snapshot>) {
+    const ours = print(stepper, step);
+    const theirs = print(oracle, expected);
+    if (ours !== theirs) expect.fail(`${machine.id} gives ${ours} where XState gives ${theirs}`);
+    twins.set(step.state, expected.state);
+    return step;
+  }
+
+  return {
+    ...stepper,
+    boot: (input) => compare(stepper.boot(input), oracle.boot(input)),
+    react: (state, event) =>
+      compare(stepper.react(state, event), oracle.react(twins.get(state)!, event)),
+  };
+}

@@ -1,4 +1,0 @@
-import { testLesson } from "../../scenarios/testing/lesson.ts";
-import { scenario } from "./scenario.ts";
-
-testLesson(scenario);

@@ -1,0 +1,32 @@
+import { ArrowLeft } from "lucide-react";
+import { useLab, usePage } from "../features/lab-context.ts";
+import { nextTheme, themeName } from "../features/header/theme.ts";
+import { Check } from "../features/checker/check/Check.tsx";
+import { Button } from "../components/Button.tsx";
+import { LevelSwitch } from "../features/explain/LevelSwitch.tsx";
+import styles from "./CheckPage.module.css";
+
+/** The page without a lesson: histories of people's own systems are judged. */
+export function CheckPage() {
+  const lab = useLab();
+  const theme = usePage((page) => page.theme);
+  return (
+    <>
+      <header className={styles.header}>
+        <a href={lab.opening.address}>
+          <ArrowLeft aria-hidden="true" />
+          Netsplit home
+        </a>
+        <LevelSwitch />
+        <Button
+          look="plain"
+          aria-label={`Theme: ${themeName(theme)}`}
+          onClick={() => lab.appearance.setTheme(nextTheme(theme))}
+        >
+          {`Theme: ${themeName(theme)}`}
+        </Button>
+      </header>
+      <Check />
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+import { lazy, useState } from "react";
+import { HoldDock } from "../features/hold/HoldDock.tsx";
+import { LabActions, MoreToolsButton } from "../features/lab/LabActions.tsx";
+import { usePage } from "../features/lab-context.ts";
+import { NewVersion } from "../features/offline/NewVersion.tsx";
+import { Notice } from "../features/overlays/Notice.tsx";
+import { Part } from "../components/LazyBoundary.tsx";
+import { Splitter } from "../components/Splitter.tsx";
+import { Transport } from "../features/playback/PlaybackBar.tsx";
+import { showsToolColumn } from "../store/slices/panels.ts";
+import styles from "./App.module.css";
+import { ChallengeDock, ToolColumn } from "./instruments.tsx";
+import { RunBar } from "./RunBar.tsx";
+import { Stages } from "./Stages.tsx";
+import { useMedia } from "./use-media.ts";
+import { useRoomyCanvas } from "./use-roomy-canvas.ts";
+
+const Explain = lazy(() =>
+  import("../features/explain/Explain.tsx").then((file) => ({ default: file.Explain })),
+);
+const Drawer = lazy(() => import("./Drawer.tsx").then((file) => ({ default: file.Drawer })));
+
+const PANE = { min: 260, max: 680 };
+
+/** The lab on a wide screen: the canvas, the playback bar below it, and the explanation on the right. “More tools” adds a column and a drawer. */
+export function DeskLayout() {
+  const projector = useMedia("(max-width: 1180px)");
+  const small = useMedia("(max-width: 940px)");
+  const moreTools = usePage((page) => page.moreTools);
+  const hasColumn = usePage(showsToolColumn);
+  const roomy = useRoomyCanvas();
+  const [pane, setPane] = useState<number | null>(null);
+  const width = pane ?? (small ? PANE.min : projector ? 310 : 380);
+  return (
+    <div className={styles.desk}>
+      <main className={styles.lab}>
+        <div className={styles.workspace}>
+          <div className={styles.center}>
+            <RunBar />
+            <NewVersion />
+            <Notice />
+            <Stages />
+            <ChallengeDock />
+          </div>
+          {hasColumn && (
+            <section aria-label="Tools" className={styles.column}>
+              <Part>
+                <ToolColumn />
+              </Part>
+            </section>
+          )}
+        </div>
+        {moreTools && (
+          <Part>
+            <Drawer />
+          </Part>
+        )}
+        <div className={styles.playbackBar}>
+          <Transport detailed={moreTools}>
+            <LabActions redo={moreTools} />
+            <MoreToolsButton />
+          </Transport>
+        </div>
+      </main>
+      <aside className={styles.pane} style={{ width }} aria-label="Explanation pane">
+        {moreTools && (
+          <Splitter
+            name="Width of the explanation"
+            between="column"
+            size={width}
+            {...PANE}
+            onSize={setPane}
+          />
+        )}
+        <div className={styles.paneBody}>
+          <HoldDock />
+          <Part>
+            <Explain legend={!roomy} />
+          </Part>
+        </div>
+      </aside>
+    </div>
+  );
+}

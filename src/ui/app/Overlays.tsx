@@ -1,0 +1,63 @@
+import { lazy } from "react";
+import { useLab, usePage } from "../features/lab-context.ts";
+import { lazyAhead } from "../components/lazy-ahead.tsx";
+import { Failure, Part } from "../components/LazyBoundary.tsx";
+
+export const Palette = lazyAhead(
+  async () => (await import("../features/palette/Palette.tsx")).Palette,
+);
+
+const LessonsDrawer = lazy(() =>
+  import("../features/header/LessonsDrawer.tsx").then((file) => ({ default: file.LessonsDrawer })),
+);
+const KeysDialog = lazy(() =>
+  import("../features/dialogs/KeysDialog.tsx").then((file) => ({ default: file.KeysDialog })),
+);
+const PartitionDialog = lazy(() =>
+  import("../features/dialogs/PartitionDialog.tsx").then((file) => ({
+    default: file.PartitionDialog,
+  })),
+);
+const ShareDialog = lazy(() =>
+  import("../features/dialogs/ShareDialog.tsx").then((file) => ({ default: file.ShareDialog })),
+);
+
+const CompareDialog = lazy(() =>
+  import("../features/compare/CompareDialog.tsx").then((file) => ({ default: file.CompareDialog })),
+);
+const BranchesDialog = lazy(() =>
+  import("../features/branches/BranchesDialog.tsx").then((file) => ({
+    default: file.BranchesDialog,
+  })),
+);
+
+const WhyDialog = lazy(() =>
+  import("../features/why/WhyDialog.tsx").then((file) => ({ default: file.WhyDialog })),
+);
+
+const JoinDialog = lazy(() =>
+  import("../features/lecture/JoinDialog.tsx").then((file) => ({ default: file.JoinDialog })),
+);
+const PrepareDialog = lazy(() =>
+  import("../features/lecture/PrepareDialog.tsx").then((file) => ({ default: file.PrepareDialog })),
+);
+
+/** What lies over the page; each is fetched when it is first wanted. */
+export function Overlays() {
+  const lab = useLab();
+  const overlay = usePage((page) => page.overlay);
+  return (
+    <Part key={overlay} failure={<Failure onClose={() => lab.overlays.setOverlay(null)} />}>
+      {overlay === "lessons" && <LessonsDrawer />}
+      {overlay === "palette" && <Palette />}
+      {overlay === "keys" && <KeysDialog />}
+      {overlay === "partition" && <PartitionDialog />}
+      {overlay === "branches" && <BranchesDialog />}
+      {overlay === "compare" && <CompareDialog />}
+      {overlay === "why" && <WhyDialog />}
+      {overlay === "share" && <ShareDialog />}
+      {overlay === "join" && <JoinDialog />}
+      {overlay === "prepare" && <PrepareDialog />}
+    </Part>
+  );
+}

@@ -1,0 +1,100 @@
+import { lazy, useEffect, useRef } from "react";
+import { Explain } from "../features/explain/Explain.tsx";
+import { HoldBar } from "../features/hold/HoldBar.tsx";
+import { HoldList } from "../features/hold/HoldDock.tsx";
+import { LabActions, MoreToolsButton } from "../features/lab/LabActions.tsx";
+import { useLab, usePage, useRecording } from "../features/lab-context.ts";
+import { NewVersion } from "../features/offline/NewVersion.tsx";
+import { Notice } from "../features/overlays/Notice.tsx";
+import { panelsFor } from "../features/panel-list.ts";
+import { Dialog } from "../components/Dialog.tsx";
+import { Part } from "../components/LazyBoundary.tsx";
+import { Tabs } from "../components/Tabs.tsx";
+import { Transport } from "../features/playback/PlaybackBar.tsx";
+import { useViews } from "../features/view-list.ts";
+import type { Sheet } from "../store/slices/panels.ts";
+import styles from "./App.module.css";
+import { ChallengeDock, DrawerPart, PanelPart } from "./instruments.tsx";
+import { RunBar } from "./RunBar.tsx";
+import { Stages } from "./Stages.tsx";
+
+const PhoneTools = lazy(() =>
+  import("./PhoneTools.tsx").then((file) => ({ default: file.PhoneTools })),
+);
+
+/** The lab on a phone: the canvas, the playback bar, and the explanation in one scrolling column. Panels open as sheets. */
+export function PhoneLayout() {
+  const lab = useLab();
+  const sheet = usePage((page) => page.sheet);
+  const moreTools = usePage((page) => page.moreTools);
+  // A window that has just become narrow starts with its canvas uncovered.
+  useEffect(() => lab.panels.showStage(), [lab]);
+  // The button that starts a comparison is far enough down that the canvases would be out of view.
+  const main = useRef<HTMLElement>(null);
+  const isCompared = usePage((page) => page.compared !== null);
+  useEffect(() => {
+    if (isCompared) main.current?.scrollTo({ top: 0 });
+  }, [isCompared]);
+  return (
+    <>
+      <main ref={main} className={`${styles.lab} ${styles.phone}`}>
+        <RunBar narrow />
+        <NewVersion />
+        <Notice />
+        <Stages />
+        <HoldBar />
+        <ChallengeDock />
+        <div className={styles.playbackBar}>
+          <Transport detailed={false}>
+            <LabActions redo={false} />
+            <MoreToolsButton />
+          </Transport>
+        </div>
+        {moreTools && (
+          <Part>
+            <PhoneTools />
+          </Part>
+        )}
+        <Explain legend />
+      </main>
+      {sheet !== null && <OpenSheet key={sheet} sheet={sheet} />}
+    </>
+  );
+}
+
+function OpenSheet({ sheet }: { readonly sheet: Sheet }) {
+  const lab = useLab();
+  const panel = panelsFor(useRecording() !== undefined).find(({ id }) => id === sheet);
+  const title = panel?.label ?? (sheet === "hold" ? "Pending messages" : "Panels");
+  return (
+    <Dialog title={title} from="sheet" onClose={() => lab.panels.showStage()}>
+      {panel ? (
+        <PanelPart panel={panel.id} />
+      ) : sheet === "hold" ? (
+        <div className={styles.scroll}>
+          <Part>
+            <HoldList />
+          </Part>
+        </div>
+      ) : (
+        <Views />
+      )}
+    </Dialog>
+  );
+}
+
+function Views() {
+  const lab = useLab();
+  const { views, chosen: tab } = useViews();
+  return (
+    <Tabs
+      name="Other views of the run"
+      idPrefix="views"
+      tabs={views}
+      value={tab}
+      onChange={(drawer) => lab.page.setState({ drawer })}
+    >
+      <DrawerPart tab={tab} />
+    </Tabs>
+  );
+}

@@ -1,0 +1,39 @@
+import { SiteButtons, ThemeButton } from "../features/header/Header.tsx";
+import { RedoButton } from "../features/lab/LabActions.tsx";
+import { useLab, useRecording } from "../features/lab-context.ts";
+import { BranchesButton } from "../features/branches/BranchesButton.tsx";
+import { panelsFor } from "../features/panel-list.ts";
+import { Button } from "../components/Button.tsx";
+import { StepButtons } from "../features/playback/PlaybackBar.tsx";
+import { useViews } from "../features/view-list.ts";
+import styles from "./App.module.css";
+import { RunButtons } from "./RunButtons.tsx";
+
+/** What “More tools” shows on a phone: a button for each sheet, and the controls that the first screen leaves out. */
+export function PhoneTools() {
+  const lab = useLab();
+  const isRecording = useRecording() !== undefined;
+  const { chosen } = useViews();
+  return (
+    <section aria-label="Tools" className={styles.phoneTools}>
+      <div>
+        {panelsFor(isRecording).map(({ id, label }) => (
+          <Button key={id} aria-haspopup="dialog" onClick={() => lab.panels.openPanel(id)}>
+            {label}
+          </Button>
+        ))}
+        <Button aria-haspopup="dialog" onClick={() => lab.panels.openView(chosen)}>
+          {chosen === "dashboard" ? "Dashboard" : "Panels"}
+        </Button>
+      </div>
+      <div>
+        <StepButtons />
+        {!isRecording && <RedoButton />}
+        <BranchesButton />
+        <RunButtons />
+        <SiteButtons />
+        <ThemeButton />
+      </div>
+    </section>
+  );
+}

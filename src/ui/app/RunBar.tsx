@@ -1,0 +1,26 @@
+import { MainSetting } from "../features/lab/MainSetting.tsx";
+import { useLab, usePage, useRecording } from "../features/lab-context.ts";
+import { Button } from "../components/Button.tsx";
+import { Part } from "../components/LazyBoundary.tsx";
+import { RecordingBar } from "../features/recording/lazy.ts";
+import styles from "./App.module.css";
+
+/** The bar above the canvas while it shows a recording or a comparison. An ordinary run has none. */
+export function RunBar({ narrow = false }: { readonly narrow?: boolean }) {
+  const lab = useLab();
+  const recording = useRecording();
+  const compared = usePage((page) => page.compared !== null);
+  if (recording)
+    return (
+      <Part>
+        <RecordingBar recording={recording} />
+      </Part>
+    );
+  if (!compared) return null;
+  return (
+    <div className={styles.runBar}>
+      <MainSetting narrow={narrow} />
+      <Button onClick={() => lab.comparison.compare(null)}>Stop comparing</Button>
+    </div>
+  );
+}

@@ -1,0 +1,87 @@
+import { Spacetime, type Diagram, type Heard } from "../features/spacetime/Spacetime.tsx";
+import { mountSpacetime } from "../canvas/spacetime/mount.ts";
+import type { SpacetimeScene } from "../canvas/spacetime/view.ts";
+import { fewOf } from "../store/sample-nodes.ts";
+import type { Lab } from "../store/lab.ts";
+import type { Target } from "../store/target.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
+
+/** The space–time diagram with its tools. The store sends it every frame; React only made its place. */
+export function SpacetimeView() {
+  return <Spacetime mount={mount} most={MAX_NODES} />;
+}
+
+/** The parts of the page's state that the diagram shows. */
+const SHOWN = ["manifest", "selected", "pointed", "dark"] as const;
+
+function mount(element: HTMLElement, lab: Lab, heard: Heard): Diagram {
+  let wasPlaying = false;
+  const diagram = mountSpacetime(element, {
+    select: (target) => lab.selection.select(target),
+    point: (target) => lab.selection.point(target),
+    // As on the time line: a run that played goes on when its playhead is let go.
+    seek: (time) => {
+      wasPlaying ||= lab.transport.playing;
+      lab.transport.pause();
+      void lab.transport.seek(time);
+    },
+    rest: () => {
+      if (wasPlaying) lab.transport.play();
+      wasPlaying = false;
+    },
+    visit: (event) => void lab.transport.visit(event),
+    why: (event) => lab.explanations.askWhy(event),
+    ...heard,
+  });
+  const draw = (): void => {
+    const scene = sceneOf(lab);
+    if (scene) diagram.update(scene);
+  };
+  draw();
+  const quit = [
+    lab.live.subscribe(draw),
+    lab.page.subscribe((page, before) => {
+      if (SHOWN.some((key) => page[key] !== before[key])) draw();
+    }),
+  ];
+  const playing = lab.playback.store.subscribe(draw);
+  return {
+    zoomBy: (factor) => diagram.zoomBy(factor),
+    fit: () => diagram.fit(),
+    setFollow: (on) => diagram.setFollow(on),
+    svg: () => diagram.svg(),
+    destroy: () => {
+      for (const item of quit) item();
+      playing();
+      diagram.destroy();
+    },
+  };
+}
+
+/** Of a crowd, so many nodes have a line each. */
+const MAX_NODES = 40;
+
+/** The manifest that the diagram shows: of a crowd a part of its nodes. The same object while the part is the same. */
+let shown: { readonly of: Manifest; readonly nodes: string; readonly manifest: Manifest } | null =
+  null;
+
+function partOf(manifest: Manifest, selected: Target | null): Manifest {
+  const few = fewOf(manifest.nodes, MAX_NODES, selected?.type === "node" ? selected.id : null);
+  if (few === manifest.nodes) return manifest;
+  const nodes = few.map(({ id }) => id).join(" ");
+  if (shown?.of !== manifest || shown.nodes !== nodes)
+    shown = { of: manifest, nodes, manifest: { ...manifest, nodes: few } };
+  return shown.manifest;
+}
+
+function sceneOf(lab: Lab): SpacetimeScene | null {
+  const { manifest: whole, selected, pointed, dark } = lab.page.getState();
+  const manifest = whole && partOf(whole, selected);
+  const { rows, revision, time, end, event, packets, number } = lab.live.getState();
+  if (!manifest || number === 0) return null;
+  return {
+    ...{ manifest, selected, pointed, dark, revision, time, end, event, packets },
+    rows: rows.all,
+    playing: lab.transport.playing,
+  };
+}

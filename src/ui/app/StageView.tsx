@@ -1,0 +1,62 @@
+import { useEffect, useRef } from "react";
+import { useLab, usePage } from "../features/lab-context.ts";
+import type { Insets } from "../canvas/scene.ts";
+import { clickAction } from "../store/clicks.ts";
+import { recordGesture } from "../store/gestures-used.ts";
+import type { Target } from "../store/target.ts";
+import styles from "./App.module.css";
+import { showStage } from "./show-stage.ts";
+
+/**
+ * Mounts the canvas. The store sends it every frame, so React only provides its element.
+ *
+ * @param insets room to keep free of nodes.
+ */
+export function StageView({ insets }: { readonly insets?: Insets | undefined }) {
+  const lab = useLab();
+  const hasInspector = usePage(
+    ({ place, presenter, embed }) => place.type === "lesson" && !presenter && embed === null,
+  );
+  const place = useRef<HTMLDivElement>(null);
+  const mounted = useRef({ insets, redraw: (): void => undefined });
+  useEffect(() => {
+    mounted.current.insets = insets;
+    mounted.current.redraw();
+  }, [insets]);
+  useEffect(() => {
+    const element = place.current;
+    if (!element) return;
+    const { stage, redraw, quit } = showStage(
+      element,
+      lab,
+      {
+        live: lab.live,
+        manifest: () => lab.page.getState().manifest,
+        insets: () => mounted.current.insets,
+      },
+      {
+        act: (line) =>
+          void lab.interventions
+            .tryTo(line)
+            .then((done) => done && hasInspector && recordGesture(line)),
+        clickAction(target) {
+          const { manifest, overTcp } = lab.page.getState();
+          return manifest && clickAction(target, lab.live.getState(), manifest, overTcp);
+        },
+        select: (target) =>
+          target && hasInspector ? lab.selection.inspect(target) : lab.selection.select(target),
+        ...(hasInspector && { inspect: (target: Target) => lab.selection.inspect(target) }),
+        point: (target) => lab.selection.point(target),
+        hold: () => lab.transport.hold(),
+        menu: (target, at) => lab.selection.openMenu(target, at),
+      },
+    );
+    mounted.current.redraw = redraw;
+    const withdraw = lab.offerPicture(stage);
+    return () => {
+      withdraw();
+      quit();
+    };
+  }, [lab, hasInspector]);
+  return <div ref={place} className={styles.stage} />;
+}

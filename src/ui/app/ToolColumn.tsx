@@ -1,0 +1,48 @@
+import { X } from "lucide-react";
+import { useLab, usePage, useRecording } from "../features/lab-context.ts";
+import { panelsFor } from "../features/panel-list.ts";
+import { Button } from "../components/Button.tsx";
+import { Tabs } from "../components/Tabs.tsx";
+import { VerdictsLabel } from "../features/verdicts/VerdictsLabel.tsx";
+import styles from "./App.module.css";
+import { PanelPart } from "./instruments.tsx";
+
+/** The column beside the canvas: every panel while “More tools” is open, and otherwise only the one that was asked for. */
+export function ToolColumn() {
+  const lab = useLab();
+  const moreTools = usePage((page) => page.moreTools);
+  const wanted = usePage((page) => page.panel);
+  const panels = panelsFor(useRecording() !== undefined);
+  const { id, label } = panels.find((panel) => panel.id === wanted) ?? panels[0]!;
+  const close = (): void => {
+    lab.selection.select(null);
+    lab.panels.setPanel(null);
+    document.getElementById("stage")?.focus({ preventScroll: true });
+  };
+  if (!moreTools)
+    return (
+      <>
+        <div className={styles.columnHeader}>
+          <h2>{label}</h2>
+          <Button look="plain" aria-label="Close" onClick={close}>
+            <X aria-hidden="true" />
+          </Button>
+        </div>
+        <PanelPart panel={id} />
+      </>
+    );
+  return (
+    <Tabs
+      grid
+      name="Tools"
+      idPrefix="panel"
+      tabs={panels.map((tab) =>
+        tab.id === "verdicts" ? { ...tab, label: <VerdictsLabel /> } : tab,
+      )}
+      value={id}
+      onChange={(next) => lab.panels.setPanel(next)}
+    >
+      <PanelPart panel={id} />
+    </Tabs>
+  );
+}

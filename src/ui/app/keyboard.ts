@@ -1,0 +1,172 @@
+import { crashOrRestart, cutOrHeal, holdOrRelease, overTcpIf } from "../store/scripts.ts";
+import { Palette } from "./Overlays.tsx";
+import type { Lab } from "../store/lab.ts";
+import type { Target } from "../store/target.ts";
+import { LEVELS } from "../../worker/messages/level.ts";
+
+/** The page's keys. Lessons may give their presets the letters that are left. */
+const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
+  " ": (lab) => lab.transport.toggle(),
+  ",": (lab) => void lab.transport.step(-1),
+  ".": (lab) => void lab.transport.step(1),
+  "[": (lab) => lab.transport.changeSpeed(-1),
+  "]": (lab) => lab.transport.changeSpeed(1),
+  "?": (lab) => lab.overlays.setOverlay("keys"),
+  c: crash,
+  x: cut,
+  p: (lab) => lab.overlays.setOverlay("partition"),
+  h: (lab) => void lab.interventions.healAll(),
+  g: (lab) => void lab.interventions.tryTo(holdOrRelease(lab.live.getState())),
+  e: (lab) =>
+    lab.appearance.setLevel(
+      LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!,
+    ),
+  f: present,
+  b: (lab) => lab.explanations.findBadRun(),
+  Escape: back,
+};
+
+/** Keys that need no run. */
+const EVERYWHERE: ReadonlySet<string> = new Set(["?", "e"]);
+
+export function listenToKeys(lab: Lab): void {
+  watchClicks();
+  window.addEventListener("keydown", (event) => {
+    // Anyone who reaches for Ctrl K should not wait for the palette.
+    if (event.key === "Control" || event.key === "Meta") Palette.fetch().catch(() => undefined);
+    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
+      event.preventDefault();
+      lab.overlays.setOverlay(lab.page.getState().overlay === "palette" ? null : "palette");
+      return;
+    }
+    if (undoes(lab, event)) return;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === "F5") return presentInFullScreen(lab, event);
+    // An overlay takes all keys, also while it is still being fetched.
+    if (isTyping(event.target) || document.querySelector("dialog[open]")) return;
+    const { overlay, search } = lab.page.getState();
+    if (overlay !== null) {
+      if (event.key === "Escape") lab.overlays.setOverlay(null);
+      if (event.key.length !== 1) return;
+      event.preventDefault();
+      lab.page.setState({ search: search + event.key });
+      return;
+    }
+    const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+    if (key === " " && isOperated(event.target)) return;
+    // There is no run to act on beside the laboratory.
+    const { place } = lab.page.getState();
+    if (place.type !== "lesson" && !EVERYWHERE.has(key)) return;
+    const act = KEYS[key] ?? presetOf(lab, key);
+    if (!act) return;
+    // Escape first closes what the browser itself has opened: a popover, full screen.
+    if (key !== "Escape") event.preventDefault();
+    else if (document.querySelector(":popover-open[popover=auto]")) return;
+    act(lab);
+  });
+}
+
+/** Ctrl Z, and either key for doing it again; in a field they belong to what is typed. */
+function undoes(lab: Lab, event: KeyboardEvent): boolean {
+  const key = event.key.toLowerCase();
+  if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== "z" && key !== "y"))
+    return false;
+  if (isTyping(event.target) || document.querySelector("dialog[open]")) return false;
+  if (lab.page.getState().place.type !== "lesson") return false;
+  event.preventDefault();
+  void (key === "y" || event.shiftKey ? lab.interventions.redo() : lab.interventions.undo());
+  return true;
+}
+
+function presetOf(lab: Lab, key: string): ((lab: Lab) => void) | null {
+  const preset = lab.page
+    .getState()
+    .manifest?.presets.find((candidate) => candidate.key?.toLowerCase() === key);
+  return preset ? () => void lab.interventions.preset(preset.id) : null;
+}
+
+/** Returns the node or link that a key applies to: the one that's hovered or has keyboard focus, or else the selected one. */
+function keyTarget(lab: Lab): Target | null {
+  const { pointed, selected } = lab.page.getState();
+  const focused =
+    document.activeElement === clicked ? null : document.activeElement?.getAttribute("data-node");
+  return focused ? { type: "node", id: focused } : (pointed ?? selected);
+}
+
+function crash(lab: Lab): void {
+  const target = keyTarget(lab);
+  if (target?.type === "node")
+    void lab.interventions.tryTo(crashOrRestart(lab.live.getState(), target.id));
+  else lab.notifications.toast("Click a node to crash it, or point at one and press C.");
+}
+
+function cut(lab: Lab): void {
+  const { tool, overTcp } = lab.page.getState();
+  const target = keyTarget(lab);
+  if (target?.type !== "link") return lab.tools.setTool(tool === "cut" ? "point" : "cut");
+  void lab.interventions.tryTo(
+    overTcpIf(overTcp, cutOrHeal(lab.live.getState(), target.from, target.to)),
+  );
+}
+
+/** A frame of another page is no lecture hall: its own page is presented. */
+function present(lab: Lab): void {
+  const { embed, presenter } = lab.page.getState();
+  if (embed === null) lab.page.setState({ presenter: !presenter });
+}
+
+/** Clickers send F5 to begin. A reload in the middle of a lecture helps nobody. */
+function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
+  const { embed, place } = lab.page.getState();
+  if (embed !== null || (place.type !== "lesson" && place.type !== "scenes")) return;
+  event.preventDefault();
+  lab.page.setState({ presenter: true, selected: null });
+  document.documentElement.requestFullscreen?.().catch(() => undefined);
+}
+
+/** One step out of whatever one is in, but never out of a presentation: clickers send Escape, too. */
+function back(lab: Lab): void {
+  const { tool, selected, moreTools } = lab.page.getState();
+  if (tool !== "point") return lab.tools.setTool("point");
+  if (selected) lab.selection.select(null);
+  if (!moreTools) lab.panels.setPanel(null);
+}
+
+/** Letters belong to the field they are typed into. */
+export function isTyping(target: EventTarget | null): boolean {
+  if (!(target instanceof HTMLElement)) return false;
+  if (target.isContentEditable || target.matches("textarea, select")) return true;
+  return (
+    target instanceof HTMLInputElement && !["radio", "checkbox", "range"].includes(target.type)
+  );
+}
+
+/** Space operates what the keyboard stands on; after a click it means play or pause, as everywhere. */
+export function isOperated(target: EventTarget | null): boolean {
+  return (
+    target instanceof HTMLElement &&
+    target.matches("button, a, summary, input, [role=button]") &&
+    target !== clicked
+  );
+}
+
+/** What has the focus because it was clicked. `:focus-visible` cannot tell: the key itself makes it true. */
+let clicked: EventTarget | null = null;
+
+function watchClicks(): void {
+  let pointing = false;
+  const by = (pointer: boolean) => (): void => {
+    pointing = pointer;
+  };
+  window.addEventListener("pointerdown", by(true), true);
+  window.addEventListener("keydown", by(false), true);
+  window.addEventListener("focusin", (event) => {
+    clicked = pointing ? event.target : null;
+  });
+  window.addEventListener("click", (event) => {
+    // A click on what had the focus already.
+    if (event.detail > 0 && document.activeElement?.contains(event.target as Node)) {
+      clicked = document.activeElement;
+    }
+  });
+}

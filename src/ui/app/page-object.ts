@@ -1,0 +1,143 @@
+import type { Lab } from "../store/lab.ts";
+import { asSentence, withLine } from "../store/rejection.ts";
+import type { ClientOperation } from "../../worker/messages/index.ts";
+import type { SearchOptions, SearchResult } from "./search-for-page.ts";
+import { wordingFor } from "../../worker/messages/level.ts";
+
+/** The page's state as plain data. */
+export interface PageState {
+  /** The open lesson; null while none is. */
+  readonly scenario: string | null;
+  readonly seed: number;
+  /** Simulated µs at the playhead. */
+  readonly time: number;
+  readonly nodes: readonly {
+    readonly id: string;
+    readonly role: string;
+    readonly status: "up" | "paused" | "crashed";
+  }[];
+  readonly verdicts: readonly {
+    readonly name: string;
+    readonly verdict: "holds" | "violated" | "unknown";
+  }[];
+  /** The run hash at the playhead. Runs with the same observable behavior have the same hash. */
+  readonly hash: string;
+  /** The last trace event at the playhead. */
+  readonly event: number;
+  readonly playing: boolean;
+}
+
+/** What one may listen to, and the values that are sent. */
+export interface PageEvents {
+  /** The run at the playhead changed. */
+  readonly frame: PageState;
+  /** The run stopped by itself. */
+  readonly alarm: {
+    readonly kind: "violation" | "fault";
+    readonly event: number;
+    readonly sentence: string;
+  };
+  /** A lesson or a shared run was opened. */
+  readonly open: PageState;
+}
+
+/**
+ * `window.netsplit`: the laboratory for lecturers' scripts, embedding pages and tests. Everything that it does to a
+ * run goes through the same script lines as the page's own buttons.
+ */
+export interface PageObject {
+  /** Settles once the first lesson is open. */
+  readonly ready: Promise<void>;
+  /**
+   * Runs script lines (`crash n1; at 5s heal`) at the playhead; lines that set what is chosen before the start (`set servers 3`)
+   * begin a new run. Rejects with the parser's sentence.
+   */
+  do(script: string): Promise<void>;
+  /** Opens a whole script (`scenario cap` is its first line); rejects with a sentence, and what was open stays open. */
+  open(script: string): Promise<void>;
+  state(): PageState;
+  /** Client operations up to the playhead. */
+  history(): Promise<readonly ClientOperation[]>;
+  /**
+   * Looks for a run that breaks a promise under the settings on the stage, as the panel does (`{ seconds: 20, seed: 7 }`);
+   * what it finds is not opened. Rejects with a sentence.
+   */
+  search(options?: SearchOptions): Promise<SearchResult>;
+  /** Goes to a time in simulated µs. */
+  seek(micros: number): Promise<void>;
+  /** One queue entry or intervention on or back. */
+  step(by: 1 | -1): Promise<void>;
+  play(): void;
+  pause(): void;
+  /** Calls `f` from now on; returns what ends it. */
+  on<E extends keyof PageEvents>(event: E, f: (value: PageEvents[E]) => void): () => void;
+}
+
+declare global {
+  interface Window {
+    netsplit: PageObject;
+  }
+}
+
+export function putPageObject(lab: Lab, opened: Promise<unknown>): void {
+  window.netsplit = {
+    ready: opened.then(() => undefined),
+    async do(script) {
+      const refusal = await lab.interventions.act(script);
+      if (refusal) throw new Error(withLine(refusal));
+    },
+    async open(script) {
+      const refusal = await lab.opening.open({ script });
+      if (refusal) throw new Error(asSentence(refusal));
+    },
+    state: () => stateOf(lab),
+    history: () => lab.queries.history(),
+    search: async (options = {}) =>
+      await (await import("./search-for-page.ts")).searchForPage(lab, options),
+    async seek(micros) {
+      if (!Number.isFinite(micros)) throw new TypeError("seek takes a number of simulated µs.");
+      await lab.transport.seek(micros);
+    },
+    step: (by) => lab.transport.step(by),
+    play: () => lab.transport.play(),
+    pause: () => lab.transport.pause(),
+    on(event, f) {
+      const send = f as (value: unknown) => void;
+      if (event === "open") {
+        return lab.page.subscribe((page, before) => {
+          if (page.opened !== before.opened) send(stateOf(lab));
+        });
+      }
+      if (event !== "frame" && event !== "alarm") {
+        throw new Error(`There is no event “${String(event)}”; known: frame, alarm, open.`);
+      }
+      return lab.live.subscribe((run) => {
+        if (event === "frame") send(stateOf(lab));
+        else if (run.breakReason) {
+          const { type, event: at } = run.breakReason;
+          // The public API calls an error "fault".
+          send({
+            kind: type === "error" ? "fault" : type,
+            event: at,
+            sentence: run.breakReason[wordingFor(lab.page.getState().level)],
+          });
+        }
+      });
+    },
+  };
+}
+
+function stateOf(lab: Lab): PageState {
+  const page = lab.page.getState();
+  const run = lab.live.getState();
+  return {
+    scenario: page.manifest?.scenario ?? null,
+    seed: page.seed,
+    time: run.time,
+    nodes: [...run.nodes.values()].map(({ id, view, status }) => ({ id, role: view.role, status })),
+    verdicts: run.verdicts.map(({ id, result }) => ({ name: id, verdict: result.verdict })),
+    hash: run.hash,
+    event: run.event,
+    playing: lab.transport.playing,
+  };
+}

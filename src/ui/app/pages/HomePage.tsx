@@ -1,0 +1,15 @@
+import { BesideHeader } from "../../features/header/BesideHeader.tsx";
+import { Home } from "../../features/home/Home.tsx";
+import { useMedia } from "../use-media.ts";
+import { LiveCluster } from "./LiveCluster.tsx";
+
+/** The beginning of everything: `#/`. */
+export function HomePage() {
+  const narrow = useMedia("(max-width: 760px)");
+  return (
+    <>
+      <BesideHeader />
+      <Home cluster={<LiveCluster narrow={narrow} />} />
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+import { useEffect, useState } from "react";
+import { useStore } from "zustand";
+import { LabContext, useLab, usePage } from "../../features/lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import type { Lab } from "../../store/lab.ts";
+import type { Staged } from "../../store/slices/scene.ts";
+import { StageView } from "../StageView.tsx";
+import styles from "./LiveCluster.module.css";
+
+/** Five servers of which n3 leads, with nobody asking anything. */
+const SCRIPT = ["scenario raft-election", "seed 3", "set workload off", "until 3s", ""].join("\n");
+const PACE = 0.4;
+
+const WIDE = { n1: [57, 34], n2: [72, 18], n3: [87, 38], n4: [82, 80], n5: [62, 76] } as const;
+const NARROW = { n1: [18, 40], n2: [50, 18], n3: [82, 40], n4: [72, 82], n5: [28, 82] } as const;
+
+function stagedAs(places: Readonly<Record<string, readonly [number, number]>>): Staged {
+  return {
+    places: Object.entries(places).map(([id, [x, y]]) => ({ id, x: x / 100, y: y / 100 })),
+    ways: new Set(),
+    span: { from: 0, to: 1 },
+    since: null,
+    rings: "all",
+    light: null,
+    figures: [],
+    shows: null,
+  };
+}
+
+let cluster: Lab | null = null;
+
+/** A real cluster that runs on the first page. The first gesture is the product's own: a line drawn through it. */
+export function LiveCluster({ narrow }: { readonly narrow: boolean }) {
+  const lab = useLab();
+  const dark = usePage((page) => page.dark);
+  const reducedMotion = usePage((page) => page.reducedMotion);
+  const [live] = useState(() => (cluster ??= lab.another()));
+  useEffect(() => {
+    live.page.setState({
+      place: { type: "scenes", lesson: "raft-election", at: null },
+      staged: stagedAs(narrow ? NARROW : WIDE),
+      ...{ dark, reducedMotion, tool: "partition", speed: PACE },
+    });
+  }, [live, narrow, dark, reducedMotion]);
+  useEffect(() => {
+    const begin = async (): Promise<void> => {
+      if (live.page.getState().manifest === null)
+        await live.opening.open({ script: SCRIPT, quiet: true });
+      live.page.setState({ tool: "partition", speed: PACE });
+      live.transport.play();
+    };
+    void begin();
+    return () => live.transport.pause();
+  }, [live]);
+  return (
+    <LabContext value={live}>
+      <div className={styles.stage}>
+        <StageView />
+      </div>
+      <Told live={live} />
+    </LabContext>
+  );
+}
+
+/** What has come of the line, in a sentence, and the way back. */
+function Told({ live }: { readonly live: Lab }) {
+  const caption = useStore(live.page, ({ shown }) => shown.caption?.expert ?? "");
+  const touched = useStore(live.page, ({ shown }) => shown.undo.undo !== null);
+  const cut = useStore(live.page, ({ shown }) => shown.network.partition !== null);
+  if (!touched) return null;
+  return (
+    <p className={styles.told} role="status">
+      {caption}{" "}
+      {cut && (
+        <Button small onClick={() => void live.interventions.tryTo("heal")}>
+          Heal the network
+        </Button>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,17 @@
+import { BesideHeader } from "../../features/header/BesideHeader.tsx";
+import { Reference } from "../../features/reference/Reference.tsx";
+
+interface ReferencePageProps {
+  readonly lesson: string;
+  readonly section: string | null;
+}
+
+/** All about a lesson, for experts: `#/cap/reference`. */
+export function ReferencePage({ lesson, section }: ReferencePageProps) {
+  return (
+    <>
+      <BesideHeader />
+      <Reference key={lesson} lesson={lesson} section={section} />
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+import { Presentation, X } from "lucide-react";
+import { useCallback, useEffect, useState } from "react";
+import { Explain } from "../../features/explain/Explain.tsx";
+import { useLab, usePage } from "../../features/lab-context.ts";
+import { Notice } from "../../features/overlays/Notice.tsx";
+import { Button } from "../../components/Button.tsx";
+import { Transport } from "../../features/playback/PlaybackBar.tsx";
+import { Overlays } from "../Overlays.tsx";
+import { Stages } from "../Stages.tsx";
+import { Clicker } from "./clicker.ts";
+import styles from "./Presenter.module.css";
+import { PresenterTools } from "./PresenterTools.tsx";
+import { StopCaption } from "./StopCaption.tsx";
+import { useLecture } from "./use-lecture.tsx";
+
+/** A pointer this near to the upper edge asks for the tools, in CSS pixels. */
+const EDGE = 12;
+
+/** For the lecture hall: stage, caption and transport alone, in type that grows with the screen; tools when asked for. */
+export function PresenterLayout() {
+  const lab = useLab();
+  const title = usePage((page) => page.card?.title);
+  const [tools, setTools] = useState(false);
+  const [busy, setBusy] = useState(false);
+  const [clicker] = useState(() => new Clicker(lab, setBusy));
+  const hideTools = useCallback(() => setTools(false), []);
+  const lecture = useLecture({
+    "shift+t": { down: () => setTools(!tools) },
+    pagedown: { down: () => clicker.next() },
+    pageup: { down: () => clicker.back() },
+    escape: tools ? { down: hideTools } : null,
+  });
+
+  useEffect(() => clicker.watch(), [clicker]);
+  useEffect(() => {
+    const near = (event: PointerEvent): void => {
+      if (event.clientY <= EDGE) setTools(true);
+    };
+    window.addEventListener("pointermove", near);
+    return () => window.removeEventListener("pointermove", near);
+  }, []);
+
+  return (
+    <div className={styles.presenter}>
+      {tools ? (
+        <PresenterTools onUnused={hideTools}>{lecture.buttons}</PresenterTools>
+      ) : (
+        <Button
+          look="plain"
+          className={styles.show ?? ""}
+          aria-label="Show the tools"
+          aria-keyshortcuts="Shift+T"
+          title="Show the tools (Shift T)"
+          onClick={() => setTools(true)}
+        >
+          <Presentation aria-hidden="true" />
+        </Button>
+      )}
+      <div className={styles.body}>
+        <main className={styles.lab} aria-busy={busy}>
+          <h1 className="hidden">{title}</h1>
+          <Notice />
+          <Stages />
+          <StopCaption />
+          <Transport />
+        </main>
+        {lecture.explained && (
+          <aside aria-label="Explanation" className={styles.reading}>
+            <Button
+              look="plain"
+              className={styles.close ?? ""}
+              aria-label="Close the explanation"
+              onClick={lecture.closeExplanation}
+            >
+              <X aria-hidden="true" />
+            </Button>
+            <Explain caption={false} />
+          </aside>
+        )}
+      </div>
+      <Overlays />
+      {lecture.layers}
+    </div>
+  );
+}

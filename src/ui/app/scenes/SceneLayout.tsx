@@ -1,0 +1,77 @@
+import { useEffect, useState } from "react";
+import { useLab, usePage } from "../../features/lab-context.ts";
+import { Notice } from "../../features/overlays/Notice.tsx";
+import { Toaster } from "../../features/overlays/Toaster.tsx";
+import { SceneCaption } from "../../features/scenes/SceneCaption.tsx";
+import { SceneHeader } from "../../features/scenes/SceneHeader.tsx";
+import { ScenePane } from "../../features/scenes/ScenePane.tsx";
+import styles from "../../features/scenes/Scenes.module.css";
+import type { Route } from "../../store/routes.ts";
+import { readingOf } from "../../store/lesson-player.ts";
+import { useLecture } from "../presenter/use-lecture.tsx";
+import { listenToSceneKeys } from "./keys.ts";
+import { SceneStage } from "./SceneStage.tsx";
+
+interface SceneLayoutProps {
+  readonly place: Extract<Route, { type: "scenes" }>;
+}
+
+/** A lesson as it opens: stage, caption, text, and one button that leads on. Before a class: what the room needs, and large. */
+export function SceneLayout({ place }: SceneLayoutProps) {
+  const lab = useLab();
+  const presenter = usePage((page) => page.presenter);
+  const title = usePage((page) => page.card?.title);
+  const lecture = useLecture({
+    pagedown: { down: () => void readingOf(lab).next() },
+    pageup: { down: () => void readingOf(lab).back() },
+  });
+  // A pointer that was left lying on the caption must not bring the buttons onto the wall.
+  const [pointing, setPointing] = useState(false);
+  useEffect(() => {
+    const reading = readingOf(lab);
+    const { lesson, at } = place;
+    void reading.enter(lesson, at);
+    // A reload comes back to this very beat.
+    const follow = (): void => {
+      if (lab.page.getState().place !== place || reading.state.getState().id !== lesson) return;
+      const hash = reading.link("lecturer");
+      if (hash !== lab.opening.address) lab.opening.replaceAddress(hash);
+    };
+    const listening = [
+      reading.state.subscribe(follow),
+      lab.page.subscribe((page, before) => page.presenter !== before.presenter && follow()),
+    ];
+    return () => {
+      for (const quit of listening) quit();
+      reading.leave();
+    };
+  }, [lab, place]);
+  useEffect(() => listenToSceneKeys(lab, readingOf(lab)), [lab]);
+  useEffect(() => {
+    if (!presenter) return;
+    const stop = new AbortController();
+    for (const type of ["pointermove", "pointerdown", "keydown"])
+      window.addEventListener(type, () => setPointing(type !== "keydown"), { signal: stop.signal });
+    return () => stop.abort();
+  }, [presenter]);
+  return (
+    <div className={styles.scenes} data-presenter={presenter} data-pointing={pointing}>
+      {!presenter && (
+        <SceneHeader onPresent={() => lab.page.setState({ presenter: true, selected: null })} />
+      )}
+      <div className={styles.body}>
+        <main className={styles.main}>
+          {presenter && <h1 className="hidden">{title}</h1>}
+          <Notice />
+          <div id="stage" tabIndex={-1} className={styles.stage}>
+            <SceneStage />
+            <Toaster />
+          </div>
+          <SceneCaption lecture={presenter ? lecture.buttons : null} />
+        </main>
+        <ScenePane brief={presenter && !lecture.explained} />
+      </div>
+      {lecture.layers}
+    </div>
+  );
+}

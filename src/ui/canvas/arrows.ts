@@ -1,0 +1,56 @@
+/** Arrows between nodes that stay: who told whom. */
+import type { Arrow } from "../../worker/messages/frame.ts";
+import type { DrawContext } from "./draw-context.ts";
+import type { Palette } from "./colors.ts";
+import type { Layout } from "./layout.ts";
+import { faint, isWayLit } from "./highlight.ts";
+import type { Scene } from "./scene.ts";
+
+export function drawArrows(
+  ctx: DrawContext,
+  palette: Palette,
+  layout: Layout,
+  { arrows, light }: Pick<Scene, "arrows" | "light">,
+): void {
+  const isIn = ({ from, to }: Arrow): boolean => isWayLit(light, from, to);
+  const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
+  // Two opposite arrows run side by side, or they would look like one with two heads.
+  const draw = (arrow: Arrow, colors: Palette): void =>
+    drawArrow(
+      ctx,
+      colors,
+      layout,
+      arrow,
+      ways.has(`${arrow.to}>${arrow.from}`) ? layout.r * 0.25 : 0,
+    );
+  for (const arrow of arrows) if (!isIn(arrow)) draw(arrow, faint(palette));
+  for (const arrow of arrows) if (isIn(arrow)) draw(arrow, palette);
+}
+
+/** From edge to edge, with its head at the second, and `aside` pixels to its left. */
+function drawArrow(
+  ctx: DrawContext,
+  palette: Palette,
+  layout: Layout,
+  { from, to, tone }: Arrow,
+  aside: number,
+): void {
+  const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
+  if (!a || !b) return;
+  const angle = Math.atan2(b.y - a.y, b.x - a.x);
+  const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
+  const head = Math.max(7, layout.r * 0.42);
+  const [x, y] = [b.x - dx * (b.ring + 3) + dy * aside, b.y - dy * (b.ring + 3) - dx * aside];
+  ctx.strokeStyle = ctx.fillStyle = palette.tone[tone];
+  ctx.lineWidth = Math.max(1.5, layout.r * 0.09);
+  ctx.beginPath();
+  ctx.moveTo(a.x + dx * a.ring + dy * aside, a.y + dy * a.ring - dx * aside);
+  ctx.lineTo(x - dx * head * 0.8, y - dy * head * 0.8);
+  ctx.stroke();
+  ctx.beginPath();
+  ctx.moveTo(x, y);
+  ctx.lineTo(x - head * (dx + dy * 0.42), y - head * (dy - dx * 0.42));
+  ctx.lineTo(x - head * (dx - dy * 0.42), y - head * (dy + dx * 0.42));
+  ctx.closePath();
+  ctx.fill();
+}

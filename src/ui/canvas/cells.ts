@@ -1,0 +1,140 @@
+/** The row of cells under a node: a log, a store's contents. */
+import type { NodeFrame } from "../../worker/messages/frame.ts";
+import { hatch, shortened, type DrawContext } from "./draw-context.ts";
+import { termColor, type Palette } from "./colors.ts";
+import type { Box } from "./geometry.ts";
+import type { Spot } from "./layout.ts";
+
+type Cell = NodeFrame["view"]["cells"][number];
+
+/** The most cells that hang under a node; of more, the last are shown. */
+const CELLS = 8;
+/** A smaller node has no room for any, in pixels of its radius. */
+export const LEAST_WITH_CELLS = 11;
+
+interface PlacedCell extends Box {
+  readonly cell: Cell;
+  readonly text: string;
+}
+
+/** The cells that have room under a node, in a row; their font is set. */
+export function placeCells(
+  ctx: DrawContext,
+  palette: Palette,
+  spot: Spot,
+  cells: readonly Cell[],
+): readonly PlacedCell[] {
+  const high = Math.max(13, spot.r * 0.45);
+  const gap = Math.max(1.5, spot.r * 0.05);
+  const size = Math.max(10, high * 0.64);
+  ctx.font = `700 ${size}px ${palette.text}`;
+  const fit = (wordsOf: (cell: Cell) => string, room: number) => {
+    const shown: { readonly cell: Cell; readonly text: string; readonly width: number }[] = [];
+    let total = 0;
+    for (const cell of cells.slice(-CELLS).toReversed()) {
+      const text = shortened(ctx, wordsOf(cell), room * 0.62);
+      const width = Math.max(high, ctx.measureText(text).width + high * 0.5);
+      if (shown.length > 0 && total + width + gap > room) break;
+      shown.unshift({ cell, text, width });
+      total += width + gap;
+    }
+    return { shown, total };
+  };
+  // With their values, if all of them have room.
+  const whole = cells.some(({ value }) => value !== undefined)
+    ? fit(({ text, value = "" }) => `${text} ${value}`.trim(), spot.r * 4.4)
+    : null;
+  const { shown, total } =
+    whole?.shown.length === cells.length
+      ? whole
+      : fit(({ text }) => text, Math.max(spot.r * 3.5, 104));
+  const top = spot.y + spot.ring + Math.max(5, spot.r * 0.17);
+  const dots = shown.length < cells.length ? high * 0.7 : 0;
+  let next = spot.x - (total - gap + dots) / 2 + dots;
+  return shown.map(({ cell, text, width }) => {
+    const x = next;
+    next += width + gap;
+    return { cell, text, x, y: top, width, height: high };
+  });
+}
+
+/** Draws the row of cells and returns how much room it took. */
+export function drawCells(
+  ctx: DrawContext,
+  palette: Palette,
+  spot: Spot,
+  cells: readonly Cell[],
+  down: boolean,
+): number {
+  const placed = placeCells(ctx, palette, spot, cells);
+  const { font } = ctx;
+  const [{ x, y, height } = { x: 0, y: 0, height: 0 }] = placed;
+  const write = (text: string, at: number, low = 0): void => {
+    ctx.font = font;
+    ctx.textAlign = "center";
+    ctx.textBaseline = "middle";
+    ctx.fillText(text, at, y + height / 2 + low);
+  };
+  if (placed.length < cells.length) {
+    ctx.fillStyle = palette.ink3;
+    write("…", x - height * 0.35 - Math.max(1.5, spot.r * 0.05));
+  }
+  const round = Math.max(2, height * 0.16);
+  for (const one of placed) {
+    drawCell(ctx, palette, one, round, one.cell, down);
+    ctx.fillStyle =
+      one.cell.settled && !down ? termColor(palette, one.cell.epoch).ink : palette.ink;
+    write(one.text, one.x + one.width / 2, height * 0.04);
+  }
+  return y + height - spot.y - spot.ring;
+}
+
+function drawCell(
+  ctx: DrawContext,
+  palette: Palette,
+  box: Box,
+  round: number,
+  cell: Cell,
+  down: boolean,
+): void {
+  const color = termColor(palette, cell.epoch);
+  ctx.beginPath();
+  ctx.roundRect(box.x, box.y, box.width, box.height, round);
+  // Settled: solid. At risk: an outline over a hatched ground. On the disk of a node that is down: faint.
+  ctx.fillStyle = cell.settled && !down ? color.fill : color.faint;
+  ctx.fill();
+  if (!cell.settled) {
+    ctx.save();
+    ctx.beginPath();
+    ctx.roundRect(box.x, box.y, box.width, box.height, round);
+    ctx.clip();
+    ctx.globalAlpha = 0.4;
+    hatch(ctx, box, Math.max(4, box.height * 0.3), color.fill, 1);
+    ctx.restore();
+  }
+  if (!cell.settled || down) {
+    ctx.beginPath();
+    ctx.roundRect(box.x + 0.75, box.y + 0.75, box.width - 1.5, box.height - 1.5, round);
+    ctx.strokeStyle = color.edge;
+    ctx.lineWidth = 1.5;
+    if (!cell.settled) ctx.setLineDash([3, 2]);
+    ctx.stroke();
+    ctx.setLineDash([]);
+  }
+  if (cell.conflict === true) {
+    ctx.beginPath();
+    ctx.roundRect(box.x - 1.5, box.y - 1.5, box.width + 3, box.height + 3, round + 1.5);
+    ctx.strokeStyle = palette.broken;
+    ctx.lineWidth = 2;
+    ctx.stroke();
+    // A corner folded over, so that colour does not say it alone.
+    const fold = box.height * 0.42;
+    ctx.beginPath();
+    ctx.moveTo(box.x + box.width + 1.5 - fold, box.y - 1.5);
+    ctx.lineTo(box.x + box.width + 1.5, box.y - 1.5);
+    ctx.lineTo(box.x + box.width + 1.5, box.y - 1.5 + fold);
+    ctx.closePath();
+    ctx.fillStyle = palette.broken;
+    ctx.fill();
+  }
+}

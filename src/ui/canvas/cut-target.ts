@@ -1,0 +1,26 @@
+/** Which part of a link a knife is over: near an end one direction, in the middle both. Pure. */
+import type { Point } from "./geometry.ts";
+import { nearestOn, type LinkPath } from "./link-paths.ts";
+
+export interface CutTarget {
+  readonly path: LinkPath;
+  /** `there`: from a to b; `back`: from b to a. */
+  readonly way: "both" | "there" | "back";
+}
+
+/** A link shorter than this, in pixels, has no room for three places to aim at. */
+const SHORT = 72;
+
+/** @param oneWay the nearer end even in the middle, as with Shift. */
+export function aimAt(path: LinkPath, at: Point, oneWay: boolean): CutTarget {
+  const { pair } = path;
+  if (!pair.there || !pair.back) return { path, way: pair.there ? "there" : "back" };
+  const { t } = nearestOn(path, at);
+  if (oneWay) return { path, way: t <= 0.5 ? "there" : "back" };
+  if (path.length < SHORT || (t > 1 / 3 && t < 2 / 3)) return { path, way: "both" };
+  return { path, way: t <= 0.5 ? "there" : "back" };
+}
+
+export function sameAim(a: CutTarget | null, b: CutTarget | null): boolean {
+  return a === b || (a !== null && b !== null && a.path === b.path && a.way === b.way);
+}

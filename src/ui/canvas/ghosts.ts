@@ -1,0 +1,78 @@
+/** Lost messages on their way out of the picture. */
+import { isWayLit } from "./highlight.ts";
+import type { Plan } from "./plan.ts";
+import { pathBetween } from "./plan.ts";
+import { fadeStep, onLane, type Ghost } from "./messages.ts";
+import type { DroppedMessage, Scene } from "./scene.ts";
+
+/** How long a lost message is seen dying, in ms of wall time. */
+const DYING = 900;
+/** While paused a loss stays in sight so long, in simulated µs. */
+const RECENT = 150_000;
+
+/** Remembers when each loss was first seen: dying takes wall time, however slowly the run goes. */
+export class DropAnimations {
+  private readonly seen = new Map<DroppedMessage, number>();
+
+  notice(dropped: readonly DroppedMessage[], now: number): void {
+    for (const one of dropped) if (!this.seen.has(one)) this.seen.set(one, now);
+    if (this.seen.size === dropped.length) return;
+    const still = new Set(dropped);
+    for (const one of this.seen.keys()) if (!still.has(one)) this.seen.delete(one);
+  }
+
+  /** Those that are still to be seen. */
+  ghosts(scene: Scene, plan: Plan, now: number): Ghost[] {
+    const ghosts: Ghost[] = [];
+    for (const [dropped, seen] of this.seen) {
+      const age = scene.time - dropped.time;
+      const stays = !scene.playing && age >= 0 && (dropped.reason === null || age <= RECENT);
+      const faded = stays ? 0 : (now - seen) / DYING;
+      // A loss of the future, after a jump back, has not happened yet.
+      if (faded >= 1 || age < 0) continue;
+      const { from, to } = dropped.packet;
+      if (dropped.reason === null && !isWayLit(scene.light, from, to)) continue;
+      const ghost = ghostOf(dropped, plan, scene.reducedMotion ? 0 : Math.max(0, faded), !stays);
+      if (ghost) ghosts.push(ghost);
+    }
+    return ghosts;
+  }
+}
+
+function ghostOf(
+  dropped: DroppedMessage,
+  plan: Plan,
+  faded: number,
+  fading: boolean,
+): Ghost | null {
+  const { packet, reason } = dropped;
+  const path = pathBetween(plan, packet.from, packet.to);
+  if (!path) return null;
+  // Not quite at the ends, where the node would hide it.
+  const at = Math.min(0.97, Math.max(0.03, dropped.at));
+  const place = onLane(path, packet.from, at, plan.layout.r * 0.1);
+  return {
+    faded,
+    fading,
+    reason,
+    mark: {
+      id: packet.id,
+      from: packet.from,
+      to: packet.to,
+      glyph: packet.view.glyph,
+      tone: packet.view.tone,
+      label: packet.view.label,
+      x: place.at.x,
+      y: place.at.y,
+      dx: place.heading.x,
+      dy: place.heading.y,
+      come: at * path.length,
+      waits: null,
+    },
+  };
+}
+
+/** Equal when ghosts are drawn alike: they fade in few steps. */
+export function fingerprintOf(ghosts: readonly Ghost[]): string {
+  return ghosts.map((ghost) => `${ghost.mark.id}:${fadeStep(ghost)}`).join(" ");
+}

@@ -1,0 +1,87 @@
+/** What lies under the pointer. */
+import { quadtree } from "d3";
+import type { Point } from "./geometry.ts";
+import { distance } from "./geometry.ts";
+import type { Layout, Spot } from "./layout.ts";
+import { distanceToPath, type LinkPath } from "./link-paths.ts";
+import type { Target } from "./scene.ts";
+
+/** Something small that can be pointed at by its middle: a message, alive or dying. */
+export interface HitPoint extends Point {
+  readonly id: number;
+}
+
+/** A finger is thicker than a mouse. */
+export interface Reach {
+  readonly hitPoint: number;
+  readonly node: number;
+  readonly link: number;
+}
+
+export const MOUSE: Reach = { hitPoint: 11, node: 3, link: 8 };
+export const FINGER: Reach = { hitPoint: 20, node: 10, link: 17 };
+
+/** The message nearest to a point, no farther than the reach. */
+export function nearestHitPoint(
+  p: Point,
+  hitPoints: readonly HitPoint[],
+  reach: number,
+): HitPoint | undefined {
+  return quadtree<HitPoint>(
+    [...hitPoints],
+    (hitPoint) => hitPoint.x,
+    (hitPoint) => hitPoint.y,
+  ).find(p.x, p.y, reach);
+}
+
+/** The node whose body, ring included, is nearest to a point. */
+export function nearestNode(p: Point, layout: Layout, reach: number): Spot | undefined {
+  let best: Spot | undefined;
+  let least = reach;
+  for (const spot of layout.spots.values()) {
+    const away = distance(p, spot) - spot.ring;
+    if (away <= least) [best, least] = [spot, away];
+  }
+  return best;
+}
+
+export function nearestPath(
+  p: Point,
+  paths: Iterable<LinkPath>,
+  reach: number,
+): LinkPath | undefined {
+  let best: LinkPath | undefined;
+  let least = reach;
+  for (const path of paths) {
+    const away = distanceToPath(p, path);
+    if (away <= least) [best, least] = [path, away];
+  }
+  return best;
+}
+
+/** A node's inside first, then messages, then the rim of nodes, then links. */
+export function hit(
+  p: Point,
+  things: {
+    readonly layout: Layout;
+    readonly hitPoints: readonly HitPoint[];
+    readonly paths: Iterable<LinkPath>;
+  },
+  reach: Reach,
+): Target | null {
+  const node = nearestNode(p, things.layout, reach.node);
+  if (node && distance(p, node) < node.r * 0.85) return { type: "node", id: node.id };
+  const hitPoint = nearestHitPoint(p, things.hitPoints, reach.hitPoint);
+  if (hitPoint) return { type: "message", id: hitPoint.id };
+  if (node) return { type: "node", id: node.id };
+  const path = nearestPath(p, things.paths, reach.link);
+  return path ? { type: "link", from: path.pair.a, to: path.pair.b } : null;
+}
+
+export function sameTarget(a: Target | null, b: Target | null): boolean {
+  if (a === b) return true;
+  if (a === null || b === null) return false;
+  if (a.type === "link" && b.type === "link") return a.from === b.from && a.to === b.to;
+  if (a.type === "link" || b.type === "link") return false;
+  return a.type === b.type && a.id === b.id;
+}

@@ -1,0 +1,272 @@
+/** What a hand does on the stage, with each tool: cuts, partitions, and messages that are taken and moved. */
+import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
+import { aimAt, sameAim, type CutTarget } from "./cut-target.ts";
+import { cutOrHeal, partitionBy, underKnife } from "./gesture-lines.ts";
+import type { Box, Point } from "./geometry.ts";
+import { dragStateOf, intentOf, type DragState, type Intent } from "./grab.ts";
+import { progressAt } from "./messages.ts";
+import { nameOf } from "./link-paths.ts";
+import type { Moment, Stroke } from "./renderer.ts";
+import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
+import type { Scene, StageHandlers, Target } from "./scene.ts";
+import { extensions } from "./stroke.ts";
+
+/** The stage as hands need it. */
+export interface Held {
+  readonly root: HTMLElement;
+  readonly handlers: StageHandlers;
+  readonly scene: Scene | null;
+  readonly plan: Plan | null;
+  box(): Box;
+  /** What lies at this point, messages included unless `skipMessages` is set. */
+  under(at: Point, touch: boolean, skipMessages?: boolean): Target | null;
+  point(target: Target | null): void;
+  /** A sentence at the stage's edge; an empty one takes it away. */
+  hint(text: string): void;
+  /** The hand has moved: the picture changes although the scene does not. */
+  redraw(): void;
+  /** The picture may be a frame behind: the hand takes what is there now. */
+  catchUp(): void;
+}
+
+/** How far a key moves a message, as a share of its way. */
+const NUDGE = 0.1;
+/** A knife that crosses more links than this was meant as a partition. */
+const KNIFE = 60;
+
+/** With more nodes than this, a stroke may start on a node. */
+const PACKED = 30;
+
+const MESSAGE_KEYS: Readonly<Record<string, string>> = {
+  d: "deliver",
+  delete: "drop",
+  backspace: "drop",
+  "2": "duplicate",
+};
+
+export class Hands {
+  private stroke: Stroke | null = null;
+  private dragState: DragState | null = null;
+  private intent: Intent | null = null;
+  private aim: CutTarget | null = null;
+  /** Lets the run continue after a held message is released. */
+  private resume: (() => void) | null = null;
+  /** Where the last key put a message, in per cent of its way, and how the message was then. */
+  private nudged: { readonly packet: PacketFrame; readonly to: number } | null = null;
+
+  constructor(private readonly stage: Held) {}
+
+  /** What of the hand is to be seen. */
+  get shown(): Pick<Moment, "stroke" | "grab" | "aim"> {
+    const { stroke, dragState, intent, aim } = this;
+    return { stroke, aim, grab: dragState && intent ? { dragState, intent } : null };
+  }
+
+  /** Another scene: what the hand held may be gone. */
+  update(scene: Scene, before: Scene | null): void {
+    if (before?.tool !== scene.tool) this.aim = null;
+    if (this.dragState && scene.packets.get(this.dragState.packet.id) !== this.dragState.packet)
+      this.letGo();
+  }
+
+  private letGo(): void {
+    if (this.intent) this.stage.hint("");
+    this.dragState = null;
+    this.intent = null;
+    delete this.stage.root.dataset["hand"];
+    this.stage.redraw();
+  }
+
+  hover(target: Target | null, at: Point | null): void {
+    this.stage.point(target);
+    const path = this.stage.plan ? pathOfTarget(this.stage.plan, target) : undefined;
+    const aim = path && at && this.stage.scene?.tool === "cut" ? aimAt(path, at, false) : null;
+    if (sameAim(aim, this.aim)) return;
+    this.aim = aim;
+    this.stage.redraw();
+  }
+
+  /** Returns what a click here acts on. With the `direct` tool, a click on a passing message counts as a click on its link. */
+  clickTarget(at: Point, touch: boolean): Target | null {
+    const { scene, plan } = this.stage;
+    const target = this.stage.under(at, touch, scene?.tool === "cut");
+    if (scene?.tool !== "direct" || target?.type !== "message" || !plan) return target;
+    const packet = scene.packets.get(target.id);
+    if (packet?.waits === "hand") return target;
+    const pair = packet && pathBetween(plan, packet.from, packet.to)?.pair;
+    const link: Target | null = pair ? { type: "link", from: pair.a, to: pair.b } : null;
+    return this.stage.under(at, touch, true) ?? link;
+  }
+
+  click(at: Point, touch: boolean, shift: boolean): void {
+    const { scene, plan } = this.stage;
+    if (!scene || !plan) return;
+    if (scene.tool === "partition")
+      return this.stage.hint("Drag between nodes, or circle a group.");
+    const target = this.clickTarget(at, touch);
+    const path = pathOfTarget(plan, target);
+    if (path && (scene.tool === "cut" || (scene.tool === "direct" && shift)))
+      this.cut(aimAt(path, at, shift));
+    else this.act(target);
+  }
+
+  /** A node, link, or message button was activated by a keyboard or a screen reader. */
+  activate(target: Target, shift: boolean): void {
+    const { scene, plan } = this.stage;
+    const path = plan ? pathOfTarget(plan, target) : undefined;
+    if (path && (scene?.tool === "cut" || (scene?.tool === "direct" && shift)))
+      this.cut({ path, way: shift ? "there" : "both" });
+    else this.act(target);
+  }
+
+  private act(target: Target | null): void {
+    const { scene, handlers } = this.stage;
+    const action = target && scene?.tool === "direct" ? handlers.clickAction?.(target) : null;
+    if (action) handlers.act(action.line);
+    else handlers.select(target);
+  }
+
+  menu(at: Point, touch: boolean, client: Point): boolean {
+    const held: Target | null = this.dragState && { type: "message", id: this.dragState.packet.id };
+    const target = held ?? this.stage.under(at, touch, touch);
+    if (!target) return false;
+    // The run stays paused, or the message would arrive while its menu is open.
+    if (target.type === "message" && !held) this.stage.handlers.hold();
+    this.resume = null;
+    this.stage.handlers.menu(target, client);
+    return true;
+  }
+
+  draws(at: Point): boolean {
+    const tool = this.stage.scene?.tool ?? "point";
+    if (tool !== "direct") return tool !== "point";
+    // A large cluster leaves hardly any empty canvas to start from.
+    const isPacked = this.stage.scene!.nodes.size > PACKED;
+    return isPacked || this.stage.under(at, false, true)?.type !== "node";
+  }
+
+  take(at: Point, touch: boolean): boolean {
+    const { scene, plan } = this.stage;
+    if (!scene || !plan || scene.tool === "cut" || scene.tool === "partition") return false;
+    this.stage.catchUp();
+    // While messages are moving, a finger's wide reach would catch one at the start of most strokes.
+    const target = this.stage.under(at, touch && !scene.playing);
+    if (target?.type !== "message") return false;
+    const packet = scene.packets.get(target.id);
+    const path = packet && pathBetween(plan, packet.from, packet.to);
+    if (!packet || !path || !isInReach(packet)) return false;
+    this.resume = this.stage.handlers.hold();
+    this.dragState = dragStateOf(packet, path, at, scene.time, plan.layout);
+    return true;
+  }
+
+  drag(at: Point, copy: boolean): void {
+    const { dragState } = this;
+    const { plan, scene } = this.stage;
+    if (!dragState || !plan || !scene) return;
+    if (!this.intent) {
+      this.stage.hint(
+        "Slide it along the link to delay it, pull it off to drop it, or drag it to ×2.",
+      );
+    }
+    this.intent = this.intended(dragState, at, copy, plan, scene);
+    // Tests read here what the hand would do: on the canvas it is only a picture.
+    this.stage.root.dataset["hand"] = this.intent.action ?? "";
+    this.stage.redraw();
+  }
+
+  release(at: Point | null, copy: boolean): void {
+    const { dragState } = this;
+    const { plan, scene } = this.stage;
+    const intent =
+      dragState && at && plan && scene && this.intended(dragState, at, copy, plan, scene);
+    this.letGo();
+    if (intent && intent.action !== null) this.stage.handlers.act(intent.action);
+    this.resume?.();
+    this.resume = null;
+  }
+
+  /** The keys of a message's handle: what a hand can do to it, without dragging. Whether the key means anything. */
+  messageKey(target: Target, event: KeyboardEvent): boolean {
+    const { scene } = this.stage;
+    const packet = target.type === "message" ? scene?.packets.get(target.id) : undefined;
+    if (!scene || !packet) return false;
+    const name = `m${packet.id}`;
+    const by = event.shiftKey ? { ArrowLeft: -NUDGE, ArrowRight: NUDGE }[event.key] : undefined;
+    if (by !== undefined) {
+      // A key pressed again before the first press shows goes on from where that one leads.
+      const { nudged } = this;
+      const from =
+        nudged?.packet === packet ? nudged.to : progressAt(packet, scene.time, null) * 100;
+      const to = Math.round(from + by * 100);
+      this.nudged = { packet, to };
+      this.stage.handlers.act(to >= 100 ? `deliver ${name}` : `move ${name} ${Math.max(0, to)}%`);
+      return true;
+    }
+    const action = MESSAGE_KEYS[event.key.toLowerCase()];
+    if (action === undefined) return false;
+    this.stage.handlers.act(`${action} ${name}`);
+    return true;
+  }
+
+  sketch(points: readonly Point[] | null): void {
+    const { plan, scene } = this.stage;
+    this.stroke = points && plan && scene ? this.previewed(points, plan, scene) : null;
+    this.stage.redraw();
+  }
+
+  drawn(points: readonly Point[], shift: boolean): void {
+    const { scene, plan } = this.stage;
+    if (!scene || !plan) return;
+    if (scene.tool === "cut") this.slash(points, plan, scene.overTcp ? "stall" : "cut");
+    else {
+      const within = shift || scene.divide ? scene.network.partition : null;
+      const action = partitionBy(points, plan, this.stage.box(), within, scene.overTcp);
+      if (action === null)
+        this.stage.hint("All the nodes are on one side of that line. Draw it between them.");
+      else this.stage.handlers.act(action);
+    }
+  }
+
+  private cut(aim: CutTarget): void {
+    const { plan, scene, handlers } = this.stage;
+    handlers.act(cutOrHeal(aim, plan?.states.get(aim.path.pair.key), scene?.overTcp));
+  }
+
+  private intended(
+    dragState: DragState,
+    at: Point,
+    copy: boolean,
+    plan: Plan,
+    scene: Scene,
+  ): Intent {
+    const { time, packets, network } = scene;
+    return intentOf(dragState, at, copy, {
+      time,
+      layout: plan.layout,
+      packets: packets.values(),
+      network,
+    });
+  }
+
+  /** What the line would do if the hand stopped here. */
+  private previewed(points: readonly Point[], plan: Plan, scene: Scene): Stroke | null {
+    if (scene.tool === "point") return null;
+    return scene.tool === "cut"
+      ? { tool: "cut", points: [...points], cuts: underKnife(points, plan), onwards: [] }
+      : {
+          tool: "partition",
+          points: [...points],
+          cuts: [],
+          onwards: extensions(points, this.stage.box()),
+        };
+  }
+
+  private slash(points: readonly Point[], plan: Plan, verb: "cut" | "stall"): void {
+    const crossed = underKnife(points, plan);
+    if (crossed.length > KNIFE)
+      this.stage.hint(`That crosses ${crossed.length} links. Draw a partition instead.`);
+    else if (crossed.length === 0) this.stage.hint("That line didn’t cross a working link.");
+    else for (const { pair } of crossed) this.stage.handlers.act(`${verb} ${nameOf(pair)}`);
+  }
+}

@@ -1,0 +1,347 @@
+/** Links: hairlines while they are whole, and unmistakable when they are not. */
+import type { NetworkFrame } from "../../worker/messages/frame.ts";
+import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
+import type { Palette } from "./colors.ts";
+import type { Box, Point } from "./geometry.ts";
+import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "./link-paths.ts";
+
+/** Draws the links of the ground: batched by look, one path a look. */
+export function drawLinks(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  paths: readonly LinkPath[],
+  states: ReadonlyMap<string, PairState>,
+): void {
+  const plain: LinkPath[] = [];
+  const altered: LinkPath[] = [];
+  const clients: LinkPath[] = [];
+  const parted: LinkPath[] = [];
+  const dead: LinkPath[] = [];
+  const stalled: LinkPath[] = [];
+  const halves: { readonly path: LinkPath; readonly state: PairState }[] = [];
+  for (const path of paths) {
+    const state = states.get(path.pair.key);
+    if (state?.stalled && isCut(path.pair, state)) stalled.push(path);
+    else if (state && isCut(path.pair, state)) (state.parted ? parted : dead).push(path);
+    else if (state && (state.cutThere || state.cutBack)) halves.push({ path, state });
+    else if (state && state.altered !== null) altered.push(path);
+    else (path.pair.client ? clients : plain).push(path);
+  }
+  const thin = Math.max(1, Math.min(2, r * 0.034));
+  ctx.lineCap = "butt";
+  stroke(ctx, plain, palette.hairline, thin * (paths.length > 150 ? 0.6 : 1), []);
+  stroke(ctx, altered, palette.unknown, thin * 1.3, [9, 3.5]);
+  ctx.globalAlpha = clients.length > 8 ? 0.42 : 0.7;
+  stroke(ctx, clients, palette.tone.client, thin, [4, 4]);
+  ctx.globalAlpha = parted.length > 150 ? 0.22 : 0.6;
+  ctx.lineCap = "round";
+  stroke(ctx, parted, palette.broken, thin, [0.5, 5.5]);
+  ctx.globalAlpha = 1;
+  stroke(ctx, dead, palette.broken, thin * 1.6, [0.5, 6]);
+  const single = stalled.filter(({ pair }) => !states.get(pair.key)!.parted);
+  ctx.globalAlpha = stalled.length > 150 ? 0.22 : 0.8;
+  stroke(ctx, stalled, palette.unknown, thin * 1.4, [0.5, 5.5]);
+  ctx.globalAlpha = 1;
+  if (single.length <= 60)
+    for (const path of single) hourglass(ctx, palette, r, pointOn(path, path.anchor));
+  for (const path of [...plain, ...clients, ...altered]) drawDirection(ctx, palette, r, path);
+  for (const { path, state } of halves) drawHalf(ctx, palette, r, path, state);
+  if (dead.length <= 60)
+    for (const path of dead)
+      scissors(ctx, palette, r, pointOn(path, path.anchor), headingOn(path, path.anchor));
+  for (const path of paths) {
+    const state = states.get(path.pair.key);
+    if (!state) continue;
+    if (paths.length <= 120) drawGates(ctx, palette, r, path, state, paths.length > 16);
+    if (state.altered === null || isCut(path.pair, state)) continue;
+    drawAltered(ctx, palette, r, path, altered.length <= FEW_ALTERED ? state.altered : null);
+  }
+}
+
+function stroke(
+  ctx: DrawContext,
+  paths: readonly LinkPath[],
+  color: string,
+  width: number,
+  dash: number[],
+): void {
+  if (paths.length === 0) return;
+  ctx.beginPath();
+  for (const path of paths) trace(ctx, path);
+  ctx.strokeStyle = color;
+  ctx.lineWidth = width;
+  ctx.setLineDash(dash);
+  ctx.stroke();
+  ctx.setLineDash([]);
+}
+
+/** Adds a link's way to the path. */
+export function trace(ctx: DrawContext, path: LinkPath): void {
+  ctx.moveTo(path.from.x, path.from.y);
+  if (path.bent) ctx.quadraticCurveTo(path.over.x, path.over.y, path.to.x, path.to.y);
+  else ctx.lineTo(path.to.x, path.to.y);
+}
+
+/** An arrow at the receiver of a link that leads one way only. */
+function drawDirection(ctx: DrawContext, palette: Palette, r: number, path: LinkPath): void {
+  const { pair } = path;
+  if (pair.there === pair.back) return;
+  const tip = pointOn(path, pair.there ? 1 : 0);
+  const color = pair.client ? palette.tone.client : palette.ink3;
+  arrow(ctx, tip, heading(path, 1, pair.there), Math.max(8, r * 0.24), color, true);
+}
+
+/** A point beside the way: to the right of who travels in the given direction. */
+function beside(path: LinkPath, t: number, there: boolean, by: number): Point {
+  const p = pointOn(path, t);
+  const h = headingOn(path, t);
+  const side = there ? by : -by;
+  return { x: p.x - h.y * side, y: p.y + h.x * side };
+}
+
+/** One direction lives, the other ends at a bar: each gets its own lane with an arrow. */
+function drawHalf(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  path: LinkPath,
+  state: PairState,
+): void {
+  const lane = Math.max(3, r * 0.11);
+  const head = Math.max(5, r * 0.17);
+  const color = state.stalled ? palette.unknown : palette.broken;
+  for (const there of [true, false]) {
+    if (there ? !path.pair.there : !path.pair.back) continue;
+    const cut = there ? state.cutThere : state.cutBack;
+    // Along the direction of travel: 0 at the sender.
+    const at = (t: number): Point => beside(path, there ? t : 1 - t, there, lane);
+    const sketch = (from: number, to: number): void => {
+      ctx.beginPath();
+      const steps = path.bent ? 8 : 1;
+      for (let i = 0; i <= steps; i++) {
+        const p = at(from + ((to - from) * i) / steps);
+        if (i === 0) ctx.moveTo(p.x, p.y);
+        else ctx.lineTo(p.x, p.y);
+      }
+    };
+    ctx.lineCap = "round";
+    if (!cut) {
+      sketch(0, 1);
+      ctx.strokeStyle = palette.ink3;
+      ctx.lineWidth = Math.max(1.2, r * 0.038);
+      ctx.stroke();
+      arrow(ctx, at(1), heading(path, 1, there), head, palette.ink3, true);
+      continue;
+    }
+    const stop = 0.44;
+    sketch(0, stop);
+    ctx.strokeStyle = color;
+    ctx.lineWidth = Math.max(1.8, r * 0.055);
+    ctx.stroke();
+    const h = heading(path, stop, there);
+    const bar = at(stop);
+    const half = Math.max(5, r * 0.17);
+    ctx.beginPath();
+    ctx.moveTo(bar.x - h.y * half, bar.y + h.x * half);
+    ctx.lineTo(bar.x + h.y * half, bar.y - h.x * half);
+    ctx.lineWidth = Math.max(2.4, r * 0.075);
+    ctx.stroke();
+    sketch(stop + 0.14, 1);
+    ctx.setLineDash([0.5, 6]);
+    ctx.lineWidth = Math.max(1.4, r * 0.045);
+    ctx.stroke();
+    ctx.setLineDash([]);
+    arrow(ctx, at(1), heading(path, 1, there), head, color, false);
+  }
+  if (state.stalled) hourglass(ctx, palette, r, pointOn(path, 0.5));
+  ctx.lineCap = "butt";
+}
+
+function heading(path: LinkPath, t: number, there: boolean): Point {
+  const h = headingOn(path, there ? t : 1 - t);
+  return there ? h : { x: -h.x, y: -h.y };
+}
+
+function arrow(
+  ctx: DrawContext,
+  tip: Point,
+  h: Point,
+  size: number,
+  color: string,
+  full: boolean,
+): void {
+  const wing = size * 0.55;
+  ctx.beginPath();
+  ctx.moveTo(tip.x - h.x * size - h.y * wing, tip.y - h.y * size + h.x * wing);
+  ctx.lineTo(tip.x, tip.y);
+  ctx.lineTo(tip.x - h.x * size + h.y * wing, tip.y - h.y * size - h.x * wing);
+  if (full) {
+    ctx.closePath();
+    ctx.fillStyle = color;
+    ctx.fill();
+  } else {
+    ctx.strokeStyle = color;
+    ctx.lineWidth = Math.max(1.4, size * 0.22);
+    ctx.stroke();
+  }
+}
+
+/** Scissors on a plate that interrupts the link. */
+function scissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
+  const size = Math.max(7, Math.min(14, r * 0.24));
+  ctx.save();
+  ctx.translate(p.x, p.y);
+  ctx.beginPath();
+  circle(ctx, 0, 0, size * 1.15);
+  ctx.fillStyle = palette.surface;
+  ctx.fill();
+  ctx.strokeStyle = palette.broken;
+  ctx.lineWidth = 1.2;
+  ctx.stroke();
+  // The blades open across the link.
+  ctx.rotate(Math.atan2(h.y, h.x) - Math.PI / 2);
+  ctx.beginPath();
+  const eye = size * 0.22;
+  ctx.moveTo(size * 0.66, -size * 0.42);
+  ctx.lineTo(-size * 0.34, size * 0.22);
+  ctx.moveTo(size * 0.66, size * 0.42);
+  ctx.lineTo(-size * 0.34, -size * 0.22);
+  circle(ctx, -size * 0.52, size * 0.34, eye);
+  circle(ctx, -size * 0.52, -size * 0.34, eye);
+  ctx.lineWidth = Math.max(1.2, size * 0.15);
+  ctx.lineCap = "round";
+  ctx.stroke();
+  ctx.restore();
+}
+
+/** An hourglass on a plate that interrupts the link: what is sent waits. */
+function hourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: Point): void {
+  const size = Math.max(7, Math.min(14, r * 0.24));
+  ctx.beginPath();
+  circle(ctx, x, y, size * 1.15);
+  ctx.fillStyle = palette.surface;
+  ctx.fill();
+  ctx.strokeStyle = palette.unknown;
+  ctx.lineWidth = 1.2;
+  ctx.stroke();
+  const [wide, high] = [size * 0.42, size * 0.58];
+  ctx.beginPath();
+  ctx.moveTo(x - wide, y - high);
+  ctx.lineTo(x + wide, y - high);
+  ctx.lineTo(x - wide, y + high);
+  ctx.lineTo(x + wide, y + high);
+  ctx.closePath();
+  ctx.lineWidth = Math.max(1.2, size * 0.15);
+  ctx.lineJoin = "round";
+  ctx.stroke();
+}
+
+/** A held direction ends at a gate before its receiver: two bars, or one where there are many. */
+function drawGates(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  path: LinkPath,
+  state: PairState,
+  sparing: boolean,
+): void {
+  const half = Math.max(4, r * 0.15);
+  for (const there of [true, false]) {
+    if (!(there ? state.heldThere && path.pair.there : state.heldBack && path.pair.back)) continue;
+    const t = there ? 1 : 0;
+    const h = headingOn(path, t);
+    ctx.beginPath();
+    for (const back of sparing ? [0] : [0, 4]) {
+      const by = there ? -back : back;
+      const p = { x: pointOn(path, t).x + h.x * by, y: pointOn(path, t).y + h.y * by };
+      ctx.moveTo(p.x - h.y * half, p.y + h.x * half);
+      ctx.lineTo(p.x + h.y * half, p.y - h.x * half);
+    }
+    ctx.strokeStyle = palette.act;
+    ctx.lineWidth = 1.8;
+    ctx.stroke();
+  }
+}
+
+/** Where the words beside a changed link stand. */
+export function alteredPlate(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  path: LinkPath,
+  text: string,
+): { readonly box: Box; readonly font: string } {
+  const letters = Math.max(10, Math.min(15, r * 0.24));
+  const font = `450 ${letters}px ${palette.mono}`;
+  ctx.font = font;
+  const width = Math.ceil(ctx.measureText(text).width + letters);
+  const height = Math.ceil(letters * 1.7);
+  const p = pointOn(path, path.anchor);
+  return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
+}
+
+/** When more links are changed than this, their words would cover the stage: a mark on each has to do. */
+export const FEW_ALTERED = 6;
+
+/** A small wave where hands have changed latency, loss or order, and what they made of it. */
+function drawAltered(
+  ctx: DrawContext,
+  palette: Palette,
+  r: number,
+  path: LinkPath,
+  text: string | null,
+): void {
+  const p = pointOn(path, path.anchor);
+  const size = Math.max(6, Math.min(11, r * 0.19));
+  if (text !== null) {
+    const { box, font } = alteredPlate(ctx, palette, r, path, text);
+    drawLabel(ctx, palette, box, text, {
+      font,
+      ink: palette.ink2,
+      edge: palette.unknown,
+      round: 5,
+    });
+  }
+  ctx.beginPath();
+  circle(ctx, p.x, p.y, size);
+  ctx.fillStyle = palette.surface;
+  ctx.fill();
+  ctx.strokeStyle = palette.unknown;
+  ctx.lineWidth = 1.2;
+  ctx.stroke();
+  ctx.beginPath();
+  ctx.moveTo(p.x - size * 0.55, p.y);
+  ctx.bezierCurveTo(
+    p.x - size * 0.2,
+    p.y - size * 0.8,
+    p.x + size * 0.2,
+    p.y + size * 0.8,
+    p.x + size * 0.55,
+    p.y,
+  );
+  ctx.lineWidth = 1.5;
+  ctx.stroke();
+}
+
+/** What to say of a link that is pointed at: its latency, and whatever is not usual. */
+export function conditionsText(network: NetworkFrame, from: string, to: string): string | null {
+  const describe = (one: NetworkFrame["conditions"][number] | undefined): string | null => {
+    if (!one) return null;
+    const parts = [one.latency.replace("..", "–")];
+    if (one.loss > 0) parts.push(`${percent(one.loss)} loss`);
+    if (one.duplication > 0) parts.push(`${percent(one.duplication)} duplicated`);
+    if (one.order === "fifo") parts.push("FIFO");
+    return parts.join(", ");
+  };
+  const find = (a: string, b: string): NetworkFrame["conditions"][number] | undefined =>
+    network.conditions.find((one) => one.from === a && one.to === b);
+  const there = describe(find(from, to));
+  const back = describe(find(to, from));
+  if (there === null || back === null || there === back) return there ?? back;
+  return `${from}→${to} ${there}; ${to}→${from} ${back}`;
+}
+
+function percent(share: number): string {
+  return `${Math.round(share * 100)}%`;
+}

@@ -1,0 +1,351 @@
+/**
+ * The stage: a canvas that shows a scene and a layer of real buttons over it. `mountStage(element, handlers, taps)` puts it
+ * into an element, `update(scene)` shows a scene, `destroy()` takes it away. It draws only when something changed.
+ */
+import type { Box, Point } from "./geometry.ts";
+import { listen, type Gestures } from "./gestures.ts";
+import { Handles, handlesOf } from "./handles.ts";
+import { Hands, type Held } from "./interactions.ts";
+import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
+import { Painter } from "./painter.ts";
+import type { Zoom } from "./renderer.ts";
+import { headingOn, nearestOn, pointOn } from "./link-paths.ts";
+import { pathOfTarget, Planner, type Plan } from "./plan.ts";
+import type { Scene, Stage, StageHandlers, Taps, Target } from "./scene.ts";
+import styles from "./stage.module.css";
+import { Tooltip, type Anchor } from "./tooltip.ts";
+import type { Zooming } from "./zooming.ts";
+
+/** Handles follow a running scene at this distance, in ms. */
+const HANDLES = 130;
+/** So long a hint is to be read, in ms. */
+const HINT = 4_000;
+
+const KEYS =
+  "Arrow keys move. Shift+↓ switches between nodes, links, and messages. The Menu key lists actions.";
+
+const UP: Point = { x: 0, y: -1 };
+
+/** The smallest letters that the stage draws, in px, and what the last row of a hall can read, as a share of the screen's height. */
+const SMALLEST_TYPE = 10;
+const LEGIBLE = 0.025;
+
+/** Puts a stage into an element, which it fills. */
+export function mountStage(element: HTMLElement, handlers: StageHandlers, taps: Taps): Stage {
+  return new MountedStage(element, handlers, taps);
+}
+
+class MountedStage implements Stage, Held {
+  readonly root = document.createElement("div");
+  scene: Scene | null = null;
+  plan: Plan | null = null;
+  private readonly hands = new Hands(this);
+  private readonly painter: Painter;
+  private readonly note = document.createElement("div");
+  /** What the sign under the pointer means. */
+  private readonly meaning = document.createElement("div");
+  private readonly tooltip: Tooltip;
+  private readonly resetView = document.createElement("button");
+  private readonly handles: Handles;
+  private readonly gestures: Gestures;
+  private readonly planner = new Planner();
+  private readonly observer: ResizeObserver;
+  private readonly stop = new AbortController();
+
+  private width = 0;
+  private height = 0;
+  private zoom: Zoom = { k: 1, x: 0, y: 0 };
+  /** A projected stage is laid out so many times smaller, and drawn so many times larger. It is a part of `zoom`. */
+  private magnified = 1;
+  private zooming: Zooming | null = null;
+  private handlesAt = -Infinity;
+  private handlesDue: ReturnType<typeof setTimeout> | undefined;
+  private hintDue: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    element: HTMLElement,
+    readonly handlers: StageHandlers,
+    taps: Taps,
+  ) {
+    this.painter = new Painter(
+      this.root,
+      () => this.hands.shown,
+      () => taps.answering,
+    );
+    const { root, canvas, note, meaning, hands } = this;
+    root.className = styles["stage"] ?? "";
+    root.setAttribute("role", "group");
+    root.setAttribute("aria-label", "Canvas");
+    root.setAttribute("aria-description", KEYS);
+    root.addEventListener("keyup", ({ key }) => key === "Tab" && this.hint(KEYS));
+    canvas.className = styles["canvas"] ?? "";
+    canvas.setAttribute("aria-hidden", "true");
+    note.className = styles["hint"] ?? "";
+    note.setAttribute("role", "status");
+    meaning.className = styles["meaning"] ?? "";
+    meaning.setAttribute("role", "tooltip");
+    this.handles = new Handles({
+      focus: (target) => this.point(target),
+      activate: (target, shift) => hands.activate(target, shift),
+      key: (target, event) => hands.messageKey(target, event),
+      menu: (target, at) => this.handlers.menu(target, at),
+    });
+    this.tooltip = new Tooltip((target) => {
+      const action = this.describeClick(target);
+      return action && `Click to ${action}`;
+    }, handlers.inspect?.bind(handlers));
+    const { resetView } = this;
+    resetView.type = "button";
+    resetView.className = styles["resetView"] ?? "";
+    resetView.textContent = "Reset view";
+    resetView.hidden = true;
+    resetView.addEventListener("pointerdown", (event) => event.stopPropagation());
+    resetView.addEventListener("click", () => this.zooming?.reset());
+    root.append(canvas, this.handles.layer, note, meaning, this.tooltip.element, resetView);
+    root.addEventListener("pointerdown", () => this.tooltip.hide());
+    element.append(root);
+    this.gestures = listen(root, {
+      tool: () => this.scene?.tool ?? "point",
+      scrolls: () =>
+        this.zoom.k === this.magnified &&
+        (this.scene?.embedded === true || (this.scene?.tool ?? "point") === "point"),
+      place: (event) => this.placeOf(event.clientX, event.clientY),
+      under: (at, touch) => hands.clickTarget(at, touch),
+      hover: (target, at) => {
+        this.explain(at);
+        if (at) this.tooltip.hover(this.toRoot(at), target, this.anchorOf(target, at));
+        else this.tooltip.hide();
+        hands.hover(target, at);
+      },
+      missed: () => {
+        if (this.scene?.tool === "direct")
+          this.hint("To split the network, start your line on empty canvas.");
+      },
+      draws: (at) => hands.draws(at),
+      click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
+      stroke: (points) => hands.sketch(points),
+      drawn: (points, shift) => hands.drawn(points, shift),
+      dragState: (at, touch) => hands.take(at, touch),
+      drag: (at, copy) => hands.drag(at, copy),
+      release: (at, copy) => hands.release(at, copy),
+      menu: (at, touch, client) => hands.menu(at, touch, client),
+    });
+    this.listenToZoom();
+    this.observer = new ResizeObserver(() => this.resize());
+    this.observer.observe(root);
+    // Words are measured and drawn with the page's fonts, which may arrive after the first picture.
+    document.fonts.addEventListener("loadingdone", () => this.painter.repaint(), {
+      signal: this.stop.signal,
+    });
+  }
+
+  get canvas(): HTMLCanvasElement {
+    return this.painter.canvas;
+  }
+
+  update(scene: Scene): void {
+    const before = this.scene;
+    this.scene = scene;
+    this.hands.update(scene, before);
+    if (before?.time !== scene.time) this.explain(null);
+    if (before?.tool !== scene.tool) {
+      const drawsOnly = scene.tool === "cut" || scene.tool === "partition";
+      this.root.classList.toggle(styles["drawing"] ?? "drawing", drawsOnly);
+      this.gestures.adapt();
+    }
+    if (before && before.manifest !== scene.manifest) this.zooming?.reset();
+    const changed = this.painter.update(scene);
+    if (this.width === 0) this.measure();
+    if (this.width === 0) return;
+    if (before?.projected !== scene.projected) this.magnify();
+    this.lay(scene);
+    if (changed || before?.time !== scene.time) this.tellHandles();
+  }
+
+  svg(): Promise<string> {
+    return this.painter.svg();
+  }
+
+  destroy(): void {
+    this.painter.destroy();
+    clearTimeout(this.handlesDue);
+    clearTimeout(this.hintDue);
+    this.tooltip.hide();
+    this.observer.disconnect();
+    this.gestures.destroy();
+    this.stop.abort();
+    this.zooming?.destroy();
+    this.root.remove();
+  }
+
+  // For hands
+
+  box(): Box {
+    return { x: 0, y: 0, width: this.width / this.magnified, height: this.height / this.magnified };
+  }
+
+  under(at: Point, touch: boolean, skipMessages = false): Target | null {
+    const { plan } = this;
+    if (!plan) return null;
+    const reach = touch ? FINGER : MOUSE;
+    const hitPoints = skipMessages ? [] : this.painter.hitPoints;
+    return hit(at, { layout: plan.layout, hitPoints, paths: plan.shown }, reach);
+  }
+
+  point(target: Target | null): void {
+    if (this.scene && sameTarget(this.scene.pointed, target)) return;
+    this.handlers.point(target);
+  }
+
+  hint(text: string): void {
+    this.note.textContent = text;
+    clearTimeout(this.hintDue);
+    this.hintDue = setTimeout(() => (this.note.textContent = ""), HINT);
+  }
+
+  private click(at: Point, touch: boolean, shift: boolean): void {
+    if (this.stop.signal.aborted) return;
+    // A finger cannot point: it presses on what it asks about.
+    const onNode = this.under(at, false, true)?.type === "node";
+    if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
+      this.hands.click(at, touch, shift);
+  }
+
+  /** Returns what a click on the target does (`crash n1`), or null if it only selects. */
+  private describeClick(target: Target): string | null {
+    if (this.scene?.tool !== "direct") return null;
+    return this.handlers.clickAction?.(target)?.description ?? null;
+  }
+
+  /** The tooltip sits above a node, and beside the point of a link that's nearest to the pointer. */
+  private anchorOf(target: Target | null, pointer: Point): Anchor | null {
+    const { plan, zoom } = this;
+    const spot = target?.type === "node" ? plan?.layout.spots.get(target.id) : undefined;
+    if (spot) return { at: this.toRoot(spot), gap: spot.ring * zoom.k + 4, direction: UP };
+    const path = plan && pathOfTarget(plan, target);
+    if (!path) return null;
+    const { t } = nearestOn(path, pointer);
+    const { x, y } = headingOn(path, t);
+    const direction = x > 0 ? { x: y, y: -x } : { x: -y, y: x };
+    return { at: this.toRoot(pointOn(path, t)), gap: MOUSE.link + 2, direction };
+  }
+
+  private toRoot({ x, y }: Point): Point {
+    const { zoom } = this;
+    return { x: x * zoom.k + zoom.x, y: y * zoom.k + zoom.y };
+  }
+
+  /** Says what the sign at a place means; answers whether there is one. */
+  private explain(at: Point | null): boolean {
+    const { meaning, width, zoom } = this;
+    const explains = this.scene?.tool === "point" || this.scene?.tool === "direct";
+    const sign = at && explains ? this.painter.signAt(at) : null;
+    meaning.textContent = sign?.means ?? "";
+    if (!sign) return false;
+    const middle = (sign.x + sign.width / 2) * zoom.k + zoom.x;
+    const half = meaning.offsetWidth / 2 + 4;
+    meaning.style.left = `${Math.max(half, Math.min(width - half, middle))}px`;
+    meaning.style.top = `${(sign.y + sign.height) * zoom.k + zoom.y + 6}px`;
+    return true;
+  }
+
+  redraw(): void {
+    this.painter.redraw();
+  }
+
+  catchUp(): void {
+    this.painter.catchUp();
+  }
+
+  // Size and zoom
+
+  private measure(): void {
+    this.width = this.root.clientWidth;
+    this.height = this.root.clientHeight;
+    this.zooming?.resize(this.width, this.height);
+  }
+
+  private lay(scene: Scene): void {
+    const { width, height } = this.box();
+    this.plan = this.planner.of(scene, width, height);
+    this.painter.lay(this.plan, this.width, this.height);
+  }
+
+  private magnify(): void {
+    const wall = this.scene?.projected ? Math.min(innerHeight, innerWidth * 0.6) : 0;
+    this.magnified = Math.max(1, (wall * LEGIBLE) / SMALLEST_TYPE);
+    this.zooming?.reset();
+    this.zoomTo({ k: 1, x: 0, y: 0 });
+  }
+
+  private resize(): void {
+    const { clientWidth, clientHeight } = this.root;
+    if (clientWidth === 0 || clientHeight === 0) return;
+    if (clientWidth === this.width && clientHeight === this.height && this.plan) return;
+    this.measure();
+    if (!this.scene) return;
+    this.magnify();
+    this.lay(this.scene);
+    this.painter.drawNow();
+    this.tellHandles();
+  }
+
+  private placeOf(clientX: number, clientY: number): Point {
+    const box = this.root.getBoundingClientRect();
+    const { k, x, y } = this.zoom;
+    return { x: (clientX - box.left - x) / k, y: (clientY - box.top - y) / k };
+  }
+
+  private listenToZoom(): void {
+    void import("./zooming.ts").then(({ Zooming }) => {
+      if (this.stop.signal.aborted) return;
+      this.zooming = new Zooming(this.root, (to) => this.zoomTo(to));
+      this.zooming.resize(this.width, this.height);
+    });
+    this.root.addEventListener(
+      "dblclick",
+      ({ clientX, clientY }) => {
+        if (!this.under(this.placeOf(clientX, clientY), false)) this.zooming?.reset();
+      },
+      { signal: this.stop.signal },
+    );
+  }
+
+  private zoomTo({ k: manual, x, y }: Zoom): void {
+    const k = manual * this.magnified;
+    this.zoom = { k, x, y };
+    const isMoved = manual !== 1 || x !== 0 || y !== 0;
+    this.handles.layer.style.transform =
+      isMoved || k !== 1 ? `translate(${x}px, ${y}px) scale(${k})` : "";
+    this.resetView.hidden = !isMoved;
+    this.tooltip.hide();
+    this.gestures.adapt();
+    this.painter.zoomTo(this.zoom);
+  }
+
+  /** At once while paused; while running only every now and then, since every change costs a layout. */
+  private tellHandles(): void {
+    const { scene } = this;
+    if (!scene || !this.plan) return;
+    const wait = scene.playing ? this.handlesAt + HANDLES - performance.now() : 0;
+    if (wait > 0) {
+      this.handlesDue ??= setTimeout(() => {
+        this.handlesDue = undefined;
+        this.tellHandles();
+      }, wait);
+      return;
+    }
+    clearTimeout(this.handlesDue);
+    this.handlesDue = undefined;
+    this.handlesAt = performance.now();
+    // The picture may be a frame behind: handles of messages stand where the next one shows them.
+    const marks = scene.playing ? [] : this.painter.marksAt(scene.time);
+    this.handles.update(
+      handlesOf(scene, this.plan, marks).map((handle) => ({
+        ...handle,
+        action: this.describeClick(handle.target),
+      })),
+    );
+    this.tooltip.refresh();
+  }
+}

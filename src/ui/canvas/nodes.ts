@@ -1,0 +1,356 @@
+/** A node at rest: body, name, role, badge, cells and caption. What moves on it (the timer) is drawn in `rings.ts`. */
+import type { NodeFrame } from "../../worker/messages/frame.ts";
+import { circle, hatch, drawLabel, polygon, shortened, type DrawContext } from "./draw-context.ts";
+import { drawCells, LEAST_WITH_CELLS } from "./cells.ts";
+import { termColor, type Palette, type Tone } from "./colors.ts";
+import type { Box } from "./geometry.ts";
+import { remarkPlate, type Spot } from "./layout.ts";
+
+type Shape = NodeFrame["view"]["shape"];
+
+export function toneOf(frame: NodeFrame): Tone {
+  if (frame.status === "crashed") return "crashed";
+  return frame.traitor === null ? frame.view.tone : "traitor";
+}
+
+/** What a node is called on the stage, whatever state it is in. */
+export function roleOf(frame: NodeFrame): string {
+  if (frame.status === "crashed") return "down";
+  // Whatever a traitor's program decides binds nobody.
+  return frame.traitor === null ? frame.view.role : "traitor";
+}
+
+export function drawNode(
+  ctx: DrawContext,
+  palette: Palette,
+  spot: Spot,
+  frame: NodeFrame,
+  { accused, ringed }: { readonly accused: boolean; readonly ringed: boolean },
+): void {
+  const { view } = frame;
+  const down = frame.status === "crashed";
+  const tone = toneOf(frame);
+  const color = palette.tone[tone];
+  const { x, y, r } = spot;
+  if (accused) drawAccusation(ctx, palette, spot);
+  if (ringed && !spot.client && r >= 9) {
+    ctx.beginPath();
+    circle(ctx, x, y, spot.ring);
+    ctx.strokeStyle = palette.lineSoft;
+    ctx.lineWidth = Math.max(2, r * 0.085);
+    ctx.stroke();
+  }
+
+  ctx.beginPath();
+  outline(ctx, x, y, r, view.shape, spot.client);
+  ctx.fillStyle = palette.body[tone];
+  ctx.fill();
+  if (down) {
+    // The path is begun anew inside: a brush that writes SVG clips only what was drawn since it was saved.
+    ctx.save();
+    ctx.beginPath();
+    outline(ctx, x, y, r, view.shape, spot.client);
+    ctx.clip();
+    hatch(
+      ctx,
+      { x: x - r * 1.2, y: y - r * 1.2, width: r * 2.4, height: r * 2.4 },
+      Math.max(5, r * 0.17),
+      palette.line,
+      Math.max(1, r * 0.05),
+    );
+    ctx.restore();
+    ctx.beginPath();
+    outline(ctx, x, y, r, view.shape, spot.client);
+  }
+  ctx.strokeStyle = color;
+  ctx.lineWidth = Math.max(1.4, r * (view.shape === "hexagon" ? 0.075 : 0.062));
+  ctx.lineJoin = "round";
+  if (view.shape === "dashed") ctx.setLineDash([r * 0.16, r * 0.115]);
+  ctx.stroke();
+  ctx.setLineDash([]);
+
+  if (view.isLeader === true && !down) drawCrown(ctx, palette, spot);
+  drawWords(ctx, palette, spot, frame);
+  if (accused) drawMark(ctx, palette, spot);
+  if (frame.status === "paused") drawPause(ctx, palette, spot);
+  if (frame.slow > 0) drawHourglass(ctx, palette, spot);
+  if (frame.traitor !== null && !down) drawHorns(ctx, palette, spot);
+  if (view.badge) drawBadge(ctx, palette, spot, view.badge, down);
+  const under =
+    view.cells.length > 0 && r >= LEAST_WITH_CELLS
+      ? drawCells(ctx, palette, spot, view.cells, down)
+      : 0;
+  if (view.caption !== undefined && view.caption !== "" && r >= 15)
+    drawCaption(ctx, palette, spot, view.caption, under);
+  if (frame.annotation !== null && r >= 11) drawAnnotation(ctx, palette, spot, frame.annotation);
+}
+
+/** An onlooker's word on a node's last answer, on a plate over its shoulder. */
+function drawAnnotation(ctx: DrawContext, palette: Palette, spot: Spot, word: string): void {
+  const { gap, height } = remarkPlate(spot);
+  const size = height / 1.6;
+  const font = `650 ${size}px ${palette.text}`;
+  ctx.font = font;
+  const width = ctx.measureText(word).width + size * 1.2;
+  const box = { x: spot.x - width / 2, y: spot.y - spot.ring - height - gap, width, height };
+  drawLabel(ctx, palette, box, word, {
+    font,
+    ink: palette.broken,
+    edge: palette.broken,
+    round: height / 2,
+  });
+}
+
+/** Adds a role's outline to the path. */
+export function outline(
+  ctx: DrawContext,
+  x: number,
+  y: number,
+  r: number,
+  shape: Shape,
+  client: boolean,
+): void {
+  switch (shape) {
+    case "hexagon":
+      polygon(ctx, x, y, r * 1.08, 6, 0);
+      break;
+    case "diamond":
+      polygon(ctx, x, y, r * 1.24, 4, 0);
+      break;
+    case "square":
+      ctx.rect(x - r * 0.88, y - r * 0.88, r * 1.76, r * 1.76);
+      break;
+    case "rounded": {
+      const wide = client ? r : r * 0.95;
+      const high = client ? r * 0.78 : r * 0.95;
+      ctx.roundRect(x - wide, y - high, wide * 2, high * 2, r * 0.32);
+      break;
+    }
+    case "circle":
+    case "dashed":
+      circle(ctx, x, y, r);
+      break;
+  }
+}
+
+function drawWords(ctx: DrawContext, palette: Palette, spot: Spot, frame: NodeFrame): void {
+  const { x, y, r } = spot;
+  const down = frame.status === "crashed";
+  const role = roleOf(frame);
+  // A client is known by its shape and colour; its role would only repeat it.
+  const speaks = r >= 19 && role !== "" && !(spot.client && !down);
+  ctx.textAlign = "center";
+  ctx.textBaseline = "alphabetic";
+  const wish = Math.max(10, spot.client ? r * 0.6 : r * 0.5);
+  ctx.fillStyle = down ? palette.ink2 : palette.ink;
+  fitted(ctx, palette, 700, wish, frame.id, r * 1.66, 7);
+  ctx.fillText(frame.id, x, y + (speaks ? wish * 0.1 : wish * 0.35));
+  if (!speaks) return;
+  ctx.fillStyle = palette.ink2;
+  const room = frame.view.shape === "diamond" ? r * 1.46 : r * 1.74;
+  const size = fitted(ctx, palette, 450, Math.max(10, r * 0.32), role, room, 8.5);
+  ctx.fillText(shortened(ctx, role, room * 1.04), x, y + wish * 0.1 + size * 1.22);
+}
+
+/** Sets the font as large as wished, or as fits the width. */
+function fitted(
+  ctx: DrawContext,
+  palette: Palette,
+  weight: number,
+  wish: number,
+  text: string,
+  width: number,
+  least: number,
+): number {
+  ctx.font = `${weight} ${wish}px ${palette.text}`;
+  const needed = ctx.measureText(text).width;
+  if (needed <= width) return wish;
+  const size = Math.max(least, (wish * width) / needed);
+  ctx.font = `${weight} ${size}px ${palette.text}`;
+  return size;
+}
+
+function drawCrown(ctx: DrawContext, palette: Palette, spot: Spot): void {
+  const half = spot.r * 0.27;
+  const high = spot.r * 0.33;
+  const y = spot.y - spot.ring - spot.r * 0.05;
+  const { x } = spot;
+  ctx.beginPath();
+  ctx.moveTo(x - half, y);
+  ctx.lineTo(x - half * 1.08, y - high * 0.92);
+  ctx.lineTo(x - half * 0.48, y - high * 0.44);
+  ctx.lineTo(x, y - high * 1.04);
+  ctx.lineTo(x + half * 0.48, y - high * 0.44);
+  ctx.lineTo(x + half * 1.08, y - high * 0.92);
+  ctx.lineTo(x + half, y);
+  ctx.closePath();
+  ctx.fillStyle = palette.tone.leader;
+  ctx.lineJoin = "round";
+  ctx.fill();
+}
+
+export function badgeRadius(spot: Spot): number {
+  return Math.max(7.5, spot.r * 0.285);
+}
+
+/** Where a badge stands; its font is set. */
+export function badgeBox(ctx: DrawContext, palette: Palette, spot: Spot, text: string): Box {
+  const high = badgeRadius(spot);
+  ctx.font = `700 ${Math.max(10, high * 1.14)}px ${palette.text}`;
+  const half = Math.max(high, ctx.measureText(text).width / 2 + high * 0.45);
+  // A long one grows away from the node, but no further than the stage's margin beside its outermost nodes.
+  const reach = spot.ring + Math.max(11, spot.r * 0.3);
+  const x = spot.x + Math.min(spot.ring * 0.72 + (half - high), reach - half);
+  const y = spot.y - spot.ring * 0.72;
+  return { x: x - half, y: y - high, width: half * 2, height: high * 2 };
+}
+
+function drawBadge(
+  ctx: DrawContext,
+  palette: Palette,
+  spot: Spot,
+  badge: NonNullable<NodeFrame["view"]["badge"]>,
+  down: boolean,
+): void {
+  const color = badge.epoch === undefined ? palette.neutral : termColor(palette, badge.epoch);
+  const box = badgeBox(ctx, palette, spot, badge.text);
+  ctx.beginPath();
+  ctx.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
+  ctx.fillStyle = color.fill;
+  ctx.strokeStyle = palette.surface;
+  ctx.lineWidth = Math.max(2, spot.r * 0.09);
+  ctx.stroke();
+  ctx.fill();
+  ctx.textAlign = "center";
+  ctx.textBaseline = "middle";
+  ctx.fillStyle = color.ink;
+  const y = box.y + box.height * 0.53;
+  ctx.fillText(badge.text, box.x + box.width / 2, y);
+  if (down) {
+    ctx.beginPath();
+    ctx.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
+    ctx.globalAlpha = 0.28;
+    ctx.fillStyle = palette.surface;
+    ctx.fill();
+    ctx.globalAlpha = 1;
+  }
+}
+
+function drawPause(ctx: DrawContext, palette: Palette, spot: Spot): void {
+  const r = Math.max(7.5, spot.r * 0.29);
+  const x = spot.x - spot.ring * 0.72;
+  const y = spot.y - spot.ring * 0.72;
+  ctx.beginPath();
+  circle(ctx, x, y, r);
+  ctx.fillStyle = palette.raised;
+  ctx.fill();
+  ctx.strokeStyle = palette.unknown;
+  ctx.lineWidth = Math.max(1.5, r * 0.17);
+  ctx.stroke();
+  ctx.fillStyle = palette.unknown;
+  ctx.fillRect(x - r * 0.4, y - r * 0.46, r * 0.28, r * 0.92);
+  ctx.fillRect(x + r * 0.12, y - r * 0.46, r * 0.28, r * 0.92);
+}
+
+/** A slow node: an hourglass at its lower right. */
+function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
+  const r = Math.max(7.5, spot.r * 0.29);
+  const x = spot.x + spot.ring * 0.72;
+  const y = spot.y + spot.ring * 0.72;
+  ctx.beginPath();
+  circle(ctx, x, y, r);
+  ctx.fillStyle = palette.raised;
+  ctx.fill();
+  ctx.strokeStyle = palette.unknown;
+  ctx.lineWidth = Math.max(1.5, r * 0.17);
+  ctx.stroke();
+  const wide = r * 0.42;
+  const high = r * 0.52;
+  ctx.beginPath();
+  ctx.moveTo(x - wide, y - high);
+  ctx.lineTo(x + wide, y - high);
+  ctx.lineTo(x - wide, y + high);
+  ctx.lineTo(x + wide, y + high);
+  ctx.closePath();
+  ctx.lineJoin = "round";
+  ctx.lineWidth = Math.max(1.2, r * 0.14);
+  ctx.stroke();
+  // Sand, so that it reads as an hourglass and not as a cross.
+  ctx.beginPath();
+  ctx.moveTo(x - wide, y + high);
+  ctx.lineTo(x, y + high * 0.2);
+  ctx.lineTo(x + wide, y + high);
+  ctx.closePath();
+  ctx.fillStyle = palette.unknown;
+  ctx.fill();
+}
+
+/** A traitor's horns, so that colour does not say it alone. */
+function drawHorns(ctx: DrawContext, palette: Palette, spot: Spot): void {
+  const { x, r, ring } = spot;
+  const foot = spot.y - ring * 0.92;
+  ctx.beginPath();
+  for (const side of [-1, 1]) {
+    ctx.moveTo(x + side * r * 0.18, foot);
+    ctx.quadraticCurveTo(x + side * r * 0.5, foot, x + side * r * 0.46, foot - r * 0.36);
+    ctx.quadraticCurveTo(
+      x + side * r * 0.72,
+      foot + r * 0.04,
+      x + side * r * 0.42,
+      foot + r * 0.12,
+    );
+    ctx.closePath();
+  }
+  ctx.fillStyle = palette.tone.traitor;
+  ctx.fill();
+}
+
+function drawAccusation(ctx: DrawContext, palette: Palette, spot: Spot): void {
+  const r = spot.ring + Math.max(4, spot.r * 0.12);
+  ctx.beginPath();
+  circle(ctx, spot.x, spot.y, r);
+  ctx.fillStyle = palette.brokenSoft;
+  ctx.fill();
+  ctx.strokeStyle = palette.broken;
+  ctx.lineWidth = Math.max(2, spot.r * 0.07);
+  ctx.stroke();
+}
+
+/** The mark says without colour what the accusing ring says. */
+function drawMark(ctx: DrawContext, palette: Palette, spot: Spot): void {
+  const r = spot.ring + Math.max(4, spot.r * 0.12);
+  const mark = Math.max(7.5, spot.r * 0.27);
+  const x = spot.x - r * 0.94;
+  const y = spot.y + r * 0.34;
+  ctx.beginPath();
+  circle(ctx, x, y, mark);
+  ctx.fillStyle = palette.broken;
+  ctx.fill();
+  ctx.fillStyle = palette.surface;
+  ctx.font = `800 ${mark * 1.35}px ${palette.text}`;
+  ctx.textAlign = "center";
+  ctx.textBaseline = "middle";
+  ctx.fillText("!", x, y + mark * 0.08);
+}
+
+function drawCaption(
+  ctx: DrawContext,
+  palette: Palette,
+  spot: Spot,
+  caption: string,
+  under: number,
+): void {
+  const size = Math.max(10, spot.r * (spot.client ? 0.4 : 0.28));
+  ctx.font = `450 ${size}px ${palette.text}`;
+  ctx.fillStyle = palette.ink2;
+  ctx.textAlign = "center";
+  ctx.textBaseline = "top";
+  const top = spot.y + spot.ring + (under > 0 ? under + size * 0.35 : Math.max(5, spot.r * 0.17));
+  const text = shortened(ctx, caption, Math.max(spot.r * 4.6, 112));
+  // Links run behind captions: a rim in the ground's colour keeps the letters clear of them.
+  ctx.strokeStyle = palette.surface;
+  ctx.lineWidth = 4;
+  ctx.lineJoin = "round";
+  ctx.strokeText(text, spot.x, top);
+  ctx.fillText(text, spot.x, top);
+}

@@ -1,0 +1,148 @@
+/** Groups of nodes outlined on the stage: who has confirmed a write, who has answered a read. */
+import { polygonHull } from "d3";
+import type { Outline } from "../../worker/messages/frame.ts";
+import type { DrawContext } from "./draw-context.ts";
+import type { Palette } from "./colors.ts";
+import { boxesOverlap, type Box } from "./geometry.ts";
+import { solid, type Layout, type Spot } from "./layout.ts";
+
+/** How far an outline keeps from a node's centre, in radii: what hangs under the node is inside. */
+const AROUND = 2.05;
+const LOWER = 0.36;
+const CORNERS = 40;
+
+export function drawOutlines(
+  ctx: DrawContext,
+  palette: Palette,
+  layout: Layout,
+  outlines: readonly Outline[],
+): void {
+  outlines.forEach((outline, i) => {
+    const spots = outline.nodes.flatMap((id) => layout.spots.get(id) ?? []);
+    if (spots.length === 0) return;
+    const color = colorOf(palette, outline);
+    const edge = hull(spots, grownBy(i));
+    ctx.beginPath();
+    edge.forEach(([x, y], at) => (at === 0 ? ctx.moveTo(x, y) : ctx.lineTo(x, y)));
+    ctx.closePath();
+    ctx.globalAlpha = 0.11;
+    ctx.fillStyle = color;
+    ctx.fill();
+    ctx.globalAlpha = 1;
+    ctx.strokeStyle = color;
+    ctx.lineWidth = Math.max(2, layout.r * 0.07);
+    ctx.lineJoin = "round";
+    if (outline.incomplete) ctx.setLineDash([layout.r * 0.26, layout.r * 0.2]);
+    ctx.stroke();
+    ctx.setLineDash([]);
+  });
+  for (const { x, y, width, height, outline } of namesOf(ctx, palette, layout, outlines)) {
+    ctx.textAlign = "center";
+    ctx.textBaseline = "bottom";
+    // Where another outline passes behind the words, they stay readable.
+    ctx.strokeStyle = palette.surface;
+    ctx.lineWidth = height * 0.3;
+    ctx.strokeText(outline.label, x + width / 2, y + height);
+    ctx.fillStyle = colorOf(palette, outline);
+    ctx.fillText(outline.label, x + width / 2, y + height);
+  }
+}
+
+function colorOf(palette: Palette, { tone }: Outline): string {
+  return tone === "write" ? palette.tone.leader : palette.act;
+}
+
+interface Name extends Box {
+  readonly outline: Outline;
+}
+
+/** Where the outlines' names stand; their font is set. */
+export function namesOf(
+  ctx: DrawContext,
+  palette: Palette,
+  layout: Layout,
+  outlines: readonly Outline[],
+): readonly Name[] {
+  // Setting a font makes the browser work out styles, and this is asked at every frame.
+  if (outlines.length === 0) return [];
+  ctx.font = `650 ${sizeOf(layout)}px ${palette.text}`;
+  const names: Name[] = [];
+  outlines.forEach((outline, i) => {
+    const spots = outline.nodes.flatMap((id) => layout.spots.get(id) ?? []);
+    if (spots.length === 0) return;
+    const others = [...layout.spots.values()].filter((spot) => !spots.includes(spot));
+    const taken = [...names, ...others.map((spot) => solid(spot, BARE))];
+    const spot = ownSpot(spots, outline, outlines);
+    const width = ctx.measureText(outline.label).width + 12;
+    const edge = hull(spots, grownBy(i));
+    names.push({ outline, ...besideEdge(edge, spot, layout, width, taken) });
+  });
+  return names;
+}
+
+/** A name keeps clear of nodes, not of all that hangs under them. */
+const BARE = { cells: 0, caption: false, isLeader: false };
+
+const sizeOf = ({ r }: Layout): number => Math.max(12, r * 0.36);
+/** A further outline around the same nodes stands outside the one before. */
+const grownBy = (place: number): number => 1 + place * 0.07;
+
+function hull(spots: readonly Spot[], grown: number): readonly (readonly [number, number])[] {
+  const points = spots.flatMap(({ x, y, r }) =>
+    Array.from({ length: CORNERS }, (_, i): [number, number] => {
+      const angle = (i / CORNERS) * 2 * Math.PI;
+      const away = r * AROUND * grown;
+      return [x + away * Math.cos(angle), y + r * LOWER + away * Math.sin(angle)];
+    }),
+  );
+  return polygonHull(points) ?? points;
+}
+
+/** The node beside which the label stands: one that is in no other group, if there is one. */
+function ownSpot(spots: readonly Spot[], own: Outline, all: readonly Outline[]): Spot {
+  const shared = (id: string): boolean =>
+    all.some((other) => other !== own && other.nodes.includes(id));
+  return spots.find(({ id }) => !shared(id)) ?? spots[own.tone === "write" ? 0 : spots.length - 1]!;
+}
+
+/** A name stands over its outline, where it comes nearest to its node and lies on nothing else. */
+function besideEdge(
+  edge: readonly (readonly [number, number])[],
+  spot: Spot,
+  layout: Layout,
+  width: number,
+  taken: readonly Box[],
+): Box {
+  const { r } = layout;
+  const height = sizeOf(layout);
+  const half = width / 2;
+  const places = [0, -1, 1, -2, 2].flatMap((steps) => {
+    const x = Math.max(half, Math.min(layout.width - half, spot.x + steps * r * 0.9));
+    const low = topWithin(edge, x - half, x + half) - height * 0.3;
+    return Array.from({ length: 10 }, (_, lines) => {
+      const y = Math.max(2, low - height * (1 + lines));
+      const box = { x: x - half, y, width, height };
+      const covers = taken.some((other) => boxesOverlap(box, other));
+      return { box, cost: -y + Math.abs(steps) * r * 0.2 + (covers ? layout.height : 0) };
+    });
+  });
+  return places.reduce((a, b) => (b.cost < a.cost ? b : a)).box;
+}
+
+/** The uppermost point of an outline between two verticals. */
+function topWithin(
+  edge: readonly (readonly [number, number])[],
+  left: number,
+  right: number,
+): number {
+  let top = Infinity;
+  edge.forEach(([x, y], i) => {
+    const [nextX, nextY] = edge[(i + 1) % edge.length]!;
+    for (let step = 0; step <= 8; step++) {
+      const t = step / 8;
+      const at = x + (nextX - x) * t;
+      if (at >= left && at <= right) top = Math.min(top, y + (nextY - y) * t);
+    }
+  });
+  return top;
+}

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { Sharpness } from "./pixel-ratio.ts";
+
+function after(gaps: readonly number[]): Sharpness {
+  const sharpness = new Sharpness();
+  let now = 0;
+  for (const gap of gaps) sharpness.count((now += gap));
+  return sharpness;
+}
+
+const times = (count: number, ...gaps: number[]) =>
+  Array.from({ length: count }, () => gaps).flat();
+
+test("a device that keeps up draws sharp, also with a hiccup or rests in between", () => {
+  expect(after(times(20, 16, 17, 80)).scale(2.625, true)).toBe(2.625);
+  expect(after(times(40, 900)).scale(2.625, true)).toBe(2.625);
+});
+
+test("a slow one draws coarser in motion, sharp at rest, and never finer than its screen", () => {
+  const slow = after(times(14, 45));
+  expect(slow.scale(2.625, true)).toBe(1.5);
+  expect(slow.scale(2.625, false)).toBe(2.625);
+  expect(slow.scale(1, true)).toBe(1);
+});

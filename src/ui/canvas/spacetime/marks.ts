@@ -1,0 +1,282 @@
+/** What happened on the nodes besides messages, and above them what hands did and judges saw. */
+import type { DrawContext } from "../draw-context.ts";
+import { CONCURRENT } from "../../../worker/messages/happened-before.ts";
+import type { TraceRow } from "../../../worker/messages/frame.ts";
+import { firstFrom, type Span } from "./trace-index.ts";
+import { labelFont, labelY, NAMED_PITCH, type BandLabel } from "./bands.ts";
+import { drawIcon, mends } from "./icons.ts";
+import { timeAt, xOf } from "./layout.ts";
+import type { View } from "./view.ts";
+
+/** Marks of one sort nearer than this on a line are drawn as one, in pixels. */
+const NEAR = 2.5;
+/** No name is shorter than this, in pixels. */
+const LEAST_NAME = 20;
+/** More timers than this are a crowd. */
+const CROWD = 90;
+
+/** Timers that rang, turns of the story, crashes and the rest, on each node's line. */
+export function drawMarks(ctx: DrawContext, view: View): void {
+  const { traceIndex, layout, stretch, palette, cone } = view;
+  const to = stretch.from + stretch.span;
+  const timers: [x: number, y: number][] = [];
+  const turns: [x: number, y: number][] = [];
+  const breaks: [x: number, y: number][] = [];
+  traceIndex.tracks.forEach(({ marks }, i) => {
+    const y = layout.tracks[i]!;
+    const timeOf = (place: number): number => traceIndex.rows[place]!.time;
+    let lastTimer = -Infinity;
+    let at = firstFrom(marks.length, (k) => timeOf(marks[k]!) >= stretch.from);
+    for (; at < marks.length; at++) {
+      const row = traceIndex.rows[marks[at]!]!;
+      if (row.time > to) break;
+      if (cone && cone.sides[marks[at]!] === CONCURRENT) continue;
+      const x = xOf(layout, stretch, row.time);
+      if (row.type === "timer") {
+        if (x - lastTimer < NEAR) continue;
+        lastTimer = x;
+        timers.push([x, y]);
+      } else if (row.type === "log") turns.push([x, y]);
+      else if (row.type === "crash" || row.type === "error") breaks.push([x, y]);
+    }
+  });
+  const half = layout.band / 2;
+  drawTimers(ctx, view, timers, half);
+  ctx.beginPath();
+  for (const [x, y] of turns) {
+    const r = half + 2.5;
+    ctx.moveTo(x, y - r);
+    ctx.lineTo(x + r * 0.8, y);
+    ctx.lineTo(x, y + r);
+    ctx.lineTo(x - r * 0.8, y);
+    ctx.closePath();
+  }
+  ctx.fillStyle = palette.ink;
+  ctx.fill();
+  ctx.strokeStyle = palette.surface;
+  ctx.lineWidth = 1.5;
+  ctx.stroke();
+  ctx.beginPath();
+  for (const [x, y] of breaks) {
+    ctx.moveTo(x, y - half - 5);
+    ctx.lineTo(x, y + half + 5);
+  }
+  ctx.strokeStyle = palette.broken;
+  ctx.lineWidth = 2;
+  ctx.stroke();
+}
+
+/** A pin for each timer that rang; a crowd of them steps back behind what they set off. */
+function drawTimers(
+  ctx: DrawContext,
+  { palette }: View,
+  timers: readonly (readonly [x: number, y: number])[],
+  half: number,
+): void {
+  const crowd = timers.length > CROWD;
+  ctx.globalAlpha = crowd ? 0.4 : 1;
+  ctx.beginPath();
+  for (const [x, y] of timers) {
+    ctx.moveTo(x, y + half);
+    ctx.lineTo(x, y - half - 3);
+  }
+  ctx.strokeStyle = palette.ink2;
+  ctx.lineWidth = crowd ? 1 : 1.2;
+  ctx.stroke();
+  ctx.globalAlpha = 1;
+  if (crowd) return;
+  ctx.beginPath();
+  for (const [x, y] of timers) {
+    ctx.moveTo(x + 1.9, y - half - 4);
+    ctx.arc(x, y - half - 4, 1.9, 0, 2 * Math.PI);
+  }
+  ctx.fillStyle = palette.ink2;
+  ctx.fill();
+}
+
+/**
+ * Operations of clients as brackets from call to return: broken when nobody knows the outcome, red when refused. Answers
+ * their names, as far as there is room.
+ */
+export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
+  const { traceIndex, layout, stretch, palette, scene, cone } = view;
+  const to = stretch.from + stretch.span;
+  const brackets: Bracket[] = [];
+  ctx.globalAlpha = cone ? 0.4 : 1;
+  ctx.font = labelFont(palette);
+  const labels: BandLabel[] = [];
+  traceIndex.tracks.forEach(({ spans }, i) => {
+    const y = layout.tracks[i]! + layout.band / 2 + 4;
+    const begins = (k: number): number => traceIndex.rows[spans[k]!.place]!.time;
+    const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= stretch.from;
+    // A recording's spans may lie inside each other.
+    const first = scene.manifest.recording ? 0 : firstFrom(spans.length, isSeen);
+    let worded = -Infinity;
+    let last = -Infinity;
+    for (let k = first; k < spans.length && begins(k) <= to; k++) {
+      const span = spans[k]!;
+      const x0 = xOf(layout, stretch, begins(k));
+      const x1 = xOf(layout, stretch, span.end ?? Math.max(scene.time, scene.end));
+      if (!isSeen(k) || Math.abs(x1 - last) < 1) continue;
+      last = x1;
+      brackets.push({ x0, x1, y, outcome: span.outcome });
+      const next = k + 1 < spans.length ? xOf(layout, stretch, begins(k + 1)) : Infinity;
+      // What is still open ends at the playhead, and so does its name.
+      const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
+      if (layout.pitch < NAMED_PITCH || room - x0 < LEAST_NAME) continue;
+      const row = traceIndex.rows[span.endPlace < 0 ? span.place : span.endPlace]!;
+      const text = row.label.replace(/^requests /, "");
+      const x = Math.max(x0, layout.left) + 1;
+      const wide = ctx.measureText(text).width;
+      if (x < worded || x + wide > room) continue;
+      labels.push({ text, x: x + 3, y: labelY(layout, layout.tracks[i]!) });
+      worded = x + wide + 8;
+    }
+  });
+  drawBrackets(ctx, view, brackets);
+  ctx.globalAlpha = 1;
+  return scene.manifest.recording ? [...labels, ...logLines(ctx, view)] : labels;
+}
+
+/** What the nodes of a recording log, each line as far as there is room before the next thing that has a name. */
+function logLines(ctx: DrawContext, { traceIndex, layout, stretch }: View): BandLabel[] {
+  if (layout.pitch < NAMED_PITCH) return [];
+  return traceIndex.tracks.flatMap(({ marks, bands, spans }, i) => {
+    // There the line has its names already.
+    if (bands.length + spans.length > 0) return [];
+    const places = marks.map((place) => xOf(layout, stretch, traceIndex.rows[place]!.time));
+    return places.flatMap((x, k) => {
+      const room = Math.min(places[k + 1] ?? Infinity, layout.right) - x - 8;
+      if (x < layout.left || room < 2 * LEAST_NAME) return [];
+      const { label } = traceIndex.rows[marks[k]!]!;
+      const fits = Math.floor((label.length * room) / ctx.measureText(label).width);
+      const text = fits >= label.length ? label : `${label.slice(0, fits - 1)}…`;
+      return [{ text, x: x + 3, y: labelY(layout, layout.tracks[i]!) }];
+    });
+  });
+}
+
+interface Bracket {
+  readonly x0: number;
+  readonly x1: number;
+  readonly y: number;
+  readonly outcome: Span["outcome"];
+}
+
+function drawBrackets(ctx: DrawContext, { palette }: View, brackets: readonly Bracket[]): void {
+  const { client } = palette.tone;
+  ctx.lineWidth = 1.4;
+  for (const [outcome, color] of [
+    ["ok", client],
+    [null, client],
+    ["unknown", palette.unknown],
+    ["fail", palette.broken],
+  ] as const) {
+    ctx.beginPath();
+    for (const { x0, x1, y, outcome: how } of brackets) {
+      if (how !== outcome) continue;
+      ctx.moveTo(x0, y - 3);
+      ctx.lineTo(x0, y + 3);
+      ctx.lineTo(x1, y + 3);
+      // Without an end while nothing has come back.
+      if (how !== null) ctx.lineTo(x1, y - 3);
+    }
+    ctx.strokeStyle = color;
+    if (outcome === "unknown") ctx.setLineDash([3, 2]);
+    ctx.stroke();
+    ctx.setLineDash([]);
+  }
+}
+
+/** A mark on the line of hands: what was done there, or how many things. */
+export interface HandMark {
+  readonly x: number;
+  readonly rows: readonly TraceRow[];
+}
+
+const APART = 17;
+
+/** What hands did and judges saw in sight, gathered where it lies too close to tell apart. */
+export function handsInSight(view: View): HandMark[] {
+  const { traceIndex, layout, stretch } = view;
+  const to = timeAt(layout, stretch, layout.right);
+  const gathered: { x: number; rows: TraceRow[] }[] = [];
+  const places = [traceIndex.hands, traceIndex.verdicts].flatMap((list) => {
+    const first = firstFrom(list.length, (k) => traceIndex.rows[list[k]!]!.time >= stretch.from);
+    const end = firstFrom(list.length, (k) => traceIndex.rows[list[k]!]!.time > to);
+    return list.slice(first, end);
+  });
+  for (const place of places.sort((a, b) => a - b)) {
+    const row = traceIndex.rows[place]!;
+    const x = xOf(layout, stretch, row.time);
+    const last = gathered.at(-1);
+    if (last && x - last.x < APART) last.rows.push(row);
+    else gathered.push({ x, rows: [row] });
+  }
+  return gathered;
+}
+
+function isViolation(row: TraceRow): boolean {
+  return row.type === "verdict" && row.verdict === "violated";
+}
+
+export function drawHands(ctx: DrawContext, view: View): void {
+  const { layout, palette } = view;
+  const marks = handsInSight(view);
+  const y = layout.handsY;
+  for (const { x, rows } of marks) {
+    const violation = rows.some(isViolation);
+    ctx.beginPath();
+    ctx.moveTo(x, y + 8);
+    ctx.lineTo(x, layout.bottom);
+    ctx.strokeStyle = violation ? palette.broken : palette.line;
+    ctx.lineWidth = violation ? 1.5 : 1;
+    ctx.setLineDash(violation ? [] : [2, 3]);
+    ctx.stroke();
+    ctx.setLineDash([]);
+    if (violation) {
+      drawFlag(ctx, x, y, palette.broken);
+      continue;
+    }
+    const hands = rows.filter((row) => row.type === "intervention");
+    const calm = hands.every((row) => mends(row.intervention ?? ""));
+    const color = calm ? palette.act : palette.broken;
+    ctx.beginPath();
+    ctx.moveTo(x + 8, y);
+    ctx.arc(x, y, 8, 0, 2 * Math.PI);
+    ctx.fillStyle = palette.surface;
+    ctx.fill();
+    ctx.strokeStyle = color;
+    ctx.lineWidth = 1.5;
+    ctx.stroke();
+    if (rows.length === 1 && hands.length === 1) {
+      ctx.lineCap = "round";
+      ctx.lineJoin = "round";
+      drawIcon(ctx, rows[0]!.intervention ?? "", x, y, 4.4);
+      ctx.lineCap = "butt";
+      ctx.lineJoin = "miter";
+      continue;
+    }
+    ctx.font = `600 10px ${palette.mono}`;
+    ctx.textAlign = "center";
+    ctx.textBaseline = "middle";
+    ctx.fillStyle = color;
+    ctx.fillText(rows.length === 1 ? "✓" : String(rows.length), x, y + 0.5);
+  }
+}
+
+function drawFlag(ctx: DrawContext, x: number, y: number, color: string): void {
+  ctx.beginPath();
+  ctx.moveTo(x, y - 9);
+  ctx.lineTo(x + 12, y - 5);
+  ctx.lineTo(x, y);
+  ctx.closePath();
+  ctx.fillStyle = color;
+  ctx.fill();
+  ctx.beginPath();
+  ctx.moveTo(x, y - 9);
+  ctx.lineTo(x, y + 8);
+  ctx.strokeStyle = color;
+  ctx.lineWidth = 1.5;
+  ctx.stroke();
+}

@@ -1,0 +1,81 @@
+/** The way from event to event by keyboard, and how each is called. Pure. */
+import type { TraceRow } from "../../../worker/messages/frame.ts";
+import { firstFrom, type TraceIndex } from "./trace-index.ts";
+
+export type Step = "back" | "on" | "up" | "down" | "first" | "last";
+
+/** The event to go to from here; null where there is none. */
+export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow | null {
+  const { rows, tracks, order } = traceIndex;
+  const here = rows[order.placeOf(from)];
+  if (!here) return lastBefore(traceIndex, Infinity);
+  // What happened on a link or above the nodes is left towards the node that it is about.
+  const track = traceIndex.trackOf(here.node ?? rows[order.placeOf(here.cause)]?.node ?? null);
+  const at = track < 0 ? 0 : track;
+  const events = tracks[at]?.events ?? [];
+  const place = order.placeOf(from);
+  switch (step) {
+    case "on":
+      return rowAt(
+        traceIndex,
+        events,
+        firstFrom(events.length, (k) => events[k]! > place),
+      );
+    case "back":
+      return rowAt(traceIndex, events, firstFrom(events.length, (k) => events[k]! >= place) - 1);
+    case "first":
+      return rowAt(traceIndex, events, 0);
+    case "last":
+      return rowAt(traceIndex, events, events.length - 1);
+    case "up":
+    case "down": {
+      const by = step === "up" ? -1 : 1;
+      for (let other = at + by; other >= 0 && other < tracks.length; other += by) {
+        const nearest = nearestTo(traceIndex, tracks[other]!.events, here.time);
+        if (nearest) return nearest;
+      }
+      return null;
+    }
+  }
+}
+
+/** The last event on a node at or before an event's id. */
+export function lastBefore(traceIndex: TraceIndex, id: number): TraceRow | null {
+  const { rows } = traceIndex;
+  for (let place = firstFrom(rows.length, (k) => rows[k]!.id > id) - 1; place >= 0; place--)
+    if (rows[place]!.node !== null && rows[place]!.type !== "drop") return rows[place]!;
+  return null;
+}
+
+function rowAt(traceIndex: TraceIndex, events: readonly number[], at: number): TraceRow | null {
+  const place = events[at];
+  return place === undefined ? null : (traceIndex.rows[place] ?? null);
+}
+
+function nearestTo(
+  traceIndex: TraceIndex,
+  events: readonly number[],
+  time: number,
+): TraceRow | null {
+  const timeOf = (k: number): number => traceIndex.rows[events[k]!]!.time;
+  const after = firstFrom(events.length, (k) => timeOf(k) >= time);
+  const before = after - 1;
+  const later = after < events.length ? timeOf(after) - time : Infinity;
+  const earlier = before >= 0 ? time - timeOf(before) : Infinity;
+  return rowAt(traceIndex, events, later <= earlier ? after : before);
+}
+
+/** `n2, sends RequestVote 4 to n3, at 3.410 s`. */
+export function nameOf(row: TraceRow): string {
+  const time = `at ${(row.time / 1_000_000).toFixed(3)} s`;
+  return [row.node === null ? row.label : describeEvent(row, row.node), time].join(", ");
+}
+
+function describeEvent({ type, label, peer }: TraceRow, node: string): string {
+  if (peer === null) {
+    if (type === "deliver") return `${node}, gets ${label}`;
+    return type === "send" ? `${node}, sends ${label}` : `${node}, ${label}`;
+  }
+  if (type === "deliver") return `${node}, gets ${label} from ${peer}`;
+  return type === "send" ? `${node}, sends ${label} to ${peer}` : `${node}, ${label} to ${peer}`;
+}

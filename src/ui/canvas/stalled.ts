@@ -1,0 +1,63 @@
+/** Messages that wait at their sender on a stalled link: where they stand, and what is said of them. Pure. */
+import { plural } from "../../sim/text/plural.ts";
+import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
+import type { Mark, Tag } from "./messages.ts";
+
+/** The oldest stands so far along its link, short of the sign in the middle. */
+const FRONT = 0.36;
+/** The room that each takes, in sizes of its glyph. */
+const ROOM = 2.3;
+
+/**
+ * How far along its link each waiting message stands, 0 to 1: the oldest in front, the others behind it. Those for which there
+ * is no room before their sender are left out.
+ * @param lengthOf of a message's link, in pixels.
+ */
+export function placesAtSenders(
+  packets: readonly PacketFrame[],
+  lengthOf: (packet: PacketFrame) => number,
+  size: number,
+): Map<PacketFrame, number> {
+  const places = new Map<PacketFrame, number>();
+  const ahead = new Map<string, number>();
+  for (const packet of packets.filter(isStalled).sort((a, b) => a.id - b.id)) {
+    const direction = `${packet.from}>${packet.to}`;
+    const count = ahead.get(direction) ?? 0;
+    ahead.set(direction, count + 1);
+    const length = lengthOf(packet);
+    const along = FRONT * length - count * size * ROOM;
+    if (count === 0 || along >= size) places.set(packet, count === 0 ? FRONT : along / length);
+  }
+  return places;
+}
+
+export function isStalled({ waits }: Pick<PacketFrame, "waits">): boolean {
+  return waits === "retransmission";
+}
+
+/** One tag for each queue, at its middle: `n1: 3 wait, retry in 0.8 s`. @param time simulated µs. */
+export function queueTags(
+  marks: readonly Mark[],
+  packets: Iterable<PacketFrame>,
+  { stalls }: NetworkFrame,
+  time: number,
+): Tag[] {
+  const stalled = marks.filter(isStalled);
+  if (stalled.length === 0) return [];
+  const waiting = [...packets].filter(isStalled);
+  return stalled.flatMap((front) => {
+    const here = ({ from, to }: Pick<Mark, "from" | "to">) =>
+      from === front.from && to === front.to;
+    const queue = stalled.filter(here);
+    if (queue[0] !== front) return [];
+    const { x, y } = queue[Math.floor(queue.length / 2)]!;
+    const who = plural(waiting.filter(here).length, "{n} waits", "{n} wait");
+    // A recording does not say when its connections retry.
+    const next = stalls?.stuck.find(here);
+    const left = (Math.max(0, (next?.due ?? 0) - time) / 1_000_000).toFixed(1);
+    const text = next
+      ? `${front.from}: ${who}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
+      : who;
+    return [{ x, y, text, shorter: who, centered: true, must: false }];
+  });
+}

@@ -1,0 +1,93 @@
+import { firstFrom } from "../../store/rows.ts";
+import type { Run } from "../../store/run.ts";
+import type { Caption as CaptionFrame, TraceRow } from "../../../worker/messages/frame.ts";
+import { useLab, usePage, usePhase, useRun, useWording } from "../lab-context.ts";
+
+import { seconds } from "../times.ts";
+import { Announcer } from "./Announcer.tsx";
+import styles from "./Caption.module.css";
+
+/** The teacher's voice: what just happened, and why, in one sentence. */
+export function Caption() {
+  const lab = useLab();
+  const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
+  const level = usePage((page) => page.level);
+  const wording = useWording();
+  const invariant = usePage((page) => page.manifest?.recording?.what ?? page.card?.summary);
+  // Where stage, caption and transport stand alone there is no log to answer in.
+  const alone = usePage((page) => page.presenter || page.embed !== null);
+  const sentence = caption?.[wording] ?? "";
+  return (
+    <section data-part="caption" aria-label="What happens" className={styles.caption}>
+      {caption ? (
+        <p>
+          <button
+            type="button"
+            className={styles.time}
+            title="Jump to event"
+            onClick={() => void lab.transport.visit(caption.event)}
+          >
+            {seconds(caption.time)}
+          </button>
+          <Sentence text={sentence} />
+          {level === "expert" && caption.source !== undefined && (
+            <span className={styles.source}>{caption.source}</span>
+          )}
+          {!alone && (
+            <button
+              type="button"
+              className={styles.why}
+              onClick={() => lab.explanations.askWhy(caption.event)}
+            >
+              Why?
+            </button>
+          )}
+        </p>
+      ) : (
+        <p className={styles.quiet}>
+          {alone && invariant}
+          <HowToBegin />
+        </p>
+      )}
+      <Announcer text={sentence} />
+    </section>
+  );
+}
+
+function HowToBegin() {
+  const paused = usePhase() === "paused";
+  const begun = useRun((run) => run.time > 0);
+  if (!paused || begun) return null;
+  return (
+    <>
+      {" "}
+      Press <kbd>Space</kbd> or click Play to begin.
+    </>
+  );
+}
+
+type Said = Pick<CaptionFrame, "event" | "time" | "eli5" | "expert" | "source">;
+const said = new WeakMap<TraceRow, Said>();
+
+/** The frame's caption; after a long leap it may have none, and then the log's last sentence is the caption. */
+export function captionOf(run: Run): Said | null {
+  if (run.caption) return run.caption;
+  const notable = run.rows.notable;
+  const row = notable[firstFrom(notable, run.event + 1) - 1];
+  if (!row) return null;
+  const known = said.get(row) ?? { ...row, event: row.id };
+  said.set(row, known);
+  return known;
+}
+
+/** A sentence, what stands before its colon in bold. */
+export function Sentence({ text }: { readonly text: string }) {
+  const at = text.indexOf(": ");
+  if (at < 0) return <span>{text}</span>;
+  return (
+    <span>
+      <strong>{text.slice(0, at + 1)}</strong>
+      {text.slice(at + 1)}
+    </span>
+  );
+}

@@ -1,0 +1,140 @@
+import { Lightbulb, Link, Play, RotateCcw, SearchCode, Star, Trophy, X } from "lucide-react";
+import { useState } from "react";
+import { plural } from "../../../sim/text/plural.ts";
+import { copiedLink } from "../files/copy.ts";
+import { useLab, usePage, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { challengeText } from "./challenge-text.ts";
+import styles from "./Challenges.module.css";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { useChallenges } from "./use-challenges.ts";
+
+/**
+ * The attempt that is under way: what to break, how much was done for it, and a hint more whenever one is wanted. It takes room of
+ * its own at the stage's edge and covers nothing.
+ */
+export function AttemptCard() {
+  const lab = useLab();
+  const challenges = useChallenges();
+  const wording = useWording();
+  const manifest = usePage((page) => page.manifest);
+  const attempt = usePage((page) => page.attempt);
+  const phone = usePage((page) => page.sheet !== null);
+  const [copied, setCopied] = useState("");
+  const record = manifest?.records.find(({ rule }) => rule === attempt?.rule);
+  if (!manifest || !attempt || !record) return null;
+  const { rule, hints, standing } = attempt;
+  const best = record.actions.length;
+  const text = challengeText(record, manifest);
+  const unfit = standing?.unfit ?? null;
+  const met = unfit === null ? (standing?.met ?? null) : null;
+  const star = met !== null && met.actions <= best;
+  const faults =
+    unfit === null
+      ? null
+      : `This run doesn’t count toward the challenge because ${unfit}. Try again from the start.`;
+  const verdict =
+    met === null
+      ? ""
+      : plural(met.actions, "Solved in {n} action.", "Solved in {n} actions.") +
+        (star ? " You earned a star!" : "");
+  return (
+    <section aria-label="Challenge" className={styles.card} inert={phone}>
+      <header>
+        <h2>{text.title}</h2>
+        <span className={styles.count}>
+          {plural(standing?.actions ?? 0, "{n} action", "{n} actions")}
+        </span>
+        <Button
+          look="plain"
+          small
+          aria-label="Exit challenge"
+          onClick={() => {
+            challenges.leave();
+            lab.panels.setPanel("challenges");
+          }}
+        >
+          <X aria-hidden="true" />
+        </Button>
+      </header>
+      <ScrollRegion label={text.title} className={styles.body}>
+        {met ? (
+          <>
+            <p className={styles.done}>
+              {star ? <Star aria-hidden="true" /> : <Trophy aria-hidden="true" />}
+              <strong>{verdict}</strong>
+            </p>
+            <p>{text.done[wording]}</p>
+          </>
+        ) : (
+          <>
+            <p>{text.goal}</p>
+            {faults !== null && <p className={styles.wrong}>{faults}</p>}
+            {hints > 0 && (
+              <ol className={styles.hints}>
+                {text.hints.slice(0, hints).map((hint) => (
+                  <li key={hint}>{hint}</li>
+                ))}
+              </ol>
+            )}
+          </>
+        )}
+      </ScrollRegion>
+      <div className={styles.buttons}>
+        {met ? (
+          <>
+            {!star && (
+              <Button onClick={() => void challenges.begin(rule)}>
+                <Star aria-hidden="true" />
+                {plural(best, "Try it in {n} action", "Try it in {n} actions")}
+              </Button>
+            )}
+            <Button
+              onClick={() =>
+                void copiedLink(
+                  challenges.link(rule),
+                  "Copied. Opening the link checks the attempt again.",
+                ).then(setCopied)
+              }
+            >
+              <Link aria-hidden="true" />
+              Copy link
+            </Button>
+          </>
+        ) : (
+          hints < text.hints.length && (
+            <Button onClick={() => challenges.hint()}>
+              <Lightbulb aria-hidden="true" />
+              {hints === 0 ? "Hint" : "Another hint"}
+            </Button>
+          )
+        )}
+        {(faults !== null || (standing?.actions ?? 0) > 0) && (
+          <Button
+            look={faults === null ? "plain" : "outlined"}
+            onClick={() => void challenges.begin(rule)}
+          >
+            <RotateCcw aria-hidden="true" />
+            Try again
+          </Button>
+        )}
+        <Button look="plain" onClick={() => void challenges.showRecord(rule)}>
+          <Play aria-hidden="true" />
+          Show solution
+        </Button>
+        {!met && (
+          <Button look="plain" onClick={() => void lab.interventions.findOutWhy(rule)}>
+            <SearchCode aria-hidden="true" />
+            Find a solution
+          </Button>
+        )}
+        <span role="status" className={styles.quiet}>
+          {copied}
+        </span>
+      </div>
+      <p aria-live="polite" className="hidden">
+        {met ? `${verdict} ${text.done[wording]}` : (faults ?? "")}
+      </p>
+    </section>
+  );
+}

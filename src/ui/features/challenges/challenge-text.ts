@@ -1,0 +1,39 @@
+import { plural } from "../../../sim/text/plural.ts";
+import type { Manifest, SearchRecord } from "../../../worker/messages/manifest.ts";
+
+interface ChallengeText {
+  readonly title: string;
+  readonly goal: string;
+  /** One after the other, each tells more. */
+  readonly hints: readonly string[];
+  /** Why it worked, at both levels. */
+  readonly done: { readonly eli5: string; readonly expert: string };
+}
+
+/** The words of an attempt to break a promise without a rule, and so to beat the search. */
+export function challengeText(record: SearchRecord, manifest: Manifest): ChallengeText {
+  const {
+    label,
+    eli5,
+    expert,
+    realWorld = "",
+  } = manifest.rules.find(({ id }) => id === record.rule)!;
+  const invariant = manifest.invariants.find(({ id }) => id === record.breaks);
+  return {
+    title: `Turn off “${label}”`,
+    goal: plural(
+      record.actions.length,
+      `The rule “${label}” is off. Try to violate a guarantee. The best known solution takes {n} action.`,
+      `The rule “${label}” is off. Try to violate a guarantee. The best known solution takes {n} actions.`,
+    ),
+    hints: [
+      eli5,
+      `The best known solution violates “${invariant?.title ?? record.breaks}”: ${invariant?.eli5 ?? ""}`,
+      ...record.actions.slice(0, 1).map((action) => `The solution starts like this: ${action}`),
+    ],
+    done: {
+      eli5: `You broke a guarantee! The rule would have stopped that. ${eli5}`,
+      expert: [expert, realWorld].filter(Boolean).join(" "),
+    },
+  };
+}

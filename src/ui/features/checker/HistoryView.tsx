@@ -1,0 +1,113 @@
+import { useEffect, useRef, useState } from "react";
+import type { Consistency } from "../../../worker/messages/checking.ts";
+import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
+import { chosenOf, proofOf, wordFor } from "./answers.ts";
+import styles from "./HistoryView.module.css";
+import { OperationBars } from "./OperationBars.tsx";
+import bars from "./OperationBars.module.css";
+import { Tried } from "./Tried.tsx";
+import { useRunChecker } from "./use-run-checker.ts";
+
+/** The run's client operations as bars under the run's own time, and what they prove. */
+export function HistoryView() {
+  const lab = useLab();
+  const { standing, failed } = useRunChecker();
+  const wording = useWording();
+  const question = usePage((page) => page.question);
+  const time = useRun((run) => run.time);
+  const recording = useRecording();
+  const [shown, setShown] = useState<number | null>(null);
+  const here = useRef<HTMLDivElement>(null);
+  const checked = standing !== null;
+  // In a small window the proof that was asked for may lie below.
+  useEffect(() => {
+    if (checked && question !== null) here.current?.scrollIntoView({ block: "nearest" });
+  }, [checked, question]);
+  const lattice = standing?.lattice ?? [];
+  const chosen = chosenOf(lattice, question);
+  if (failed !== null) return <p className={styles.empty}>{failed}</p>;
+  if (!standing) return <p className={styles.empty}>Checking…</p>;
+  const { operations, of } = standing.excerpt;
+  if (operations.length === 0)
+    return <p className={styles.empty}>No client has sent a request yet.</p>;
+  const verdict = chosen ? proofOf(lattice, chosen) : null;
+  const faults = recording?.disturbances
+    .filter(({ from }) => from <= time)
+    .map(({ label, ...span }) => ({ label, from: 0, to: null, time: span }));
+  return (
+    <div ref={here} role="region" aria-label="Client history" className={styles.history}>
+      <div className={styles.head}>
+        {chosen ? (
+          <>
+            <label className={styles.question}>
+              <span>Consistency model</span>
+              <select
+                value={chosen.consistency}
+                onChange={(event) =>
+                  lab.explanations.setQuestion(event.target.value as Consistency)
+                }
+              >
+                {lattice.map((result) => (
+                  <option key={result.consistency} value={result.consistency}>
+                    {result.title}: {wordFor(result.answer, result.consistency, true)}
+                  </option>
+                ))}
+              </select>
+            </label>
+            <p className={styles.sentence} data-answer={chosen.answer}>
+              {verdict === null || verdict[wording] === "" ? KEPT[chosen.answer] : verdict[wording]}
+            </p>
+          </>
+        ) : (
+          <p className={styles.sentence}>
+            These operations don’t match any data type, so they can’t be checked.
+          </p>
+        )}
+        {of > operations.length && (
+          <small className={styles.part}>{`${operations.length} of ${of} operations`}</small>
+        )}
+      </div>
+      {verdict && <Tried verdict={verdict} operations={operations} />}
+      <OperationBars
+        operations={operations}
+        faults={faults}
+        verdict={verdict}
+        until={time}
+        shown={shown}
+        onShow={(op) => {
+          setShown(op.id);
+          if (!op.time) return;
+          lab.transport.pause();
+          void lab.transport.seek(op.time.returned ?? op.time.called);
+        }}
+        cursor={({ from, to }) => <Cursor from={from} to={to} />}
+      />
+    </div>
+  );
+}
+
+const KEPT = {
+  yes: "Yes. Every response so far is valid in the order numbered on the bars.",
+  no: "No.",
+  unknown: "Unknown.",
+} as const;
+
+/** The run's playhead over the bars. It follows every frame, past React. */
+function Cursor({ from, to }: { readonly from: number; readonly to: number }) {
+  const lab = useLab();
+  const line = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    let drawn = -1;
+    const draw = (): void => {
+      const { time } = lab.live.getState();
+      if (time === drawn || !line.current) return;
+      drawn = time;
+      const share = (time - from) / (to - from);
+      line.current.hidden = share < 0 || share > 1;
+      line.current.style.left = `calc(84px + (100% - 84px) * ${share})`;
+    };
+    draw();
+    return lab.live.subscribe(draw);
+  }, [lab, from, to]);
+  return <div ref={line} className={bars.cursor} />;
+}

@@ -1,0 +1,58 @@
+import type { Consistency, LatticeResult } from "../../../worker/messages/checking.ts";
+import { SIGN, wordFor } from "./answers.ts";
+import styles from "./Lattice.module.css";
+import { COLUMNS, heightOf, implicationsIn, placeOf } from "./places.ts";
+
+interface LatticeProps {
+  readonly lattice: readonly LatticeResult[];
+  readonly chosen: Consistency | null;
+  /** More may still happen in the history. */
+  readonly running: boolean;
+  readonly onChoose: (question: Consistency) => void;
+}
+
+/** Which consistencies a history has: the strongest on top, lines lead to what each implies. */
+export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
+  const height = heightOf(lattice);
+  return (
+    <div className={styles.lattice} style={{ height }}>
+      <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none" aria-hidden="true">
+        {implicationsIn(lattice).map(({ strong, weak, path }) => (
+          <path
+            key={`${strong.consistency} ${weak.consistency}`}
+            d={path}
+            data-kept={strong.answer === "yes"}
+          />
+        ))}
+      </svg>
+      <ul aria-label="Consistency models, strongest first">
+        {lattice.map((result) => {
+          const { left, top } = placeOf(result);
+          const Sign = SIGN[result.answer];
+          const word = wordFor(result.answer, result.consistency, running);
+          return (
+            <li
+              key={result.consistency}
+              style={{ left: `${left * 100}%`, top, width: `${100 / COLUMNS}%` }}
+            >
+              <button
+                type="button"
+                data-answer={result.answer}
+                data-consistency={result.consistency}
+                aria-pressed={result.consistency === chosen}
+                aria-label={`${result.title}: ${word}`}
+                onClick={() => onChoose(result.consistency)}
+              >
+                <span className={styles.title}>{result.title}</span>
+                <span className={styles.word}>
+                  <Sign aria-hidden="true" />
+                  {word}
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </div>
+  );
+}

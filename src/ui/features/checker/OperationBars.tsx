@@ -1,0 +1,183 @@
+import {
+  useEffect,
+  useRef,
+  useState,
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactNode,
+} from "react";
+import type { Fault, HistoryOperation, Verdict } from "../../../worker/messages/checking.ts";
+import { seconds } from "../times.ts";
+import { bandsOf, barsOf, type Bar } from "./bars.ts";
+import styles from "./OperationBars.module.css";
+import { operationText, ending, lineOf, nameOf } from "./words.ts";
+
+interface OperationBarsProps {
+  readonly operations: readonly HistoryOperation[];
+  /** Drawn as bands behind the bars. */
+  readonly faults?: readonly Fault[] | undefined;
+  /** Whose culprits are outlined, or whose order is numbered. */
+  readonly verdict: Verdict | null;
+  /** How far the run has come, in simulated µs; null without a run. */
+  readonly until: number | null;
+  /** Lit by whatever else speaks of it. */
+  readonly shown: number | null;
+  readonly onShow: (op: HistoryOperation) => void;
+  /** Over the bars: gets the scale. */
+  readonly cursor?: (scale: { readonly from: number; readonly to: number }) => ReactNode;
+}
+
+/** Three bars of four have so much room for their words, in pixels. */
+const ROOM = 112;
+/** The width of the names before the bars, in pixels. */
+const NAMES = 84;
+/** The picture is never wider, whatever the bars want, in pixels. */
+const WIDEST = 30_000;
+
+/** Every process's operations as bars on its own line, from call to return. */
+export function OperationBars(props: OperationBarsProps) {
+  const { operations, faults = [], verdict, until, shown, onShow, cursor } = props;
+  const bars = barsOf(operations, verdict, until);
+  const bands = bandsOf(faults, bars);
+  const width = Math.min(WIDEST, Math.max(320, ROOM / Math.max(bars.narrow, 1e-6)));
+  const scroller = useRef<HTMLDivElement>(null);
+  const [stop, setStop] = useState<number | null>(null);
+  const proves = verdict?.answer === "no" && (verdict.evidence?.length ?? 0) > 0;
+  const target = shown ?? (proves ? (verdict.last ?? verdict.evidence!.at(-1)!) : null);
+  const earliest = operations[0]?.id ?? null;
+  const latest = operations.at(-1)?.id ?? null;
+  // What is spoken of comes into the middle; of a run that goes on, its latest part.
+  useEffect(() => {
+    const area = scroller.current;
+    const bar = area?.querySelector(`[data-operation="${target ?? latest}"]`);
+    if (!area || !bar) return;
+    const [own, frame] = [bar.getBoundingClientRect(), area.getBoundingClientRect()];
+    const left = target === null ? area.clientWidth - 180 : (area.clientWidth + NAMES - ROOM) / 2;
+    area.scrollLeft += own.left - frame.left - left;
+    if (target !== null)
+      area.scrollTop += own.top - frame.top - (area.clientHeight - own.height) / 2;
+  }, [target, latest, earliest]);
+  // One stop for Tab; arrows walk in the order of calls.
+  const tabStop = operations.some((op) => op.id === stop) ? stop : (target ?? operations[0]?.id);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const at = operations.findIndex((op) => op.id === tabStop);
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: operations.length - 1 }[
+      event.key
+    ];
+    const next = to === undefined ? undefined : operations[to];
+    if (!next) return;
+    event.preventDefault();
+    setStop(next.id);
+    scroller.current?.querySelector<HTMLElement>(`[data-operation="${next.id}"]`)?.focus();
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <div ref={scroller} className={styles.scroller} onKeyDown={onKeyDown}>
+      <div
+        className={styles.lines}
+        data-centred={proves && until === null}
+        style={{ "--width": `${width}px` } as CSSProperties}
+      >
+        {bands.length > 0 && (
+          <ul aria-label="Faults" className={styles.bands}>
+            {bands.map(({ label, from, to }) => (
+              <li
+                key={`${label} ${from} ${to}`}
+                style={{ left: `${from * 100}%`, width: `${(to - from) * 100}%` }}
+              >
+                <span>{label}</span>
+              </li>
+            ))}
+          </ul>
+        )}
+        {bars.lines.map((line) => (
+          <div key={line.process} className={styles.line}>
+            <span className={styles.process}>
+              {/* There is no room for “process” beside a long number. */}
+              {line.process.length > 2 ? line.process : nameOf(line.process)}
+            </span>
+            <ol aria-label={`Operations of ${nameOf(line.process)}`} className={styles.track}>
+              {line.bars.map((bar) => (
+                <OperationBar
+                  key={bar.op.id}
+                  bar={bar}
+                  accused={bar.op.id === verdict?.last}
+                  dim={proves && bar.culprit === null}
+                  shown={bar.op.id === shown}
+                  stop={bar.op.id === tabStop}
+                  onShow={() => {
+                    setStop(bar.op.id);
+                    onShow(bar.op);
+                  }}
+                />
+              ))}
+            </ol>
+          </div>
+        ))}
+        {cursor?.(bars)}
+      </div>
+    </div>
+  );
+}
+
+interface OperationBarProps {
+  readonly bar: Bar;
+  readonly accused: boolean;
+  readonly dim: boolean;
+  readonly shown: boolean;
+  readonly stop: boolean;
+  readonly onShow: () => void;
+}
+
+function OperationBar({ bar, accused, dim, shown, stop, onShow }: OperationBarProps) {
+  const { op, from, to, room, culprit, order } = bar;
+  const width = Math.max(room - from, 0.0001);
+  return (
+    <li className={styles.place} style={{ left: `${from * 100}%`, width: `${width * 100}%` }}>
+      <button
+        type="button"
+        data-operation={op.id}
+        data-outcome={op.outcome}
+        data-culprit={culprit !== null}
+        data-accused={accused}
+        data-dim={dim}
+        aria-current={shown}
+        tabIndex={stop ? 0 : -1}
+        aria-label={describeBar(bar, accused)}
+        title={describeBar(bar, accused)}
+        className={styles.bar}
+        onClick={onShow}
+      >
+        <span
+          className={styles.extent}
+          style={{ width: `${Math.min(1, (to - from) / width) * 100}%` }}
+        />
+        <span className={styles.words}>
+          {culprit !== null && <b>{culprit}</b>}
+          {order !== null && <i>{order}.</i>}
+          {operationText(op)}
+          {ending(op) !== "" && <em> · {op.outcome === "fail" ? "failed" : "?"}</em>}
+        </span>
+      </button>
+    </li>
+  );
+}
+
+/** A bar in words: who, what, how it ended, when, and what part it plays. */
+function describeBar({ op, culprit, order }: Bar, accused: boolean): string {
+  const parts = [`${nameOf(op.process)} ${operationText(op)}`];
+  if (ending(op) !== "") parts.push(ending(op));
+  if (op.time) {
+    const { called, returned } = op.time;
+    parts.push(
+      returned === null
+        ? `${seconds(called)} to now`
+        : `${seconds(called)} to ${seconds(returned)}`,
+    );
+  }
+  if (lineOf(op) > 0) parts.push(`line ${lineOf(op)}`);
+  if (culprit !== null) parts.push(`number ${culprit} in the evidence`);
+  if (accused) parts.push("the response that can’t be explained");
+  if (order !== null) parts.push(`number ${order} in a valid order`);
+  return parts.join(", ");
+}

@@ -1,0 +1,70 @@
+import { plural } from "../../../sim/text/plural.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Answer } from "./Answer.tsx";
+import { chosenOf } from "./answers.ts";
+import { Lattice } from "./Lattice.tsx";
+import styles from "./RunLattice.module.css";
+import { useRunChecker } from "./use-run-checker.ts";
+
+/** Which consistency models the run's history has so far, as its operations complete. */
+export function RunLattice() {
+  const lab = useLab();
+  const { standing, failed } = useRunChecker();
+  const question = usePage((page) => page.question);
+  const lattice = standing?.lattice ?? [];
+  const chosen = chosenOf(lattice, question);
+  return (
+    <section aria-label="Consistency of this run" className={styles.run}>
+      <h2>
+        What clients saw
+        <span>
+          {standing &&
+            lattice.length > 0 &&
+            plural(standing.completed, "after {n} operation", "after {n} operations")}
+        </span>
+      </h2>
+      {failed !== null && <p className={styles.quiet}>{failed}</p>}
+      {standing && lattice.length === 0 && (
+        <p className={styles.quiet}>
+          There’s no client history to check. Consistency models apply to shared data, and these
+          clients make other kinds of requests.
+        </p>
+      )}
+      {lattice.length > 0 && standing?.completed === 0 && (
+        <p className={styles.quiet}>
+          No client has received a response yet. Consistency is checked against the responses that
+          clients get.
+        </p>
+      )}
+      {standing && chosen && standing.completed > 0 && (
+        <>
+          <Lattice
+            lattice={lattice}
+            chosen={chosen.consistency}
+            running
+            onChoose={(next) => lab.explanations.setQuestion(next)}
+          />
+          <Answer
+            of={chosen}
+            lattice={lattice}
+            operations={standing.excerpt.operations}
+            running
+            onShow={({ time }) => {
+              if (!time) return;
+              lab.transport.pause();
+              void lab.transport.seek(time.returned ?? time.called);
+            }}
+          />
+          <Button
+            small
+            className={styles.open ?? ""}
+            onClick={() => lab.explanations.showProof(chosen.consistency)}
+          >
+            Show client history
+          </Button>
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,153 @@
+import { Download } from "lucide-react";
+import { useState } from "react";
+import { numeral } from "../../../../sim/text/plural.ts";
+import type { Checking } from "../../../store/checking.ts";
+import type {
+  Consistency,
+  HistoryOperation,
+  Quote,
+  ParseOptions,
+} from "../../../../worker/messages/checking.ts";
+import { save } from "../../files/save.ts";
+import { useWording } from "../../lab-context.ts";
+import { Button } from "../../../components/Button.tsx";
+import { Answer } from "../Answer.tsx";
+import { chosenOf, proofOf, SIGN } from "../answers.ts";
+import { Evidence } from "../Witness.tsx";
+import { Lattice } from "../Lattice.tsx";
+import { OperationBars } from "../OperationBars.tsx";
+import { Tried } from "../Tried.tsx";
+import { consistencyName, lineOf } from "../words.ts";
+import styles from "./Check.module.css";
+import { Cycle } from "./Cycle.tsx";
+
+interface CheckResultProps {
+  readonly checking: Checking;
+  /** Shows a line of the text, from 1. */
+  readonly onLine: (line: number) => void;
+  /** Checks again, reading the text as suggested. */
+  readonly onFollow: (reading: ParseOptions) => void;
+}
+
+const HEAD = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
+
+/** The verdict and what proves it: in a sentence, as lines of the file, as bars, and beside all that could be asked. */
+export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
+  const wording = useWording();
+  const { result, lattice } = checking;
+  const [asked, ask] = useState<Consistency | null>(null);
+  const [shown, setShown] = useState<number | null>(null);
+  if (!result) {
+    return (
+      <section aria-label="Result" className={styles.result}>
+        <p className={styles.quiet}>
+          The result appears here: yes, with a valid order; no, with the operations that prove it;
+          or unknown. The checker never guesses.
+        </p>
+      </section>
+    );
+  }
+  const { verdict, excerpt, quotes, suggestion, report, took } = result;
+  const chosen = chosenOf(lattice ?? [], asked ?? verdict.consistency);
+  const pictured =
+    asked === null || !chosen ? verdict : (proofOf(lattice ?? [], chosen) ?? chosen.verdict);
+  const Sign = SIGN[verdict.answer];
+  const name = consistencyName(verdict.consistency);
+  const show = (op: HistoryOperation): void => {
+    setShown(op.id);
+    if (lineOf(op) > 0) onLine(lineOf(op));
+  };
+  return (
+    <section aria-label="Result" className={styles.result}>
+      <div role="status">
+        <h2 data-answer={verdict.answer}>
+          <Sign aria-hidden="true" />
+          {HEAD[verdict.answer]}
+          <span>
+            {verdict.answer === "no" ? `not ${name}` : name}
+            {verdict.anomaly !== undefined && ` (${verdict.anomaly})`}
+          </span>
+        </h2>
+        <p className={styles.sentence}>
+          {verdict[wording] === ""
+            ? verdict.witness
+              ? "The order numbered on the bars explains every response."
+              : "Every response is valid."
+            : verdict[verdict.cycle ? "eli5" : wording]}
+        </p>
+      </div>
+      {suggestion && (
+        <p className={styles.suggestion}>
+          {suggestion.sentence}
+          <Button small onClick={() => onFollow(suggestion.reading)}>
+            {suggestion.reading.initial === undefined
+              ? "Check with this model"
+              : "Check with this initial value"}
+          </Button>
+        </p>
+      )}
+      {verdict.cycle && <Cycle cycle={verdict.cycle} operations={excerpt.operations} />}
+      {verdict.answer === "no" && (
+        <>
+          <Evidence verdict={verdict} operations={excerpt.operations} onShow={show} />
+          <Lines quotes={quotes} />
+          <Tried verdict={verdict} operations={excerpt.operations} />
+        </>
+      )}
+      <div className={styles.bars} role="group" aria-label="Operations as bars">
+        <OperationBars
+          operations={excerpt.operations}
+          faults={excerpt.faults}
+          verdict={pictured}
+          until={null}
+          shown={shown}
+          onShow={show}
+        />
+      </div>
+      <div className={styles.foot}>
+        <p className={styles.quiet}>
+          {excerpt.of > excerpt.operations.length &&
+            `${`${excerpt.operations.length} of ${numeral(excerpt.of)} operations are shown.`} `}
+          {`${verdict.explored === 0 ? "Checked without a search" : `Explored ${numeral(verdict.explored)} states`} in ${(took / 1_000).toFixed(2)} s.`}
+        </p>
+        <Button
+          small
+          onClick={() => save("verdict.html", new Blob([report], { type: "text/html" }))}
+        >
+          <Download aria-hidden="true" />
+          Download report
+        </Button>
+      </div>
+      {lattice && chosen && lattice.length > 1 && (
+        <>
+          <h2>All models</h2>
+          <Lattice lattice={lattice} chosen={chosen.consistency} running={false} onChoose={ask} />
+          <Answer
+            of={chosen}
+            lattice={lattice}
+            operations={excerpt.operations}
+            running={false}
+            onShow={show}
+          />
+        </>
+      )}
+    </section>
+  );
+}
+
+/** The culprits' lines, as they stand in the text. */
+function Lines({ quotes }: { readonly quotes: readonly Quote[] }) {
+  if (quotes.length === 0) return null;
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <pre aria-label="Source lines" role="region" tabIndex={0} className={styles.lines}>
+      {quotes.map(({ line, text, accused }) => (
+        <span key={line} data-accused={accused}>
+          <b>{line}</b>
+          {text}
+          {"\n"}
+        </span>
+      ))}
+    </pre>
+  );
+}

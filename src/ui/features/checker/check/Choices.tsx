@@ -1,0 +1,111 @@
+import { plural } from "../../../../sim/text/plural.ts";
+import type { Checking, HistoryCheck } from "../../../store/checking.ts";
+import type { Consistency } from "../../../../worker/messages/checking.ts";
+import { Button } from "../../../components/Button.tsx";
+import { consistencyName } from "../words.ts";
+import styles from "./Check.module.css";
+
+interface ChoicesProps {
+  readonly check: HistoryCheck;
+  readonly checking: Checking;
+}
+
+/** What the text was taken for, what is asked of it, and the button that asks. */
+export function Choices({ check, checking }: ChoicesProps) {
+  const { understood, reading, question, busy, progress, text } = checking;
+  if (text.trim() === "") return null;
+  const model = reading.model ?? understood?.model;
+  const judging = busy === "judging" || busy === "comparing";
+  return (
+    <div className={styles.choices}>
+      {understood && (
+        <>
+          <p className={styles.found}>
+            <strong>{understood.format}</strong>:{" "}
+            {plural(understood.operations, "{n} operation", "{n} operations")} from{" "}
+            {plural(understood.processes, "{n} process.", "{n} processes.")} {understood.note}
+          </p>
+          <label>
+            <span>Data type</span>
+            <select
+              value={model}
+              disabled={judging}
+              onChange={(event) => check.choose({ model: event.target.value })}
+            >
+              {understood.models.map(({ id, title }) => (
+                <option key={id} value={id}>
+                  {title}
+                </option>
+              ))}
+            </select>
+          </label>
+          <label>
+            <span>Initial value</span>
+            <input
+              value={reading.initial ?? ""}
+              placeholder="none; or 0, or {x 1, y 2}"
+              spellCheck={false}
+              autoCapitalize="off"
+              disabled={judging}
+              onChange={(event) => check.choose({ initial: event.target.value })}
+            />
+          </label>
+          {model === "cas-register" && (
+            <label>
+              <span>A failed CAS</span>
+              <select
+                value={reading.failedCas ?? "no-effect"}
+                disabled={judging}
+                onChange={({ target }) =>
+                  check.choose({
+                    failedCas: target.value === "mismatch" ? "mismatch" : "no-effect",
+                  })
+                }
+              >
+                <option value="no-effect">had no effect</option>
+                <option value="mismatch">found another value (etcd, 2014)</option>
+              </select>
+            </label>
+          )}
+          <label>
+            <span>Consistency model</span>
+            <select
+              value={question ?? understood.questions[0]}
+              disabled={judging}
+              onChange={(event) => check.chooseQuestion(event.target.value as Consistency)}
+            >
+              {understood.questions.map((other) => (
+                <option key={other} value={other}>
+                  {consistencyName(other)}
+                </option>
+              ))}
+            </select>
+          </label>
+        </>
+      )}
+      <div className={styles.go}>
+        <Button
+          look="act"
+          disabled={understood === null || busy !== null}
+          onClick={() => check.check()}
+        >
+          Check
+        </Button>
+        {judging && <Button onClick={() => check.stop()}>Stop</Button>}
+        <p role="status" className={styles.quiet}>
+          {busy === "reading" && "Reading…"}
+          {busy === "judging" &&
+            (progress ? `Placed ${progress.placed} of ${progress.of} at most…` : "Checking…")}
+          {busy === "comparing" && "Checking the other models…"}
+          {checking.stopped && "Stopped."}
+        </p>
+      </div>
+      {busy === "judging" && (
+        <progress
+          aria-label="Operations placed"
+          {...(progress ? { value: progress.placed, max: progress.of } : {})}
+        />
+      )}
+    </div>
+  );
+}

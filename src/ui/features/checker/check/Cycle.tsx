@@ -1,0 +1,30 @@
+import type { HistoryOperation, Verdict } from "../../../../worker/messages/checking.ts";
+import { nameOf, operationText } from "../words.ts";
+import styles from "./Cycle.module.css";
+
+interface CycleProps {
+  readonly cycle: NonNullable<Verdict["cycle"]>;
+  readonly operations: readonly HistoryOperation[];
+}
+
+/** Transactions below each other, each with an arrow to the one that must come after it. The last leads back to the first. */
+export function Cycle({ cycle, operations }: CycleProps) {
+  return (
+    <ol aria-label="Dependency cycle" className={styles.cycle}>
+      {cycle.map(({ from, to, kind, reason }) => {
+        const op = operations.find(({ id }) => id === from);
+        return (
+          <li key={`${from} ${to}`}>
+            <div className={styles.transaction}>
+              <strong>{`T${from}`}</strong> {op && nameOf(op.process)}{" "}
+              <code>{op && operationText(op)}</code>
+            </div>
+            <div className={styles.arrow}>
+              <b>{kind}</b> {reason}
+            </div>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,86 @@
+import { FileText, FolderOpen, X } from "lucide-react";
+import type { RefObject } from "react";
+import { isShowable, type Checking, type HistoryCheck } from "../../../store/checking.ts";
+import { Button } from "../../../components/Button.tsx";
+
+import styles from "./Check.module.css";
+import { EXAMPLES } from "./examples.ts";
+
+interface HistoryFieldProps {
+  readonly check: HistoryCheck;
+  readonly checking: Checking;
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+}
+
+/** Kinds of files that a browser should offer first. */
+const KINDS = ".edn,.log,.txt,.json,.jsonl,.ndjson,.csv,.gz,text/plain,application/json";
+
+/** Where the history comes from: a field to paste into, a file, an example. */
+export function HistoryField({ check, checking, field }: HistoryFieldProps) {
+  const { text, name, refusal } = checking;
+  const remedy = refusal?.remedy;
+  const choose = (): void => {
+    const input = document.createElement("input");
+    input.type = "file";
+    input.accept = KINDS;
+    input.addEventListener("change", () => {
+      const file = input.files?.[0];
+      if (file) void check.open(file);
+    });
+    input.click();
+  };
+  return (
+    <>
+      <div className={styles.sources}>
+        <Button small onClick={choose}>
+          <FolderOpen aria-hidden="true" />
+          Open a file…
+        </Button>
+        <span className={styles.quiet}>or try an example:</span>
+        {EXAMPLES.map((example) => (
+          <Button key={example.id} small onClick={() => check.write(example.text)}>
+            {example.label}
+          </Button>
+        ))}
+      </div>
+      {isShowable(text) ? (
+        <textarea
+          ref={field}
+          aria-label="History"
+          aria-invalid={refusal !== null}
+          aria-describedby={refusal === null ? undefined : "history-refusal"}
+          spellCheck={false}
+          wrap="off"
+          placeholder={`Jepsen’s and Maelstrom’s logs, EDN, JSON, or CSV,\nElle’s transactions, Porcupine’s histories,\netcd’s robustness reports, Netsplit’s JSON:\n\n${SAMPLE}`}
+          value={text}
+          onChange={(event) => check.write(event.target.value)}
+        />
+      ) : (
+        <p className={styles.file}>
+          <FileText aria-hidden="true" />
+          <span>
+            <strong>{name ?? "Pasted text"}</strong>, {(text.length / 1_000_000).toFixed(1)} million
+            characters
+          </span>
+          <Button small look="plain" aria-label="Clear" onClick={() => check.write("")}>
+            <X aria-hidden="true" />
+          </Button>
+        </p>
+      )}
+      {refusal !== null && (
+        <p role="alert" id="history-refusal" className={styles.refusal}>
+          {refusal.line > 0 && <strong>{`Line ${refusal.line}:`} </strong>}
+          {refusal.sentence}
+          {remedy && (
+            <Button small onClick={() => check.choose(remedy)}>
+              Use this format
+            </Button>
+          )}
+        </p>
+      )}
+    </>
+  );
+}
+
+const SAMPLE = `{:process 0, :type :invoke, :f :write, :value 1}
+{:process 0, :type :ok, :f :write, :value 1}`;

@@ -1,0 +1,83 @@
+import type {
+  MicroOperation,
+  Consistency,
+  HistoryOperation,
+} from "../../../worker/messages/checking.ts";
+
+/** As much of a value as there is room for. */
+const LONG = 24;
+
+const CONSISTENCIES: Readonly<Record<Consistency, string>> = {
+  linearizable: "linearizable",
+  sequential: "sequential",
+  "causal-memory": "causal memory",
+  "causal-convergence": "causal convergence",
+  causal: "causal",
+  pram: "pram",
+  "read-your-writes": "read your writes",
+  "monotonic-reads": "monotonic reads",
+  "monotonic-writes": "monotonic writes",
+  "writes-follow-reads": "writes follow reads",
+  eventual: "eventual",
+  "strict-serializable": "strict serializable",
+  serializable: "serializable",
+  "repeatable-read": "repeatable read",
+  "strong-session-snapshot-isolation": "strong session snapshot isolation",
+  "snapshot-isolation": "snapshot isolation",
+  "read-committed": "read committed",
+  "read-uncommitted": "read uncommitted",
+};
+
+/** A consistency as one asks for it: `causal memory`. */
+export function consistencyName(consistency: Consistency): string {
+  return CONSISTENCIES[consistency];
+}
+
+/** What was asked and answered, in as few words as there are: `write x 2`, `read x → 1`. */
+export function operationText(op: HistoryOperation): string {
+  if (op.label !== undefined) return op.label;
+  if (op.f === "txn") return transaction(op);
+  const asked = [op.f, op.key, op.input === null ? null : input(op)].filter(
+    (part) => part !== null,
+  );
+  const answered = op.outcome === "ok" && op.output !== undefined;
+  return `${asked.join(" ")}${answered ? ` → ${value(op.output)}` : ""}`;
+}
+
+/** How it ended, where that is not as one hopes. */
+export function ending(op: HistoryOperation): string {
+  if (op.outcome === "ok") return "";
+  if (op.outcome === "fail") return "failed";
+  return op.returned === null && op.line === undefined ? "no answer yet" : "outcome unknown";
+}
+
+/** The line of a file that says how the operation ended, else that of its call; 0 where it has none. */
+export function lineOf(op: HistoryOperation): number {
+  return op.endLine ?? op.line ?? 0;
+}
+
+/** The process that asked; one without a name is a number. */
+export function nameOf(process: string): string {
+  return /^\d+$/.test(process) ? `process ${process}` : process;
+}
+
+function transaction(op: HistoryOperation): string {
+  const actions = (op.outcome === "ok" && op.output !== undefined ? op.output : op.input) as
+    | readonly MicroOperation[]
+    | null;
+  if (!Array.isArray(actions)) return "txn";
+  return (actions as readonly MicroOperation[])
+    .map(([f, key, of]) => (f === "r" ? `r ${key} ${value(of)}` : `${f} ${key} ${value(of)}`))
+    .join(", ");
+}
+
+function input({ f, input: given }: HistoryOperation): string {
+  if (f === "cas" && Array.isArray(given)) return given.map(value).join(" to ");
+  return value(given);
+}
+
+function value(of: unknown): string {
+  if (of === null || of === undefined) return "nothing";
+  const text = typeof of === "string" ? of : JSON.stringify(of);
+  return text.length > LONG ? `…${text.slice(1 - LONG)}` : text;
+}

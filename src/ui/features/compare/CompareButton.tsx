@@ -1,0 +1,25 @@
+import { Columns2 } from "lucide-react";
+import { useLab, usePage, useRecording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+
+/** Puts another run beside this one, and takes it away again. */
+export function CompareButton() {
+  const lab = useLab();
+  const compared = usePage((page) => page.compared !== null);
+  // A recording has its own button for that.
+  if (useRecording()) return null;
+  return (
+    <Button
+      look="plain"
+      small
+      aria-haspopup={compared ? undefined : "dialog"}
+      aria-label={compared ? "Stop comparing" : "Compare two runs"}
+      title={compared ? "Stop comparing" : "Compare this run with another one, side by side"}
+      pressed={compared}
+      onClick={() => (compared ? lab.comparison.compare(null) : lab.overlays.setOverlay("compare"))}
+    >
+      <Columns2 aria-hidden="true" />
+      Compare
+    </Button>
+  );
+}

@@ -1,0 +1,91 @@
+import { Check, X } from "lucide-react";
+import { useStore } from "zustand";
+import type { Companion } from "../../store/comparison-run.ts";
+import type { Compared } from "../../store/slices/comparison.ts";
+import type { Run } from "../../store/run.ts";
+import { useRun } from "../lab-context.ts";
+import { MEASURES } from "../measures.ts";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import styles from "./Compare.module.css";
+
+/** What the two runs have cost and given so far, in two lines. */
+export function CompareTable(props: {
+  readonly compared: Compared;
+  readonly companion: Companion;
+}) {
+  const left = useRun((run) => run);
+  const right = useStore(props.companion.shown);
+  return (
+    <section aria-label="Two runs compared" className={styles.compare}>
+      <ScrollRegion label="Results" className={styles.scroll}>
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="hidden">Run</span>
+              </th>
+              {MEASURES.map(({ label, help }) => (
+                <th key={label} scope="col" title={help}>
+                  {label}
+                </th>
+              ))}
+              <th scope="col">guarantees</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr>
+              <th scope="row">{props.compared.left}</th>
+              {MEASURES.map(({ label, of }) => (
+                <td key={label}>{of(left.counters)}</td>
+              ))}
+              <td>
+                <Invariants run={left} />
+              </td>
+            </tr>
+            <tr>
+              <th scope="row">{props.compared.right}</th>
+              {MEASURES.map(({ label, of }) => (
+                <td key={label} data-other={of(right.counters) !== of(left.counters)}>
+                  {of(right.counters)}
+                </td>
+              ))}
+              <td>
+                <Invariants run={right} />
+              </td>
+            </tr>
+          </tbody>
+        </table>
+      </ScrollRegion>
+    </section>
+  );
+}
+
+function Invariants({ run }: { readonly run: Run }) {
+  const broken = brokenBy(run);
+  const nameOf = (id: string): string => id.replaceAll("-", " ");
+  if (broken.length === 0) {
+    return (
+      <span className={styles.kept}>
+        <Check aria-hidden="true" /> none violated
+      </span>
+    );
+  }
+  return (
+    <ul>
+      {broken.map(({ id, guaranteed }) => (
+        <li key={id} className={guaranteed ? styles.broken : styles.given}>
+          {guaranteed ? <X aria-hidden="true" /> : null}
+          {guaranteed ? "violated" : "violated (expected in this mode)"}: {nameOf(id)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The promises that a run has broken: those that the system makes under its settings first. */
+function brokenBy(run: Run): readonly { readonly id: string; readonly guaranteed: boolean }[] {
+  return run.verdicts
+    .filter((verdict) => verdict.result.verdict === "violated")
+    .map(({ id, guaranteed }) => ({ id, guaranteed }))
+    .toSorted((a, b) => Number(b.guaranteed) - Number(a.guaranteed));
+}

@@ -1,0 +1,71 @@
+import type { Compared } from "../../store/slices/comparison.ts";
+import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { BranchFrame } from "../../../worker/messages/frame.ts";
+import type { Manifest } from "../../../worker/messages/manifest.ts";
+
+/** What a run may be compared with. */
+export interface Choices {
+  /** Each knob with its other values, each rule with its other position. */
+  readonly settings: readonly { readonly label: string; readonly choices: readonly Compared[] }[];
+  readonly branches: readonly Compared[];
+  readonly lessons: readonly Compared[];
+}
+
+/** Everything that could stand beside a run under its present settings. Pure. */
+export function choicesOf(
+  manifest: Manifest,
+  settings: {
+    readonly parameters: Readonly<Record<string, string>>;
+    readonly rules: Readonly<Record<string, boolean>>;
+  },
+  branches: readonly BranchFrame[],
+  lessons: readonly LessonMeta[],
+): Choices {
+  const parameters = manifest.parameters.map(({ id, label, values }) => {
+    const now = settings.parameters[id] ?? values[0]?.value;
+    const left = values.find((value) => value.value === now)?.label ?? now ?? "";
+    return {
+      label,
+      choices: values
+        .filter(({ value }) => value !== now)
+        .map((other) => ({
+          beside: { changes: { parameters: { [id]: other.value } } },
+          left: named(label, left),
+          right: named(label, other.label),
+        })),
+    };
+  });
+  const rules = manifest.rules.map(({ id, label }): Compared => {
+    const on = settings.rules[id] ?? true;
+    const word = (rule: boolean): string => (rule ? `with ${label}` : `without ${label}`);
+    return {
+      beside: { changes: { rules: { [id]: !on } } },
+      left: word(on),
+      right: word(!on),
+    };
+  });
+  return {
+    settings: [...parameters, { label: "Protocol rules", choices: rules }].filter(
+      (group) => group.choices.length > 0,
+    ),
+    branches: branches
+      .filter((branch) => !branch.current)
+      .map((branch) => ({
+        beside: { branch: branch.id },
+        left: "this branch",
+        right: branch.label,
+      })),
+    lessons: lessons
+      .filter((card) => card.id !== manifest.scenario)
+      .map((card) => ({
+        beside: { changes: { scenario: card.id } },
+        left: lessons.find((lesson) => lesson.id === manifest.scenario)?.title ?? manifest.scenario,
+        right: card.title,
+      })),
+  };
+}
+
+/** `CP` speaks for itself; `5 s` does not. */
+function named(parameter: string, value: string): string {
+  return /^[A-Z]{2}/.test(value) ? value : `${parameter}: ${value}`;
+}

@@ -1,0 +1,63 @@
+import { Scissors } from "lucide-react";
+import { holdOrRelease, isHolding } from "../../store/scripts.ts";
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { Switch } from "../../components/Switch.tsx";
+import { Chaos } from "./Chaos.tsx";
+import { OverTcp } from "./OverTcp.tsx";
+import { Presets } from "./Presets.tsx";
+import { Splits } from "./Splits.tsx";
+import styles from "./Controls.module.css";
+
+/** Every way to inject faults other than a click on the canvas. @param onDone called after a fault was injected. */
+export function FaultsPanel({ onDone = () => undefined }: { readonly onDone?: () => void }) {
+  return (
+    <ScrollRegion label="Inject faults" className={`${styles.panel} ${styles.roomy}`}>
+      <Presets onDone={onDone} />
+      <Splits onDone={onDone} />
+      <Chaos onDone={onDone} />
+      <CanvasOptions onDone={onDone} />
+    </ScrollRegion>
+  );
+}
+
+function CanvasOptions({ onDone }: { readonly onDone: () => void }) {
+  const lab = useLab();
+  const holding = useRun(isHolding);
+  const divide = usePage((page) => page.divide);
+  const isCutting = usePage((page) => page.tool === "cut");
+  const showCanvas = (): void => {
+    lab.panels.showStage();
+    onDone();
+  };
+  return (
+    <section aria-label="On the canvas" className={styles.part}>
+      <h2>On the canvas</h2>
+      <Switch
+        on={holding}
+        onChange={() => {
+          showCanvas();
+          void lab.interventions.tryTo(holdOrRelease(lab.live.getState()));
+        }}
+      >
+        Manual delivery
+      </Switch>
+      <OverTcp />
+      <Switch on={divide} onChange={(on) => lab.tools.setDivide(on)}>
+        Each line adds another partition
+      </Switch>
+      <Button
+        aria-keyshortcuts="X"
+        pressed={isCutting}
+        onClick={() => {
+          showCanvas();
+          lab.tools.setTool(isCutting ? "point" : "cut");
+        }}
+      >
+        <Scissors aria-hidden="true" />
+        Cut several links
+      </Button>
+    </section>
+  );
+}

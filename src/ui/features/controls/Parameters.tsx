@@ -1,0 +1,101 @@
+import { RotateCcw } from "lucide-react";
+import { inDisplayOrder } from "../../store/setting-order.ts";
+import type { Manifest } from "../../../worker/messages/manifest.ts";
+import { useLab, useRun } from "../lab-context.ts";
+import { Hint } from "../../components/Tooltip.tsx";
+import { Segmented } from "../../components/Segmented.tsx";
+import { Select } from "../../components/Select.tsx";
+import { Switch } from "../../components/Switch.tsx";
+import styles from "./Controls.module.css";
+
+type Parameter = Manifest["parameters"][number];
+
+/** The Settings panel has room for this many characters of choices side by side, padding included. */
+const MAX_SEGMENTED_WIDTH = 40;
+
+interface ParametersProps {
+  readonly parameters: readonly Parameter[];
+  /** With what they do, in words. */
+  readonly roomy: boolean;
+}
+
+/** The lesson's choices: on and off as a switch, few values side by side, many as a list. */
+export function Parameters({ parameters, roomy }: ParametersProps) {
+  return parameters.map((parameter) => (
+    <ParameterControl key={parameter.id} parameter={parameter} roomy={roomy} />
+  ));
+}
+
+function ParameterControl({
+  parameter,
+  roomy,
+}: {
+  readonly parameter: Parameter;
+  readonly roomy: boolean;
+}) {
+  const lab = useLab();
+  const now =
+    useRun((run) => run.settings.parameters[parameter.id]) ?? parameter.values[0]?.value ?? "";
+  const set = (value: string): void => void lab.interventions.tryTo(`set ${parameter.id} ${value}`);
+  const choice = parameter.values.find((value) => value.value === now);
+  const help = choice?.help ?? parameter.help;
+  const isSwitch =
+    parameter.values.length === 2 && parameter.values.every((v) => /^(on|off)$/.test(v.value));
+  const choices = inDisplayOrder(parameter.values);
+  const width = choices.reduce((sum, { label }) => sum + label.length + 4, 0);
+  const fitsSideBySide = choices.length <= 4 && (!roomy || width <= MAX_SEGMENTED_WIDTH);
+  const choose = isSwitch ? (
+    <Switch on={now === "on"} onChange={(on) => set(on ? "on" : "off")}>
+      {parameter.label}
+    </Switch>
+  ) : fitsSideBySide ? (
+    <Segmented
+      name={parameter.label}
+      showName
+      choices={choices.map(({ value, label }) => ({ value, label }))}
+      value={now}
+      onChange={set}
+    />
+  ) : (
+    <label className={styles.select}>
+      <span>{parameter.label}</span>
+      <Select choices={choices} value={now} onChange={set} />
+    </label>
+  );
+  const control = parameter.atStart ? (
+    <span className={styles.anew}>
+      {choose}
+      <RotateCcw role="img" aria-label="Starts a new run" />
+    </span>
+  ) : (
+    choose
+  );
+  const anew = parameter.atStart && "Changing it starts a new run with the same seed.";
+  if (roomy) {
+    return (
+      <div className={styles.setting}>
+        {control}
+        <p className={styles.help}>
+          {help} {anew}
+        </p>
+      </div>
+    );
+  }
+  return (
+    <Hint
+      text={
+        <>
+          <p>{parameter.help}</p>
+          {choice?.help !== undefined && (
+            <p>
+              {choice.label}: {choice.help}
+            </p>
+          )}
+          {anew && <p>{anew}</p>}
+        </>
+      }
+    >
+      {() => control}
+    </Hint>
+  );
+}

@@ -1,0 +1,43 @@
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Switch } from "../../components/Switch.tsx";
+import styles from "./RuleList.module.css";
+
+/** Every rule with its switch, what it is for, where it stands written, what history knows it by, and the way to find out why. */
+export function RuleList() {
+  const lab = useLab();
+  const rules = usePage((page) => page.manifest?.rules) ?? [];
+  const wording = useWording();
+  const settings = useRun((run) => run.settings.rules);
+  return (
+    <ul className={styles.rules}>
+      {rules.map((rule) => (
+        <li key={rule.id}>
+          <Switch
+            guards
+            on={settings[rule.id] !== false}
+            onChange={(on) => void lab.interventions.tryTo(`rule ${rule.id} ${on ? "on" : "off"}`)}
+          >
+            {rule.label}
+          </Switch>
+          <Button
+            look="act"
+            small
+            aria-label={`See what breaks: ${rule.label}`}
+            title="Turns off only this rule and searches for a counterexample"
+            onClick={() => void lab.interventions.findOutWhy(rule.id)}
+          >
+            See what breaks
+          </Button>
+          <p>{rule[wording]}</p>
+          <p className={styles.source}>{rule.source}</p>
+          {rule.realWorld !== undefined && (
+            <p className={styles.known}>
+              <strong>In the real world</strong> {rule.realWorld}
+            </p>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,45 @@
+import { splitsOf } from "../../store/partition-presets.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import styles from "./Controls.module.css";
+
+/** The network's own troubles, about the chosen node or the one that leads. */
+export function Splits({ onDone }: { readonly onDone: () => void }) {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const run = usePage((page) => page.shown);
+  const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
+  const splits = manifest ? splitsOf(manifest, run, chosen, null) : [];
+  if (splits.length === 0) return null;
+  return (
+    <section aria-label="Partition presets" className={styles.part}>
+      <h2>Partition presets</h2>
+      <div className={styles.choices}>
+        {splits.map(({ id, label, help, script }) => (
+          <Button
+            key={id}
+            small
+            title={help}
+            onClick={() => {
+              lab.panels.showStage();
+              void lab.interventions.tryTo(script);
+              onDone();
+            }}
+          >
+            {label}
+          </Button>
+        ))}
+        <Button
+          small
+          onClick={() => {
+            onDone();
+            lab.panels.showStage();
+            lab.overlays.setOverlay("partition");
+          }}
+        >
+          Pick nodes…
+        </Button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,97 @@
+import { AnnouncementRate } from "../caption/Announcer.tsx";
+import { useLab, usePage } from "../lab-context.ts";
+import { Dialog } from "../../components/Dialog.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import styles from "./Dialogs.module.css";
+
+type Keys = readonly (readonly [keys: string, does: string])[];
+
+const PRESENTING: Keys = [
+  ["F", "Start or exit the presentation"],
+  ["F5", "Present in full screen"],
+  ["B  .", "Presenting: blank screen, until you press any key"],
+  ["Shift R", "Presenting: show the explanation"],
+  ["Shift L", "Presenting: spotlight"],
+  ["Shift Q", "Presenting: show a QR code for the class"],
+  ["Shift N", "Presenting: edit the caption"],
+];
+
+const KEYS: Keys = [
+  ["Click", "Crash or restart a node, send a client’s request, or cut or heal a link"],
+  ["Shift Click", "Cut one direction of a link"],
+  ["Drag", "Partition the network, or move a message"],
+  ["Shift Drag", "Add another partition"],
+  ["Right-click", "Show all actions for a node, link, or message"],
+  ["Ctrl Wheel", "Zoom. Pan with the middle button or two fingers."],
+  ["Space", "Play or pause"],
+  [",  .", "Step back or forward"],
+  ["[  ]", "Slower or faster"],
+  ["←  →", "On the timeline: move a tenth of a second"],
+  ["Enter", "On the canvas: the same as a click"],
+  ["Menu", "On the canvas: the same as a right click"],
+  ["Shift ↑ ↓", "On the canvas: switch between nodes, links, and messages"],
+  ["C", "Crash or restart the focused, hovered, or selected node"],
+  ["X", "Cut or heal the focused, hovered, or selected link. Otherwise, cut several links."],
+  ["P", "Pick the nodes of a partition from a list"],
+  ["H", "Heal all"],
+  ["G", "Turn manual delivery on or off"],
+  ["Ctrl Z", "Undo"],
+  ["Ctrl Y", "Redo"],
+  ["Shift ← →", "On a message: move it back or forward"],
+  ["D  Del  2", "On a message: deliver, drop, or duplicate it"],
+  ["← → ↑ ↓", "In the space-time diagram: move between events"],
+  ["+ − 0 W", "In the diagram: zoom in, zoom out, zoom to fit, or show the cause"],
+  ["B", "Find a counterexample"],
+  ["E", "Change the explanation level"],
+  ...PRESENTING,
+  ["PgDn  PgUp", "Presenting: play to the next or previous stop. Press again to skip there."],
+  ["Shift T", "Presenting: show the tools"],
+  ["Ctrl K", "Search or run a command"],
+  ["Esc", "Clear the selection"],
+  ["?", "Show these shortcuts"],
+];
+
+/** The keys in a lesson's scenes. */
+const SCENE_KEYS: Keys = [
+  ["Space  →", "Next"],
+  ["←", "Back"],
+  ["PgDn  PgUp", "Next or back, with a clicker"],
+  ["A", "Replay slowly"],
+  ["T", "Start the exercise, where Space plays and pauses"],
+  ["Shift ↑ ↓", "On the canvas: switch between nodes, links, and messages"],
+  ["1  2  3", "Answer a question"],
+  ["E", "Change the explanation level"],
+  ...PRESENTING,
+  ["Ctrl K", "Search or run a command"],
+  ["?", "Show these shortcuts"],
+];
+
+/** Every key of the page, and the lesson's own. */
+export function KeysDialog() {
+  const lab = useLab();
+  const taught = usePage((page) => page.place.type === "scenes");
+  const presets = usePage((page) => page.manifest?.presets) ?? [];
+  const own = presets.flatMap(({ key, label }) =>
+    key === undefined ? [] : [[key.toUpperCase(), label] as const],
+  );
+  return (
+    <Dialog title="Keyboard shortcuts" onClose={() => lab.overlays.setOverlay(null)}>
+      {/* The list may be longer than the window: the arrows scroll it. */}
+      <ScrollRegion label="All shortcuts" className={styles.scroll}>
+        {!taught && <AnnouncementRate />}
+        <dl className={styles.keys}>
+          {(taught ? SCENE_KEYS : [...KEYS, ...own]).map(([keys, does]) => (
+            <div key={keys}>
+              <dt>
+                {keys.split(/\s+/).map((key) => (
+                  <kbd key={key}>{key}</kbd>
+                ))}
+              </dt>
+              <dd>{does}</dd>
+            </div>
+          ))}
+        </dl>
+      </ScrollRegion>
+    </Dialog>
+  );
+}

@@ -1,0 +1,150 @@
+import { useState } from "react";
+import { leaderOf, splitsOf } from "../../store/partition-presets.ts";
+import { fewOf } from "../../store/sample-nodes.ts";
+import { overTcpIf, partitionLine } from "../../store/scripts.ts";
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Dialog } from "../../components/Dialog.tsx";
+import { OfCrowd } from "../NodeSample.tsx";
+
+import { Segmented } from "../../components/Segmented.tsx";
+import { OverTcp } from "../controls/OverTcp.tsx";
+import styles from "./Dialogs.module.css";
+
+/** A side's letter, or `all` for a node that hears every side. */
+type Side = string;
+
+const LETTERS: readonly Side[] = ["A", "B", "C", "D", "E", "F", "G", "H"];
+const EVERY: Side = "all";
+
+/** Draws the line of a partition without a pointer: a ready-made one, or every node takes a side. */
+export function PartitionDialog() {
+  const lab = useLab();
+  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const nodes = useRun((run) => run.nodes);
+  // Left and right as they stand on the stage is a good first guess.
+  const [sides, setSides] = useState<Readonly<Record<string, Side>>>(() =>
+    Object.fromEntries(cards.map(({ id, place }) => [id, place.x < 0.5 ? "A" : "B"])),
+  );
+  const [count, setCount] = useState(2);
+  const letters = LETTERS.slice(0, count);
+  const most = Math.min(LETTERS.length, cards.length);
+  const on = (side: Side): readonly string[] =>
+    cards.map((card) => card.id).filter((id) => sides[id] === side);
+  const overTcp = usePage((page) => page.overTcp);
+  const parted = partitionLine(letters.map(on));
+  const line = parted === null ? null : overTcpIf(overTcp, parted);
+  const choices = [
+    ...letters.map((letter) => ({ value: letter, label: `Group ${letter}` })),
+    { value: EVERY, label: "Connected to all" },
+  ];
+  const close = (): void => lab.overlays.setOverlay(null);
+  return (
+    <Dialog title="Partition the network" onClose={close}>
+      <form
+        className={styles.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (line === null) return;
+          void lab.interventions.tryTo(line);
+          lab.tools.setTool("point");
+          close();
+        }}
+      >
+        <OverTcp />
+        <ReadyMade onDone={close} />
+        <h3>Or assign nodes to groups</h3>
+        <div className={styles.sides}>
+          {fewOf(cards, 20, null).map(({ id }) => (
+            <div key={id}>
+              <strong>{id}</strong>
+              <span>{nodes.get(id)?.view.role ?? ""}</span>
+              <Segmented
+                name={`Group for ${id}`}
+                choices={choices}
+                value={sides[id] ?? EVERY}
+                onChange={(side) => setSides({ ...sides, [id]: side })}
+              />
+            </div>
+          ))}
+        </div>
+        <OfCrowd shown={fewOf(cards, 20, null).length} all={cards.length} />
+        {count < most && (
+          <Button small onClick={() => setCount(count + 1)}>
+            Add group
+          </Button>
+        )}
+        <p className={styles.line}>
+          {line === null ? (
+            "At least two groups need a node."
+          ) : (
+            <code>{line.length > 2_000 ? `${line.slice(0, 200)} …` : line}</code>
+          )}
+        </p>
+        <div className={styles.buttons}>
+          <Button look="act" type="submit" disabled={line === null}>
+            Partition
+          </Button>
+          <Button onClick={close}>Cancel</Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Splits with a name, about a node of one's choice. */
+function ReadyMade({ onDone }: { readonly onDone: () => void }) {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const run = usePage((page) => page.shown);
+  const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
+  const ids = manifest?.nodes.map((card) => card.id) ?? [];
+  const [center, setCenter] = useState(chosen ?? leaderOf(run) ?? ids[0] ?? "");
+  const [other, setOther] = useState<string | null>(null);
+  if (!manifest) return null;
+  const splits = splitsOf(manifest, run, center, other);
+  return (
+    <section aria-label="Partition presets" className={styles.ready}>
+      <h3>Partition presets</h3>
+      <div className={styles.about}>
+        <label>
+          Nodes{" "}
+          <select value={center} onChange={(event) => setCenter(event.target.value)}>
+            {ids.map((id) => (
+              <option key={id}>{id}</option>
+            ))}
+          </select>
+        </label>
+        <label>
+          and{" "}
+          <select
+            value={other ?? ids.find((id) => id !== center)}
+            onChange={(event) => setOther(event.target.value)}
+          >
+            {ids
+              .filter((id) => id !== center)
+              .map((id) => (
+                <option key={id}>{id}</option>
+              ))}
+          </select>
+        </label>
+      </div>
+      <div className={styles.buttons}>
+        {splits.map(({ id, label, help, script }) => (
+          <Button
+            key={id}
+            small
+            title={help}
+            onClick={() => {
+              void lab.interventions.tryTo(overTcpIf(lab.page.getState().overTcp, script));
+              lab.tools.setTool("point");
+              onDone();
+            }}
+          >
+            {label}
+          </Button>
+        ))}
+      </div>
+    </section>
+  );
+}

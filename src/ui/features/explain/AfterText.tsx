@@ -1,0 +1,38 @@
+import { ArrowRight } from "lucide-react";
+import { useStore } from "zustand";
+import { lessons } from "../../../lessons/catalog/lessons.ts";
+import { linkTo, linkToSheet } from "../../store/routes.ts";
+import { progress } from "../../store/progress.ts";
+import { lessonAfter } from "../home/next-lesson.ts";
+import { useLab } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import styles from "./AfterText.module.css";
+
+/** The ways on from the end of a text: a rule to break, the next lesson. */
+export function AfterText({ lesson }: { readonly lesson: string }) {
+  const lab = useLab();
+  const done = useStore(progress.list);
+  const next = lessonAfter(lessons, done, lesson);
+  return (
+    <nav aria-label="What’s next" className={styles.after}>
+      <h2>What’s next?</h2>
+      <div className={styles.acts}>
+        <Button onClick={() => lab.panels.openPanel("challenges")}>Break it</Button>
+      </div>
+      {next && (
+        <a href={linkTo(next.id, null)} className={styles.next}>
+          <small>Next lesson</small>
+          <strong>
+            {next.title}
+            <ArrowRight aria-hidden="true" />
+          </strong>
+          <span>{next.summary}</span>
+        </a>
+      )}
+      <p>
+        <a href="#/">All lessons</a>
+        <a href={linkToSheet(lesson)}>Teaching notes</a>
+      </p>
+    </nav>
+  );
+}

@@ -1,0 +1,104 @@
+import { lazy, useEffect, useRef } from "react";
+import { textFor } from "../../../worker/messages/level.ts";
+import type { LabGuide } from "../../../worker/messages/manifest.ts";
+import { nextSuggestion } from "../../../worker/messages/situation.ts";
+import { Caption } from "../caption/Caption.tsx";
+import { usePage, useRecording } from "../lab-context.ts";
+import { Legend } from "../overlays/Legend.tsx";
+import { Part } from "../../components/LazyBoundary.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { About, OnRealSystem } from "../recording/lazy.ts";
+import { Guarantees } from "./Guarantees.tsx";
+import { GuideText } from "./GuideText.tsx";
+import { LevelSwitch } from "./LevelSwitch.tsx";
+import styles from "./Pane.module.css";
+import { RightNow } from "./RightNow.tsx";
+
+const ReferenceArticle = lazy(() =>
+  import("./ReferenceArticle.tsx").then((file) => ({ default: file.ReferenceArticle })),
+);
+const AfterText = lazy(() =>
+  import("./AfterText.tsx").then((file) => ({ default: file.AfterText })),
+);
+
+interface ExplainProps {
+  /** Whether the pane shows the legend, because the canvas has no room for it. */
+  readonly legend?: boolean;
+  /** Whether it shows the latest event. A presentation has its own caption for that. */
+  readonly caption?: boolean;
+}
+
+/** The lab's explanation pane: what is happening and why, which guarantees hold, what this system is, and what to try next. */
+export function Explain({ legend = false, caption = true }: ExplainProps) {
+  const lesson = usePage((page) => page.lesson);
+  const guide = usePage((page) => page.manifest?.lab);
+  const level = usePage((page) => page.level);
+  const showsLinks = usePage((page) => page.level === "expert" || page.moreTools);
+  const recording = useRecording();
+  const scroller = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    scroller.current?.scrollTo({ top: 0 });
+  }, [lesson]);
+  return (
+    <div className={styles.pane}>
+      <div className={styles.level}>
+        <LevelSwitch wide />
+      </div>
+      {recording ? (
+        <>
+          {caption && <Caption />}
+          <Part>
+            <About recording={recording} />
+          </Part>
+        </>
+      ) : (
+        <ScrollRegion ref={scroller} label="Explanation" className={styles.body}>
+          {guide && lesson !== null && (
+            <>
+              <section aria-label="This system">
+                <h2>This system</h2>
+                <GuideText text={textFor(level, guide.about)} />
+              </section>
+              <RightNow guide={guide}>{caption && <Caption />}</RightNow>
+              <Guarantees />
+              {legend && (
+                <section className={styles.legend}>
+                  <h2>Legend</h2>
+                  <Legend />
+                </section>
+              )}
+              <TryThis guide={guide} />
+              <div className={styles.further}>
+                {level === "expert" && (
+                  <Part>
+                    <ReferenceArticle lesson={lesson} />
+                  </Part>
+                )}
+                {showsLinks && (
+                  <Part failure={null}>
+                    <OnRealSystem lesson={lesson} />
+                    <AfterText lesson={lesson} />
+                  </Part>
+                )}
+              </div>
+            </>
+          )}
+        </ScrollRegion>
+      )}
+    </div>
+  );
+}
+
+function TryThis({ guide }: { readonly guide: LabGuide }) {
+  const suggestion = usePage((page) => nextSuggestion(page.shown, guide, page.level));
+  const isChallenge = usePage((page) => page.attempt !== null);
+  if (isChallenge) return null;
+  return (
+    <section aria-label="Try this" className={styles.tryThis}>
+      <h2>Try this</h2>
+      <GuideText
+        text={suggestion ?? "Open “More tools” and turn on chaos mode. What breaks first?"}
+      />
+    </section>
+  );
+}

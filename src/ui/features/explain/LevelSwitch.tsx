@@ -1,0 +1,34 @@
+import type { Level } from "../../../worker/messages/level.ts";
+import { LEVELS } from "../../../worker/messages/level.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Segmented } from "../../components/Segmented.tsx";
+
+export const LEVEL_LABELS: Readonly<Record<Level, string>> = {
+  five: "Like I’m five",
+  student: "Student",
+  expert: "Expert",
+};
+
+interface LevelSwitchProps {
+  readonly wide?: boolean;
+  /** Called after the level has changed. */
+  readonly onChange?: () => void;
+}
+
+/** Chooses the explanation level for the whole site. */
+export function LevelSwitch({ wide = false, onChange }: LevelSwitchProps) {
+  const lab = useLab();
+  const level = usePage((page) => page.level);
+  return (
+    <Segmented
+      name="Explanation level"
+      wide={wide}
+      choices={LEVELS.map((value) => ({ value, label: LEVEL_LABELS[value] }))}
+      value={level}
+      onChange={(next) => {
+        lab.appearance.setLevel(next);
+        onChange?.();
+      }}
+    />
+  );
+}

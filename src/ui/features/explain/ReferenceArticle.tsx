@@ -1,0 +1,40 @@
+import { createElement, use } from "react";
+import { referenceOf, type LessonText } from "../../../lessons/catalog/texts.ts";
+import { linkToReference } from "../../store/routes.ts";
+import { Part } from "../../components/LazyBoundary.tsx";
+import styles from "./Explain.module.css";
+import { textParts } from "./text-parts.tsx";
+
+/** The lesson's reference article, which follows the explanation at the Expert level. */
+export function ReferenceArticle({ lesson }: { readonly lesson: string }) {
+  const text = fetchText(lesson);
+  if (!text) return null;
+  return (
+    <article aria-label="Deep dive" className={styles.text}>
+      <p className={styles.page}>
+        Deep dive · <a href={linkToReference(lesson)}>Open full page</a>
+      </p>
+      <Part key={lesson} fallback={<p className={styles.wait}>Loading…</p>}>
+        <Text fetched={text} />
+      </Part>
+    </article>
+  );
+}
+
+function Text({ fetched }: { readonly fetched: Promise<LessonText> }) {
+  const text = use(fetched);
+  return <>{createElement(text.default, { components: textParts })}</>;
+}
+
+const fetched = new Map<string, Promise<LessonText>>();
+
+/** One promise for one text, so that it is fetched once; a failed one is asked for again next time. */
+function fetchText(lesson: string): Promise<LessonText> | null {
+  const known = fetched.get(lesson);
+  if (known) return known;
+  const text = referenceOf(lesson)?.();
+  if (!text) return null;
+  text.catch(() => fetched.delete(lesson));
+  fetched.set(lesson, text);
+  return text;
+}

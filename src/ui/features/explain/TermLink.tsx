@@ -1,0 +1,139 @@
+import { useEffect, useId, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { glossary, type Term } from "../../../lessons/glossary/glossary.ts";
+import { linkToTerm } from "../../store/routes.ts";
+import { useWording } from "../lab-context.ts";
+import { positionPopover } from "../../components/position-popover.ts";
+import styles from "./TermLink.module.css";
+
+/** How long the mouse must hover before the popover opens, and be away before it closes, in ms. */
+const REST = 120;
+const LEAVE = 180;
+
+const FAILED = "The glossary couldn’t be loaded. Check your connection and reload the page.";
+const UNKNOWN = "This term isn’t in the glossary.";
+
+/**
+ * A glossary term that shows its definition in a popover, at the reader's level. Hovering previews the definition. A click, a
+ * tap, or keyboard focus keeps it open until the reader presses Escape or goes elsewhere.
+ */
+export function TermLink({ id, children }: { readonly id: string; readonly children?: ReactNode }) {
+  const wording = useWording();
+  const [term, setTerm] = useState<Term | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
+  const [open, setOpen] = useState(false);
+  const bubbleId = useId();
+  const anchor = useRef<HTMLSpanElement>(null);
+  const bubble = useRef<HTMLSpanElement>(null);
+  const timer = useRef(0);
+
+  const soon = (next: boolean, after: number): void => {
+    window.clearTimeout(timer.current);
+    timer.current = window.setTimeout(() => setOpen(next), after);
+  };
+  const now = (next: boolean): void => {
+    window.clearTimeout(timer.current);
+    setOpen(next);
+  };
+  useEffect(() => () => window.clearTimeout(timer.current), []);
+
+  useEffect(() => {
+    if (!open || term !== null) return;
+    let gone = false;
+    void glossary().then(
+      (words) => {
+        if (gone) return;
+        const found = words.find(id);
+        setTerm(found);
+        setProblem(found ? null : UNKNOWN);
+      },
+      () => !gone && setProblem(FAILED),
+    );
+    return () => {
+      gone = true;
+    };
+  }, [open, term, id]);
+
+  useLayoutEffect(() => {
+    const element = bubble.current;
+    if (!open || !element || !anchor.current) return;
+    element.showPopover();
+    const stopPositioning = positionPopover(element, anchor.current);
+    const close = (): void => now(false);
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== "Escape") return;
+      // Escape closes only the popover.
+      event.preventDefault();
+      event.stopPropagation();
+      if (element.contains(document.activeElement)) anchor.current?.focus();
+      close();
+    };
+    const onPress = ({ target }: Event): void => {
+      if (target instanceof Node && !element.contains(target) && !anchor.current?.contains(target))
+        close();
+    };
+    window.addEventListener("keydown", onKey, true);
+    window.addEventListener("pointerdown", onPress, true);
+    return () => {
+      stopPositioning();
+      window.removeEventListener("keydown", onKey, true);
+      window.removeEventListener("pointerdown", onPress, true);
+      if (element.matches(":popover-open")) element.hidePopover();
+    };
+  }, [open]);
+
+  const leaves = (to: EventTarget | null): boolean =>
+    !(to instanceof Node && (bubble.current?.contains(to) || anchor.current?.contains(to)));
+  return (
+    // The handlers here only observe events from the term and its popover.
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
+    <span
+      className={styles.around}
+      onPointerEnter={(event) => event.pointerType === "mouse" && soon(true, REST)}
+      onPointerLeave={(event) => {
+        if (event.pointerType === "mouse" && leaves(document.activeElement)) soon(false, LEAVE);
+      }}
+      onKeyDown={(event) => {
+        // The lesson must not move on while the reader is in a definition.
+        if (open && (event.key === " " || event.key.startsWith("Arrow"))) event.stopPropagation();
+      }}
+      onBlur={(event) => leaves(event.relatedTarget) && now(false)}
+    >
+      {/* A real button can't wrap across lines with the text around it. */}
+      <span
+        ref={anchor}
+        role="button"
+        tabIndex={0}
+        className={styles.term}
+        aria-expanded={open}
+        aria-describedby={open ? bubbleId : undefined}
+        onFocus={(event) => event.target.matches(":focus-visible") && now(true)}
+        onClick={() => now(true)}
+        onKeyDown={(event) => {
+          if (event.key !== "Enter" && event.key !== " ") return;
+          event.preventDefault();
+          now(true);
+        }}
+      >
+        {children}
+      </span>
+      {/* Safari doesn't focus a clicked link. The popover takes the focus instead, so it stays open for the click. */}
+      <span
+        ref={bubble}
+        id={bubbleId}
+        popover="manual"
+        tabIndex={-1}
+        data-definition
+        className={styles.bubble}
+      >
+        {open && !term && <span role="status">{problem ?? "Loading…"}</span>}
+        {open && term && (
+          <>
+            <strong>{term.term}</strong>
+            <span>{term[wording]}</span>
+            <a href={linkToTerm(term.id)}>In the glossary</a>
+          </>
+        )}
+      </span>
+    </span>
+  );
+}

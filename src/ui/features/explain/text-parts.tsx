@@ -1,0 +1,55 @@
+import type { AnchorHTMLAttributes, ElementType, ReactNode, TableHTMLAttributes } from "react";
+import { linkToScene } from "../../store/routes.ts";
+import { usePage } from "../lab-context.ts";
+import styles from "./Explain.module.css";
+import { lessonAt, MomentLink, RecordedRun } from "./MomentLink.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { TermLink } from "./TermLink.tsx";
+
+/**
+ * A link of a text. `term:` shows what the glossary says. Three lead to a prepared moment: `scene:2.3` to a beat of the lesson,
+ * `open:` to a run that the link writes out, `without:` to the recorded run without a rule.
+ */
+function TextLink({ href = "", children, ...rest }: AnchorHTMLAttributes<HTMLAnchorElement>) {
+  if (href.startsWith("term:")) {
+    return <TermLink id={decode(href.slice("term:".length))}>{children}</TermLink>;
+  }
+  const [, way, moment = ""] = /^(scene|open|without):(.*)$/s.exec(href) ?? [];
+  if (way === "scene") return <SceneLink at={moment}>{children}</SceneLink>;
+  if (way === "open") return <MomentLink moment={decode(moment)}>{children}</MomentLink>;
+  if (way === "without") return <RecordedRun rule={moment}>{children}</RecordedRun>;
+  const outside = /^https?:/.test(href);
+  return (
+    <a href={href} {...rest} {...(outside ? { target: "_blank", rel: "noreferrer" } : {})}>
+      {children}
+    </a>
+  );
+}
+
+function SceneLink({ at, children }: { readonly at: string; readonly children?: ReactNode }) {
+  const lesson = usePage(lessonAt);
+  return <a href={linkToScene(lesson ?? "", at)}>{children}</a>;
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** Wide tables scroll by themselves. */
+function Table(props: TableHTMLAttributes<HTMLTableElement>) {
+  return (
+    <ScrollRegion label="Table" className={styles.table}>
+      <table {...props} />
+    </ScrollRegion>
+  );
+}
+
+/** How a lesson's text is drawn. */
+export const textParts: Readonly<Record<string, ElementType>> = {
+  a: TextLink,
+  table: Table,
+};

@@ -1,0 +1,76 @@
+import { Circle, Square } from "lucide-react";
+import { useEffect, useState } from "react";
+import { save } from "../files/save.ts";
+import { useLab } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Flyout } from "../controls/Flyout.tsx";
+import { clipFormats, record, type ClipFormat, type Recording } from "./clip.ts";
+import styles from "./Export.module.css";
+import { nameOf } from "./exports.ts";
+
+const GOOD_FOR: Readonly<Record<ClipFormat, string>> = { MP4: "for slides", WebM: "for web pages" };
+
+/** Starts and stops a video of the canvas. The button is hidden if the browser has no video format. */
+export function ClipButton() {
+  const lab = useLab();
+  const [recording, setRecording] = useState<Recording | null>(null);
+  // Leaving the view stops the recording and saves it.
+  useEffect(() => () => recording?.stop(), [recording]);
+  const formats = clipFormats();
+  if (formats.length === 0) return null;
+  const start = (format: ClipFormat): void => {
+    if (!lab.picture) return lab.notifications.toast("There’s no canvas to record.", "wrong");
+    const onEnd = (result: Blob | string): void => {
+      setRecording(null);
+      if (typeof result === "string") return lab.notifications.toast(result, "wrong");
+      const name = nameOf(lab, format.toLowerCase());
+      save(name, result);
+      lab.notifications.toast(`Saved as ${name}.`);
+    };
+    setRecording(record(lab.picture, format, onEnd));
+  };
+  if (recording)
+    return (
+      <Button
+        look="plain"
+        small
+        pressed
+        title="Stop recording and save the video"
+        onClick={() => recording.stop()}
+      >
+        <Square aria-hidden="true" className={styles.live} />
+        Stop recording
+      </Button>
+    );
+  return (
+    <Flyout
+      name="Format"
+      button={{ look: "plain", small: true, title: "Record a video of the canvas" }}
+      face={
+        <>
+          <Circle aria-hidden="true" />
+          Record
+        </>
+      }
+    >
+      {(close) => (
+        <ul className={styles.exports}>
+          {formats.map((format) => (
+            <li key={format}>
+              <button
+                type="button"
+                onClick={() => {
+                  close();
+                  start(format);
+                }}
+              >
+                <strong>{format}</strong>
+                <span>{GOOD_FOR[format]}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Flyout>
+  );
+}

@@ -1,0 +1,45 @@
+import { Download } from "lucide-react";
+import { useLab } from "../lab-context.ts";
+import { Flyout } from "../controls/Flyout.tsx";
+import styles from "./Export.module.css";
+import { EXPORTS, exportNow } from "./exports.ts";
+
+/** Takes the run elsewhere: pictures and traces. */
+export function ExportMenu() {
+  const lab = useLab();
+  return (
+    <Flyout
+      name="Export"
+      button={{ look: "plain", small: true, title: "Save images and traces of this run" }}
+      face={
+        <>
+          <Download aria-hidden="true" />
+          Export
+        </>
+      }
+    >
+      {(close) => (
+        <ul className={styles.exports}>
+          {EXPORTS.map((item) => (
+            <li key={item.id}>
+              <button
+                type="button"
+                onClick={() => {
+                  close();
+                  exportNow(lab, item);
+                }}
+              >
+                <strong>{item.label}</strong>
+                <span>{item.help}</span>
+              </button>
+            </li>
+          ))}
+          <li className={styles.note}>
+            Export the space-time and sequence diagrams from their own tabs. To get the script, use
+            “Share.”
+          </li>
+        </ul>
+      )}
+    </Flyout>
+  );
+}

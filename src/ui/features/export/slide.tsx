@@ -1,0 +1,82 @@
+/** The stage with its caption and legend, as a picture for a slide. */
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
+import type { Lab } from "../../store/lab.ts";
+import { readingOf } from "../../store/lesson-player.ts";
+import { captionOf } from "../caption/Caption.tsx";
+import { Mark } from "../../components/Mark.tsx";
+import { systemOf } from "../recording/words.ts";
+import styles from "./Export.module.css";
+import { pngFile, svgFile } from "./svg-file.ts";
+import { wordingFor } from "../../../worker/messages/level.ts";
+
+/** @throws Error with a sentence */
+export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
+  const { picture } = lab;
+  if (!picture) throw new Error("There is no stage to take a picture of.");
+  const stage = await picture.svg();
+  const { clientWidth: width, clientHeight: height } = picture.canvas;
+  const legend = lab.page.getState().manifest?.legend ?? [];
+  // The browser breaks the lines, out of sight; each word and mark is then copied from its place.
+  const sheet = document.body.appendChild(document.createElement("div"));
+  sheet.className = styles["slide"]!;
+  Object.assign(sheet.style, { width: `${width}px`, paddingTop: `${height}px` });
+  const root = createRoot(sheet);
+  flushSync(() =>
+    root.render(
+      <>
+        <p>
+          {captionNow(lab)
+            .split(" ")
+            .map((word, i) => (
+              <span key={i}>{word}</span>
+            ))}
+        </p>
+        <ul>
+          {legend.map((entry) => (
+            <li key={entry.label}>
+              <Mark {...entry} />
+              <span>{entry.label}</span>
+            </li>
+          ))}
+        </ul>
+      </>,
+    ),
+  );
+  const size = `width="${width}" height="${sheet.offsetHeight}"`;
+  const ground = `<rect ${size} fill="${getComputedStyle(sheet).backgroundColor}"/>`;
+  const below = [...sheet.querySelectorAll("span, svg")].map(asSvg).join("");
+  const file = svgFile(
+    `<svg xmlns="${SVG}" ${size} viewBox="0 0 ${width} ${sheet.offsetHeight}">${ground}${stage}${below}</svg>`,
+  );
+  root.unmount();
+  sheet.remove();
+  return format === "svg" ? file : pngFile(file);
+}
+
+const SVG = "http://www.w3.org/2000/svg";
+
+function captionNow(lab: Lab): string {
+  const { place, captions, level, card, manifest } = lab.page.getState();
+  if (place.type === "scenes") return readingOf(lab).caption;
+  const run = lab.live.getState();
+  const caption = captions[run.time] ?? captionOf(run)?.[wordingFor(level)];
+  const recording = manifest?.recording;
+  return recording
+    ? `${caption ?? recording.what} (Recorded: ${systemOf(recording)})`
+    : (caption ?? card?.summary ?? "");
+}
+
+/** A word or a mark, where and as the browser shows it. */
+function asSvg(element: Element): string {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const { color, font } = getComputedStyle(element);
+  const isMark = element instanceof SVGElement;
+  const copy = document.createElementNS(SVG, isMark ? "svg" : "text");
+  copy.append(...element.cloneNode(true).childNodes);
+  const attributes = isMark
+    ? { x, y, width, height, color, viewBox: element.getAttribute("viewBox") }
+    : { x, y: y + height / 2, dy: "0.35em", fill: color, style: `font:${font}` };
+  for (const [name, value] of Object.entries(attributes)) copy.setAttribute(name, String(value));
+  return new XMLSerializer().serializeToString(copy);
+}

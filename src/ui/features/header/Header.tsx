@@ -1,0 +1,138 @@
+import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
+import type { MouseEvent } from "react";
+import { wayToScenes } from "../../store/routes.ts";
+import type { Lab } from "../../store/lab.ts";
+import { shareRun } from "../files/share.ts";
+import { useLab, usePage, useRecording } from "../lab-context.ts";
+import { install } from "../offline/install.ts";
+import { Button } from "../../components/Button.tsx";
+import styles from "./Header.module.css";
+import { Logo } from "./Logo.tsx";
+import { nextTheme, themeName } from "./theme.ts";
+
+const THEME_ICON = { auto: Contrast, light: Sun, dark: Moon } as const;
+
+/** What this computer calls the command key. */
+const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl";
+
+/** The lab's header. On a phone, the site-wide buttons move under “More tools”. */
+export function Header({ phone }: { readonly phone: boolean }) {
+  const lab = useLab();
+  const recording = useRecording();
+  const title = usePage((page) => page.card?.title) ?? (recording && "Your recording");
+  const lesson = usePage((page) => wayToScenes(page.lesson, page.left));
+  const moreTools = usePage((page) => page.moreTools);
+  return (
+    <header className={styles.header}>
+      <a
+        className={styles.logo}
+        href="#/"
+        onClick={(event) => keepRunInHistory(lab, event)}
+        aria-label="Netsplit home"
+        title="All lessons"
+      >
+        <Logo />
+      </a>
+      {title !== undefined && <h1 className={styles.title}>{title}</h1>}
+      {lesson !== null && (
+        <nav aria-label="Lesson or lab" className={styles.modes}>
+          <a href={lesson} title="Back to lesson" onClick={(event) => keepRunInHistory(lab, event)}>
+            Lesson
+          </a>
+          <span aria-current="page">{recording ? "Recording" : "Lab"}</span>
+        </nav>
+      )}
+      <div className={styles.actions}>
+        {!phone && moreTools && <SiteButtons />}
+        {!phone && (
+          <Button
+            look="plain"
+            aria-keyshortcuts="F"
+            title="Present (F)"
+            onClick={() => lab.page.setState({ presenter: true })}
+          >
+            Present
+          </Button>
+        )}
+        <Button
+          look="plain"
+          aria-haspopup="dialog"
+          aria-label="Share"
+          onClick={() => shareRun(lab)}
+        >
+          {phone ? <Link2 aria-hidden="true" /> : "Share"}
+        </Button>
+        {!phone && <ThemeButton />}
+      </div>
+    </header>
+  );
+}
+
+/** Before a link leaves the lab, writes the user's run into the address, so that the browser's Back button returns to it. */
+function keepRunInHistory(lab: Lab, event: MouseEvent<HTMLAnchorElement>): void {
+  const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
+  if (opensElsewhere || lab.live.getState().undo.undo === null) return;
+  event.preventDefault();
+  const { hash } = event.currentTarget;
+  void lab.queries
+    .link()
+    .then((run) => lab.opening.replaceAddress(run))
+    // A run that is too long for a link can't be kept.
+    .catch(() => undefined)
+    .then(() => location.assign(hash));
+}
+
+/** The lesson list, the command palette, and the offer to install the app. */
+export function SiteButtons() {
+  const lab = useLab();
+  const installable = usePage((page) => page.installable);
+  return (
+    <>
+      <Button
+        look="plain"
+        aria-haspopup="dialog"
+        onClick={() => lab.overlays.setOverlay("lessons")}
+      >
+        Lessons
+      </Button>
+      <Button
+        look="plain"
+        aria-haspopup="dialog"
+        aria-label="Search or run a command…"
+        onClick={() => lab.overlays.setOverlay("palette")}
+      >
+        <Search aria-hidden="true" />
+        <span className={styles.wide}>Search or run a command…</span>
+        <kbd className={styles.wide}>{MODIFIER} K</kbd>
+      </Button>
+      {installable && (
+        <Button
+          look="plain"
+          aria-label="Install app"
+          title="Install app, so that it also opens offline"
+          onClick={() => void install(lab)}
+        >
+          <MonitorDown aria-hidden="true" />
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** Cycles through the system theme, light, and dark. */
+export function ThemeButton() {
+  const lab = useLab();
+  const theme = usePage((page) => page.theme);
+  const Icon = THEME_ICON[theme];
+  const label = `Theme: ${themeName(theme)}`;
+  return (
+    <Button
+      look="plain"
+      aria-label={label}
+      title={label}
+      onClick={() => lab.appearance.setTheme(nextTheme(theme))}
+    >
+      <Icon aria-hidden="true" />
+    </Button>
+  );
+}

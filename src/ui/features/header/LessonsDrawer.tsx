@@ -1,0 +1,73 @@
+import { Check } from "lucide-react";
+import { chapters, lessons } from "../../../lessons/catalog/lessons.ts";
+import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Dialog } from "../../components/Dialog.tsx";
+import styles from "./LessonsDrawer.module.css";
+
+/** The lessons that exist, by chapter. */
+export function LessonsDrawer() {
+  const lab = useLab();
+  return (
+    <Dialog title="Lessons" from="side" onClose={() => lab.overlays.setOverlay(null)}>
+      <LessonsList onChoose={() => lab.overlays.setOverlay(null)} />
+    </Dialog>
+  );
+}
+
+export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
+  const open = usePage((page) => page.lesson);
+  if (lessons.length === 0) return <p className={styles.none}>There are no lessons yet.</p>;
+  return (
+    <div className={styles.list}>
+      {chapters().map((chapter) => (
+        <section key={chapter.title}>
+          <h3>{chapter.title}</h3>
+          <ul>
+            {chapter.lessons.map((card) => (
+              <li key={card.id}>
+                <a
+                  href={linkTo(card.id, null)}
+                  aria-current={card.id === open ? "page" : undefined}
+                  onClick={onChoose}
+                >
+                  <strong>
+                    {card.title}
+                    {card.id === open && <Check aria-hidden="true" />}
+                  </strong>
+                  <span>{card.summary}</span>
+                  {card.realWorld.length > 0 && (
+                    <small>{`Used in: ${card.realWorld.slice(0, 4).join(", ")}`}</small>
+                  )}
+                </a>
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+      <section>
+        <h3>Tools</h3>
+        <ul>
+          <li>
+            <a href="#/" onClick={onChoose}>
+              <strong>Lesson map</strong>
+              <span>See prerequisites, learning paths, and your progress.</span>
+            </a>
+          </li>
+          <li>
+            <a href={linkTo(GLOSSARY, null)} onClick={onChoose}>
+              <strong>Glossary</strong>
+              <span>Definitions of the terms used in the lessons.</span>
+            </a>
+          </li>
+          <li>
+            <a href={linkTo(CHECK, null)} onClick={onChoose}>
+              <strong>Consistency checker</strong>
+              <span>Paste a client history from your own system to check its guarantees.</span>
+            </a>
+          </li>
+        </ul>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+import { Hand } from "lucide-react";
+import { deliverablesOf, isAnythingHeld } from "../../store/held-items.ts";
+import { useLab, useRun } from "../lab-context.ts";
+import styles from "./Hold.module.css";
+
+/** On a phone: how much waits for a hand, and the way to the list of it. */
+export function HoldBar() {
+  const lab = useLab();
+  const held = useRun(isAnythingHeld);
+  const count = useRun((run) => (isAnythingHeld(run) ? deliverablesOf(run, null).length : 0));
+  if (!held) return null;
+  return (
+    <button
+      type="button"
+      aria-haspopup="dialog"
+      className={styles.bar}
+      onClick={() => lab.page.setState({ sheet: "hold" })}
+    >
+      <Hand aria-hidden="true" />
+      {`Pending messages (${count})`}
+    </button>
+  );
+}

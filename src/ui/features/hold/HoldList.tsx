@@ -1,0 +1,236 @@
+import { Copy, Trash2 } from "lucide-react";
+import { useEffect, useId, useRef, useState, type KeyboardEvent } from "react";
+import { deliverablesOf, type Deliverable } from "../../store/held-items.ts";
+import { isHolding } from "../../store/scripts.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Mark } from "../../components/Mark.tsx";
+import { brief } from "../times.ts";
+import styles from "./Hold.module.css";
+import { timerName } from "../../../sim/text/timer-name.ts";
+
+/** More rows than this are only counted. */
+const MAX_ROWS = 100;
+
+/**
+ * The adversary's seat: everything that waits for a hand, in the order in which it would come by itself. One stop of
+ * the Tab key; from there arrows choose, Enter delivers or rings, Delete drops and 2 doubles.
+ */
+export function HoldList() {
+  const lab = useLab();
+  const run = usePage((page) => page.shown);
+  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const [about, setAbout] = useState<string | null>(null);
+  const [chosen, setChosen] = useState<string | null>(null);
+  const list = useRef<HTMLOListElement>(null);
+  /** Where the focus was when its row went away. */
+  const focused = useRef<number | null>(null);
+  const heading = useId();
+
+  const all = deliverablesOf(run, about);
+  const rows = all.slice(0, MAX_ROWS);
+  const current = Math.max(
+    0,
+    rows.findIndex((row) => row.key === chosen),
+  );
+
+  const buttons = (): HTMLElement[] => [
+    ...(list.current?.querySelectorAll<HTMLElement>("[data-deliver]") ?? []),
+  ];
+  const keys = rows.map((row) => row.key).join(" ");
+  // A message delivered under the keyboard's focus must not throw it back to the top of the page.
+  useEffect(() => {
+    const at = focused.current;
+    if (at === null || list.current?.contains(document.activeElement)) return;
+    const now = buttons();
+    (now[Math.min(at, now.length - 1)] ?? list.current)?.focus();
+  }, [keys]);
+
+  useEffect(() => {
+    const element = list.current;
+    const came = ({ target }: FocusEvent): void => {
+      const row = target instanceof Element ? target.closest("li") : null;
+      focused.current = row && element ? [...element.children].indexOf(row) : 0;
+    };
+    // Focus that moves elsewhere by itself leaves the list; a row that goes away has no next.
+    const went = ({ relatedTarget }: FocusEvent): void => {
+      if (relatedTarget instanceof Node && !element?.contains(relatedTarget))
+        focused.current = null;
+    };
+    element?.addEventListener("focusin", came);
+    element?.addEventListener("focusout", went);
+    return () => {
+      element?.removeEventListener("focusin", came);
+      element?.removeEventListener("focusout", went);
+    };
+  }, []);
+
+  const act = (row: Deliverable, does: "deliver" | "drop" | "duplicate"): void => {
+    if (row.type === "message") void lab.interventions.tryTo(`${does} m${row.packet.id}`);
+    else if (does === "deliver")
+      void lab.interventions.tryTo(`fire ${row.node} ${row.timer.label}`);
+  };
+  const key = (event: KeyboardEvent, row: Deliverable, at: number): void => {
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key];
+    if (to !== undefined) buttons()[Math.max(0, Math.min(rows.length - 1, to))]?.focus();
+    else if (event.key === "Delete" || event.key === "Backspace") act(row, "drop");
+    else if (event.key === "2") act(row, "duplicate");
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  return (
+    <section aria-labelledby={heading} className={styles.hold}>
+      <header>
+        <h2 id={heading}>Pending messages</h2>
+        <span className={styles.count}>{all.length}</span>
+        <select
+          aria-label="Filter by node"
+          value={about ?? ""}
+          onChange={(event) => setAbout(event.target.value === "" ? null : event.target.value)}
+        >
+          <option value="">All nodes</option>
+          {cards.map(({ id }) => (
+            <option key={id}>{id}</option>
+          ))}
+        </select>
+        <Button
+          small
+          title={isHolding(run) ? "Resume automatic delivery (G)" : "Resume automatic delivery"}
+          onClick={() => void lab.interventions.tryTo("release all; release timers")}
+        >
+          Resume automatic delivery
+        </Button>
+      </header>
+      {/* It takes the focus when the last row is gone. */}
+      <ol ref={list} tabIndex={-1} aria-label="Pending messages">
+        {rows.map((row, at) => (
+          <Row
+            key={row.key}
+            row={row}
+            time={run.time}
+            stop={at === current}
+            onFocus={() => setChosen(row.key)}
+            onAct={(does) => act(row, does)}
+            onKey={(event) => key(event, row, at)}
+          />
+        ))}
+      </ol>
+      {rows.length === 0 && <p>No messages are in flight. Resume playback or fire a timer.</p>}
+      {all.length > MAX_ROWS && <p>{`And ${all.length - MAX_ROWS} more.`}</p>}
+    </section>
+  );
+}
+
+interface RowProps {
+  readonly row: Deliverable;
+  readonly time: number;
+  /** The Tab key stops here. */
+  readonly stop: boolean;
+  readonly onFocus: () => void;
+  readonly onAct: (does: "deliver" | "drop" | "duplicate") => void;
+  readonly onKey: (event: KeyboardEvent) => void;
+}
+
+function Row({ row, time, stop, onFocus, onAct, onKey }: RowProps) {
+  const lab = useLab();
+  const point = (): void =>
+    lab.selection.point(
+      row.type === "message"
+        ? { type: "message", id: row.packet.id }
+        : { type: "node", id: row.node },
+    );
+  const tabIndex = stop ? 0 : -1;
+  const due = row.at - time;
+  if (row.type === "timer") {
+    const { waits } = row.timer;
+    const label = timerName(row.timer.label);
+    const when = waits ? `overdue ${brief(-due)}` : `due in ${brief(Math.max(0, due))}`;
+    return (
+      <li
+        data-waits={waits}
+        onPointerEnter={point}
+        onPointerLeave={() => lab.selection.point(null)}
+      >
+        <span className={styles.clock} aria-hidden="true" />
+        <span className={styles.what}>
+          {label}
+          <small>
+            {row.node} · {when}
+          </small>
+        </span>
+        <Button
+          small
+          data-deliver={row.key}
+          tabIndex={tabIndex}
+          aria-label={`Fire now: ${row.node}’s ${label}, ${when}`}
+          onFocus={() => {
+            onFocus();
+            point();
+          }}
+          onBlur={() => lab.selection.point(null)}
+          onKeyDown={onKey}
+          onClick={() => onAct("deliver")}
+        >
+          Fire now
+        </Button>
+      </li>
+    );
+  }
+  const { id, from, to, view, waits, sent } = row.packet;
+  const when = waits === "hand" ? `${brief(time - sent)} old` : `in ${brief(Math.max(0, due))}`;
+  const name = `${view.label} from ${from} to ${to}, m${id}`;
+  return (
+    <li
+      data-waits={waits === "hand"}
+      onPointerEnter={point}
+      onPointerLeave={() => lab.selection.point(null)}
+    >
+      <Mark tone={view.tone} glyph={view.glyph} />
+      <span className={styles.what}>
+        {view.label}
+        <small>
+          {from} → {to} · {when}
+        </small>
+      </span>
+      <Button
+        small
+        data-deliver={row.key}
+        tabIndex={tabIndex}
+        aria-label={
+          waits === "hand" ? `Deliver ${name}, waiting, ${when}` : `Deliver ${name}, ${when}`
+        }
+        onFocus={() => {
+          onFocus();
+          point();
+        }}
+        onBlur={() => lab.selection.point(null)}
+        onKeyDown={onKey}
+        onClick={() => onAct("deliver")}
+      >
+        Deliver
+      </Button>
+      <Button
+        look="plain"
+        small
+        tabIndex={tabIndex}
+        aria-label={`Drop ${name}`}
+        title="Drop (Delete)"
+        onClick={() => onAct("drop")}
+      >
+        <Trash2 aria-hidden="true" />
+      </Button>
+      <Button
+        look="plain"
+        small
+        tabIndex={tabIndex}
+        aria-label={`Duplicate ${name}`}
+        title="Duplicate (2)"
+        onClick={() => onAct("duplicate")}
+      >
+        <Copy aria-hidden="true" />
+      </Button>
+    </li>
+  );
+}

@@ -1,0 +1,101 @@
+import { useEffect, useState } from "react";
+import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import { glossary, type Glossary } from "../../../lessons/glossary/glossary.ts";
+import { pictureOf } from "../../../lessons/catalog/pictures.ts";
+import { termsOfLessons } from "../../../lessons/catalog/term-uses.ts";
+import { linkTo, linkToSheet } from "../../store/routes.ts";
+import type { Done } from "../../store/progress.ts";
+import styles from "./Home.module.css";
+import { found } from "./find-lessons.ts";
+import { markOf } from "./marks.ts";
+import { ProgressMark } from "./ProgressMark.tsx";
+
+interface LessonListProps {
+  readonly cards: readonly LessonMeta[];
+  readonly done: readonly Done[];
+}
+
+function Picture({ lesson }: { readonly lesson: string }) {
+  const picture = pictureOf(lesson);
+  // The lesson's own file, put in by the build.
+  // oxlint-disable-next-line react/no-danger
+  return picture && <span dangerouslySetInnerHTML={{ __html: picture }} />;
+}
+
+/** The lessons by chapter; typing leaves those in whose card or terms all the words occur. */
+export function LessonList({ cards, done }: LessonListProps) {
+  const [words, setWords] = useState("");
+  const [terms, setTerms] = useState<Glossary | null>(null);
+  useEffect(() => {
+    let gone = false;
+    void glossary().then((known) => {
+      if (!gone) setTerms(known);
+    });
+    return () => {
+      gone = true;
+    };
+  }, []);
+  const named = (id: string): readonly string[] =>
+    (termsOfLessons.get(id) ?? []).flatMap((term) => {
+      const known = terms?.find(term);
+      return known ? [known.term, ...(known.also ?? [])] : [];
+    });
+  const shown = found(cards, words, named);
+  const chapters = [...new Set(shown.map(({ card }) => card.chapter))];
+  return (
+    <>
+      <label className={styles.search}>
+        <span className="hidden">Search lessons</span>
+        <input
+          type="search"
+          placeholder="Search lessons"
+          value={words}
+          onChange={(event) => setWords(event.target.value)}
+        />
+      </label>
+      <p role="status" className={styles.small}>
+        {words.trim() === ""
+          ? `${cards.length} lessons.`
+          : shown.length === 0
+            ? "No lessons match. Try another search or check the glossary."
+            : `${shown.length} of ${cards.length} lessons.`}
+      </p>
+      {chapters.map((chapter) => (
+        <section key={chapter} className={styles.chapter}>
+          <h3>{chapter}</h3>
+          <ul>
+            {shown
+              .filter(({ card }) => card.chapter === chapter)
+              .map(({ card, because }) => {
+                const mark = markOf(done, card.id);
+                return (
+                  <li key={card.id} className={styles.lesson}>
+                    <a href={linkTo(card.id, null)} tabIndex={-1} aria-hidden="true">
+                      <Picture lesson={card.id} />
+                    </a>
+                    <div>
+                      <ProgressMark mark={mark} />
+                      <h4>
+                        <a href={linkTo(card.id, null)}>{card.title}</a>
+                      </h4>
+                      <span className="hidden">, {mark.says}</span>
+                      <p>{card.summary}</p>
+                      <small>
+                        {card.realWorld.length > 0 &&
+                          `${`Used in: ${card.realWorld.join(", ")}.`} `}
+                        {because.length > 0 && `${`Covers: ${because.join(", ")}.`} `}
+                        <span aria-hidden="true">
+                          {mark.type !== "new" && `${`Progress: ${mark.says}.`} `}
+                        </span>
+                        <a href={linkToSheet(card.id)}>Teaching notes</a>
+                      </small>
+                    </div>
+                  </li>
+                );
+              })}
+          </ul>
+        </section>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+import { useRef, useState } from "react";
+import { plural } from "../../../sim/text/plural.ts";
+import { formatProgress, ProgressFileError, readProgress } from "../../store/progress-file.ts";
+import { progress, type Done } from "../../store/progress.ts";
+import { save } from "../files/save.ts";
+import { Button } from "../../components/Button.tsx";
+import { Dialog } from "../../components/Dialog.tsx";
+import styles from "./Home.module.css";
+import { challengesIn } from "./marks.ts";
+
+const FILE = "netsplit-progress.json";
+
+/** What is kept of somebody's progress, and how to take it along or forget it. */
+export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
+  const file = useRef<HTMLInputElement>(null);
+  const [status, setStatus] = useState<string | null>(null);
+  const [asking, setAsking] = useState(false);
+  const take = async (chosen: File | undefined): Promise<void> => {
+    if (!chosen) return;
+    try {
+      const entries = readProgress(await chosen.text());
+      const before = progress.list.getState();
+      progress.add(entries);
+      const gained = progress.list.getState().length - before.length;
+      setStatus(
+        gained === 0
+          ? `Imported ${chosen.name}. It had no new progress.`
+          : `Imported ${chosen.name} and added ${plural(gained, "{n} new item", "{n} new items")} to your progress.`,
+      );
+    } catch (error) {
+      setStatus(
+        error instanceof ProgressFileError ? error.message : `Couldn’t read ${chosen.name}.`,
+      );
+    }
+    if (file.current) file.current.value = "";
+  };
+  return (
+    <section aria-labelledby="progress" className={styles.progress}>
+      <h2 id="progress">Your progress</h2>
+      <p>
+        {done.length === 0
+          ? "Nothing yet. Your progress is saved in this browser only."
+          : `${sumUp(done)} Your progress is saved in this browser only.`}
+      </p>
+      <div className={styles.tools}>
+        <Button
+          disabled={done.length === 0}
+          onClick={() => {
+            save(FILE, formatProgress(done));
+            setStatus(`Saved as ${FILE}.`);
+          }}
+        >
+          Export progress
+        </Button>
+        <Button onClick={() => file.current?.click()}>Import progress…</Button>
+        <input
+          ref={file}
+          type="file"
+          accept=".json,application/json"
+          aria-label="Progress file"
+          hidden
+          onChange={(event) => void take(event.target.files?.[0])}
+        />
+        <Button disabled={done.length === 0} onClick={() => setAsking(true)}>
+          Reset…
+        </Button>
+      </div>
+      <p role="status" className={styles.small}>
+        {status}
+      </p>
+      {asking && (
+        <Dialog title="Reset your progress?" onClose={() => setAsking(false)}>
+          <div className={styles.ask}>
+            <p>{`${sumUp(done)} You can’t undo this, but you can import a file that you exported earlier.`}</p>
+            <div className={styles.tools}>
+              <Button
+                onClick={() => {
+                  progress.reset();
+                  setAsking(false);
+                  setStatus("Your progress was reset.");
+                }}
+              >
+                Reset
+              </Button>
+              <Button look="act" data-first onClick={() => setAsking(false)}>
+                Cancel
+              </Button>
+            </div>
+          </div>
+        </Dialog>
+      )}
+    </section>
+  );
+}
+
+function sumUp(done: readonly Done[]): string {
+  const lessons = done.filter(({ what }) => what === "opened").length;
+  const parts = [
+    ...(lessons === 0 ? [] : [plural(lessons, "{n} lesson", "{n} lessons")]),
+    ...challengesIn(done),
+  ];
+  return `So far: ${parts.length === 0 ? "just getting started" : parts.join(", ")}.`;
+}

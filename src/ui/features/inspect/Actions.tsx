@@ -1,0 +1,30 @@
+import type { MenuAction } from "../../store/menu-actions.ts";
+import { useLab } from "../lab-context.ts";
+import { ACTION_ICONS } from "../../components/action-icons.ts";
+import { Button } from "../../components/Button.tsx";
+import styles from "./Inspect.module.css";
+
+/** What hands can do, as buttons. */
+export function Acts({
+  name,
+  acts,
+}: {
+  readonly name: string;
+  readonly acts: readonly MenuAction[];
+}) {
+  const lab = useLab();
+  if (acts.length === 0) return null;
+  return (
+    <div role="group" aria-label={name} className={styles.buttons}>
+      {acts.map(({ type, label, line, help }) => {
+        const Icon = ACTION_ICONS[type];
+        return (
+          <Button key={line} small title={help} onClick={() => void lab.interventions.tryTo(line)}>
+            <Icon aria-hidden="true" />
+            {label}
+          </Button>
+        );
+      })}
+    </div>
+  );
+}

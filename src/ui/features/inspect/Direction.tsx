@@ -1,0 +1,154 @@
+import { RotateCcw } from "lucide-react";
+import { HOLD, isHeld, STALL } from "../../store/menu-actions.ts";
+import { duration, writeLatency } from "../../store/latency.ts";
+import { isCut, isStalled, percent, readMoment, resetLines } from "../../store/scripts.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Segmented } from "../../components/Segmented.tsx";
+import { Amount } from "./Amount.tsx";
+import styles from "./Inspect.module.css";
+
+/** Latencies are dragged by their order of size: from 1 ms to 10 s, in powers of ten. */
+const TIMES = { min: 0, max: 4, step: 0.05 };
+const SHARES = { min: 0, max: 100, step: 1 };
+
+const toPower = (micros: number): number => Math.log10(Math.max(1_000, micros) / 1_000);
+/** Two digits are enough for a drag. */
+const fromPower = (power: number): number =>
+  Math.round(Number((10 ** power).toPrecision(2)) * 1_000);
+const asShare = (value: number): string => `${value}%`;
+const share = (text: string): string => (text.endsWith("%") ? text : `${text}%`);
+
+interface LatencyProps {
+  readonly from: string;
+  readonly to: string;
+  readonly label: string;
+}
+
+/** How long messages take in one direction. */
+export function Latency({ from, to, label }: LatencyProps) {
+  const lab = useLab();
+  const is = usePage((page) =>
+    page.shown.network.conditions.find(
+      (condition) => condition.from === from && condition.to === to,
+    ),
+  );
+  if (!is) return null;
+  const { delay } = is;
+  return (
+    <Amount
+      label={label}
+      text={is.latency}
+      hint="40ms..60ms"
+      onText={(text) => void lab.interventions.tryTo(`latency ${from}>${to} ${text}`)}
+      {...TIMES}
+      value={toPower(delay.middle)}
+      write={(power) => writeLatency({ ...delay, ...scaled(delay, fromPower(power)) })}
+    />
+  );
+}
+
+/** One direction of a link: how long it takes, what it loses, doubles and turns around, cut or held. */
+export function Direction({ from, to }: { readonly from: string; readonly to: string }) {
+  const lab = useLab();
+  const run = usePage((page) => page.shown);
+  const link = `${from}>${to}`;
+  const cut = isCut(run, from, to);
+  const stalls = usePage((page) => page.manifest?.stalls === true);
+  const held = isHeld(run, from, to);
+  const is = run.network.conditions.find(
+    (condition) => condition.from === from && condition.to === to,
+  );
+  const latency = is?.delay ?? { middle: 0, jitter: 0, tail: false };
+  const reset = is ? resetLines(is) : null;
+  const act = (line: string): void => void lab.interventions.tryTo(line);
+  return (
+    <section className={styles.direction} data-changed={reset !== null}>
+      <h3>
+        {from} → {to}{" "}
+        {cut && (
+          <small className={styles.bad}>{isStalled(run, from, to) ? "stalled" : "cut"}</small>
+        )}
+        {held && <small> held</small>}
+        {reset !== null && <small> modified</small>}
+      </h3>
+      {is && (
+        <div className={styles.amounts}>
+          <Latency from={from} to={to} label="Latency" />
+          <Amount
+            label={latency.tail ? "Tail latency" : "Jitter"}
+            text={`${latency.tail ? "+" : "±"}${duration(latency.jitter)}`}
+            hint="20ms"
+            onText={(text) => {
+              const jitter = readMoment(text.replace(/^[±+]/, ""));
+              if (jitter === null)
+                lab.notifications.toast("Enter a duration, such as 20ms.", "wrong");
+              else act(`latency ${link} ${writeLatency({ ...latency, jitter })}`);
+            }}
+            min={0}
+            max={100}
+            step={1}
+            value={latency.middle === 0 ? 0 : (100 * latency.jitter) / latency.middle}
+            write={(part) => duration(Math.round((latency.middle * part) / 100 / 1_000) * 1_000)}
+          />
+          <Amount
+            label="Loss rate"
+            text={percent(is.loss)}
+            hint="5%"
+            onText={(text) => act(`loss ${link} ${share(text)}`)}
+            {...SHARES}
+            value={is.loss * 100}
+            write={asShare}
+          />
+          <Amount
+            label="Duplication rate"
+            text={percent(is.duplication)}
+            hint="5%"
+            onText={(text) => act(`duplication ${link} ${share(text)}`)}
+            {...SHARES}
+            value={is.duplication * 100}
+            write={asShare}
+          />
+          <Segmented
+            name="Ordering"
+            showName
+            choices={[
+              { value: "any", label: "Unordered" },
+              { value: "fifo", label: "FIFO" },
+            ]}
+            value={is.order}
+            onChange={(order) => act(`order ${link} ${order}`)}
+          />
+        </div>
+      )}
+      <div className={styles.buttons}>
+        <Button small onClick={() => act(`${cut ? "heal" : "cut"} ${link}`)}>
+          {`${cut ? "Heal" : "Cut"} ${from} → ${to}`}
+        </Button>
+        {stalls && !cut && (
+          <Button small title={STALL} onClick={() => act(`stall ${link}`)}>
+            {`Stall ${from} → ${to}`}
+          </Button>
+        )}
+        <Button small title={HOLD} onClick={() => act(`${held ? "release" : "hold"} ${link}`)}>
+          {held ? "Release messages" : "Hold messages"}
+        </Button>
+        {reset !== null && (
+          <Button small onClick={() => act(reset)}>
+            <RotateCcw aria-hidden="true" />
+            Reset to default
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** A range keeps its proportions when its middle moves; a tail stays as it is. */
+function scaled(
+  { middle, jitter, tail }: { middle: number; jitter: number; tail: boolean },
+  to: number,
+): { readonly middle: number; readonly jitter: number } {
+  const part = tail || middle === 0 ? jitter : (jitter * to) / middle;
+  return { middle: to, jitter: Math.round(part / 1_000) * 1_000 };
+}

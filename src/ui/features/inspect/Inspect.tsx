@@ -1,0 +1,31 @@
+import { usePage, useRecording } from "../lab-context.ts";
+import { EventInspector } from "./EventInspector.tsx";
+import styles from "./Inspect.module.css";
+import { LinkInspector } from "./LinkInspector.tsx";
+import { MessageInspector } from "./MessageInspector.tsx";
+import { NodeInspector } from "./NodeInspector.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { Overview } from "./Overview.tsx";
+
+/** Everything about what is chosen; with nothing chosen, everything that can be. */
+export function Inspect() {
+  const selected = usePage((page) => page.selected);
+  const recording = useRecording();
+  return (
+    <ScrollRegion label="Inspector" className={styles.inspect}>
+      {selected === null && <Overview />}
+      {selected?.type === "node" && (
+        <NodeInspector key={selected.id} id={selected.id} acts={!recording} />
+      )}
+      {selected?.type === "link" && (
+        <LinkInspector
+          key={`${selected.from}>${selected.to}`}
+          from={selected.from}
+          to={selected.to}
+        />
+      )}
+      {selected?.type === "message" && <MessageInspector key={selected.id} id={selected.id} />}
+      {selected?.type === "event" && <EventInspector key={selected.id} id={selected.id} />}
+    </ScrollRegion>
+  );
+}

@@ -1,0 +1,149 @@
+import { useState } from "react";
+import { actionsFor } from "../../store/menu-actions.ts";
+import { isInReach, type PacketFrame, type TraceRow } from "../../../worker/messages/frame.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Mark } from "../../components/Mark.tsx";
+import { brief, seconds, written } from "../times.ts";
+import { Acts } from "./Actions.tsx";
+import { Amount } from "./Amount.tsx";
+import styles from "./Inspect.module.css";
+
+/** A message: what it says, where it is, and what hands can do to it while it is on its way. */
+export function MessageInspector({ id }: { readonly id: number }) {
+  const lab = useLab();
+  const packet = useRun((run) => run.packets.get(id));
+  const time = useRun((run) => run.time);
+  const [delay, setDelay] = useState(200_000);
+  const run = usePage((page) => page.shown);
+  const manifest = usePage((page) => page.manifest);
+  // The stage shows a recording's message for longer than it took; its story has the true times.
+  if (!packet || manifest?.recording) return <Gone id={id} />;
+  const { view, from, to, waits } = packet;
+  const far = Math.round(shareOf(packet, time) * 100);
+  return (
+    <>
+      <header className={styles.head}>
+        <Mark tone={view.tone} glyph={view.glyph} />
+        <h2>{view.label}</h2>
+        <span className={styles.badge}>m{id}</span>
+      </header>
+      <dl className={styles.fields}>
+        <div>
+          <dt>Route</dt>
+          <dd>
+            {from} → {to}
+          </dd>
+        </div>
+        <div>
+          <dt>Sent</dt>
+          <dd>{seconds(packet.sent)}</dd>
+        </div>
+        <div>
+          <dt>{waits === null ? "Arrives" : "Waiting for"}</dt>
+          <dd>
+            {waits === null
+              ? `${seconds(packet.arrives)} (in ${brief(Math.max(0, packet.arrives - time))})`
+              : { hand: "you to deliver it", node: to, retransmission: "a retransmission" }[waits]}
+          </dd>
+        </div>
+      </dl>
+      {isInReach(packet) && (
+        <div className={styles.amounts}>
+          <Amount
+            label="Progress"
+            text={`${far}%`}
+            hint="40%"
+            onText={(text) =>
+              void lab.interventions.tryTo(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
+            }
+            min={0}
+            max={100}
+            step={1}
+            value={far}
+            write={asShare}
+          />
+        </div>
+      )}
+      <Acts
+        name="Actions for this message"
+        acts={manifest ? actionsFor({ type: "message", id }, run, manifest) : []}
+      />
+      {isInReach(packet) && (
+        <div role="group" aria-label="Delay this message" className={styles.buttons}>
+          <Button
+            small
+            onClick={() => void lab.interventions.tryTo(`delay m${id} ${written(delay)}`)}
+          >
+            Delay by
+          </Button>
+          <select
+            aria-label="Delay duration"
+            value={delay}
+            onChange={(event) => setDelay(Number(event.target.value))}
+          >
+            {[50_000, 100_000, 200_000, 500_000, 1_000_000].map((value) => (
+              <option key={value} value={value}>
+                {brief(value)}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
+      <section>
+        <h3>Payload</h3>
+        <dl className={styles.fields}>
+          {view.fields.map((field) => (
+            <div key={field.name}>
+              <dt>{field.name}</dt>
+              <dd>{field.value}</dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+      <div className={styles.buttons}>
+        <Button small onClick={() => lab.explanations.askWhy(packet.cause)}>
+          Show cause
+        </Button>
+      </div>
+    </>
+  );
+}
+
+const asShare = (value: number): string => `${value}%`;
+
+/** How far along its link a message is, 0 to 1. */
+function shareOf({ progress, since, arrives, waits }: PacketFrame, time: number): number {
+  if (waits !== null) return waits === "retransmission" ? 0 : 1;
+  const span = arrives - since;
+  const gone = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - since) / span));
+  return progress + (1 - progress) * gone;
+}
+
+/** A message that is no longer on its way: what became of it, and the way back to it. */
+function Gone({ id }: { readonly id: number }) {
+  const lab = useLab();
+  const rows = usePage((page) => page.shown.rows);
+  const wording = useWording();
+  const about: TraceRow[] = rows.all.filter((row) => row.message === id);
+  const last = about.at(-1);
+  if (!last) return <p className={styles.quiet}>{`Message m${id} isn’t in flight right now.`}</p>;
+  return (
+    <>
+      <header className={styles.head}>
+        <h2>{about[0]?.label}</h2>
+        <span className={styles.badge}>m{id}</span>
+      </header>
+      <ol className={styles.story}>
+        {about.map((row) => (
+          <li key={row.id}>
+            <button type="button" onClick={() => void lab.transport.visit(row.id)}>
+              <span className={styles.number}>{seconds(row.time)}</span>
+              {row[wording] || row.label}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,99 @@
+import { inDisplayOrder } from "../../store/setting-order.ts";
+import type { Manifest } from "../../../worker/messages/manifest.ts";
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { Segmented } from "../../components/Segmented.tsx";
+import { Select } from "../../components/Select.tsx";
+import styles from "./MainSetting.module.css";
+
+interface Setting {
+  readonly label: string;
+  readonly help: string;
+  readonly choices: Manifest["parameters"][number]["values"];
+  readonly captions: Readonly<Record<string, string>>;
+  /** The script line that changes it, without the value. */
+  readonly command: string;
+}
+
+/** Choices fit side by side if their labels and padding take at most this many characters. */
+const MAX_WIDTH = { narrow: 42, wide: 66 };
+const PADDING = 4;
+
+const ON_OFF = [
+  { value: "off", label: "Off" },
+  { value: "on", label: "On" },
+];
+
+/** The lesson's most important choice, such as CP or AP. */
+export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const main = manifest?.lab?.mainSetting;
+  const value = useRun(({ settings }) => {
+    if (!main) return "";
+    if ("parameter" in main) return settings.parameters[main.parameter] ?? "";
+    return settings.rules[main.rule] === false ? "off" : "on";
+  });
+  const setting = manifest && settingOf(manifest);
+  if (!setting) return null;
+  const { label, help, choices, captions, command } = setting;
+  const change = (next: string): void => void lab.interventions.tryTo(`${command} ${next}`);
+  // Captions explain the choices by themselves, so a narrow screen can do without the setting's name.
+  const showName = !narrow || Object.keys(captions).length === 0;
+  const width = choices.reduce(
+    (sum, choice) => sum + choice.label.length + (captions[choice.value]?.length ?? 0) + PADDING,
+    showName ? label.length : 0,
+  );
+  return (
+    <div className={styles.main} data-main-setting title={help}>
+      {width <= MAX_WIDTH[narrow ? "narrow" : "wide"] ? (
+        <Segmented
+          prominent
+          name={label}
+          showName={showName}
+          choices={choices.map((choice) => ({
+            value: choice.value,
+            title: choice.help,
+            label: (
+              <>
+                {choice.label}
+                {captions[choice.value] !== undefined && <small> {captions[choice.value]}</small>}
+              </>
+            ),
+          }))}
+          value={value}
+          onChange={change}
+        />
+      ) : (
+        <label>
+          <span>{label}</span>
+          <Select choices={choices} value={value} onChange={change} />
+        </label>
+      )}
+    </div>
+  );
+}
+
+function settingOf({ lab, parameters, rules }: Manifest): Setting | null {
+  const main = lab?.mainSetting;
+  if (!main) return null;
+  if ("rule" in main) {
+    const { label, expert } = rules.find(({ id }) => id === main.rule)!;
+    const name = label[0]!.toUpperCase() + label.slice(1);
+    return {
+      label: name,
+      help: expert,
+      choices: ON_OFF,
+      captions: {},
+      command: `rule ${main.rule}`,
+    };
+  }
+  const { label, help, values } = parameters.find(({ id }) => id === main.parameter)!;
+  const { captions = {} } = main;
+  return {
+    label,
+    help,
+    choices: inDisplayOrder(values),
+    captions,
+    command: `set ${main.parameter}`,
+  };
+}

@@ -1,0 +1,52 @@
+import { headlineMetrics, type MetricCard } from "../../../worker/messages/headline-metrics.ts";
+import { usePage } from "../lab-context.ts";
+import { shortNumber, unitText } from "../overlays/Metrics.tsx";
+import styles from "./MetricCards.module.css";
+
+const SPARKLINE = { width: 56, height: 16 };
+
+/** The lab's headline metrics, each with a sparkline of its recent history. */
+export function MetricCards() {
+  const run = usePage((page) => page.shown);
+  const guide = usePage((page) => page.manifest?.lab);
+  if (!guide) return null;
+  const period = `last ${guide.window / 1_000_000} s`;
+  return (
+    <dl aria-label="Headline metrics" className={styles.cards}>
+      {headlineMetrics(run, guide).map((card) => (
+        <div key={card.label} data-tone={card.tone}>
+          <dt>
+            {card.label}
+            {card.history.length > 0 && <span>, {period}</span>}
+          </dt>
+          <dd>
+            <strong>
+              {card.value === null ? (
+                <span className={styles.none}>no data</span>
+              ) : (
+                shortNumber(card.value) + unitText(card.unit)
+              )}
+            </strong>
+            {card.history.length > 0 && <Sparkline {...card} />}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Sparkline({ history, unit }: MetricCard) {
+  const { width, height } = SPARKLINE;
+  const top = unit === "%" ? 100 : Math.max(1, ...history.map((value) => value ?? 0));
+  const path = history.map((value, i) => {
+    if (value === null) return "";
+    const point = `${((i * width) / (history.length - 1)).toFixed(1)} ${(height * (1 - value / top)).toFixed(1)}`;
+    return (history[i - 1] ?? null) === null ? `M${point}h0` : `L${point}`;
+  });
+  return (
+    <svg aria-hidden="true" width={width} height={height}>
+      <rect x={-3} y={-3} width={width + 6} height={height + 6} rx={4} />
+      <path d={path.join("")} />
+    </svg>
+  );
+}

@@ -1,0 +1,51 @@
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useEager } from "../../components/use-eager.ts";
+import styles from "./LabActions.module.css";
+
+/** Sets how much traffic the system gets. Labs without a traffic setting don't show it. */
+export function TrafficSlider() {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const parameters = useRun((run) => run.settings.parameters);
+  const { parameter = "", values = [], gate, unit } = manifest?.lab?.traffic ?? {};
+  const choices = manifest?.parameters.find(({ id }) => id === parameter)?.values ?? [];
+  const isGated = gate !== undefined && parameters[gate] === "off";
+  const stops = [
+    ...(gate === undefined ? [] : [{ label: "Off", lines: [`set ${gate} off`] }]),
+    ...values.map((value) => ({
+      label: withUnit(choices.find((choice) => choice.value === value)?.label ?? value, unit),
+      lines: [
+        ...(isGated ? [`set ${gate} on`] : []),
+        ...(isGated && parameters[parameter] === value ? [] : [`set ${parameter} ${value}`]),
+      ],
+    })),
+  ];
+  const actual = isGated
+    ? 0
+    : values.indexOf(parameters[parameter] ?? "") + (gate === undefined ? 0 : 1);
+  const [position, choose] = useEager(actual);
+  const label = stops[position]?.label;
+  if (label === undefined) return null;
+  return (
+    <label className={styles.traffic}>
+      <span>
+        Traffic <strong aria-hidden="true">{label}</strong>
+      </span>
+      <input
+        type="range"
+        min={0}
+        max={stops.length - 1}
+        value={position}
+        aria-valuetext={label}
+        onChange={({ target }) => {
+          choose(target.valueAsNumber);
+          void lab.interventions.tryTo(stops[target.valueAsNumber]!.lines.join("; "));
+        }}
+      />
+    </label>
+  );
+}
+
+function withUnit(label: string, unit: string | undefined): string {
+  return unit !== undefined && /^\d/.test(label) ? `${label} ${unit}` : label;
+}

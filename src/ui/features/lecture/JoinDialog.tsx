@@ -1,0 +1,24 @@
+import { useLab } from "../lab-context.ts";
+import { Dialog } from "../../components/Dialog.tsx";
+import styles from "./Lecture.module.css";
+import { addressOf, QrCode } from "./QrCode.tsx";
+import { useLink } from "./use-link.ts";
+
+/** Nobody types a longer address from a wall, in characters. */
+const TYPED = 80;
+
+/** What is on the screen as a QR code, as large as the wall allows. */
+export function JoinDialog() {
+  const lab = useLab();
+  const { hash, error } = useLink("class");
+  const address = addressOf(hash ?? "").replace(/^https?:\/\//, "");
+  return (
+    <Dialog title="Open this on your phone" onClose={() => lab.overlays.setOverlay(null)}>
+      <div className={styles.join}>
+        {error !== null && <p role="alert">{error}</p>}
+        {hash !== null && <QrCode hash={hash} label="QR code for the current view" />}
+        {hash !== null && address.length <= TYPED && <p>{address}</p>}
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,74 @@
+import { Copy } from "lucide-react";
+import { useState } from "react";
+import { useStore } from "zustand";
+import { ownCaption } from "../../store/lecture.ts";
+import { MAX_CAPTION_LENGTH } from "../../store/presentation.ts";
+import { readingOf } from "../../store/lesson-player.ts";
+import { copied } from "../files/copy.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Dialog } from "../../components/Dialog.tsx";
+import { Switch } from "../../components/Switch.tsx";
+import styles from "./Lecture.module.css";
+import { addressOf } from "./QrCode.tsx";
+import { useLink } from "./use-link.ts";
+
+/** A lecturer's own caption for this stop, and the link that opens the presentation as it stands. */
+export function PrepareDialog() {
+  const lab = useLab();
+  const reading = readingOf(lab);
+  const inScenes = usePage((page) => page.place.type === "scenes");
+  const playList = useStore(reading.state, (state) => state.playList);
+  const [status, setStatus] = useState(
+    "This link opens the presentation at this step, with your captions. You can also bookmark it.",
+  );
+  const { hash, error } = useLink("lecturer");
+  const address = hash === null ? "" : addressOf(hash);
+  const caption = ownCaption(lab);
+  const close = (): void => lab.overlays.setOverlay(null);
+  return (
+    <Dialog title="Presentation settings" onClose={close}>
+      <form
+        className={styles.prepare}
+        onSubmit={(event) => {
+          event.preventDefault();
+          close();
+        }}
+      >
+        {caption && (
+          <label>
+            Your caption for this step
+            <input
+              data-first
+              maxLength={MAX_CAPTION_LENGTH}
+              defaultValue={caption.text}
+              onChange={({ target }) => ownCaption(lab)?.set(target.value)}
+            />
+          </label>
+        )}
+        {inScenes && (
+          <Switch on={playList} onChange={(on) => reading.state.setState({ playList: on })}>
+            Play only the steps in the teaching notes
+          </Switch>
+        )}
+        <label>
+          Link to this presentation
+          <input readOnly value={address} onFocus={({ target }) => target.select()} />
+        </label>
+        <p role="status">{error ?? status}</p>
+        <div>
+          <Button
+            disabled={hash === null}
+            onClick={() => void copied(address, "Link copied.").then(setStatus)}
+          >
+            <Copy aria-hidden="true" />
+            Copy link
+          </Button>
+          <Button look="act" type="submit">
+            Done
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

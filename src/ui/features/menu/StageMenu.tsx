@@ -1,0 +1,121 @@
+import { ScanSearch } from "lucide-react";
+import { useEffect, useLayoutEffect, useRef } from "react";
+import { actionsFor } from "../../store/menu-actions.ts";
+import type { Menu } from "../../store/slices/selection.ts";
+import type { Target } from "../../store/target.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { ACTION_ICONS } from "../../components/action-icons.ts";
+import { positionPopover } from "../../components/position-popover.ts";
+import styles from "./StageMenu.module.css";
+
+/** The menu of what hands can do to one thing, beside it on the stage. */
+export function StageMenu() {
+  const menu = usePage((page) => page.menu);
+  // Another place or another thing is another menu: it takes the focus anew.
+  return menu && <Open key={`${JSON.stringify(menu)}`} {...menu} />;
+}
+
+function Open({ target, at }: Menu) {
+  const lab = useLab();
+  const run = usePage((page) => page.shown);
+  const manifest = usePage((page) => page.manifest);
+  const inLesson = usePage((page) => page.place.type === "scenes");
+  const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
+  const list = useRef<HTMLDivElement>(null);
+  // The tap that opens the menu ends in a click, which must not choose what has come to lie under the finger.
+  const pressed = useRef(false);
+  const acts = manifest ? actionsFor(target, run, manifest) : [];
+
+  useLayoutEffect(() => {
+    const element = list.current;
+    if (!element) return;
+    const before = document.activeElement;
+    element.showPopover();
+    const stopPositioning = positionPopover(element, at);
+    element.querySelector<HTMLElement>("[role=menuitem]")?.focus();
+    return () => {
+      stopPositioning();
+      if (before instanceof HTMLElement) before.focus({ preventScroll: true });
+    };
+  }, [at]);
+  useEffect(() => {
+    const away = (event: PointerEvent): void => {
+      if (!list.current?.contains(event.target as Node)) lab.selection.closeMenu();
+    };
+    window.addEventListener("pointerdown", away, true);
+    return () => window.removeEventListener("pointerdown", away, true);
+  }, [lab]);
+
+  const walk = (event: React.KeyboardEvent): void => {
+    const items = [...(list.current?.querySelectorAll<HTMLElement>("[role=menuitem]") ?? [])];
+    const here = items.indexOf(document.activeElement as HTMLElement);
+    const next = {
+      ArrowDown: here + 1,
+      ArrowUp: here - 1 + items.length,
+      Home: 0,
+      End: items.length - 1,
+    }[event.key];
+    if (next !== undefined) items[next % items.length]?.focus();
+    else if (event.key === "Escape" || event.key === "Tab") lab.selection.closeMenu();
+    else if (event.key !== "Enter" && event.key !== " ") return;
+    // Nothing of this is for the page's own keys.
+    event.stopPropagation();
+    if (event.key !== "Enter" && event.key !== " ") event.preventDefault();
+  };
+
+  return (
+    <div
+      ref={list}
+      popover="manual"
+      role="menu"
+      tabIndex={-1}
+      aria-label={nameOf(target)}
+      className={styles.menu}
+      onKeyDown={walk}
+      onPointerDown={() => (pressed.current = true)}
+      onClickCapture={(event) => event.detail > 0 && !pressed.current && event.stopPropagation()}
+      onContextMenu={(event) => event.preventDefault()}
+    >
+      <strong aria-hidden="true">{nameOf(target)}</strong>
+      {acts.map(({ type, label, line, help }) => {
+        const Icon = ACTION_ICONS[type];
+        return (
+          <button
+            key={line}
+            type="button"
+            role="menuitem"
+            tabIndex={-1}
+            title={help}
+            onClick={() => {
+              lab.selection.closeMenu();
+              void lab.interventions.tryTo(line);
+            }}
+          >
+            <Icon aria-hidden="true" />
+            {label}
+          </button>
+        );
+      })}
+      {canInspect && (
+        <button
+          type="button"
+          role="menuitem"
+          tabIndex={-1}
+          onClick={() => {
+            lab.selection.closeMenu();
+            if (inLesson) lab.selection.select(target);
+            else lab.selection.inspect(target);
+          }}
+        >
+          <ScanSearch aria-hidden="true" />
+          Inspect
+        </button>
+      )}
+    </div>
+  );
+}
+
+function nameOf(target: Target): string {
+  if (target.type === "link") return `${target.from} – ${target.to}`;
+  return target.type === "message" ? `m${target.id}` : String(target.id);
+}

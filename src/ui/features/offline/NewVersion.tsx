@@ -1,0 +1,24 @@
+import { RefreshCw } from "lucide-react";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import styles from "./NewVersion.module.css";
+import { reloadIntoRun } from "../../components/reload.ts";
+
+/** Offers a new version of the page; the run goes on meanwhile and afterwards. */
+export function NewVersion() {
+  const lab = useLab();
+  const waits = usePage((page) => page.update);
+  if (!waits) return null;
+  return (
+    <div role="status" className={styles.offer}>
+      <RefreshCw aria-hidden="true" />
+      <p>A new version is available. Reloading won’t lose your run.</p>
+      <Button look="act" small onClick={() => void reloadIntoRun(lab)}>
+        Reload
+      </Button>
+      <Button look="plain" small onClick={() => lab.page.setState({ update: false })}>
+        Later
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import { OctagonAlert, TriangleAlert } from "lucide-react";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { accusedBy, brokenInvariant } from "./highlighted.ts";
+import styles from "./OverStage.module.css";
+
+/** Why the run has stopped by itself, and the ways on. */
+export function AlarmBanner() {
+  const lab = useLab();
+  const breakReason = useRun((run) => run.breakReason);
+  const run = usePage((page) => page.shown);
+  const wording = useWording();
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
+  const alone = usePage((page) => page.embed !== null);
+  if (!breakReason) return null;
+  const broken = brokenInvariant(run);
+  const title = invariants.find((invariant) => invariant.id === broken?.id)?.title;
+  const accused = accusedBy(run);
+  const violation = breakReason.type === "violation";
+  const Icon = violation ? OctagonAlert : TriangleAlert;
+  const head = violation
+    ? title === undefined
+      ? "Guarantee violated."
+      : `Guarantee violated: ${title}.`
+    : "A node’s program threw an error.";
+  // The log's line says which promise it was; here the heading does.
+  const sentence = breakReason[wording].startsWith(`${head} `)
+    ? breakReason[wording].slice(head.length + 1)
+    : breakReason[wording];
+  return (
+    <section role="alert" aria-label="The run has stopped" className={styles.banner}>
+      <Icon aria-hidden="true" />
+      <p>
+        <strong>{head}</strong> {sentence}{" "}
+        {accused.length > 0 && (
+          <span className={styles.accused}>{`See ${accused.join(", ")}.`}</span>
+        )}
+      </p>
+      <div className={styles.buttons}>
+        {!alone && (
+          <Button
+            look="act"
+            small
+            onClick={() =>
+              broken
+                ? lab.explanations.explainInvariant(broken.id)
+                : lab.explanations.askWhy(breakReason.event)
+            }
+          >
+            Why?
+          </Button>
+        )}
+        {!alone && broken?.id === "linearizable" && (
+          <Button small onClick={() => lab.explanations.showProof("linearizable")}>
+            Show evidence
+          </Button>
+        )}
+        <Button small onClick={() => void lab.transport.step(-1)}>
+          Rewind
+        </Button>
+        <Button small onClick={() => lab.transport.play()}>
+          Continue
+        </Button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,60 @@
+import { lazy } from "react";
+import { useStore } from "zustand";
+import { useInPhase, useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Failure, Part } from "../../components/LazyBoundary.tsx";
+import { seconds } from "../times.ts";
+import styles from "./OverStage.module.css";
+
+const LessonsList = lazy(() =>
+  import("../header/LessonsDrawer.tsx").then((file) => ({ default: file.LessonsList })),
+);
+
+/** What stands in the stage's place while there is nothing to show on it, and the way on. */
+export function Cover() {
+  const lab = useLab();
+  const failed = useInPhase("failed");
+  const why = useStore(lab.playback.store, (state) => state.why);
+  const lesson = usePage((page) => page.lesson);
+  const progress = usePage((page) => page.progress);
+  const card = usePage((page) => page.card);
+  const drawn = usePage((page) => page.manifest !== null);
+  if (failed && card === null) {
+    return (
+      <div role="alert" data-solid="true" className={styles.cover}>
+        <p>
+          {lesson === "recording"
+            ? "This recording was too large for an address. Drop its file here again, or choose a lesson:"
+            : `There is no lesson “${lesson?.slice(0, 60)}”. Choose one of these:`}
+        </p>
+        <div>
+          <Part>
+            <LessonsList />
+          </Part>
+        </div>
+      </div>
+    );
+  }
+  if (failed && card) {
+    return (
+      <div data-solid="true" className={styles.cover}>
+        <Failure sentence={why ?? ""} />
+      </div>
+    );
+  }
+  if (progress) {
+    return (
+      <div data-solid="true" className={styles.cover}>
+        <p role="status">Playing the run up to {seconds(progress.to)}…</p>
+        <progress aria-label="Played so far" value={progress.at} max={progress.to} />
+        <Button onClick={() => lab.transport.stop()}>Stop</Button>
+      </div>
+    );
+  }
+  if (drawn) return null;
+  return (
+    <div role="status" className={styles.cover}>
+      <p>Loading…</p>
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+import type { Manifest } from "../../../worker/messages/manifest.ts";
+import { usePage } from "../lab-context.ts";
+import { Mark } from "../../components/Mark.tsx";
+import styles from "./OverStage.module.css";
+
+/** What shapes and glyphs mean here. */
+export function Legend() {
+  return <LegendOf legend={usePage((page) => page.manifest?.legend) ?? []} />;
+}
+
+export function LegendOf({ legend }: Pick<Manifest, "legend">) {
+  if (legend.length === 0) return null;
+  const roles = legend.filter((entry) => entry.glyph === undefined);
+  const messages = legend.filter((entry) => entry.glyph !== undefined);
+  return (
+    <ul aria-label="Legend" className={styles.legend}>
+      {[...roles, ...(roles.length > 0 ? [null] : []), ...messages].map((entry) =>
+        entry === null ? (
+          <li key="between" aria-hidden="true" className={styles.between} />
+        ) : (
+          <li key={entry.label}>
+            <Mark {...entry} />
+            {entry.label}
+          </li>
+        ),
+      )}
+    </ul>
+  );
+}

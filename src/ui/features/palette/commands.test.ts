@@ -1,0 +1,46 @@
+import { describe, expect, test } from "vitest";
+import type { Lab } from "../../store/lab.ts";
+import { emptyRun } from "../../store/run.ts";
+import type { Manifest } from "../../../worker/messages/manifest.ts";
+import { commandsOf, found, isLine, type PaletteCommand } from "./commands.ts";
+
+const command = (label: string, ...keywords: string[]): PaletteCommand => ({
+  id: label,
+  group: "Group",
+  label,
+  keywords,
+  run: () => undefined,
+});
+
+describe("the palette", () => {
+  test("finds what has every word, in its label before in its description", () => {
+    const all = [
+      command("Split", "both sides go on"),
+      command("Writes: keep both"),
+      command("Heal"),
+    ];
+    expect(found(all, "both").map((other) => other.label)).toEqual(["Writes: keep both", "Split"]);
+    expect(found(all, "KEEP writes").map((other) => other.label)).toEqual(["Writes: keep both"]);
+    expect(found(all, "")).toEqual(all);
+  });
+
+  test("offers what acts on the run, found by any of its words", () => {
+    const page = { faults: 0, compared: null, card: null, installable: false };
+    const lab = { page: { getState: () => page } } as unknown as Lab;
+    const ids = (words: string): readonly string[] => {
+      const run = emptyRun();
+      return found(commandsOf(lab, null, run, run.settings, null), words).map(({ id }) => id);
+    };
+    expect(ids("heal all")).toEqual(["heal all"]);
+    expect(ids("chaos")).toEqual(["trouble 1", "trouble 2", "trouble 3"]);
+  });
+
+  test("tells a line from a search", () => {
+    const manifest = { verbs: ["at", "crash"] } as unknown as Manifest;
+    const isLineHere = (words: string): boolean => isLine(words, manifest);
+    expect(isLineHere("crash n9")).toBe(true);
+    expect(isLineHere("  at 5s heal")).toBe(true);
+    expect(isLineHere("crashing")).toBe(false);
+    expect(isLineHere("keep both")).toBe(false);
+  });
+});

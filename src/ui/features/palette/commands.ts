@@ -1,0 +1,439 @@
+import { lessons } from "../../../lessons/catalog/lessons.ts";
+import { CHECK, GLOSSARY, linkTo, linkToSheet, wayToScenes } from "../../store/routes.ts";
+import { fewOf } from "../../store/sample-nodes.ts";
+import type { Lab } from "../../store/lab.ts";
+import type { Run } from "../../store/run.ts";
+import { actionsFor } from "../../store/menu-actions.ts";
+import { holdOrRelease, isHolding, makeWell } from "../../store/scripts.ts";
+import { inDisplayOrder } from "../../store/setting-order.ts";
+import { splitsOf } from "../../store/partition-presets.ts";
+import type { Target } from "../../store/target.ts";
+import type { Manifest } from "../../../worker/messages/manifest.ts";
+import { EXPORTS, exportNow } from "../export/exports.ts";
+import { chooseFile } from "../files/open-file.ts";
+import { saveScript } from "../files/save.ts";
+import { shareRun } from "../files/share.ts";
+import { install } from "../offline/install.ts";
+import { panelsFor } from "../panel-list.ts";
+import { viewsFor } from "../view-list.ts";
+import { levels } from "../controls/levels.ts";
+
+/** One thing that the palette offers. */
+export interface PaletteCommand {
+  readonly id: string;
+  readonly group: string;
+  readonly label: string;
+  /** Said in small at the end of the line: its key, its script. */
+  readonly aside?: string;
+  readonly keywords: readonly string[];
+  readonly run: () => void;
+}
+
+/** Everything that can be done now. */
+export function commandsOf(
+  lab: Lab,
+  manifest: Manifest | null,
+  run: Run,
+  settings: Run["settings"],
+  selected: Target | null,
+): readonly PaletteCommand[] {
+  return [
+    // Nothing can be done to a recording.
+    ...(manifest?.recording ? [] : runCommands(lab, manifest, run, settings, selected)),
+    ...exportCommands(lab),
+    ...pageCommands(lab),
+    ...lessons.map((card) => ({
+      id: `lesson ${card.id}`,
+      group: "Lessons",
+      label: card.title,
+      aside: card.chapter,
+      keywords: [card.summary, ...card.realWorld],
+      run: () => {
+        location.hash = linkTo(card.id, null);
+      },
+    })),
+  ];
+}
+
+/** What changes the run, or asks about other runs of its lesson. */
+function runCommands(
+  lab: Lab,
+  manifest: Manifest | null,
+  run: Run,
+  settings: Run["settings"],
+  selected: Target | null,
+): readonly PaletteCommand[] {
+  return [
+    ...(manifest?.presets ?? []).map((preset) => ({
+      id: `preset ${preset.id}`,
+      group: preset.opens ? "Scenarios" : "Presets",
+      label: preset.label,
+      ...(preset.key === undefined ? {} : { aside: preset.key.toUpperCase() }),
+      keywords: [preset.help],
+      run: () => void lab.interventions.preset(preset.id),
+    })),
+    ...chosenCommands(lab, manifest, run, selected),
+    ...nodeCommands(lab, manifest, run),
+    {
+      id: "heal all",
+      group: "Faults",
+      label: "Heal all",
+      aside: "H",
+      keywords: ["restart"],
+      run: () => void lab.interventions.healAll(),
+    },
+    {
+      ...act(
+        lab,
+        "Faults",
+        holdOrRelease(run),
+        isHolding(run) ? "Resume automatic delivery" : "Manual delivery",
+      ),
+      aside: "G",
+    },
+    ...wellCommand(lab, run),
+    ...splitCommands(lab, manifest, run, selected),
+    ...faultCommands(lab),
+    ...undoCommands(lab, run),
+    {
+      id: "partition by list",
+      group: "Faults",
+      label: "Partition the network…",
+      keywords: ["split"],
+      run: () => lab.overlays.setOverlay("partition"),
+    },
+    ...settingCommands(lab, manifest, settings),
+    ...learnCommands(lab, manifest),
+    ...badRunCommands(lab, manifest),
+    ...besideCommands(lab, run),
+  ];
+}
+
+/** The ways between a lesson's scenes and its laboratory, and what there is to break. */
+function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
+  const { lesson, left, place } = lab.page.getState();
+  const scenes = manifest && wayToScenes(lesson, left);
+  if (scenes === null) return [];
+  if (place.type === "scenes")
+    return [
+      {
+        id: "laboratory",
+        group: "Learn",
+        label: "Open this run in the lab",
+        keywords: ["tools experiment"],
+        run: () => void lab.opening.open({ laboratory: true }),
+      },
+    ];
+  return [
+    {
+      id: "scenes",
+      group: "Learn",
+      label: "Back to lesson",
+      keywords: ["learn lesson tour guide"],
+      run: () => {
+        location.hash = scenes;
+      },
+    },
+    {
+      id: "challenges",
+      group: "Learn",
+      label: "Challenges: break it yourself…",
+      keywords: ["learn challenge exercise rule"],
+      run: () => lab.panels.openPanel("challenges"),
+    },
+  ];
+}
+
+/** What the rules are for, asked of the search. */
+function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
+  if (!manifest) return [];
+  return [
+    {
+      id: "find a bad run",
+      group: "Runs",
+      label: "Find a counterexample…",
+      aside: "B",
+      keywords: ["search violation why break guarantee failing run"],
+      run: () => lab.explanations.findBadRun(),
+    },
+    ...manifest.rules.map((rule) => ({
+      id: `why ${rule.id}`,
+      group: "Runs",
+      label: `See what breaks: ${rule.label}`,
+      aside: `rule ${rule.id} off`,
+      keywords: ["search violation rule", rule.id],
+      run: () => void lab.interventions.findOutWhy(rule.id),
+    })),
+  ];
+}
+
+/** Other futures, other runs. */
+function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
+  const compared = lab.page.getState().compared !== null;
+  return [
+    {
+      id: "compare",
+      group: "Runs",
+      label: compared ? "Stop comparing" : "Compare two runs, side by side…",
+      keywords: ["beside setting rule seed lesson future"],
+      run: () => (compared ? lab.comparison.compare(null) : lab.overlays.setOverlay("compare")),
+    },
+    ...(run.branches.length < 2
+      ? []
+      : [
+          {
+            id: "futures",
+            group: "Runs",
+            label: `Branches (${run.branches.length})…`,
+            keywords: ["lanes branches fork name delete return"],
+            run: () => lab.overlays.setOverlay("branches"),
+          },
+        ]),
+  ];
+}
+
+function exportCommands(lab: Lab): readonly PaletteCommand[] {
+  return EXPORTS.map((item) => ({
+    id: `export ${item.id}`,
+    group: "Export",
+    label: `Save: ${item.label}`,
+    keywords: ["export download", item.help],
+    run: () => exportNow(lab, item),
+  }));
+}
+
+function act(lab: Lab, group: string, line: string, label = line): PaletteCommand {
+  return {
+    id: line,
+    group,
+    label,
+    ...(label === line ? {} : { aside: line }),
+    keywords: [],
+    run: () => void lab.interventions.tryTo(line),
+  };
+}
+
+/** All that can be done to what is chosen. */
+function chosenCommands(
+  lab: Lab,
+  manifest: Manifest | null,
+  run: Run,
+  selected: Target | null,
+): readonly PaletteCommand[] {
+  if (!manifest || !selected) return [];
+  const name = {
+    node: () => (selected.type === "node" ? selected.id : ""),
+    link: () => (selected.type === "link" ? `${selected.from}–${selected.to}` : ""),
+    message: () => (selected.type === "message" ? `m${selected.id}` : ""),
+    event: () => "",
+  }[selected.type]();
+  return actionsFor(selected, run, manifest).map(({ label, line, help }) => ({
+    ...act(lab, `Actions for ${name}`, line, label),
+    keywords: [name, help ?? ""],
+  }));
+}
+
+function wellCommand(lab: Lab, run: Run): readonly PaletteCommand[] {
+  const lines = makeWell(run);
+  if (lines === null) return [];
+  return [
+    {
+      ...act(lab, "Faults", lines, "Clear all faults"),
+      aside: "",
+      keywords: ["heal restart"],
+    },
+  ];
+}
+
+function splitCommands(
+  lab: Lab,
+  manifest: Manifest | null,
+  run: Run,
+  selected: Target | null,
+): readonly PaletteCommand[] {
+  if (!manifest) return [];
+  const center = selected?.type === "node" ? selected.id : null;
+  return splitsOf(manifest, run, center, null).map(({ id, label, help, script }) => ({
+    id: `split ${id}`,
+    group: "Partition presets",
+    label,
+    keywords: [help, "partition split"],
+    run: () => void lab.interventions.tryTo(script),
+  }));
+}
+
+function faultCommands(lab: Lab): readonly PaletteCommand[] {
+  const now = lab.page.getState().chaosLevel;
+  return levels()
+    .filter(({ level }) => level !== now)
+    .map(({ level, label }) => ({
+      id: `trouble ${level}`,
+      group: "Chaos mode",
+      label: `Chaos mode: ${label}`,
+      keywords: ["random faults"],
+      run: () => void lab.interventions.setChaosLevel(level),
+    }));
+}
+
+function undoCommands(lab: Lab, { undo }: Run): readonly PaletteCommand[] {
+  const command = (id: string, label: string, aside: string, run: () => void): PaletteCommand => ({
+    id,
+    group: "Faults",
+    label,
+    aside,
+    keywords: [],
+    run,
+  });
+  return [
+    ...(undo.undo === null
+      ? []
+      : [command("undo", `Undo: ${undo.undo}`, "Ctrl Z", () => void lab.interventions.undo())]),
+    ...(undo.redo === null
+      ? []
+      : [command("redo", `Redo: ${undo.redo}`, "Ctrl Y", () => void lab.interventions.redo())]),
+  ];
+}
+
+function nodeCommands(lab: Lab, manifest: Manifest | null, run: Run): readonly PaletteCommand[] {
+  const { selected } = lab.page.getState();
+  const chosen = selected?.type === "node" ? selected.id : null;
+  return fewOf(manifest?.nodes ?? [], 20, chosen).flatMap(({ id }) => {
+    const down = run.nodes.get(id)?.status === "crashed";
+    const command = act(lab, "Faults", down ? `restart ${id}` : `crash ${id}`);
+    return [{ ...command, keywords: [down ? "Restart" : "Crash"] }];
+  });
+}
+
+function settingCommands(
+  lab: Lab,
+  manifest: Manifest | null,
+  settings: Run["settings"],
+): readonly PaletteCommand[] {
+  const rules = (manifest?.rules ?? []).map((rule) => {
+    const on = settings.rules[rule.id] !== false;
+    const line = `rule ${rule.id} ${on ? "off" : "on"}`;
+    const label = on ? `Turn off ${rule.label}` : `Turn on ${rule.label}`;
+    return act(lab, "Protocol rules", line, label);
+  });
+  const parameters = (manifest?.parameters ?? []).flatMap((parameter) =>
+    inDisplayOrder(parameter.values)
+      .filter((value) => value.value !== settings.parameters[parameter.id])
+      .map((value) =>
+        act(
+          lab,
+          "Settings",
+          `set ${parameter.id} ${value.value}`,
+          `${parameter.label}: ${value.label}`,
+        ),
+      ),
+  );
+  return [...parameters, ...rules];
+}
+
+/** The sheet of the lesson that is open. */
+function sheetCommand(
+  lab: Lab,
+  page: (id: string, label: string, aside: string, run: () => void) => PaletteCommand,
+): readonly PaletteCommand[] {
+  const { card } = lab.page.getState();
+  if (!card) return [];
+  return [
+    page("sheet", "Teaching notes", "", () => {
+      location.hash = linkToSheet(card.id);
+    }),
+  ];
+}
+
+/** The lab's panels and views, whether or not “More tools” is open. Choosing one opens it and moves focus to its tab. */
+export function panelCommands(lab: Lab): readonly PaletteCommand[] {
+  const { manifest, place, embed } = lab.page.getState();
+  if (!manifest || place.type !== "lesson" || embed !== null) return [];
+  const command = (id: string, label: string, open: () => void): PaletteCommand => ({
+    id: `panel ${id}`,
+    group: "Panels",
+    label: `Go to ${label}`,
+    keywords: ["more tools", ...(id === "settings" ? ["seed rules"] : [])],
+    run() {
+      lab.page.setState({ presenter: false, moreTools: true });
+      open();
+      focusTab(id);
+    },
+  });
+  return [
+    ...panelsFor(manifest.recording !== undefined).map(({ id, label }) =>
+      command(id, label, () => lab.panels.openPanel(id)),
+    ),
+    ...viewsFor(manifest).map(({ id, label }) => command(id, label, () => lab.panels.openView(id))),
+  ];
+}
+
+/** Focuses a tab once the palette has closed and the tab's code has loaded. It gives up after a second or so. */
+function focusTab(id: string, framesLeft = 60): void {
+  requestAnimationFrame(() => {
+    const tab = document.querySelector<HTMLElement>(`[role=tab][data-tab="${id}"]`);
+    if (tab) tab.focus();
+    else if (framesLeft > 0) focusTab(id, framesLeft - 1);
+  });
+}
+
+function pageCommands(lab: Lab): readonly PaletteCommand[] {
+  const page = (id: string, label: string, aside: string, run: () => void): PaletteCommand => ({
+    id: `page ${id}`,
+    group: "General",
+    label,
+    aside,
+    keywords: [],
+    run,
+  });
+  return [
+    page("play", "Play or pause", "Space", () => lab.transport.toggle()),
+    page("start", "Restart", "", () => void lab.transport.seek(0)),
+    page("step back", "Step back", ",", () => void lab.transport.step(-1)),
+    page("step forward", "Step forward", ".", () => void lab.transport.step(1)),
+    page("slower", "Slower", "[", () => lab.transport.changeSpeed(-1)),
+    page("faster", "Faster", "]", () => lab.transport.changeSpeed(1)),
+    page("share", "Share this run", "", () => shareRun(lab)),
+    page("save", "Save the script of this run", "", () => void saveScript(lab)),
+    page("open", "Open a script, recording, or trace…", "", () => chooseFile(lab)),
+    page("present", "Present", "F", () => lab.page.setState({ presenter: true })),
+    page("check", "Consistency checker", "", () => {
+      location.hash = linkTo(CHECK, null);
+    }),
+    page("home", "Home: map, list, and learning paths", "", () => {
+      location.hash = "#/";
+    }),
+    page("glossary", "Glossary", "", () => {
+      location.hash = linkTo(GLOSSARY, null);
+    }),
+    ...sheetCommand(lab, page),
+    page("keys", "Keyboard shortcuts and screen reader settings", "?", () =>
+      lab.overlays.setOverlay("keys"),
+    ),
+    page("lessons", "All lessons", "", () => lab.overlays.setOverlay("lessons")),
+    ...(lab.page.getState().installable
+      ? [page("install", "Install app", "", () => void install(lab))]
+      : []),
+  ];
+}
+
+/** Whether what is typed is more likely a line to run than a search. */
+export function isLine(words: string, manifest: Manifest | null): boolean {
+  const [verb = ""] = words.trim().toLowerCase().split(/\s/, 1);
+  return manifest?.verbs.includes(verb) ?? false;
+}
+
+/** The commands in which every word is found, those first whose label begins so. */
+export function found(
+  commands: readonly PaletteCommand[],
+  words: string,
+): readonly PaletteCommand[] {
+  const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
+  const label = (each: PaletteCommand): string => each.label.toLowerCase();
+  const text = (each: PaletteCommand): string =>
+    [each.group, each.label, each.aside, ...each.keywords].join(" ").toLowerCase();
+  const rank = (each: PaletteCommand): number =>
+    wanted.every((word) => label(each).includes(word)) ? 0 : 1;
+  return commands
+    .filter((command) => wanted.every((word) => text(command).includes(word)))
+    .toSorted((a, b) => rank(a) - rank(b));
+}

@@ -1,0 +1,147 @@
+import type { CSSProperties, PointerEvent } from "react";
+import type { Plot, Series } from "../../../worker/messages/plots.ts";
+import { axisTitle, chartOf, endLabels, FRAMES, type Variant } from "./chart.ts";
+import styles from "./Chart.module.css";
+
+/** Markers alternate between these heights above the plot area, so that close neighbors stay legible. */
+const MARKER_ROWS = [11, 25];
+
+/** The theme's colors in the order that each variant assigns them to its series. */
+const PALETTES: Record<Variant, readonly number[]> = {
+  panel: [1, 2, 3, 4, 5, 6, 7, 8],
+  figure: [5, 1, 3, 2, 4, 6, 7, 8],
+};
+
+/** A labeled vertical line. */
+export interface Marker {
+  /** The position, in the units of the x-axis. */
+  readonly at: number;
+  readonly text: string;
+}
+
+interface ChartProps {
+  readonly plot: Plot;
+  readonly variant: Variant;
+  readonly markers?: readonly Marker[];
+  /** The x value at which to draw the cursor. */
+  readonly pointed?: number | null;
+  /** Receives the data's x value that is nearest to the pointer, or null when the pointer leaves. */
+  readonly onPoint?: (x: number | null) => void;
+}
+
+/** Draws a plot's axes and series as SVG. */
+export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: ChartProps) {
+  const { width, height, area, maxTicks } = FRAMES[variant];
+  const chart = chartOf(plot, area);
+  const isFigure = variant === "figure";
+  // A figure's time axis has the unit on every tick instead of a title.
+  const unitOnTicks = isFigure && plot.x.unit === "s";
+  const tickStep = Math.ceil(chart.xTicks.length / maxTicks);
+  const labels = isFigure ? endLabels(chart.series, area) : [];
+  const summary = labels.map(({ series, value }) => `${series.label} ${value}`).join(", ");
+  const point = (event: PointerEvent<SVGSVGElement>): void => {
+    const box = event.currentTarget.getBoundingClientRect();
+    onPoint?.(chart.nearest(((event.clientX - box.left) / box.width) * width));
+  };
+  return (
+    <svg
+      className={`${styles.chart} ${styles[variant]}`}
+      viewBox={`0 0 ${width} ${height}`}
+      role="img"
+      aria-label={isFigure ? `${plot.title}: ${summary}` : plot.title}
+      onPointerMove={point}
+      onPointerDown={point}
+      onPointerLeave={() => onPoint?.(null)}
+    >
+      <g className={styles.axes} aria-hidden="true">
+        {chart.yTicks.map(({ at, text }) => (
+          <g key={text}>
+            <line x1={area.left} x2={area.right} y1={at} y2={at} />
+            <text x={area.left - 6} y={at} dy="0.34em" textAnchor="end">
+              {text}
+            </text>
+          </g>
+        ))}
+        {!isFigure && (
+          <line
+            className={styles.baseline}
+            x1={area.left}
+            x2={area.right}
+            y1={area.bottom}
+            y2={area.bottom}
+          />
+        )}
+        {chart.xTicks
+          .filter((_, i) => i % tickStep === 0)
+          .map(({ at, text }) => (
+            <text key={text} x={at} y={area.bottom + 16} textAnchor="middle">
+              {unitOnTicks ? `${text} s` : text}
+            </text>
+          ))}
+        <text className={styles.title} x={isFigure ? 0 : 6} y={isFigure ? 10 : height - 3}>
+          {isFigure ? axisTitle(plot.y) : `↑ ${axisTitle(plot.y)}`}
+        </text>
+        {!unitOnTicks && (
+          <text className={styles.title} x={area.right} y={height - 3} textAnchor="end">
+            {isFigure ? plot.x.label : axisTitle(plot.x)}
+          </text>
+        )}
+      </g>
+      {markers.map(({ at, text }, i) => {
+        const top = area.top - MARKER_ROWS[i % MARKER_ROWS.length]!;
+        return (
+          <g key={`${at} ${text}`} className={styles.marker}>
+            <line x1={chart.x(at)} x2={chart.x(at)} y1={top} y2={area.bottom} />
+            <text x={chart.x(at) + 4} y={top + 8}>
+              {text}
+            </text>
+          </g>
+        );
+      })}
+      {chart.series.map(({ series, path, points, bars }, i) => (
+        <g
+          key={series.id}
+          data-kind={series.kind}
+          className={styles.series}
+          style={seriesStyle(series, i, variant)}
+        >
+          {path !== null && <path d={path} />}
+          {points.map(({ x, y }) => (
+            <circle key={x} cx={x} cy={y} r={isFigure ? 4 : 3} />
+          ))}
+          {bars.map((bar) => (
+            <rect key={bar.x} {...bar} rx={2} />
+          ))}
+        </g>
+      ))}
+      {labels.map(({ series, index, x, y }) => (
+        <text
+          key={series.id}
+          className={styles.label}
+          style={seriesStyle(series, index, variant)}
+          x={x}
+          y={y}
+        >
+          {series.label}
+        </text>
+      ))}
+      {pointed !== null && (
+        <g className={styles.marker}>
+          <line x1={chart.x(pointed)} x2={chart.x(pointed)} y1={area.top} y2={area.bottom} />
+        </g>
+      )}
+    </svg>
+  );
+}
+
+/** Returns a style that sets `--colour` for the series at `index`. Published data is gray, so measurements stand out. */
+export function seriesStyle(
+  { kind, tone }: Series,
+  index: number,
+  variant: Variant,
+): CSSProperties {
+  const palette = PALETTES[variant];
+  let color = kind === "published" ? "ink-3" : `term-${palette[index % palette.length]}`;
+  if (variant === "figure" && tone !== undefined) color = tone === "plain" ? "ink-3" : tone;
+  return { ["--colour" as string]: `var(--${color})` };
+}

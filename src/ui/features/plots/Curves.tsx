@@ -1,0 +1,96 @@
+import { useState } from "react";
+import type { Axis, Plot, Series } from "../../../worker/messages/plots.ts";
+import { axisTitle, formatNumber, valueAt } from "./chart.ts";
+import { Chart, seriesStyle } from "./Chart.tsx";
+import styles from "./Plots.module.css";
+
+/** A chart in the Charts view, with a legend that shows the values under the pointer, and a data table. */
+export function Curves({ plot }: { readonly plot: Plot }) {
+  const [pointed, setPointed] = useState<number | null>(null);
+  return (
+    <figure className={styles.plot}>
+      <figcaption>{plot.title}</figcaption>
+      <Key plot={plot} pointed={pointed} />
+      <Chart plot={plot} variant="panel" pointed={pointed} onPoint={setPointed} />
+      <Numbers plot={plot} />
+    </figure>
+  );
+}
+
+interface KeyProps {
+  readonly plot: Plot;
+  readonly pointed: number | null;
+}
+
+/** Which line is which, and what each says where one points. */
+function Key({ plot, pointed }: KeyProps) {
+  return (
+    <ul className={styles.key}>
+      {plot.series.map((series, i) => {
+        const value = pointed === null ? null : valueAt(series, pointed);
+        return (
+          <li key={series.id} style={seriesStyle(series, i, "panel")}>
+            <span
+              className={styles.swatch}
+              data-kind={series.kind}
+              data-shape={series.shape}
+              aria-hidden="true"
+            />
+            {series.label}
+            {value !== null && <b>{withUnit(value, plot.y)}</b>}
+          </li>
+        );
+      })}
+      {pointed !== null && (
+        <li className={styles.here}>
+          {plot.x.names?.[pointed] ?? `${plot.x.label} ${withUnit(pointed, plot.x)}`}
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function Numbers({ plot }: { readonly plot: Plot }) {
+  const [open, setOpen] = useState(false);
+  const xs = [...new Set(plot.series.flatMap(({ points }) => points.map(([x]) => x)))].sort(
+    (a, b) => a - b,
+  );
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>Data table</summary>
+      {open && (
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{axisTitle(plot.x)}</th>
+              {plot.series.map((series) => (
+                <th key={series.id} scope="col">
+                  {series.label}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {xs.map((x) => (
+              <tr key={x}>
+                <th scope="row">{plot.x.names?.[x] ?? formatNumber(x)}</th>
+                {plot.series.map((series) => (
+                  <td key={series.id}>{cell(series, x)}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </details>
+  );
+}
+
+function cell(series: Series, x: number): string {
+  const value = valueAt(series, x);
+  return value === null ? "–" : formatNumber(value);
+}
+
+function withUnit(value: number, { unit }: Axis): string {
+  return unit === "" ? formatNumber(value) : `${formatNumber(value)} ${unit}`;
+}

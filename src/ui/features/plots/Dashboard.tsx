@@ -1,0 +1,17 @@
+import { usePage, useRun } from "../lab-context.ts";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { Captioned } from "../scenes/figures/Figures.tsx";
+import styles from "./Dashboard.module.css";
+
+/** The figures that a lesson needs in its laboratory, side by side. */
+export function Dashboard() {
+  const names = usePage((page) => page.manifest?.dashboard);
+  const figures = useRun((run) => run.figures);
+  return (
+    <ScrollRegion label="Dashboard" className={styles.dashboard}>
+      {names?.map((name) => (
+        <Captioned key={name} figure={figures[name] ?? null} className={styles.tile} />
+      ))}
+    </ScrollRegion>
+  );
+}

@@ -1,0 +1,33 @@
+import { useEffect, useState } from "react";
+import type { Plot } from "../../../worker/messages/plots.ts";
+import { useLab, useRun } from "../lab-context.ts";
+import { Curves } from "./Curves.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import styles from "./Plots.module.css";
+
+/** What the run's meters have measured, as curves beside what was published. */
+export function Plots() {
+  const plots = usePlots();
+  if (!plots) return null;
+  if (plots.length === 0) return <p className={styles.quiet}>This lab has no charts.</p>;
+  return (
+    <ScrollRegion label="Charts" className={styles.plots}>
+      {plots.map((plot) => (
+        <Curves key={plot.id} plot={plot} />
+      ))}
+    </ScrollRegion>
+  );
+}
+
+/** Asked for again whenever the run has gone on; null before the first answer. */
+export function usePlots(): readonly Plot[] | null {
+  const lab = useLab();
+  const number = useRun((run) => run.number);
+  const [plots, setPlots] = useState<readonly Plot[] | null>(null);
+  useEffect(() => {
+    void lab.queries.plots().then((answer) => {
+      setPlots(answer);
+    });
+  }, [lab, number]);
+  return plots;
+}

@@ -1,0 +1,197 @@
+/** Where everything in the picture of a plot stands, in the units of its view box. Pure. */
+import { curveLinear, curveStepAfter, line, scaleLinear } from "d3";
+import type { Axis, Plot, Series } from "../../../worker/messages/plots.ts";
+
+/** A `panel` chart is wide and has a separate legend. A `figure` chart is part of a lesson, and labels each series at its end. */
+export type Variant = "panel" | "figure";
+
+/** A chart's view box. */
+interface Frame {
+  readonly width: number;
+  readonly height: number;
+  /** The area between the axes. */
+  readonly area: Area;
+  /** The maximum number of labels that fit below the x-axis. */
+  readonly maxTicks: number;
+}
+
+export const FRAMES: Record<Variant, Frame> = {
+  panel: {
+    width: 480,
+    height: 184,
+    area: { left: 46, right: 466, top: 10, bottom: 146 },
+    maxTicks: 14,
+  },
+  figure: {
+    width: 370,
+    height: 224,
+    area: { left: 36, right: 278, top: 42, bottom: 191 },
+    maxTicks: 7,
+  },
+};
+
+interface Area {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+interface Tick {
+  readonly at: number;
+  readonly text: string;
+}
+
+interface Mark {
+  readonly x: number;
+  readonly y: number;
+}
+
+interface Bar extends Mark {
+  readonly width: number;
+  readonly height: number;
+}
+
+interface Drawn {
+  readonly series: Series;
+  /** The line as SVG has it; null for points and bars. */
+  readonly path: string | null;
+  readonly points: readonly Mark[];
+  readonly bars: readonly Bar[];
+  /** Where it ends; null of nothing. */
+  readonly end: Mark | null;
+}
+
+interface ChartLayout {
+  readonly xTicks: readonly Tick[];
+  readonly yTicks: readonly Tick[];
+  readonly series: readonly Drawn[];
+  /** The place on the x axis that a value of it has, and the value nearest to a place that some series has. */
+  readonly x: (value: number) => number;
+  readonly nearest: (place: number) => number | null;
+}
+
+/** Most names that stand side by side under the axis. */
+const MAX_NAMES = 14;
+
+/** @param area the place between the axes. */
+export function chartOf(plot: Plot, area: Area): ChartLayout {
+  const xs = plot.series.flatMap(({ points }) => points.map(([x]) => x));
+  const ys = plot.series.flatMap(({ points }) => points.map(([, y]) => y));
+  const barred = plot.series.filter(({ shape }) => shape === "bars");
+  const x = scaleLinear(extent(plot.x, xs, barred.length > 0 ? 0.5 : 0), [area.left, area.right]);
+  const y = scaleLinear(extent(plot.y, [0, ...ys], 0), [area.bottom, area.top]);
+  if (plot.y.to === undefined) y.nice(4);
+  const step = barred.length > 0 ? Math.abs(x(1) - x(0)) : 0;
+  const width = Math.max(2, (step * 0.72) / Math.max(1, barred.length));
+  const series = plot.series.map((other): Drawn => {
+    const drawn = other.points.map(([a, b]) => ({ x: x(a), y: y(clamped(b, y.domain())) }));
+    const nth = barred.indexOf(other);
+    const curve = other.shape === "steps" ? curveStepAfter : curveLinear;
+    const lined = other.shape === "line" || other.shape === "steps";
+    const path = line<Mark>(
+      (mark) => mark.x,
+      (mark) => mark.y,
+    ).curve(curve)(drawn);
+    return {
+      series: other,
+      path: lined && drawn.length > 1 ? path : null,
+      // A line of one point would not be seen.
+      end: drawn.at(-1) ?? null,
+      points: other.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
+      bars:
+        nth < 0
+          ? []
+          : drawn.map((mark) => ({
+              x: clamped(mark.x - (width * barred.length) / 2 + nth * width, [
+                area.left,
+                area.right - width,
+              ]),
+              y: mark.y,
+              width: width - 0.5,
+              height: Math.max(0, area.bottom - mark.y),
+            })),
+    };
+  });
+  const known = [...new Set(xs)].sort((a, b) => a - b);
+  return {
+    xTicks: plot.x.names
+      ? namesOf(plot.x.names).map(({ at, text }) => ({ at: x(at), text }))
+      : x.ticks(6).map((value) => ({ at: x(value), text: formatNumber(value) })),
+    yTicks: y.ticks(4).map((value) => ({ at: y(value), text: formatNumber(value) })),
+    series,
+    x: (value) => x(value),
+    nearest: (place) => {
+      const value = x.invert(place);
+      return known.reduce<number | null>(
+        (best, other) =>
+          best === null || Math.abs(other - value) < Math.abs(best - value) ? other : best,
+        null,
+      );
+    },
+  };
+}
+
+/** The label at the end of a series. */
+interface EndLabel extends Mark {
+  readonly series: Series;
+  /** The index of the series in its plot. */
+  readonly index: number;
+  /** The last value of the series, formatted. */
+  readonly value: string;
+}
+
+/** The minimum vertical distance between two end labels. */
+const LINE_HEIGHT = 14;
+
+/** Returns a label for the end of each series, from top to bottom. Labels that would overlap are moved up. */
+export function endLabels(drawn: readonly Drawn[], area: Area): readonly EndLabel[] {
+  const labels = drawn
+    .flatMap(({ series, end, bars }, index): EndLabel[] => {
+      if (end === null) return [];
+      const value = formatNumber(series.points.at(-1)![1]);
+      return [{ series, index, value, x: end.x + (bars.at(-1)?.width ?? 0) / 2 + 7, y: end.y + 4 }];
+    })
+    .toSorted((a, b) => a.y - b.y);
+  let lowest = area.bottom + 4;
+  const bottomUp = labels.toReversed().map((label) => {
+    const y = Math.min(label.y, lowest);
+    lowest = y - LINE_HEIGHT;
+    return { ...label, y };
+  });
+  return bottomUp.toReversed();
+}
+
+/** Returns an axis's label and unit, such as `latency, ms`. */
+export function axisTitle({ label, unit }: Axis): string {
+  return unit === "" ? label : `${label}, ${unit}`;
+}
+
+/** What a series says at a value of x: at that very place, or for lines the last one before it. */
+export function valueAt({ points, shape }: Series, x: number): number | null {
+  const before = points.findLast(([at]) => at <= x);
+  if (!before) return null;
+  return before[0] === x || shape === "steps" ? before[1] : null;
+}
+
+export function formatNumber(value: number): string {
+  const size = Math.abs(value);
+  if (size !== 0 && size < 0.01) return value.toExponential(1);
+  return String(Number(value.toFixed(size < 1 ? 3 : size < 10 ? 2 : size < 100 ? 1 : 0)));
+}
+
+function clamped(value: number, [low = 0, high = 0]: readonly number[]): number {
+  return Math.min(high, Math.max(low, value));
+}
+
+function extent(axis: Axis, values: readonly number[], room: number): [number, number] {
+  const low = axis.from ?? Math.min(...values, axis.to ?? Infinity) - room;
+  const high = axis.to ?? Math.max(...values, axis.from ?? -Infinity) + room;
+  if (!Number.isFinite(low) || !Number.isFinite(high)) return [0, 1];
+  return low < high ? [low, high] : [low, low + 1];
+}
+
+function namesOf(names: readonly string[]): { readonly at: number; readonly text: string }[] {
+  const every = Math.ceil(names.length / MAX_NAMES);
+  return names.map((text, at) => ({ at, text })).filter(({ at }) => at % every === 0);
+}

@@ -1,0 +1,29 @@
+import { CassetteTape } from "lucide-react";
+import { recordingsOf } from "../../../lessons/catalog/recordings.ts";
+import { linkToRecording } from "../../store/routes.ts";
+import styles from "./Recording.module.css";
+
+interface OnRealSystemProps {
+  readonly lesson: string;
+  /** The title of a recording to leave out: the one that is open. */
+  readonly but?: string;
+}
+
+/** The ways to a lesson's recordings. Nothing where it has none. */
+export function OnRealSystem({ lesson, but }: OnRealSystemProps) {
+  const recordings = recordingsOf(lesson).filter(({ title }) => title !== but);
+  if (recordings.length === 0) return null;
+  const heading = but === undefined ? "Real-world recordings" : "Other recordings";
+  return (
+    <nav aria-label={heading} className={styles.list}>
+      <p>{heading}</p>
+      {recordings.map(({ name, title, product, release }) => (
+        <a key={name} href={linkToRecording(lesson, name)}>
+          <CassetteTape aria-hidden="true" />
+          <strong>{title}</strong>
+          <small>{`${product} ${release}`}</small>
+        </a>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,38 @@
+import { Columns2 } from "lucide-react";
+import { linkToLaboratory } from "../../store/routes.ts";
+import { BESIDE_TWIN } from "../../store/comparison.ts";
+import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import styles from "./Recording.module.css";
+
+/** In the toolbar's place: nothing can be done to a recording, but to its simulation. */
+export function RecordingBar({ recording }: { readonly recording: RecordingFacts }) {
+  const lab = useLab();
+  const compared = usePage((page) => page.compared !== null);
+  const card = usePage((page) => page.card);
+  const twinned = recording.differences !== null;
+  return (
+    <div role="group" aria-label="Controls" className={styles.bar}>
+      <p>
+        <strong>{recording.title}</strong> You can’t change or search a recording.
+      </p>
+      {twinned && (
+        <>
+          <Button
+            small
+            pressed={compared}
+            onClick={() => lab.comparison.compare(compared ? null : BESIDE_TWIN)}
+          >
+            <Columns2 aria-hidden="true" />
+            Compare with simulation
+          </Button>
+          <Button small onClick={() => void lab.interventions.openTwin()}>
+            Open in the lab
+          </Button>
+        </>
+      )}
+      {!twinned && card && <a href={linkToLaboratory(card.id)}>Open in the lab</a>}
+    </div>
+  );
+}

@@ -1,0 +1,16 @@
+import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
+import styles from "./RecordingTag.module.css";
+import { isStretched, roughly, systemOf } from "./words.ts";
+
+/** Stands on the stage of a recording, in every layout. */
+export function RecordingTag({ recording }: { readonly recording: RecordingFacts }) {
+  return (
+    <p role="note" className={styles.tag}>
+      <strong>{`A recording, not a simulation: ${systemOf(recording)}.`}</strong>{" "}
+      <span>
+        {isStretched(recording) && `Messages are slowed to ${roughly(recording.stretch)}.`}
+        {!recording.timed && "Times show only the order of events."}
+      </span>
+    </p>
+  );
+}

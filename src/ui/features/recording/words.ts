@@ -1,0 +1,27 @@
+import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
+
+/** `etcd 3.4.23`. */
+export function systemOf({ product, release }: RecordingFacts): string {
+  return `${product} ${release}`.trim();
+}
+
+/** A span in µs to two or three digits: `35 µs`, `100 ms`, `1.6 s`. */
+export function roughly(span: number): string {
+  if (span < 1_000) return `${span}\u00a0µs`;
+  const [size, unit] = span < 1_000_000 ? [span / 1_000, "ms"] : [span / 1_000_000, "s"];
+  return `${Number(size.toPrecision(3))}\u00a0${unit}`;
+}
+
+/** Whether the stage shows some of its messages for longer than they took. */
+export function isStretched({ timed, usual }: RecordingFacts): boolean {
+  return timed && usual !== null;
+}
+
+/** How far the times on the page are the recorded ones. */
+export function timesOf(recording: RecordingFacts): string {
+  const { timed, usual, stretch } = recording;
+  if (!timed)
+    return "The source has no timestamps, so the times on this page show only the order of events.";
+  if (!isStretched(recording)) return "";
+  return `A fast message took about ${roughly(usual!)}. The canvas shows it for ${roughly(stretch)}, so a response may leave while its request still appears to be in flight. The event log and diagrams use the recorded times.`;
+}

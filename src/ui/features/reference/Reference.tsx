@@ -1,0 +1,90 @@
+import { createElement, use, useEffect, useState, type ElementType, type ReactNode } from "react";
+import { lessonOf } from "../../../lessons/catalog/lessons.ts";
+import { referenceOf, type LessonText } from "../../../lessons/catalog/texts.ts";
+import { linkTo, linkToLaboratory, linkToReference } from "../../store/routes.ts";
+import { lessonAt } from "../explain/MomentLink.tsx";
+import { textParts } from "../explain/text-parts.tsx";
+import { usePage } from "../lab-context.ts";
+import { Part } from "../../components/LazyBoundary.tsx";
+import { OnRealSystem } from "../recording/OnRealSystem.tsx";
+import styles from "./Reference.module.css";
+
+interface ReferenceProps {
+  readonly lesson: string;
+  /** The heading to begin at. */
+  readonly section: string | null;
+}
+
+/** All about a lesson, to be read at length: model, guarantee, proof, cost, where it breaks, real systems, sources. */
+export function Reference({ lesson, section }: ReferenceProps) {
+  const card = lessonOf(lesson);
+  const [text] = useState(() => referenceOf(lesson)?.() ?? null);
+  if (!card || !text)
+    return (
+      <main className={styles.reference}>
+        <article className={styles.page}>
+          <h1>Lesson not found</h1>
+          <p role="alert">{`There is no lesson “${lesson.slice(0, 60)}”.`}</p>
+          <p>
+            <a href="#/">All lessons</a>
+          </p>
+        </article>
+      </main>
+    );
+  const ways = (
+    <>
+      <a href={linkTo(lesson, null)}>Open lesson</a>
+      <a href={linkToLaboratory(lesson)}>Open lab</a>
+    </>
+  );
+  return (
+    <main className={styles.reference}>
+      <article className={styles.page}>
+        <header>
+          <p className={styles.kind}>Deep dive</p>
+          <h1>{card.title}</h1>
+          <nav aria-label="About this lesson">{ways}</nav>
+        </header>
+        <OnRealSystem lesson={lesson} />
+        <Part fallback={<p>Loading…</p>}>
+          <Sections fetched={text} section={section} />
+        </Part>
+
+        <footer>
+          {ways}
+          <a href="#/">All lessons</a>
+        </footer>
+      </article>
+    </main>
+  );
+}
+
+interface SectionsProps {
+  readonly fetched: Promise<LessonText>;
+  readonly section: string | null;
+}
+
+function Sections({ fetched, section }: SectionsProps) {
+  const text = use(fetched);
+  useEffect(() => {
+    if (section !== null) document.getElementById(section)?.scrollIntoView();
+  }, [section]);
+  return <>{createElement(text.default, { components: parts })}</>;
+}
+
+interface HeadingProps {
+  readonly id?: string;
+  readonly children?: ReactNode;
+}
+
+/** A heading is a link to itself, to be copied. */
+function Heading({ id = "", children }: HeadingProps) {
+  const lesson = usePage(lessonAt) ?? "";
+  return (
+    <h2 id={id}>
+      <a href={linkToReference(lesson, id)}>{children}</a>
+    </h2>
+  );
+}
+
+const parts: Readonly<Record<string, ElementType>> = { ...textParts, h2: Heading };

@@ -1,0 +1,48 @@
+import { useStore } from "zustand";
+import type { SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
+import { lessons } from "../../../lessons/catalog/lessons.ts";
+import { linkToReference } from "../../store/routes.ts";
+import { progress } from "../../store/progress.ts";
+import { lessonAfter } from "../home/next-lesson.ts";
+import { usePage } from "../lab-context.ts";
+import { OnRealSystem } from "../recording/OnRealSystem.tsx";
+import styles from "./Scenes.module.css";
+import { Text } from "./Text.tsx";
+
+/** What should be left, three questions as in an exam, and where one goes on. */
+export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
+  const id = usePage((page) => page.lesson);
+  const done = useStore(progress.list);
+  const next = id === null ? null : lessonAfter(lessons, done, id);
+  return (
+    <>
+      <p className={styles.where}>{lesson.title}</p>
+      <h2>Key takeaways</h2>
+      <Text html={lesson.remember} />
+      {id !== null && <OnRealSystem lesson={id} />}
+      <h2>Practice questions</h2>
+      {lesson.exam.map(({ question, answer }) => (
+        <details key={question} className={styles.exam}>
+          <summary>
+            <Text html={question} />
+          </summary>
+          <Text html={answer} />
+        </details>
+      ))}
+      {id !== null && (
+        <p>
+          <a className={styles.further} href={linkToReference(id)}>
+            Deep dive
+          </a>
+        </p>
+      )}
+      {next && (
+        <p>
+          <a className={styles.further} href={`#/${next.id}`}>
+            Next lesson: {next.title}
+          </a>
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,164 @@
+import { Check } from "lucide-react";
+import { lazy, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
+import { clientRequests } from "../../store/scripts.ts";
+import { ClientForm } from "../inspect/ClientForm.tsx";
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Switch } from "../../components/Switch.tsx";
+import { Parameters } from "../controls/Parameters.tsx";
+import { Part } from "../../components/LazyBoundary.tsx";
+import styles from "./Scenes.module.css";
+import { Text } from "./Text.tsx";
+import { useReading } from "./use-reading.ts";
+import { clickWord } from "./click-word.ts";
+
+const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
+const LieForm = lazy(() =>
+  import("../inspect/LieForm.tsx").then((file) => ({ default: file.LieForm })),
+);
+
+/** The instruction for each tool that is used on the canvas. */
+const HOW: Readonly<Record<string, string>> = {
+  cut: "Click a link to cut it.",
+  stall: "Click a link to stall it.",
+  "stall |": "Drag between nodes to stall the links you cross.",
+  heal: "Click a cut link to heal it.",
+  crash: "Click a node to crash it.",
+  restart: "Click a crashed node to restart it.",
+  pause: "Click a node to pause it.",
+  resume: "Click a paused node to resume it.",
+  partition: "Drag between nodes to partition the network.",
+  fire: "Click a node to fire its timer.",
+  "fire to": "Click a node, then pick a recipient.",
+  deliver: "Click a message to deliver it now.",
+  drop: "Click a message to drop it.",
+  duplicate: "Click a message to duplicate it.",
+  traitor: "Click a node to make it Byzantine.",
+  latency: "Click a link to change its latency.",
+  clock: "Click a node to set its clock.",
+  drift: "Click a node to change its clock rate.",
+  slow: "Click a node to slow it down.",
+};
+
+/** The reader's own turn: one line that says what to bring about, and the tools that it takes. */
+export function TurnCard({ turn }: { readonly turn: Exercise }) {
+  const reading = useReading();
+  const state = useStore(reading.state, (all) => all.turn);
+  const opening = usePage((page) => page.staged === null);
+  const met = state?.standing?.met ?? null;
+  if (state === null)
+    return (
+      <section className={styles.offer} aria-label="Your turn">
+        <div>
+          <h3>Your turn</h3>
+          <button
+            type="button"
+            className={styles.try}
+            disabled={opening}
+            aria-keyshortcuts="T"
+            onClick={() => void reading.takeTurn()}
+          >
+            Try it <kbd aria-hidden="true">T</kbd>
+          </button>
+        </div>
+        <Text html={turn.task} />
+      </section>
+    );
+  return (
+    <section className={styles.turn} aria-label="Your turn">
+      <p className={styles.where}>
+        Your turn <Clock />
+      </p>
+      <h2>{turn.title}</h2>
+      <Text html={turn.task} />
+      {met === null && <Tools key={state.attempt} turn={turn} />}
+      <div role="status">
+        {met !== null && (
+          <div className={styles.done}>
+            <Check aria-hidden="true" />
+            <Text html={turn.done} />
+          </div>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** The run's time, for tasks that name one: “before 4 s”. */
+function Clock() {
+  const seconds = useRun((run) => (run.time / 1e6).toFixed(1));
+  return (
+    <span role="timer" className={styles.clock}>
+      Time: {seconds} s
+    </span>
+  );
+}
+
+function Tools({ turn: { tools, solution } }: { readonly turn: Exercise }) {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const places = usePage((page) => page.staged?.places);
+  const rules = useRun((run) => run.settings.rules);
+  const box = useRef<HTMLDivElement>(null);
+  const onStage = tools.some((tool) => tool.split(" ")[0]! in HOW);
+  // The next Tab reaches the first tool.
+  useEffect(() => {
+    (onStage ? document.getElementById("stage") : box.current)?.focus({ preventScroll: true });
+  }, [onStage]);
+  if (!manifest) return null;
+  const named = (verb: string): readonly string[] =>
+    tools.flatMap((tool) => (tool.startsWith(`${verb} `) ? [tool.slice(verb.length + 1)] : []));
+  const asks = tools.some((tool) => tool.startsWith("client"));
+  const operations = named("client");
+  const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
+  const clients = manifest.nodes.filter(({ id, kind }) => kind === "client" && shown.has(id));
+  const hints = tools.flatMap((tool) => {
+    const chance = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
+    if (chance) return `Click a node to have it ${chance.action}.`;
+    return HOW[tool] ?? HOW[tool.split(" ")[0]!] ?? [];
+  });
+  return (
+    <div ref={box} tabIndex={-1} role="group" aria-label="Tools" className={styles.tools}>
+      <Parameters
+        parameters={manifest.parameters.filter(({ id }) => named("set").includes(id))}
+        roomy={false}
+      />
+      {manifest.rules
+        .filter(({ id }) => named("rule").includes(id))
+        .map(({ id, label }) => (
+          <Switch
+            key={id}
+            guards
+            on={rules[id] !== false}
+            onChange={(on) => void lab.interventions.tryTo(`rule ${id} ${on ? "on" : "off"}`)}
+          >
+            {label}
+          </Switch>
+        ))}
+      {asks && (
+        <ClientForm
+          clients={clients.map(({ id }) => id)}
+          only={operations.length > 0 ? operations : null}
+          suggests={clientRequests(solution, manifest.operations)}
+        />
+      )}
+      {tools.some((tool) => tool.split(" ")[0] === "lie") && (
+        <Part>
+          <LieForm only={named("lie").flatMap((words) => words.split(" "))} />
+        </Part>
+      )}
+      {tools.includes("heal") && (
+        <Button onClick={() => void lab.interventions.tryTo("heal")}>Heal all links</Button>
+      )}
+      {(tools.includes("partition") || tools.includes("stall |")) && (
+        <Button onClick={() => lab.overlays.setOverlay("partition")}>Pick nodes…</Button>
+      )}
+      {hints.length > 0 && <p>{hints.join(" ").replaceAll("Click", clickWord())}</p>}
+      <Part>
+        <Dials tools={tools} />
+      </Part>
+    </div>
+  );
+}

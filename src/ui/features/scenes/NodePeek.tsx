@@ -1,0 +1,40 @@
+import { X } from "lucide-react";
+import { lazy } from "react";
+import { useLab, usePage } from "../lab-context.ts";
+import { Part } from "../../components/LazyBoundary.tsx";
+import styles from "./Scenes.module.css";
+
+const NodeInspector = lazy(() =>
+  import("../inspect/NodeInspector.tsx").then((file) => ({ default: file.NodeInspector })),
+);
+
+interface NodePeekProps {
+  /** Whether it offers what hands can do; in one's own turn the task has its own tools. */
+  readonly acts: boolean;
+}
+
+/** A look into a node: over the stage, so that the text stays where it is, or in one's own turn below the task. */
+export function NodePeek({ acts }: NodePeekProps) {
+  const lab = useLab();
+  const node = usePage(({ selected }) => (selected?.type === "node" ? selected.id : null));
+  const place = usePage(({ staged }) => staged?.places?.find(({ id }) => id === node));
+  if (node === null) return null;
+  return (
+    <section
+      className={styles.peek}
+      data-right={place && place.x < 0.5}
+      aria-label={`Inspect ${node}`}
+    >
+      <button
+        type="button"
+        aria-label="Close"
+        onClick={() => lab.page.setState({ selected: null })}
+      >
+        <X aria-hidden="true" />
+      </button>
+      <Part>
+        <NodeInspector id={node} acts={acts} />
+      </Part>
+    </section>
+  );
+}

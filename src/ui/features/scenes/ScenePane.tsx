@@ -1,0 +1,134 @@
+import { useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import type { Beat, Question } from "../../../lessons/catalog/lesson-scenes.ts";
+import { linkToReference } from "../../store/routes.ts";
+import { EndOfLesson } from "./EndOfLesson.tsx";
+import { Figures } from "./figures/Figures.tsx";
+import { NodePeek } from "./NodePeek.tsx";
+import styles from "./Scenes.module.css";
+import { Text } from "./Text.tsx";
+import { TurnCard } from "./ExerciseCard.tsx";
+import { useFit } from "./use-fit.ts";
+import { useReading } from "./use-reading.ts";
+import type { Level } from "../../../worker/messages/level.ts";
+import { usePage } from "../lab-context.ts";
+
+interface ScenePaneProps {
+  /** Before a class: questions, and beside them pictures, tables and formulas alone. */
+  readonly brief: boolean;
+}
+
+/** What it means: the text for this reader, the question, one's own turn. */
+export function ScenePane({ brief }: ScenePaneProps) {
+  const reading = useReading();
+  const { id, lesson, scene, part, turn, settled } = useStore(reading.state);
+  const level = usePage((page) => page.level);
+  const pane = useRef<HTMLElement>(null);
+  useEffect(() => {
+    pane.current?.scrollTo(0, 0);
+  }, [scene, part]);
+  useFit(pane, brief && lesson !== null);
+  const whole = lesson?.scenes[scene];
+  const here = whole?.parts[part];
+  if (!lesson) return <aside className={styles.pane} />;
+  if (!whole || !here)
+    return (
+      <aside ref={pane} className={styles.pane} aria-label="Explanation">
+        {brief ? (
+          <>
+            <h2>Key takeaways</h2>
+            <Text html={lesson.remember} />
+          </>
+        ) : (
+          <EndOfLesson lesson={lesson} />
+        )}
+      </aside>
+    );
+  const last = part === whole.parts.length - 1;
+  if (brief && !turn && here.type === "beat")
+    return (
+      <aside ref={pane} className={styles.pane} aria-label="Explanation" data-brief="true">
+        <Text html={here.texts.student ?? ""} />
+        <Figures />
+      </aside>
+    );
+  return (
+    <aside ref={pane} className={styles.pane} aria-label="Explanation">
+      {turn ? null : here.type === "question" ? (
+        <QuestionCard question={here} />
+      ) : (
+        <>
+          <p className={styles.where}>
+            Scene {scene + 1} of {lesson.scenes.length}
+          </p>
+          <h2>{whole.title}</h2>
+          <div className={styles.meaning} aria-busy={!settled}>
+            <BeatText texts={here.texts} level={level} />
+          </div>
+        </>
+      )}
+      {!turn && <Figures />}
+      {whole.turn && (turn || (last && !brief)) && (
+        <TurnCard key={whole.turn.title} turn={whole.turn} />
+      )}
+      {turn && <NodePeek acts={false} />}
+      {turn && <Figures />}
+      {level === "expert" && !brief && id !== null && (
+        <p className={styles.reference}>
+          <a href={linkToReference(id)}>Deep dive</a>
+        </p>
+      )}
+    </aside>
+  );
+}
+
+/** What is written for experts goes beyond what students read, and stands below it. */
+function BeatText({ texts, level }: { readonly texts: Beat["texts"]; readonly level: Level }) {
+  const { student = "", five = student, expert } = texts;
+  return (
+    <>
+      <Text html={level === "five" ? five : student} />
+      {level === "expert" && expert !== undefined && (
+        <div className={styles.beyond}>
+          <Text html={expert} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function QuestionCard({ question }: { readonly question: Question }) {
+  const reading = useReading();
+  const answer = useStore(reading.state, (state) => state.answer);
+  const chosen = answer && question.answers[answer.option];
+  const settled = chosen?.right === true;
+  return (
+    <>
+      <p className={styles.where}>Question</p>
+      {question.text !== "" && <Text html={question.text} />}
+      <h2>{question.ask}</h2>
+      <ol className={styles.answers}>
+        {question.answers.map(({ text, right }, i) => {
+          const mine = answer?.option === i;
+          return (
+            <li key={text}>
+              <button
+                type="button"
+                aria-pressed={mine}
+                disabled={settled && !mine}
+                data-right={mine ? right : undefined}
+                onClick={() => reading.choose(i)}
+              >
+                <kbd aria-hidden="true">{i + 1}</kbd>
+                {text}
+              </button>
+            </li>
+          );
+        })}
+      </ol>
+      <div role="status" className={styles.reply}>
+        {chosen && <Text html={chosen.reply} />}
+      </div>
+    </>
+  );
+}

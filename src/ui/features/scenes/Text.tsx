@@ -1,0 +1,44 @@
+import { useCallback, useState } from "react";
+import { createPortal } from "react-dom";
+import type { Html } from "../../../lessons/catalog/lesson-scenes.ts";
+import { TermLink } from "../explain/TermLink.tsx";
+import styles from "./Scenes.module.css";
+
+/** A glossary term in the HTML: the emptied element that marked it, and the markup that was inside. */
+interface TermSlot {
+  readonly element: HTMLElement;
+  readonly label: Html;
+}
+
+/** Shows HTML that the build made from a lesson's Markdown, with a `TermLink` for each glossary term. */
+export function Text({ html }: { readonly html: Html }) {
+  const [slots, setSlots] = useState<readonly TermSlot[]>([]);
+  const fill = useCallback(
+    (root: HTMLElement | null): void => {
+      if (!root) return;
+      root.innerHTML = html;
+      setSlots([...root.querySelectorAll<HTMLElement>("[data-term]")].map(toSlot));
+    },
+    [html],
+  );
+  return (
+    <>
+      <div ref={fill} className={styles.text} />
+      {slots.map(({ element, label }) =>
+        createPortal(
+          <TermLink id={element.dataset["term"]!}>
+            {/* oxlint-disable-next-line react/no-danger */}
+            <span dangerouslySetInnerHTML={{ __html: label }} />
+          </TermLink>,
+          element,
+        ),
+      )}
+    </>
+  );
+}
+
+function toSlot(element: HTMLElement): TermSlot {
+  const label = element.innerHTML;
+  element.replaceChildren();
+  return { element, label };
+}

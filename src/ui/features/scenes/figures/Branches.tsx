@@ -1,0 +1,182 @@
+import { useLayoutEffect, useRef, useState } from "react";
+import type { Tree, TreeBlock } from "../../../../worker/messages/frame.ts";
+import { usePage } from "../../lab-context.ts";
+import styles from "./Branches.module.css";
+import { colors } from "./colors.ts";
+import { layOut, longest, type Placed } from "./tree-layout.ts";
+
+/** In the size of the figure's letters: the least that a column takes, the most, and a block's height. */
+const NARROW = 3.1;
+const WIDE = 5.4;
+const HIGH = 2.5;
+/** Between two rows, and a line with names. */
+const GAP = 0.7;
+const LINE = 0.95;
+/** Letters may become so much smaller before the first blocks are left out. */
+const SMALLEST = 0.82;
+
+/** Blocks in columns by height, branches below each other, and under each branch's last block who follows it. */
+export function Branches({ figure }: { readonly figure: Tree }) {
+  const place = useRef<HTMLDivElement>(null);
+  const [{ width, letter }, setSize] = useState({ width: 360, letter: 15 });
+  const cast = usePage((page) => page.staged?.places ?? null);
+  useLayoutEffect(() => {
+    const element = place.current;
+    if (!element) return;
+    const measure = new ResizeObserver(() =>
+      setSize({
+        width: element.clientWidth,
+        letter: Number.parseFloat(getComputedStyle(element).fontSize),
+      }),
+    );
+    measure.observe(element);
+    return () => measure.disconnect();
+  }, []);
+
+  const heights = figure.blocks.map(({ height }) => height);
+  const all = Math.max(...heights) - Math.min(...heights) + 1;
+  const em = Math.min(letter, Math.max(SMALLEST * letter, width / (NARROW * all)));
+  const { placed, columns, rows, before } = layOut(
+    figure.blocks,
+    Math.max(2, Math.floor(width / (NARROW * em))),
+  );
+  const pitch = Math.min(width / columns, WIDE * em);
+  const names = new Map(
+    placed.map(({ block }) => [block.id, linesOf(followersOf(block, figure, cast), pitch / em)]),
+  );
+  const tops = [before > 0 ? 1.3 * em : 1];
+  for (let row = 0; row < rows; row++) {
+    const lines = placed.map((other) =>
+      other.row === row ? names.get(other.block.id)!.length : 0,
+    );
+    const most = Math.max(...lines);
+    tops.push(tops[row]! + (HIGH + GAP + (most > 0 ? 0.5 + most * LINE : 0)) * em);
+  }
+  const box = { wide: pitch - 0.65 * em, high: HIGH * em };
+  const left = ({ column }: Placed): number => column * pitch + 0.6 * em;
+  const middle = ({ row }: Placed): number => tops[row]! + box.high / 2;
+  const best = longest(figure.blocks);
+  const standing = new Map(placed.map((other) => [other.block.id, other]));
+  const lookOf = ({ id, state }: TreeBlock) => state ?? (best.has(id) ? "longest" : undefined);
+
+  return (
+    <div ref={place} className={styles.tree}>
+      <svg
+        width={columns * pitch + 2}
+        height={tops[rows]! - GAP * em + 2}
+        style={{ fontSize: em }}
+        aria-hidden="true"
+      >
+        {before > 0 && (
+          <text className={styles.before} x={0} y={0.8 * em}>
+            ← {before} earlier
+          </text>
+        )}
+        {placed.map((other) => {
+          const parent = standing.get(other.block.parent ?? "");
+          if (other.block.parent === null) return null;
+          const from = parent ? left(parent) + box.wide : 0;
+          const turn = left(other) - 0.32 * em;
+          return (
+            <path
+              key={other.block.id}
+              className={styles.link}
+              data-look={lookOf(other.block)}
+              d={`M${from} ${middle(parent ?? other)}H${turn}V${middle(other)}H${left(other)}`}
+            />
+          );
+        })}
+        {placed.map((other) => {
+          const { id, height, by, mark } = other.block;
+          const center = left(other) + box.wide / 2;
+          const lines = names.get(id)!;
+          const under = tops[other.row]! + box.high;
+          return (
+            <g key={id} data-look={lookOf(other.block)} style={colors(other.block)}>
+              <rect
+                className={styles.block}
+                x={left(other)}
+                y={tops[other.row]}
+                width={box.wide}
+                height={box.high}
+                rx={0.35 * em}
+              />
+              <text
+                className={styles.height}
+                x={center}
+                y={tops[other.row]! + (by ? 1.12 : 1.6) * em}
+              >
+                {height}
+                {mark !== undefined && ` ${mark}`}
+              </text>
+              <text
+                className={styles.by}
+                x={center}
+                y={tops[other.row]! + 2.05 * em}
+                fontSize={Math.min(0.8 * em, (1.75 * box.wide) / by.length)}
+              >
+                {by}
+              </text>
+              {lines.length > 0 && (
+                <path
+                  className={styles.pointer}
+                  d={`M${center} ${under + 0.12 * em}l${0.3 * em} ${0.36 * em}h${-0.6 * em}z`}
+                />
+              )}
+              {lines.map((line, i) => (
+                <text
+                  key={line}
+                  className={styles.follower}
+                  x={center}
+                  y={under + (1.2 + i * LINE) * em}
+                >
+                  {line}
+                </text>
+              ))}
+            </g>
+          );
+        })}
+      </svg>
+      <ul className="hidden">
+        {placed.map(({ block }) => (
+          <li key={block.id}>{sentenceOf(block, figure)}</li>
+        ))}
+      </ul>
+      {figure.key !== undefined && <small>{figure.key}</small>}
+    </div>
+  );
+}
+
+/** Those on the stage; “all” where nobody follows another branch. */
+function followersOf(
+  { followers }: TreeBlock,
+  { blocks }: Tree,
+  cast: readonly { readonly id: string }[] | null,
+): readonly string[] {
+  const seen = (id: string): boolean => cast === null || cast.some((item) => item.id === id);
+  const here = followers.filter(seen);
+  const everybody = blocks.flatMap((block) => block.followers.filter(seen));
+  return here.length > 1 && here.length === everybody.length ? ["all"] : here;
+}
+
+/** Names in lines of so many letters' heights. */
+function linesOf(names: readonly string[], width: number): readonly string[] {
+  const lines: string[] = [];
+  for (const name of names) {
+    const longer = `${lines.at(-1) ?? ""} ${name}`;
+    if (lines.length > 0 && longer.length * 0.46 <= width) lines[lines.length - 1] = longer;
+    else lines.push(name);
+  }
+  return lines;
+}
+
+const STATES = { open: ", secret", gone: ", abandoned" } as const;
+
+function sentenceOf(block: TreeBlock, { blocks }: Tree): string {
+  const parent = blocks.find(({ id }) => id === block.parent);
+  const { height, by, mark = "", state, followers } = block;
+  const found = by === "" ? "" : ` by ${by}`;
+  const on = parent && parent.by !== "" ? `, on block ${parent.height} by ${parent.by}` : "";
+  const whose = followers.length > 0 ? `; followed by ${followers.join(", ")}` : "";
+  return `Block ${height}${found} ${mark}`.trimEnd() + on + (state ? STATES[state] : "") + whose;
+}

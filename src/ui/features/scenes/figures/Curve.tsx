@@ -1,0 +1,36 @@
+import type { Plot } from "../../../../worker/messages/plots.ts";
+import { usePage, useRun } from "../../lab-context.ts";
+import { Chart } from "../../plots/Chart.tsx";
+import { usePlots } from "../../plots/Plots.tsx";
+import styles from "./Curve.module.css";
+import { inSpan, marksIn } from "./curve.ts";
+
+interface CurveProps {
+  /** The plot's id. */
+  readonly name: string;
+  readonly className: string | undefined;
+}
+
+/** A quantity over the scene's time, up to now: a plot of a meter, with its lines named at their ends. */
+export function Curve({ name, className }: CurveProps) {
+  const plot = usePlots()?.find(({ id }) => id === name);
+  if (!plot) return null;
+  return (
+    <figure className={className}>
+      <figcaption>{plot.title}</figcaption>
+      <div className={styles.room}>
+        <SceneChart plot={plot} />
+      </div>
+    </figure>
+  );
+}
+
+/** Limits a plot over time to the scene's time range, and marks the interventions on it. */
+function SceneChart({ plot }: { readonly plot: Plot }) {
+  const run = useRun((shown) => shown);
+  const span = usePage((page) => page.staged!.span);
+  if (plot.x.unit !== "s") return <Chart plot={plot} variant="figure" />;
+  return (
+    <Chart plot={inSpan(plot, span, run.time)} variant="figure" markers={marksIn(run, span)} />
+  );
+}

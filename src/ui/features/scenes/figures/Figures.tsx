@@ -1,0 +1,93 @@
+import type { Figure } from "../../../../worker/messages/frame.ts";
+import { usePage } from "../../lab-context.ts";
+import { figureOf } from "./any-figure.ts";
+import { Branches } from "./Branches.tsx";
+import { Cells } from "./Cells.tsx";
+import { Curve } from "./Curve.tsx";
+import styles from "./Figures.module.css";
+import { HashRing } from "./HashRing.tsx";
+import { Hashes } from "./Hashes.tsx";
+import { Lines } from "./Lines.tsx";
+import { LogLines } from "./LogLines.tsx";
+import { Spacetime } from "./Spacetime.tsx";
+import { Spans } from "./Spans.tsx";
+
+const NONE: readonly string[] = [];
+
+/** The pictures of the scene's idea, as the run has them now, but for the one in the stage's place. Outlines and arrows are drawn on the stage itself. */
+export function Figures() {
+  const names = usePage((page) => page.staged?.figures ?? NONE);
+  const shown = usePage((page) => page.staged?.shows);
+  const others = names.filter((name) => name !== shown);
+  return <Named names={others} className={styles.figure} />;
+}
+
+/** The picture that stands in the stage's place, large. */
+export function ShownFigure() {
+  const name = usePage((page) => page.staged?.shows ?? null);
+  return name === null ? null : <Named names={[name]} className={styles.shown} />;
+}
+
+function Named({
+  names,
+  className,
+}: {
+  readonly names: readonly string[];
+  readonly className: string | undefined;
+}) {
+  const staged = usePage((page) => page.staged);
+  const manifest = usePage((page) => page.manifest);
+  const run = usePage((page) => page.shown);
+  if (!staged || !manifest) return null;
+  return names.map((name) => {
+    const figure = figureOf(name, run, manifest, staged);
+    if (figure === undefined) return <Curve key={name} name={name} className={className} />;
+    return <Captioned key={name} figure={figure} className={className} />;
+  });
+}
+
+/** One figure with its title; nothing for one that is drawn on the stage. */
+export function Captioned({
+  figure,
+  className,
+}: {
+  readonly figure: Figure | null;
+  readonly className: string | undefined;
+}) {
+  return figure === null || isOnStage(figure) ? null : (
+    <figure className={className}>
+      <figcaption className={figure.type === "ring" ? "hidden" : undefined}>
+        {figure.title}
+      </figcaption>
+      {drawn(figure)}
+      {"below" in figure && <p>{figure.below}</p>}
+    </figure>
+  );
+}
+
+type OnStage = Extract<Figure, { readonly type: "outlines" | "arrows" }>;
+
+function isOnStage(figure: Figure): figure is OnStage {
+  return figure.type === "outlines" || figure.type === "arrows";
+}
+
+function drawn(figure: Exclude<Figure, OnStage>) {
+  switch (figure.type) {
+    case "table":
+      return <Cells figure={figure} />;
+    case "times":
+      return <Lines figure={figure} />;
+    case "spacetime":
+      return <Spacetime figure={figure} />;
+    case "tree":
+      return <Branches figure={figure} />;
+    case "hashes":
+      return <Hashes figure={figure} />;
+    case "waterfall":
+      return <Spans figure={figure} />;
+    case "log":
+      return <LogLines figure={figure} />;
+    case "ring":
+      return <HashRing figure={figure} />;
+  }
+}

@@ -1,0 +1,200 @@
+import { useId, useState } from "react";
+import type { Ring } from "../../../../worker/messages/frame.ts";
+import { colors } from "./colors.ts";
+import styles from "./HashRing.module.css";
+import { arcPath, clockwise, rowsOf, SIZE, spotAt } from "./ring-places.ts";
+import { RingMessages } from "./RingMessages.tsx";
+
+/** Up to so many places each has its node's name; up to so many keys each has its own. */
+const NAMED_PLACES = 12;
+/** Up to so many places each have a mark; more would hide the arcs. */
+const MARKED_PLACES = 120;
+const NAMED_KEYS = 24;
+
+/** Half as wide as a node, a key with its name, and a key without. */
+const NODE = 48;
+const KEY = 31;
+const DOT = 11;
+/** How far inside the ring a key's way runs. */
+const BAND = 32;
+
+/**
+ * A hash ring: arcs in the colours of their nodes, keys outside. Who points at a key sees where it belongs, and why. A key stays where it is;
+ * its colour says which node has it.
+ */
+export function HashRing({ figure }: { readonly figure: Ring }) {
+  const { nodes, points, keys, sum } = figure;
+  const [pointed, setPointed] = useState<string | null>(null);
+  const colorOf = (id: string): React.CSSProperties => {
+    const node = nodes.find((candidate) => candidate.id === id);
+    return node?.state === "down" ? DOWN : colors(node ?? {});
+  };
+  const half = keys.length > NAMED_KEYS ? DOT : KEY;
+  const rows = rowsOf(
+    keys.map(({ at }) => at),
+    (2 * half + 4) / (2 * Math.PI * 400),
+  );
+  const row = 2 * half + 4;
+  const outside = SIZE / 2 - half - 6 - Math.max(...rows) * row;
+  const radius = outside - half - NODE - 4;
+  const named = points.length <= NAMED_PLACES;
+  const shown = keys.find(({ id }) => id === (pointed ?? figure.key));
+  return (
+    <div className={styles.room}>
+      <div className={styles.ring}>
+        <svg viewBox={`0 0 ${SIZE} ${SIZE}`} aria-hidden="true">
+          {points.length === 0 && <circle cx="500" cy="500" r={radius} className={styles.bare} />}
+          {points.map(({ at, arc }, i) => (
+            <path
+              key={at}
+              d={arcPath(points.at(i - 1)!.at, at, radius)}
+              className={styles.arc}
+              data-open={arc.open}
+              style={colorOf(arc.node)}
+            />
+          ))}
+          {!named &&
+            points.length <= MARKED_PLACES &&
+            points.map(({ at, node }) => {
+              const [from, to] = [spotAt(at, radius - 24), spotAt(at, radius + 24)];
+              return (
+                <path
+                  key={at}
+                  d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
+                  className={styles.mark}
+                  style={colorOf(node)}
+                />
+              );
+            })}
+          {shown && <Way of={shown} points={points} radius={radius} node={named ? NODE : 0} />}
+          {named &&
+            points.map(({ at, node }) => {
+              const { x, y } = spotAt(at, radius);
+              return (
+                <g
+                  key={at}
+                  className={styles.node}
+                  data-state={nodes.find(({ id }) => id === node)?.state}
+                  style={colorOf(node)}
+                >
+                  <circle cx={x} cy={y} r={NODE} />
+                  <text x={x} y={y - 12}>
+                    {node}
+                  </text>
+                  <text x={x} y={y + 19} className={styles.place}>
+                    {hundredths(at)}
+                  </text>
+                </g>
+              );
+            })}
+        </svg>
+        <ul className={styles.keys} aria-label="Keys" data-named={half === KEY}>
+          {keys.map((key, i) => {
+            const { x, y } = spotAt(key.at, outside + rows[i]! * row);
+            return (
+              <li key={key.id} style={{ left: `${x / 10}%`, top: `${y / 10}%` }}>
+                <button
+                  type="button"
+                  data-open={key.open}
+                  data-moved={key.moved}
+                  data-shown={key === shown}
+                  style={colorOf(key.node)}
+                  // The mouse points only: space still leads on to the next beat.
+                  onMouseDown={(event) => event.preventDefault()}
+                  onPointerEnter={() => setPointed(key.id)}
+                  onPointerLeave={({ pointerType }) => {
+                    if (pointerType === "mouse") setPointed(null);
+                  }}
+                  onFocus={() => setPointed(key.id)}
+                  onBlur={() => setPointed(null)}
+                >
+                  {key.id}
+                  <span className="hidden">, at {key.node}</span>
+                </button>
+              </li>
+            );
+          })}
+        </ul>
+        <RingMessages points={named ? points : []} radius={radius} />
+        <div className={styles.middle}>
+          <div role="status">
+            {pointed !== null && shown ? (
+              <p className={styles.why}>{shown.why}</p>
+            ) : (
+              sum && (
+                <p className={styles.sum}>
+                  <strong>{sum.value}</strong> {sum.text}
+                </p>
+              )
+            )}
+          </div>
+          {pointed === null && !(sum && named && points.length > 0) && (
+            <dl>
+              {nodes.map(({ id, keys: count, state }) => (
+                <div key={id} data-state={state} style={colorOf(id)}>
+                  <dt>{id}</dt>
+                  <dd>{count}</dd>
+                </div>
+              ))}
+            </dl>
+          )}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+const DOWN: React.CSSProperties = { ["--colour" as string]: "var(--crashed)" };
+
+/** A place as it is written: hundredths of the circle, from 0 at the top. */
+const hundredths = (at: number): number => Math.floor(100 * at);
+
+interface WayProps {
+  readonly of: Ring["keys"][number];
+  readonly points: Ring["points"];
+  readonly radius: number;
+  /** Half as wide as the nodes on the ring. */
+  readonly node: number;
+}
+
+/** From a key clockwise to its node, or on to the last one that keeps a copy. */
+function Way({ of: { at, to }, points, radius, node: half }: WayProps) {
+  const tip = useId();
+  const ahead = points.toSorted((a, b) => clockwise(at, a.at) - clockwise(at, b.at));
+  const places = to.flatMap((id) => ahead.find(({ node }) => node === id)?.at ?? []);
+  const end = places.at(-1);
+  if (end === undefined) return null;
+  const inside = radius - BAND;
+  const around = 2 * Math.PI * inside;
+  const before = (half + 12) / around;
+  // It begins between two nodes, where neither hides it.
+  const past = (1.7 * half) / around - clockwise(ahead.at(-1)!.at, at);
+  const room = clockwise(at, ahead[0]!.at) - before - half / 2 / around;
+  const from = at + Math.min(Math.max(0, past), room);
+  const [key, start] = [spotAt(at, radius + NODE), spotAt(from, inside)];
+  const told = spotAt(from, inside - 34);
+  return (
+    <g className={styles.way}>
+      <marker id={tip} viewBox="0 0 10 10" refX="5" refY="5" markerWidth="5" orient="auto">
+        <path d="M0 0L10 5L0 10z" />
+      </marker>
+      <path d={`M${key.x} ${key.y}L${start.x} ${start.y}`} />
+      <path d={arcPath(from, end - before, inside)} markerEnd={`url(#${tip})`} />
+      <text x={told.x} y={told.y}>
+        {hundredths(at)}
+      </text>
+      {to.length > 1 &&
+        places.map((place, i) => {
+          const { x, y } = spotAt(place, radius - NODE - 30);
+          return (
+            <g key={place} className={styles.copy}>
+              <circle cx={x} cy={y} r="24" />
+              <text x={x} y={y}>
+                {i + 1}
+              </text>
+            </g>
+          );
+        })}
+    </g>
+  );
+}

@@ -1,0 +1,74 @@
+import type { HashTree } from "../../../../worker/messages/frame.ts";
+import styles from "./Hashes.module.css";
+
+/** In the picture's own units: a leaf's column, a box, a level, and the margin for the owners' names. */
+const COLUMN = 46;
+const WIDE = 40;
+const LINE = 15;
+const LEVEL = 62;
+const MARGIN = 22;
+
+/** A box for each node with every owner's hash. The path that differs is lit, and what has been compared is filled. */
+export function Hashes({ figure }: { readonly figure: HashTree }) {
+  const { owners, levels, leaves } = figure;
+  const high = owners.length * LINE + 6;
+  const center = (level: number, place: number) =>
+    MARGIN + ((place + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
+  const nodes = levels.flatMap((row, level) =>
+    row.map((node, place) => ({
+      ...node,
+      level,
+      place,
+      x: center(level, place),
+      y: 6 + level * LEVEL,
+    })),
+  );
+  const bottom = 6 + (levels.length - 1) * LEVEL;
+  const differing = leaves.filter((_, place) => levels.at(-1)![place]!.differs);
+  const label = `The trees ${differing.length === 0 ? "are equal" : `differ from the root down to: ${differing.join(", ")}`}.`;
+
+  return (
+    <div className={styles.tree}>
+      <svg
+        viewBox={`0 0 ${MARGIN + leaves.length * COLUMN} ${bottom + high + 22}`}
+        aria-hidden="true"
+      >
+        {nodes.slice(1).map(({ level, place, x, y, differs }) => (
+          <path
+            key={`${level} ${place}`}
+            className={styles.edge}
+            data-differs={differs}
+            d={`M${center(level - 1, place >> 1)} ${y - LEVEL + high}L${x} ${y}`}
+          />
+        ))}
+        {nodes.map(({ level, place, x, y, hashes, differs, compared }) => (
+          <g key={`${level} ${place}`} data-differs={differs} data-compared={compared}>
+            <rect x={x - WIDE / 2} y={y} width={WIDE} height={high} rx={6} />
+            {owners.map((owner, i) => (
+              <text key={owner} className={styles.hash} x={x} y={y + (i + 1) * LINE}>
+                {hashes[i]}
+              </text>
+            ))}
+            {(differs || compared) && (
+              <g className={styles.sign} transform={`translate(${x + WIDE / 2 - 3} ${y + 1})`}>
+                <circle r={6} />
+                <path d={differs ? "M-3-1.3h6M-3 1.3h6M1.5-3.5l-3 7" : "M-3 0l2 2.2 4-4.4"} />
+              </g>
+            )}
+          </g>
+        ))}
+        {owners.map((owner, i) => (
+          <text key={owner} className={styles.name} x={MARGIN / 2} y={bottom + (i + 1) * LINE}>
+            {owner}
+          </text>
+        ))}
+        {leaves.map((leaf, place) => (
+          <text key={leaf} x={center(levels.length - 1, place)} y={bottom + high + 17}>
+            {leaf}
+          </text>
+        ))}
+      </svg>
+      <span className="hidden">{label}</span>
+    </div>
+  );
+}

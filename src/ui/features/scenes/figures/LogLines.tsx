@@ -1,0 +1,19 @@
+import type { Log } from "../../../../worker/messages/frame.ts";
+import { colors } from "./colors.ts";
+import styles from "./LogLines.module.css";
+
+/** The lines of a log, in columns. */
+export function LogLines({ figure: { lines } }: { readonly figure: Log }) {
+  return (
+    <ol className={styles.log}>
+      {lines.map(({ node, level, text, tag }, i) => (
+        <li key={i} style={colors({ tone: level === "error" ? "traitor" : "candidate" })}>
+          <span className={styles.tag}>{tag}</span>
+          <span className={styles.level}>{level}</span>
+          <b>{node}</b>
+          <span>{text}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,105 @@
+import { useLayoutEffect, useRef, useState } from "react";
+import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
+import { useRun } from "../../lab-context.ts";
+import { seconds } from "../../times.ts";
+import { placesOf } from "./places.ts";
+import styles from "./Spacetime.module.css";
+
+/** A space–time diagram as in a textbook, as far as the run has come. */
+export function Spacetime({ figure }: { readonly figure: Diagram }) {
+  const now = useRun((run) => run.time);
+  const box = useRef<HTMLDivElement>(null);
+  const [{ width, em }, setSize] = useState({ width: 0, em: 16 });
+  useLayoutEffect(() => {
+    const element = box.current!;
+    const watch = new ResizeObserver(() =>
+      setSize({
+        width: element.clientWidth,
+        em: Number.parseFloat(getComputedStyle(element).fontSize),
+      }),
+    );
+    watch.observe(element);
+    return () => watch.disconnect();
+  }, []);
+  const { processes, events, messages } = figure;
+  const { height, ...places } = placesOf(figure, now, width, em);
+  return (
+    <div ref={box} className={styles.spacetime}>
+      <svg width={width} height={height} aria-hidden>
+        <path className={styles.cut} d={places.cut} />
+        {places.lines.map(({ y, left, right, downs }, i) => (
+          <g key={processes[i]!.id} className={styles.process}>
+            <text x={0} y={y} dy="0.35em">
+              {processes[i]!.id}
+            </text>
+            <line x1={left} x2={right} y1={y} y2={y} />
+            {downs.map(([from, to]) => (
+              <line key={from} className={styles.down} x1={from} x2={to} y1={y} y2={y} />
+            ))}
+          </g>
+        ))}
+        {places.messages.map(({ start, end }, i) => {
+          const { progress, lit, lost, control, label, sending } = messages[i]!;
+          const [dx, dy] = [end.x - start.x, end.y - start.y];
+          const angle = (Math.atan2(dy, dx) * 180) / Math.PI;
+          // The arrow ends at the dot's edge.
+          const part = Math.min(progress, 1 - (0.4 * em) / Math.hypot(dx, dy));
+          const head = { x: start.x + part * dx, y: start.y + part * dy };
+          return (
+            <g key={i} className={styles.message} data-lit={lit} data-control={control}>
+              {control ? (
+                <line x1={start.x} y1={start.y} x2={head.x} y2={head.y} />
+              ) : (
+                <line
+                  x1={start.x}
+                  y1={start.y}
+                  x2={end.x}
+                  y2={end.y}
+                  pathLength={1}
+                  strokeDasharray="1 1"
+                  strokeDashoffset={1 - part}
+                />
+              )}
+              <path
+                d={lost ? "M-.3-.3L.3.3M-.3.3L.3-.3" : "M0 0L-.6-.28L-.6.28Z"}
+                style={{
+                  transform: `translate(${head.x}px, ${head.y}px) rotate(${angle}deg) scale(${em})`,
+                }}
+              />
+              {events[sending]!.mark === undefined && (
+                <text x={start.x + dx / 2} y={start.y + dy / 2} dy="-0.4em">
+                  {label}
+                </text>
+              )}
+            </g>
+          );
+        })}
+        {places.events.map(({ x, y, above }, i) => (
+          <g key={i} className={styles.event} data-lit={events[i]!.lit}>
+            <circle cx={x} cy={y} r={0.32 * em} />
+            <text x={x} y={y} dy={above ? "-0.7em" : "1.4em"}>
+              {events[i]!.mark}
+            </text>
+          </g>
+        ))}
+      </svg>
+      <ol className="hidden">
+        {events.map(({ node, at, mark = "" }, i) => (
+          <li key={i}>
+            {`${seconds(at)}, ${node} ${mark}: ${
+              messages
+                .flatMap(({ from, to, sending, receipt }) =>
+                  sending === i
+                    ? [`sends to ${to}`]
+                    : receipt === i
+                      ? [`receives from ${from}`]
+                      : [],
+                )
+                .join(", ") || "local event"
+            }`}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+import type { Waterfall } from "../../../../worker/messages/frame.ts";
+import { colors } from "./colors.ts";
+import styles from "./Spans.module.css";
+
+/** A trace as a waterfall: a bar for each span, its name indented below its parent's. */
+export function Spans({ figure: { spans, length } }: { readonly figure: Waterfall }) {
+  const share = (time: number): string => `${(100 * time) / length}%`;
+  return (
+    <ol className={styles.spans}>
+      {spans.map(({ label, depth, start, duration, failed }, i) => (
+        <li key={i} style={colors({ tone: failed ? "traitor" : "follower" })}>
+          <b style={{ paddingLeft: `${0.7 * depth}em` }}>{label}</b>
+          <span className={styles.track}>
+            <span style={{ left: share(start), width: share(duration) }} />
+          </span>
+          <span className={styles.took}>
+            {failed && <b>error </b>}
+            {Math.round(duration / 1_000)} ms
+          </span>
+        </li>
+      ))}
+    </ol>
+  );
+}

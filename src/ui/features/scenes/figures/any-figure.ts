@@ -1,0 +1,136 @@
+/** Figures that every lesson has, made of what the page knows of any run: no protocol has to say anything for them. */
+import type { Staged } from "../../../store/slices/scene.ts";
+import type { Run } from "../../../store/run.ts";
+import type { Figure, Table, TimeLines } from "../../../../worker/messages/frame.ts";
+import type { Manifest } from "../../../../worker/messages/manifest.ts";
+import type { TraceRow } from "../../../../worker/messages/frame.ts";
+import { castOf, past } from "./cast.ts";
+import { clocks, events, spacetime } from "./spacetime.ts";
+
+type Maker = (run: Run, manifest: Manifest, staged: Staged) => Figure;
+
+/** By the names that scenes call them by. */
+const MAKERS: Readonly<Record<string, Maker>> = {
+  contents,
+  roles,
+  operations,
+  spacetime,
+  events,
+  clocks,
+};
+
+/** The figure of this name as the run has it now; null while there is nothing to draw, undefined where the name is that of a plot. */
+export function figureOf(
+  name: string,
+  run: Run,
+  manifest: Manifest,
+  staged: Staged,
+): Figure | null | undefined {
+  const make = Object.hasOwn(MAKERS, name) ? MAKERS[name] : undefined;
+  return make ? make(run, manifest, staged) : run.figures[name];
+}
+
+/** What each node holds, one below the other: logs by index, stores by key. */
+function contents(run: Run, manifest: Manifest, staged: Staged): Table {
+  const cast = castOf(manifest, staged).flatMap(({ id, kind }) => {
+    const node = run.nodes.get(id);
+    return node ? [{ ...node, kind }] : [];
+  });
+  const holds = ({ view }: (typeof cast)[number]): boolean =>
+    view.cells.some(({ column }) => column !== undefined);
+  // One that has nothing yet stands among its like: that it is empty is the point.
+  const kinds = new Set(cast.filter(holds).map(({ kind }) => kind));
+  const holding = cast.filter(({ kind }) => kinds.has(kind));
+  const found = new Set(
+    holding.flatMap(({ view }) => view.cells.flatMap(({ column }) => column ?? [])),
+  );
+  const columns = [...found].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return {
+    type: "table",
+    title: "Node state",
+    columns,
+    rows: holding.map(({ id, status, view }) => ({
+      label: id,
+      cells: columns.map((column) => {
+        const cell = view.cells.find((candidate) => candidate.column === column);
+        return cell
+          ? {
+              text:
+                cell.value === undefined
+                  ? cell.text.replace(/^\S+[= ](?=\S)/, "")
+                  : `${cell.text} ${cell.value}`,
+              ...(cell.epoch === undefined ? {} : { epoch: cell.epoch }),
+              ...(cell.settled ? {} : { state: "open" as const }),
+            }
+          : null;
+      }),
+      ...(status === "crashed" ? { note: "down" } : {}),
+    })),
+  };
+}
+
+/** Who had which role when. */
+function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
+  const nodes = castOf(manifest, staged).filter(({ kind }) => kind !== "client");
+  const { from, to } = staged.span;
+  return {
+    type: "times",
+    title: "Roles over time",
+    from,
+    to,
+    lines: nodes.map(({ id, kind }) => {
+      const states = manifest.charts[kind]?.states ?? [];
+      const turns = past(run).filter(
+        (row) => row.node === id && (row.type === "stateName" || row.type === "crash"),
+      );
+      return {
+        label: id,
+        spans: turns.flatMap((row, i) => {
+          const end = turns[i + 1]?.time ?? null;
+          if (row.type === "crash" || (end ?? run.time) <= from || row.time >= to) return [];
+          const tone = states.find((state) => state.id === row.stateName!.to)?.tone ?? "plain";
+          const text = row.stateName!.to.split(".").at(-1)!;
+          return [{ from: row.time, to: end, tone, text }];
+        }),
+      };
+    }),
+  };
+}
+
+/** What each client has asked, from the request to the answer. */
+function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
+  const clients = castOf(manifest, staged).filter(({ kind }) => kind === "client");
+  const { from, to } = staged.span;
+  const rows = past(run);
+  return {
+    type: "times",
+    title: "Request timeline",
+    from,
+    to,
+    lines: clients.map(({ id }) => {
+      const own = rows.filter(
+        (row) => row.node === id && (row.type === "call" || row.type === "return"),
+      );
+      return {
+        label: id,
+        spans: own.flatMap((call, i) => {
+          if (call.type !== "call") return [];
+          const end = own.slice(i + 1).find(({ type }) => type === "return");
+          if ((end?.time ?? run.time) <= from || call.time >= to) return [];
+          return [spanOf(call, end)];
+        }),
+      };
+    }),
+  };
+}
+
+function spanOf(call: TraceRow, end: TraceRow | undefined): TimeLines["lines"][number]["spans"][0] {
+  const failed = end !== undefined && end.outcome !== "ok";
+  return {
+    from: call.time,
+    to: end?.time ?? null,
+    text: (end ?? call).label.replace(/^requests /, ""),
+    tone: failed ? "traitor" : "client",
+    ...(end ? {} : { state: "open" as const }),
+  };
+}

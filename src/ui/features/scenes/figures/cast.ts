@@ -1,0 +1,18 @@
+/** What figures of any run are made of. */
+import type { Staged } from "../../../store/slices/scene.ts";
+import type { Run } from "../../../store/run.ts";
+import type { TraceRow } from "../../../../worker/messages/frame.ts";
+
+/** The nodes that have a role in the scene. */
+export function castOf<N extends { readonly id: string }>(
+  { nodes }: { readonly nodes: readonly N[] },
+  { places }: Pick<Staged, "places">,
+): readonly N[] {
+  if (places === null) return nodes;
+  return places.flatMap(({ id }) => nodes.find((node) => node.id === id) ?? []);
+}
+
+/** The trace up to the playhead. */
+export function past({ rows, event }: Run): readonly TraceRow[] {
+  return rows.all.filter(({ id }) => id <= event);
+}

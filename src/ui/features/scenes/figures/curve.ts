@@ -1,0 +1,38 @@
+/** Selects the part of a plot, and the interventions, that fall within a scene's time range. */
+import type { Run } from "../../../store/run.ts";
+import type { Plot, Series } from "../../../../worker/messages/plots.ts";
+import type { Marker } from "../../plots/Chart.tsx";
+
+const SECOND = 1_000_000;
+
+/** In simulated µs. */
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The plot over the scene's time alone, in seconds. What is in steps is so until now. */
+export function inSpan(plot: Plot, span: Span, time: number): Plot {
+  const [from, to, now] = [span.from, Math.max(span.to, time), time].map((at) => at / SECOND);
+  const cut = (series: Series): Series => {
+    const before = series.points.findLast(([x]) => x <= from!);
+    const within = series.points.filter(([x]) => x > from! && x <= to!);
+    const last = within.at(-1) ?? before;
+    return {
+      ...series,
+      points: [
+        ...(before ? [[from!, before[1]] as const] : []),
+        ...within,
+        ...(last && series.shape === "steps" ? [[now!, last[1]] as const] : []),
+      ],
+    };
+  };
+  return { ...plot, x: { ...plot.x, from: from!, to: to! }, series: plot.series.map(cut) };
+}
+
+/** What was done in this time: `speed 25%`, `crash n1`. */
+export function marksIn({ rows, event }: Run, span: Span): readonly Marker[] {
+  return rows.all
+    .filter((row) => row.type === "intervention" && row.id <= event && row.time >= span.from)
+    .map(({ time, label }) => ({ at: time / SECOND, text: label.replace(/^you: (set )?/, "") }));
+}

@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import { emptyRun } from "../../../store/run.ts";
+import type { TraceRow } from "../../../../worker/messages/frame.ts";
+import { placesOf } from "./places.ts";
+import { spacetime } from "./spacetime.ts";
+
+const manifest = { nodes: ["p", "q", "r"].map((id) => ({ id })) };
+const staged = { places: null, light: null, span: { from: 0, to: 400 } };
+
+/** p multicasts at 100; q receives and replies at 200; p's message to r is still on its way. */
+const ROWS: readonly Partial<TraceRow>[] = [
+  { type: "send", time: 100, node: "p", peer: "q", message: 1, mark: "1" },
+  { type: "send", time: 100, node: "p", peer: "r", message: 2, mark: "1" },
+  { type: "deliver", time: 200, node: "q", peer: "p", message: 1 },
+  { type: "log", time: 200, node: "q", mark: "2" },
+  { type: "send", time: 200, node: "q", peer: "p", message: 3, mark: "3" },
+];
+
+function runOf(rows: readonly Partial<TraceRow>[]) {
+  const played = { ...emptyRun(), time: 250, event: rows.length };
+  played.rows.replace(
+    1,
+    rows.map((row, i) => ({ message: 0, label: "", ...row, id: i + 1 }) as TraceRow),
+  );
+  return played;
+}
+
+const run = runOf(ROWS);
+const figure = spacetime(run, manifest, staged);
+
+test("the copies of a multicast are one event, a receipt and its reply are two", () => {
+  expect(figure.events.map(({ node, at, mark }) => `${node} ${at} ${mark}`)).toEqual([
+    "p 100 1",
+    "q 200 2",
+    "q 200 3",
+  ]);
+  expect(figure.messages.map(({ sending, receipt }) => [sending, receipt])).toEqual([
+    [0, 1],
+    [0, null],
+    [2, null],
+  ]);
+});
+
+test("events of one moment stand side by side", () => {
+  const { events } = placesOf(figure, run.time, 800, 20);
+  expect(events[2]!.x).toBeGreaterThan(events[1]!.x);
+});
+
+test("markers leave from the recording, and the cut joins the processes that have recorded", () => {
+  const rows: readonly Partial<TraceRow>[] = [
+    { type: "log", time: 100, node: "p", mark: "records 5", cut: true },
+    { type: "send", time: 100, node: "p", peer: "q", message: 1, control: true },
+    { type: "deliver", time: 200, node: "q", peer: "p", message: 1 },
+    { type: "log", time: 200, node: "q", mark: "records 7", cut: true },
+  ];
+  const snapshot = spacetime(runOf(rows), manifest, staged);
+  expect(snapshot.events.map(({ mark }) => mark)).toEqual(["records 5", "records 7"]);
+  expect(snapshot.messages).toMatchObject([{ sending: 0, receipt: 1, control: true }]);
+  expect(placesOf(snapshot, 250, 800, 20).cut.replaceAll(/[^MLv]/g, "")).toBe("MLLv");
+  expect(placesOf(figure, 250, 800, 20).cut).toBe("");
+});

@@ -1,0 +1,121 @@
+/** Any run as a space–time diagram, made of its trace: who sent what to whom, and what stands at each event. */
+import type { Light } from "../../../../lessons/catalog/lesson-scenes.ts";
+import type { Staged } from "../../../store/slices/scene.ts";
+import type { Run } from "../../../store/run.ts";
+import type { Spacetime, TraceRow } from "../../../../worker/messages/frame.ts";
+import type { Manifest } from "../../../../worker/messages/manifest.ts";
+import { castOf, past } from "./cast.ts";
+
+type Event = { -readonly [K in keyof Spacetime["events"][number]]: Spacetime["events"][number][K] };
+type Message = Spacetime["messages"][number];
+
+/** Events with the timestamps that their protocol gives them. */
+export function spacetime(
+  run: Run,
+  manifest: { readonly nodes: readonly Pick<Manifest["nodes"][number], "id">[] },
+  staged: Pick<Staged, "places" | "light" | "span">,
+): Spacetime {
+  const { light, span } = staged;
+  const cast = castOf(manifest, staged).map(({ id }) => id);
+  const rows = past(run).filter(
+    ({ node, time }) => time >= span.from && node !== null && cast.includes(node),
+  );
+  const events: Event[] = [];
+  const messages = new Map<number, Message>();
+  for (const row of rows) {
+    const flying = messages.get(row.message);
+    if (row.type === "send" && cast.includes(row.peer!))
+      messages.set(row.message, setsOut(row, eventOf(events, row), run, light));
+    else if (row.type === "duplicate" && messages.has(row.of!))
+      messages.set(row.message, setsOut(row, messages.get(row.of!)!.sending, run, light));
+    else if (row.type === "deliver" && flying) {
+      const receipt = eventOf(events, row);
+      messages.set(row.message, { ...flying, receipt, arrives: row.time, progress: 1 });
+    } else if (row.type === "drop" && flying) {
+      const { at } = events[flying.sending]!;
+      const arrives = row.at ? at + (row.time - at) / row.at : row.time;
+      messages.set(row.message, { ...flying, lost: true, progress: row.at ?? 1, arrives });
+    } else if (row.type === "log" && row.mark !== undefined) eventOf(events, row);
+  }
+  for (const { lit, sending, receipt } of messages.values())
+    if (lit) for (const end of [sending, receipt]) if (end !== null) events[end]!.lit = true;
+  for (const event of events) event.lit ||= light === null || light.nodes.includes(event.node);
+  return {
+    type: "spacetime",
+    title: "Dots are events, and arrows are messages",
+    ...span,
+    processes: cast.map((id) => ({ id, down: downtimes(past(run), id) })),
+    events,
+    messages: [...messages.values()],
+  };
+}
+
+/** The same with a letter at each event, so that one can speak of it. */
+export function events(run: Run, manifest: Manifest, staged: Staged): Spacetime {
+  const figure = spacetime(run, manifest, staged);
+  return {
+    ...figure,
+    events: figure.events.map((event, i) => ({ ...event, mark: String.fromCodePoint(97 + i) })),
+  };
+}
+
+/** The same with what each process's own clock showed. Of what was before a clock was set, nothing is said. */
+export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime {
+  const figure = spacetime(run, manifest, staged);
+  return {
+    ...figure,
+    title: "Each node’s local clock",
+    events: figure.events.map(({ mark: _, ...event }) => {
+      const { local, since, rate } = run.nodes.get(event.node)!.clock;
+      if (since > event.at) return event;
+      const shown = local + ((event.at - since) * rate) / 1_000_000;
+      return { ...event, mark: `${(shown / 1_000_000).toFixed(1)} s` };
+    }),
+  };
+}
+
+/** The event that a row tells of: a new one, or the one before it, where both are of the same moment and carry the same mark. */
+function eventOf(events: Event[], { node, time: at, type, mark, cut, control }: TraceRow): number {
+  const last = events.findLastIndex((event) => event.node === node);
+  const event = events[last];
+  const told = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
+  // Markers leave from the event at which the state is recorded.
+  const joins = type === "log" ? event?.mark === undefined : control && event?.cut;
+  if (event?.at === at && (event.mark === mark || joins)) {
+    Object.assign(event, told);
+    return last;
+  }
+  return events.push({ node: node!, at, lit: false, ...told }) - 1;
+}
+
+function setsOut(row: TraceRow, sending: number, run: Run, light: Light | null): Message {
+  const from = row.node!;
+  const to = row.peer!;
+  const packet = run.packets.get(row.message);
+  const { since = 0, progress = 0, arrives = row.time } = packet ?? {};
+  const left = arrives > since ? (arrives - run.time) / (arrives - since) : 0;
+  return {
+    from,
+    to,
+    sending,
+    receipt: null,
+    arrives,
+    progress: packet?.waits === "retransmission" ? 0 : 1 - (1 - progress) * Math.max(0, left),
+    lost: false,
+    ...(row.control && { control: row.control }),
+    label: row.label,
+    lit:
+      light === null ||
+      light.ways.includes(`${from}>${to}`) ||
+      (!light.only && light.nodes.includes(from) && light.nodes.includes(to)),
+  };
+}
+
+function downtimes(rows: readonly TraceRow[], id: string): Spacetime["processes"][number]["down"] {
+  const turns = rows.filter(
+    ({ node, type }) => node === id && (type === "crash" || type === "restart"),
+  );
+  return turns.flatMap(({ type, time }, i) =>
+    type === "crash" ? [{ from: time, to: turns[i + 1]?.time ?? null }] : [],
+  );
+}

@@ -1,0 +1,6 @@
+import { readingOf, type LessonPlayer } from "../../store/lesson-player.ts";
+import { useLab } from "../lab-context.ts";
+
+export function useReading(): LessonPlayer {
+  return readingOf(useLab());
+}

@@ -1,0 +1,160 @@
+import { Download, Link, OctagonAlert, Play, Undo2 } from "lucide-react";
+import { useState } from "react";
+import { plural } from "../../../sim/text/plural.ts";
+import { linkTo } from "../../store/routes.ts";
+import { scriptName } from "../../store/files.ts";
+import { MAX_LINK, pack } from "../../store/link.ts";
+import type { Searching } from "../../store/searching.ts";
+import type { StoryStep, Told } from "../../../worker/messages/searching.ts";
+import { copiedLink } from "../files/copy.ts";
+import { save } from "../files/save.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { seconds } from "../times.ts";
+import styles from "./Search.module.css";
+import { Why } from "../why/Why.tsx";
+import { useSearch } from "./use-search.ts";
+
+interface FoundRunProps {
+  readonly found: Told;
+  readonly searching: Searching;
+}
+
+/** The bad run: what breaks, step by step; it plays, and is taken away as a link or a script. */
+export function FoundRun({ found, searching }: FoundRunProps) {
+  const lab = useLab();
+  const search = useSearch();
+  const wording = useWording();
+  usePage((page) => page.opened);
+  const time = useRun((run) => run.time);
+  const [status, setStatus] = useState("");
+  const { story, script, interventions, events } = found;
+  const { lesson, progress, took, phase } = searching;
+  const explored = progress?.explored ?? null;
+  const over = phase === "over";
+  const { showing } = search;
+  const now = showing ? story.steps.findLastIndex((step) => step.at <= time) : -1;
+  const name = scriptName(lesson ?? "netsplit", searching.choices?.seed ?? 1);
+  return (
+    <section aria-label="Counterexample" className={styles.found}>
+      <h3>
+        <OctagonAlert aria-hidden="true" />
+        {found.guaranteed ? "Guarantee violated" : "Violated (expected in this mode)"}:{" "}
+        {found.title}
+      </h3>
+      <p className={styles.verdict}>{found[wording]}</p>
+      <p className={styles.quiet}>
+        {[
+          interventions === 0
+            ? "No actions needed"
+            : plural(interventions, "{n} action", "{n} actions"),
+          plural(events, "{n} event", "{n} events"),
+        ].join(", ")}
+        {over && explored
+          ? `. ${plural(
+              explored.runs,
+              `Found in ${(took / 1_000).toFixed(1)} s, after {n} run.`,
+              `Found in ${(took / 1_000).toFixed(1)} s, after {n} runs.`,
+            )}`
+          : "."}
+      </p>
+      <Why
+        explanation={found.why}
+        onShow={(fact) => {
+          lab.panels.showStage();
+          void search.show(fact);
+        }}
+      />
+      <div className={styles.buttons}>
+        <Button
+          look="act"
+          onClick={() => {
+            lab.panels.showStage();
+            void search.show();
+          }}
+        >
+          <Play aria-hidden="true" />
+          Replay
+        </Button>
+        {searching.own && (
+          <Button onClick={() => void search.back()}>
+            <Undo2 aria-hidden="true" />
+            Back to my run
+          </Button>
+        )}
+        <Button
+          onClick={() =>
+            void copyLink(lesson ?? "cap", script).then((sentence) => setStatus(sentence))
+          }
+        >
+          <Link aria-hidden="true" />
+          Copy link
+        </Button>
+        <Button
+          onClick={() => {
+            save(name, script);
+            setStatus(`Saved as ${name}.`);
+          }}
+        >
+          <Download aria-hidden="true" />
+          Save script
+        </Button>
+        {over && interventions > 1 && (
+          <Button onClick={() => search.searchOn()}>Find a shorter one</Button>
+        )}
+      </div>
+      <p role="status" className={styles.quiet}>
+        {status}
+      </p>
+      <h4 id="bad-run-story">What happens</h4>
+      {story.settings.length > 0 && (
+        <p className={styles.quiet}>{`From the start: ${story.settings.join("; ")}.`}</p>
+      )}
+      <ol aria-labelledby="bad-run-story" className={styles.story}>
+        {story.steps.map((step, i) => (
+          <Step
+            key={step.event}
+            step={step}
+            sentence={step[wording]}
+            current={i === now}
+            onShow={() => {
+              lab.panels.showStage();
+              void search.show(step);
+            }}
+          />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+interface StepProps {
+  readonly step: StoryStep;
+  readonly sentence: string;
+  readonly current: boolean;
+  readonly onShow: () => void;
+}
+
+function Step({ step, sentence, current, onShow }: StepProps) {
+  return (
+    <li data-kind={step.type}>
+      <button type="button" aria-current={current ? "step" : undefined} onClick={onShow}>
+        <time>{seconds(step.at, 2)}</time>
+        <span>
+          {sentence}
+          {step.line !== undefined && <code>{step.line}</code>}
+          {step.source !== undefined && <small>{step.source}</small>}
+        </span>
+      </button>
+    </li>
+  );
+}
+
+function copyLink(lesson: string, script: string): Promise<string> {
+  const hash = pack(script).then((packed) => {
+    if (packed.length > MAX_LINK)
+      throw new Error("This run is too long for a link. Save its script instead.");
+    return linkTo(lesson, packed);
+  });
+  return copiedLink(hash, "Copied. The link opens exactly this run.");
+}

@@ -1,0 +1,147 @@
+import { Search as SearchIcon, Square } from "lucide-react";
+import { useId, useState, type FormEvent } from "react";
+import type { Searching } from "../../store/searching.ts";
+import type { FaultBudget, Method } from "../../../worker/messages/searching.ts";
+import { usePage, useRun } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Segmented } from "../../components/Segmented.tsx";
+import { seconds } from "../times.ts";
+import { FAULT_BUDGETS, describeFaultBudget } from "./fault-budgets.ts";
+import { readNumbers, type Draft } from "./numbers.ts";
+import styles from "./Search.module.css";
+import { useSearch } from "./use-search.ts";
+
+interface MethodCard {
+  readonly label: string;
+  /** The label within a sentence. */
+  readonly word: string;
+  readonly help: string;
+}
+
+const methods = (): Readonly<Record<Method, MethodCard>> => ({
+  both: {
+    label: "Auto",
+    word: "auto",
+    help: "Starts with random runs, then tries every order of events if the system is small enough.",
+  },
+  walks: {
+    label: "Random",
+    word: "random",
+    help: "Picks faults and timing at random. It can find deep bugs, but it can’t prove there are none.",
+  },
+  exhaustive: {
+    label: "Exhaustive",
+    word: "exhaustive",
+    help: "Tries every order of events, shortest first. Given enough time, it finds the shortest counterexample.",
+  },
+});
+
+/** What is to be searched: from where, what may happen, how, and for how long. */
+export function SearchForm({ searching }: { readonly searching: Searching }) {
+  const search = useSearch();
+  const time = useRun((run) => run.time);
+  const traitors = usePage((page) => (page.manifest?.byzantineBehaviors.length ?? 0) > 0);
+  const { choices, phase } = searching;
+  const [draft, setDraft] = useState<Draft>({});
+  const [wrong, setWrong] = useState<string | null>(null);
+  const problem = useId();
+  const busy = phase === "searching" || phase === "stopping";
+  if (!choices) {
+    return (
+      <p role="status" className={styles.quiet}>
+        {searching.refusal ?? "Loading…"}
+      </p>
+    );
+  }
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const read = readNumbers(choices, draft);
+    setWrong(typeof read === "string" ? read : null);
+    if (typeof read === "string") return;
+    setDraft({});
+    search.choose(read);
+    void search.start();
+  };
+  const field = (key: keyof Draft, label: string, value: number, help: string) => (
+    <label key={key} title={help}>
+      <span>{label}</span>
+      <input
+        inputMode="numeric"
+        autoComplete="off"
+        aria-describedby={wrong === null ? undefined : problem}
+        value={draft[key] ?? String(value)}
+        onChange={(event) => setDraft({ ...draft, [key]: event.target.value })}
+      />
+    </label>
+  );
+  const refusal = wrong ?? searching.refusal;
+  const known = methods();
+  return (
+    <form className={styles.form} onSubmit={submit}>
+      <fieldset disabled={busy}>
+        <Segmented
+          wide
+          name="Search"
+          choices={[
+            { value: "start", label: "From the start" },
+            { value: "now", label: "From current time", title: `Start at ${seconds(time, 1)}` },
+          ]}
+          value={choices.from}
+          onChange={(from) => search.choose({ from })}
+        />
+        <details>
+          <summary>
+            <span>Allowed faults</span> <small>{describeFaultBudget(choices.allowance)}</small>
+          </summary>
+          <div role="group" aria-label="Maximum" className={styles.numbers}>
+            {FAULT_BUDGETS.filter(({ key }) => traitors || key !== "betrayals").map(
+              ({ key, label, help }) =>
+                field(key, label, choices.allowance[key as keyof FaultBudget], help),
+            )}
+          </div>
+        </details>
+        <details>
+          <summary>
+            <span>Strategy</span>{" "}
+            <small>
+              {`${known[choices.method].word}, ${choices.seconds} s, seed ${choices.seed}`}
+            </small>
+          </summary>
+          <Segmented
+            wide
+            name="Strategy"
+            choices={(Object.keys(known) as Method[]).map((value) => ({
+              value,
+              label: known[value].label,
+            }))}
+            value={choices.method}
+            onChange={(method) => search.choose({ method })}
+          />
+          <p className={styles.quiet}>{known[choices.method].help}</p>
+          <div className={styles.numbers}>
+            {field("seconds", "Time limit", choices.seconds, "How long to search, in seconds")}
+            {field("seed", "Seed", choices.seed, "A different seed tries different runs")}
+          </div>
+        </details>
+      </fieldset>
+      {refusal !== null && (
+        <p role="alert" id={problem} className={styles.refusal}>
+          {refusal}
+        </p>
+      )}
+      <div className={styles.buttons}>
+        {busy ? (
+          <Button disabled={phase === "stopping"} onClick={() => search.stop()}>
+            <Square aria-hidden="true" />
+            Stop
+          </Button>
+        ) : (
+          <Button type="submit" look="act">
+            <SearchIcon aria-hidden="true" />
+            Search
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}

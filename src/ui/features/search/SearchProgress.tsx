@@ -1,0 +1,145 @@
+import { useEffect, useRef, useState } from "react";
+import { numeral, plural } from "../../../sim/text/plural.ts";
+import type { Searching } from "../../store/searching.ts";
+import { describeFaultBudget } from "./fault-budgets.ts";
+import styles from "./Search.module.css";
+
+/** Screen readers get the progress so often at most, in wall ms. */
+const POLITE = 10_000;
+
+/** What it is at. */
+function doing(phase: NonNullable<Searching["progress"]>["phase"]): string {
+  return {
+    walks: "Trying random runs…",
+    exhaustive: "Trying every order…",
+    shrinking: "Found one. Shortening it…",
+  }[phase];
+}
+
+/** How far the search is, and in the end what was looked at. It never says that nothing can break. */
+export function SearchProgress({ searching }: { readonly searching: Searching }) {
+  const { phase, progress, took, choices, losses, found, workers, shortening } = searching;
+  const explored = progress?.explored ?? null;
+  const busy = phase === "searching" || phase === "stopping";
+  const wall = took / 1_000;
+  const sentence = endOf(searching);
+  return (
+    <>
+      {busy && choices && (
+        <section aria-label="Progress" className={styles.progress}>
+          <p>
+            {phase === "stopping" ? "Stopping…" : doing(progress?.phase ?? "walks")}{" "}
+            <small>
+              {[
+                plural(workers, "{n} worker", "{n} workers"),
+                ...(shortening ? ["looking for a shorter one"] : []),
+                ...(progress?.best == null
+                  ? []
+                  : [plural(progress.best, "best so far: {n} action", "best so far: {n} actions")]),
+              ].join(", ")}
+            </small>
+          </p>
+          <progress
+            aria-label="Time spent"
+            value={Math.min(wall, choices.seconds)}
+            max={choices.seconds}
+          />
+          <dl>
+            <Count name="runs" value={numeral(explored?.runs ?? 0)} />
+            <Count name="states" value={numeral(explored?.states ?? 0)} />
+            <Count
+              name="states per second"
+              value={numeral(Math.round((explored?.states ?? 0) / Math.max(wall, 0.25)))}
+            />
+            <Count
+              name="steps per second"
+              value={numeral(Math.round((explored?.steps ?? 0) / Math.max(wall, 0.25)))}
+            />
+            {explored !== null && explored.depth > 0 && (
+              <Count name="exhaustive to depth" value={numeral(explored.depth)} />
+            )}
+            <Count name="time" value={`${wall.toFixed(0)} of ${choices.seconds} s`} />
+          </dl>
+        </section>
+      )}
+      {losses.map((loss) => (
+        <p key={loss} role="alert" className={styles.refusal}>
+          {loss}
+        </p>
+      ))}
+      {phase === "over" && (found === null || shortening) && (
+        <section aria-label="Search statistics" className={styles.nothing}>
+          <h3>{sentence}</h3>
+          {explored && choices && (
+            <p>
+              {plural(
+                explored.runs,
+                `Explored {n} run and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${describeFaultBudget(choices.allowance)}.`,
+                `Explored {n} runs and ${numeral(explored.states)} states in ${wall.toFixed(1)} s, ${numeral(explored.steps)} steps in total, with ${describeFaultBudget(choices.allowance)}.`,
+              )}
+              {explored.depth > 0 &&
+                ` ${`Every order of events was tried to a depth of ${numeral(explored.depth)}.`}`}
+            </p>
+          )}
+          {found === null && (
+            <p className={styles.quiet}>
+              {explored?.complete
+                ? "The search tried every order of events for this seed and these fault limits. More faults, longer runs, or different timing could still cause a violation."
+                : "This isn’t a proof, because the search may have missed a counterexample. Allow more faults, search longer, or try another seed."}
+            </p>
+          )}
+        </section>
+      )}
+      <Announcer
+        text={
+          busy
+            ? `Searching: ${numeral(explored?.runs ?? 0)} runs, ${numeral(explored?.states ?? 0)} states.`
+            : phase === "over"
+              ? sentence
+              : ""
+        }
+        now={!busy}
+      />
+    </>
+  );
+}
+
+function endOf({ found, stopped, shortening, took, choices }: Searching): string {
+  if (found !== null && !shortening) return `Found a run that violates “${found.title}.”`;
+  if (stopped)
+    return shortening
+      ? "Stopped before finding a shorter one."
+      : "Stopped before finding a counterexample.";
+  const seconds = Math.round(Math.min(took / 1_000, choices?.seconds ?? 0));
+  return shortening
+    ? `No shorter one was found in ${seconds} s.`
+    : `No counterexample was found in ${seconds} s.`;
+}
+
+function Count({ name, value }: { readonly name: string; readonly value: string }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
+  );
+}
+
+/** Tells screen readers now and then, and the end at once. */
+function Announcer({ text, now }: { readonly text: string; readonly now: boolean }) {
+  const [status, setStatus] = useState("");
+  const last = useRef(Number.NEGATIVE_INFINITY);
+  useEffect(() => {
+    const wait = now ? 0 : Math.max(0, last.current + POLITE - performance.now());
+    const timer = setTimeout(() => {
+      last.current = performance.now();
+      setStatus(text);
+    }, wait);
+    return () => clearTimeout(timer);
+  }, [text, now]);
+  return (
+    <div role="status" className="hidden">
+      {status}
+    </div>
+  );
+}

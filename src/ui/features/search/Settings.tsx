@@ -1,0 +1,64 @@
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+
+import styles from "./Search.module.css";
+import { useSearch } from "./use-search.ts";
+
+/** Under which rules and settings the runs are played: those of the run on the stage. */
+export function Settings() {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const search = useSearch();
+  // Whatever is on the stage, and whenever it changes.
+  useRun((run) => run.settings);
+  usePage((page) => page.opened);
+  const { settings } = search;
+  if (!manifest) return null;
+  const off = manifest.rules.filter((rule) => settings.rules[rule.id] === false);
+  const changed = manifest.parameters.flatMap((parameter) => {
+    const now = settings.parameters[parameter.id];
+    const value = parameter.values.find((candidate) => candidate.value === now);
+    return value === undefined || value === parameter.values[0]
+      ? []
+      : [`${parameter.label}: ${value.label}`];
+  });
+  return (
+    <div className={styles.settings}>
+      {changed.length > 0 && <p className={styles.quiet}>{changed.join(", ")}.</p>}
+      {off.length > 0 ? (
+        <p>
+          Turned off:{" "}
+          {off.map((rule, i) => (
+            <span key={rule.id}>
+              {i > 0 && ", "}
+              <strong>{rule.label}</strong>
+            </span>
+          ))}
+          .
+        </p>
+      ) : (
+        <p>
+          {manifest.rules.length > 0
+            ? "All protocol rules are on, so every guarantee should hold. Turn one off to see why it’s needed:"
+            : "This lesson has no protocol rules to turn off."}
+        </p>
+      )}
+      <div role="group" aria-label="Rules to turn off" className={styles.rules}>
+        {manifest.rules.map((rule) => {
+          const kept = settings.rules[rule.id] !== false;
+          return (
+            <Button
+              key={rule.id}
+              small
+              pressed={!kept}
+              title={kept ? "Turn off" : "Turn on"}
+              onClick={() => void lab.interventions.tryTo(`rule ${rule.id} ${kept ? "off" : "on"}`)}
+            >
+              {rule.label}
+            </Button>
+          );
+        })}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+/** The search's numbers, as they are written by hand. */
+import type { SearchChoices } from "../../store/searching.ts";
+import type { FaultBudget } from "../../../worker/messages/searching.ts";
+import { FAULT_BUDGETS } from "./fault-budgets.ts";
+
+/** Fields that have been written over, as they stand there. */
+export type Draft = Partial<Record<keyof FaultBudget | "seconds" | "seed", string>>;
+
+/** The longest search, in wall seconds. */
+const MAX_SEARCH_SECONDS = 3_600;
+
+/** The choices with what has been written; or what is wrong with it, in a sentence. Whether so many faults are possible the search itself knows. */
+export function readNumbers(choices: SearchChoices, draft: Draft): Partial<SearchChoices> | string {
+  const allowance: Record<string, number> = { ...choices.allowance };
+  for (const { key, label } of FAULT_BUDGETS) {
+    const text = draft[key]?.trim();
+    if (text === undefined) continue;
+    // Negative numbers are numbers: the search says itself why they are none for it.
+    if (!/^-?\d{1,9}$/.test(text))
+      return `${label}: “${clip(text)}” isn’t a whole number. Enter a number like 3, or 0 for none.`;
+    allowance[key] = Number(text);
+  }
+  const seconds = draft.seconds === undefined ? choices.seconds : Number(draft.seconds);
+  if (!(seconds > 0 && seconds <= MAX_SEARCH_SECONDS) || draft.seconds?.trim() === "")
+    return `Time limit: “${clip(draft.seconds ?? "")}” isn’t valid. Enter 1 to ${MAX_SEARCH_SECONDS} seconds.`;
+  const seed = draft.seed === undefined ? choices.seed : Number(draft.seed);
+  if (!Number.isSafeInteger(seed) || seed < 0 || draft.seed?.trim() === "")
+    return `Seed: “${clip(draft.seed ?? "")}” isn’t valid. Enter a whole number like 7.`;
+  return { allowance: allowance as unknown as FaultBudget, seconds, seed };
+}
+
+function clip(text: string): string {
+  return text.length > 20 ? `${text.slice(0, 20)}…` : text;
+}

@@ -1,0 +1,126 @@
+import { Copy } from "lucide-react";
+import { useEffect, useState } from "react";
+import { plural } from "../../../sim/text/plural.ts";
+import { draw } from "../diagrams/draw.ts";
+import { useLab, usePage, useRun } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { MAX_ARROWS, rowsOf, sequenceText } from "./sequence-text.ts";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import styles from "./Sequence.module.css";
+
+const DEFAULT = 3_000_000;
+
+/** A stretch of the run as a sequence diagram, to look at and to take away. */
+export function Sequence() {
+  const lab = useLab();
+  const time = useRun((run) => run.time);
+  const rows = usePage((page) => page.shown.rows);
+  const nodes = usePage((page) => page.manifest?.nodes) ?? [];
+  // Taken once: a picture that runs away while one looks at it is of no use.
+  const [from, setFrom] = useState(() => Math.max(0, time - DEFAULT));
+  const [to, setTo] = useState(time);
+  const stretch = { from, to: Math.max(from, to) };
+  const text = sequenceText(
+    nodes.map((node) => node.id),
+    rows.all,
+    stretch,
+  );
+  const count = rowsOf(rows.all, stretch).length;
+  const latest = (): void => {
+    setFrom(Math.max(0, time - DEFAULT));
+    setTo(time);
+  };
+  const copy = (): void => {
+    navigator.clipboard.writeText(text).then(
+      () => lab.notifications.toast("Mermaid text copied."),
+      () =>
+        lab.notifications.toast(
+          "Your browser blocked copying. Select the text and copy it yourself.",
+          "wrong",
+        ),
+    );
+  };
+  return (
+    <div className={styles.sequence}>
+      <div className={styles.bar}>
+        <Moment label="From" value={from} onSet={setFrom} />
+        <Moment label="to" value={to} onSet={setTo} />
+        <Button small onClick={latest}>
+          Last 3 seconds
+        </Button>
+        <span className={styles.quiet}>
+          {count > MAX_ARROWS
+            ? `the first ${MAX_ARROWS} of ${count} events`
+            : plural(count, "{n} event", "{n} events")}
+        </span>
+        <Button small className={styles.copy ?? ""} onClick={copy}>
+          <Copy aria-hidden="true" />
+          Copy as Mermaid
+        </Button>
+      </div>
+      <ScrollRegion label="Sequence diagram and its text" className={styles.both}>
+        {count === 0 ? (
+          <p className={styles.quiet}>No messages were delivered or lost in this time range.</p>
+        ) : (
+          <Picture text={text} />
+        )}
+        <details>
+          <summary>Text</summary>
+          <textarea readOnly aria-label="Mermaid text" value={text} rows={8} />
+        </details>
+      </ScrollRegion>
+    </div>
+  );
+}
+
+interface MomentProps {
+  readonly label: string;
+  readonly value: number;
+  readonly onSet: (micros: number) => void;
+}
+
+function Moment({ label, value, onSet }: MomentProps) {
+  return (
+    <label className={styles.moment}>
+      <span>{label}</span>
+      <input
+        type="number"
+        min={0}
+        step={0.1}
+        value={value / 1_000_000}
+        onChange={(event) => onSet(Math.max(0, Math.round(+event.target.value * 1_000_000)))}
+      />
+      <span>s</span>
+    </label>
+  );
+}
+
+function Picture({ text }: { readonly text: string }) {
+  const dark = usePage((page) => page.dark);
+  const [svg, setSvg] = useState<string | null>(null);
+  useEffect(() => {
+    let wanted = true;
+    const timer = setTimeout(() => {
+      draw(text, dark).then(
+        (drawn) => wanted && setSvg(drawn),
+        () => wanted && setSvg(""),
+      );
+    }, 150);
+    return () => {
+      wanted = false;
+      clearTimeout(timer);
+    };
+  }, [text, dark]);
+  if (svg === null) return <p className={styles.quiet}>Drawing…</p>;
+  if (svg === "") return <p className={styles.quiet}>Couldn’t draw this time range.</p>;
+  return (
+    <div
+      role="img"
+      aria-label="Sequence diagram"
+      className={styles.picture}
+      // Mermaid's own output, made in its strict mode.
+      // oxlint-disable-next-line react/no-danger
+      dangerouslySetInnerHTML={{ __html: svg }}
+    />
+  );
+}

@@ -1,0 +1,113 @@
+import { use } from "react";
+import type { LessonScene, Question, SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
+import { linkToScene } from "../../store/routes.ts";
+import { withPresentation } from "../../store/presentation.ts";
+import { QrCode } from "../lecture/QrCode.tsx";
+import { Text } from "../scenes/Text.tsx";
+import { playList } from "./play-list.ts";
+import styles from "./SceneSheet.module.css";
+
+interface SceneSheetProps {
+  readonly fetched: Promise<SceneLesson>;
+  readonly id: string;
+}
+
+/** A lesson in scenes on paper: how to play it before a class, what each scene shows and asks, and the exam. */
+export function SceneSheet({ fetched, id }: SceneSheetProps) {
+  const lesson = use(fetched);
+  return (
+    <div className={styles.sheet}>
+      {lesson.lecture !== null && (
+        <section className={styles.lecture}>
+          <h2>For the lecture</h2>
+          <p>
+            <a
+              href={withPresentation(linkToScene(id, lesson.playList[0] ?? null), {
+                present: true,
+                playList: true,
+              })}
+            >
+              Present these steps
+            </a>
+          </p>
+          <Text html={playList(lesson.lecture, lesson, id)} />
+        </section>
+      )}
+      <h2>Scene by scene</h2>
+      {lesson.scenes.map((scene, i) => (
+        <SceneOnPaper key={scene.title} scene={scene} number={i + 1} id={id} />
+      ))}
+      <section data-answer>
+        <h2>Key takeaways</h2>
+        <Text html={lesson.remember} />
+      </section>
+      <h2>Practice questions</h2>
+      <ol className={styles.exam}>
+        {lesson.exam.map(({ question, answer }) => (
+          <li key={question}>
+            <strong>
+              <Text html={question} />
+            </strong>
+            <div data-answer>
+              <Text html={answer} />
+            </div>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+interface SceneOnPaperProps {
+  readonly scene: LessonScene;
+  readonly number: number;
+  readonly id: string;
+}
+
+function SceneOnPaper({ scene: { title, parts, turn }, number, id }: SceneOnPaperProps) {
+  let beats = 0;
+  return (
+    <section className={styles.scene}>
+      <QrCode hash={linkToScene(id, `${number}.1`)} label={`QR code for scene ${number}`} />
+      <h3>{`${number}. ${title}`}</h3>
+      {parts.map((part) => {
+        if (part.type === "question") return <Asked key={part.ask} question={part} />;
+        const place = `${number}.${++beats}`;
+        return (
+          <p key={place} className={styles.beat}>
+            <a href={linkToScene(id, place)}>{place}</a>
+            <span>{part.caption}</span>
+          </p>
+        );
+      })}
+      {turn && (
+        <div className={styles.turn}>
+          <strong>Your turn</strong>
+          <Text html={turn.task} />
+          <div data-answer>
+            <Text html={turn.done} />
+          </div>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Asked({ question: { ask, text, answers } }: { readonly question: Question }) {
+  return (
+    <div className={styles.question}>
+      <strong>{ask}</strong>
+      {text !== "" && <Text html={text} />}
+      <ol type="a">
+        {answers.map((answer) => (
+          <li key={answer.text} data-right={answer.right}>
+            {answer.text}
+            <div data-answer>
+              <Text html={answer.reply} />
+            </div>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

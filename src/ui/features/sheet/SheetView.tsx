@@ -1,0 +1,76 @@
+import { Printer } from "lucide-react";
+import { useState } from "react";
+import { scenesOf } from "../../../lessons/catalog/lesson-scenes.ts";
+import { lessonOf, lessons } from "../../../lessons/catalog/lessons.ts";
+import { linkTo } from "../../store/routes.ts";
+import { Button } from "../../components/Button.tsx";
+import { Switch } from "../../components/Switch.tsx";
+import { Part } from "../../components/LazyBoundary.tsx";
+import { SceneSheet } from "./SceneSheet.tsx";
+import styles from "./SheetView.module.css";
+
+/** A lesson on paper, for who teaches it: goal, script, questions with answers, and links that set up each moment. */
+export function SheetView({ lesson }: { readonly lesson: string }) {
+  const card = lessonOf(lesson);
+  const [scenes] = useState(() => scenesOf(lesson)?.() ?? null);
+  const [answers, setAnswers] = useState(true);
+  if (!card || !scenes) {
+    return (
+      <main className={styles.sheet}>
+        <div className={styles.page}>
+          <h1>Lesson not found</h1>
+          <p role="alert">{`There is no lesson “${lesson.slice(0, 60)}”.`}</p>
+          <p>
+            <a href="#/">All lessons</a>
+          </p>
+        </div>
+      </main>
+    );
+  }
+  const before = card.prerequisites.flatMap((id) => lessonOf(id) ?? []);
+  const after = lessons.filter((candidate) => candidate.prerequisites.includes(lesson));
+  return (
+    <main className={styles.sheet} data-answers={answers}>
+      <div className={styles.page}>
+        <header className={styles.head}>
+          <div>
+            <p className={styles.small}>{`Teaching notes · ${card.chapter}`}</p>
+            <h1>{card.title}</h1>
+            <p>{card.summary}</p>
+          </div>
+          <div className={styles.acts}>
+            <a href={linkTo(lesson, null)}>Open lesson</a>
+            <Switch on={answers} onChange={setAnswers}>
+              Include answers
+            </Switch>
+            <Button onClick={() => window.print()}>
+              <Printer aria-hidden="true" />
+              Print
+            </Button>
+          </div>
+        </header>
+        <p className={styles.small}>
+          {before.length > 0 &&
+            `${`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`} `}
+          {card.realWorld.length > 0 && `Used in: ${card.realWorld.join(", ")}. `}
+          Each link opens the lesson at that step. Press F5 to present in full screen, and use a
+          clicker to advance.
+        </p>
+        <div className={styles.text}>
+          <Part fallback={<p>Loading…</p>}>
+            <SceneSheet fetched={scenes} id={lesson} />
+          </Part>
+        </div>
+        <nav aria-label="Related pages" className={styles.after}>
+          <a href={linkTo(lesson, null)}>Open lesson</a>
+          {after.map((meta) => (
+            <a key={meta.id} href={linkTo(meta.id, null)}>
+              {`Next: ${meta.title}`}
+            </a>
+          ))}
+          <a href="#/">All lessons</a>
+        </nav>
+      </div>
+    </main>
+  );
+}

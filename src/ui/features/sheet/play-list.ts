@@ -1,0 +1,24 @@
+import type { Html, SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
+import { linkToScene } from "../../store/routes.ts";
+
+/** A lecture's table with links in its column “Play”: each `2.1` opens the lesson at that beat. */
+export function playList(
+  lecture: Html,
+  { scenes }: Pick<SceneLesson, "scenes">,
+  lesson: string,
+): Html {
+  const stands = (place: string): boolean => {
+    const [scene = 0, beat = 0] = place.split(".").map(Number);
+    const beats = scenes[scene - 1]?.parts.filter(({ type }) => type === "beat").length ?? 0;
+    return beat >= 1 && beat <= beats;
+  };
+  return lecture.replace(
+    /(<tr>\s*<td[^>]*>.*?<\/td>\s*<td[^>]*>)(.*?)(<\/td>)/gs,
+    (_, before: string, play: string, after: string) =>
+      before +
+      play.replace(/\b\d+\.\d+\b/g, (place) =>
+        stands(place) ? `<a href="${linkToScene(lesson, place)}">${place}</a>` : place,
+      ) +
+      after,
+  );
+}

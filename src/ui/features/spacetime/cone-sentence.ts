@@ -1,0 +1,23 @@
+/** The words for a cone of happened-before. Pure. */
+import { numeral, plural } from "../../../sim/text/plural.ts";
+import type { TraceRow } from "../../../worker/messages/frame.ts";
+import type { ConeCounts } from "./ConeSentence.tsx";
+
+/** `34 events happened before, 120 happened after, 18 are concurrent.` */
+export function coneSentence({ past, future, concurrent }: ConeCounts): string {
+  return [
+    past === 0
+      ? "nothing happened before"
+      : plural(past, "{n} event happened before", "{n} events happened before"),
+    future === 0 ? "nothing has happened after" : `${numeral(future)} happened after`,
+    concurrent === 0
+      ? "none are concurrent."
+      : plural(concurrent, "{n} is concurrent.", "{n} are concurrent."),
+  ].join(", ");
+}
+
+/** `n2’s RequestVote 4`; what hands did and judges saw has no owner. */
+export function nameOf({ node, type, label }: Pick<TraceRow, "node" | "type" | "label">): string {
+  if (node === null) return label;
+  return type === "deliver" ? `${label} at ${node}` : `${node}’s ${label}`;
+}

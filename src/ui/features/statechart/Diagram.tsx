@@ -1,0 +1,77 @@
+import { useEffect, useRef, useState } from "react";
+import { draw } from "../diagrams/draw.ts";
+import { usePage } from "../lab-context.ts";
+import { nameOf } from "./chart-text.ts";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import styles from "./Statechart.module.css";
+
+interface DiagramProps {
+  readonly text: string;
+  readonly stateName: string;
+  readonly name: string;
+}
+
+/** A statechart as a picture, with the present state lit. */
+export function Diagram({ text, stateName, name }: DiagramProps) {
+  const dark = usePage((page) => page.dark);
+  const place = useRef<HTMLDivElement>(null);
+  const [svg, setSvg] = useState<string | null>(null);
+  const [failed, setFailed] = useState(false);
+  useEffect(() => {
+    let wanted = true;
+    draw(text, dark).then(
+      (drawn) => wanted && setSvg(drawn),
+      () => wanted && setFailed(true),
+    );
+    return () => {
+      wanted = false;
+    };
+  }, [text, dark]);
+  // The picture is drawn once; living in it is a class on the state's group.
+  useEffect(() => {
+    const element = place.current;
+    if (!element || stateName === "") return;
+    // `up.leader` is in `up` too: what is not drawn as a leaf simply does not match. Regions of a parallel state are joined by `+`.
+    const states = stateName.split("+").map((state) => `-state-${nameOf(state)}-`);
+    const lit = [...element.querySelectorAll("g[id]")].filter(({ id }) =>
+      states.some((state) => id.includes(state)),
+    );
+    for (const group of lit) group.classList.add(styles.live ?? "");
+    show(element, lit[0]);
+    return () => {
+      for (const group of lit) group.classList.remove(styles.live ?? "");
+    };
+  }, [stateName, svg]);
+  if (failed) return <p className={styles.quiet}>Couldn’t draw this diagram.</p>;
+  if (svg === null) return <p className={styles.quiet}>Drawing…</p>;
+  return (
+    <ScrollRegion ref={place} label="State machine" className={styles.picture}>
+      <div
+        role="img"
+        aria-label={name}
+        // Mermaid's own output, made in its strict mode from the machine's names.
+        // oxlint-disable-next-line react/no-danger
+        dangerouslySetInnerHTML={{ __html: svg }}
+      />
+    </ScrollRegion>
+  );
+}
+
+/** Brings the live state into view, when it is not. */
+function show(scroller: HTMLElement, group: Element | undefined): void {
+  if (!group) return;
+  const box = group.getBoundingClientRect();
+  const around = scroller.getBoundingClientRect();
+  if (
+    box.left >= around.left &&
+    box.right <= around.right &&
+    box.top >= around.top &&
+    box.bottom <= around.bottom
+  ) {
+    return;
+  }
+  scroller.scrollBy({
+    left: (box.left + box.right - around.left - around.right) / 2,
+    top: (box.top + box.bottom - around.top - around.bottom) / 2,
+  });
+}

@@ -1,0 +1,125 @@
+import { lazy, useMemo, useState } from "react";
+import { nodeOf } from "../../store/linked-selection.ts";
+import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { Dialog } from "../../components/Dialog.tsx";
+import { brief, seconds } from "../times.ts";
+import { Part } from "../../components/LazyBoundary.tsx";
+import { chartText, modeName } from "./chart-text.ts";
+import { Diagram } from "./Diagram.tsx";
+import styles from "./Statechart.module.css";
+import { timerName } from "../../../sim/text/timer-name.ts";
+
+const TryMachine = lazy(() =>
+  import("./TryMachine.tsx").then((file) => ({ default: file.TryMachine })),
+);
+
+/** The machine that runs in the chosen node, its present state lit. The same machine can be tried alone. */
+export function Statechart() {
+  const lab = useLab();
+  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const charts = usePage((page) => page.manifest?.charts) ?? {};
+  const chosen = usePage((page) => nodeOf(page.shown, page.selected));
+  const drawn = cards.filter((card) => charts[card.kind]);
+  const card = drawn.find((info) => info.id === chosen) ?? drawn[0];
+  const chart = card && charts[card.kind];
+  const node = useRun((run) => (card ? run.nodes.get(card.id) : undefined));
+  const [trying, setTrying] = useState(false);
+  if (!card || !chart)
+    return <p className={styles.quiet}>No node in this lab has a state machine diagram.</p>;
+  const stateName = node?.stateName ?? "";
+  return (
+    <div className={styles.chart}>
+      <div className={styles.bar}>
+        <label>
+          <span>State machine for</span>
+          <select
+            value={card.id}
+            onChange={(event) => lab.selection.select({ type: "node", id: event.target.value })}
+          >
+            {drawn.map((info) => (
+              <option key={info.id}>{info.id}</option>
+            ))}
+          </select>
+        </label>
+        <span>
+          is in{" "}
+          <strong>
+            {node && (stateName === "" ? "no state (crashed)" : modeName(chart, stateName))}
+          </strong>
+        </span>
+        <Button
+          small
+          onClick={() => {
+            lab.transport.pause();
+            setTrying(true);
+          }}
+        >
+          Test in isolation
+        </Button>
+        <LastTransition node={card.id} />
+        {node && <RunningTimers node={node} />}
+      </div>
+      <Diagram
+        key={card.kind}
+        text={chartText(chart)}
+        stateName={stateName}
+        name={`State machine, now in ${stateName === "" ? "no state" : modeName(chart, stateName)}`}
+      />
+      {trying && (
+        <Dialog title={`${card.id} in isolation`} from="wide" onClose={() => setTrying(false)}>
+          <Part fallback={<p className={styles.quiet}>Loading…</p>}>
+            <TryMachine node={card.id} chart={chart} />
+          </Part>
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+/** The timers that may make the next change. */
+function RunningTimers({ node }: { readonly node: NodeFrame }) {
+  const time = useRun((run) => run.time);
+  if (node.timers.length === 0) return null;
+  return (
+    <ul aria-label={`Running timers of ${node.id}`} className={styles.timers}>
+      {node.timers.map(({ label, set, due, waits }) => {
+        const left = Math.max(0, due - time);
+        return (
+          <li key={`${label} ${due}`}>
+            <span>{timerName(label)}</span>
+            <meter
+              min={0}
+              max={1}
+              value={left / Math.max(1, due - set)}
+              aria-label={`Time left on ${timerName(label)}`}
+            />
+            <span>{waits ? "held" : brief(Math.round(left / 1_000) * 1_000)}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** The latest change of state at or before the playhead. */
+function LastTransition({ node }: { readonly node: string }) {
+  const lab = useLab();
+  const rows = usePage((page) => page.shown.rows);
+  const event = useRun((run) => run.event);
+  const wording = useWording();
+  const last = useMemo(
+    () =>
+      rows.all.findLast(
+        (row) => row.id <= event && row.type === "stateName" && row.node === node,
+      ) ?? null,
+    [rows, event, node],
+  );
+  if (!last) return null;
+  return (
+    <button type="button" className={styles.last} onClick={() => void lab.transport.visit(last.id)}>
+      {`last change at ${seconds(last.time)}: ${last[wording] || last.label}`}
+    </button>
+  );
+}

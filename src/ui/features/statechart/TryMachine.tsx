@@ -1,0 +1,144 @@
+import { useActorRef, useSelector } from "@xstate/react";
+import { RotateCcw } from "lucide-react";
+import { use, useState } from "react";
+import { fromTransition, type ActorSystem, type ActorSystemInfo } from "xstate";
+import type { Chart } from "../../../worker/messages/manifest.ts";
+import { nodeAlone } from "../../../lessons/playground/load.ts";
+import type {
+  MachinePlayground,
+  Offer,
+  Reaction,
+  PlaygroundState,
+} from "../../../lessons/playground/playground.ts";
+import { useLab, usePage } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { chartText, modeName } from "./chart-text.ts";
+import { Diagram } from "./Diagram.tsx";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { Part } from "../../components/LazyBoundary.tsx";
+import styles from "./TryMachine.module.css";
+
+interface Tried {
+  readonly alone: MachinePlayground;
+  readonly trial: PlaygroundState;
+}
+
+type Hand = { readonly type: "begin" } | { readonly type: "press"; readonly offer: Offer };
+
+/** The node’s own program as an actor that a person drives. (XState sends it events of its own, such as its end.) */
+const tried = fromTransition<Tried, Hand, ActorSystem<ActorSystemInfo>, MachinePlayground>(
+  (now, event) => {
+    const { alone, trial } = now;
+    if (event.type === "begin") return { alone, trial: alone.begin() };
+    return event.type === "press" ? { alone, trial: alone.press(trial, event.offer) } : now;
+  },
+  ({ input }) => ({ alone: input, trial: input.begin() }),
+);
+
+interface TryMachineProps {
+  readonly node: string;
+  readonly chart: Chart;
+}
+
+/** A node’s machine alone, under the rules and knobs of the run: a person gives it messages, timers and requests. */
+export function TryMachine(props: TryMachineProps) {
+  const lab = useLab();
+  const lesson = usePage((page) => page.manifest?.scenario) ?? "";
+  const [fetched] = useState(() =>
+    nodeAlone(lesson, props.node, lab.page.getState().shown.settings),
+  );
+  return (
+    <Part fallback={<p className={styles.wait}>Loading…</p>}>
+      <Bench fetched={fetched} {...props} />
+    </Part>
+  );
+}
+
+const GROUPS: readonly { readonly by: Offer["by"]; readonly title: string }[] = [
+  { by: "timer", title: "Fire a timer" },
+  { by: "request", title: "Send a request" },
+  { by: "message", title: "Deliver a message" },
+];
+
+interface BenchProps extends TryMachineProps {
+  readonly fetched: Promise<MachinePlayground>;
+}
+
+function Bench({ fetched, node, chart }: BenchProps) {
+  const actor = useActorRef(tried, { input: use(fetched) });
+  const { stateName, knows, offers, reactions } = useSelector(
+    actor,
+    ({ context }) => context.trial,
+  );
+  const state = modeName(chart, stateName);
+  return (
+    <section aria-label={`State machine for ${node}, in isolation`} className={styles.trial}>
+      <div className={styles.bar}>
+        <span role="status">
+          {`${node} is in `}
+          <strong>{state}</strong>
+          {knows !== "" && ` · ${knows}`}
+        </span>
+        <Button small onClick={() => actor.send({ type: "begin" })}>
+          <RotateCcw aria-hidden="true" />
+          Restart
+        </Button>
+        <span>There’s no network and no other nodes. You choose each input.</span>
+      </div>
+      <div className={styles.bench}>
+        <div className={styles.chart}>
+          <Diagram
+            text={chartText(chart)}
+            stateName={stateName}
+            name={`State machine, now in ${state}`}
+          />
+        </div>
+        <ScrollRegion label="Inputs" className={styles.offers}>
+          {GROUPS.map(({ by, title }) => {
+            const these = offers.filter((offer) => offer.by === by);
+            if (these.length === 0) return null;
+            return (
+              <section key={by}>
+                <h3>{title}</h3>
+                {these.map((offer) => (
+                  <button
+                    key={`${offer.label} ${offer.about}`}
+                    type="button"
+                    onClick={() => actor.send({ type: "press", offer })}
+                  >
+                    {offer.label}
+                    {offer.about !== "" && <small>{offer.about}</small>}
+                  </button>
+                ))}
+              </section>
+            );
+          })}
+        </ScrollRegion>
+        <Reactions all={reactions} />
+      </div>
+    </section>
+  );
+}
+
+/** What the node has done so far, the latest first. */
+function Reactions({ all }: { readonly all: readonly Reaction[] }) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <ol aria-label="Outputs" reversed tabIndex={0} className={styles.reactions}>
+      {all.toReversed().map(({ cause, notes, effects }, i) => (
+        <li key={all.length - i}>
+          <strong>{cause}</strong>
+          {notes.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+          <ul>
+            {effects.length === 0 && notes.length === 0 && <li>no messages or disk writes</li>}
+            {effects.map((effect) => (
+              <li key={effect}>{effect}</li>
+            ))}
+          </ul>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,135 @@
+import { lazy } from "react";
+import type { VerdictFrame } from "../../../worker/messages/frame.ts";
+import type { InvariantInfo } from "../../../worker/messages/manifest.ts";
+import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
+import { MEASURES } from "../measures.ts";
+import { Button } from "../../components/Button.tsx";
+import { seconds } from "../times.ts";
+import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { Part } from "../../components/LazyBoundary.tsx";
+import { shortNumber, unitText } from "../overlays/Metrics.tsx";
+import { VERDICT_ICONS, verdictLabel } from "./status.ts";
+import styles from "./Verdicts.module.css";
+
+const RunLattice = lazy(() =>
+  import("../checker/RunLattice.tsx").then((file) => ({ default: file.RunLattice })),
+);
+
+/** What the system promises, whether it has kept it so far, and what proves that it has not. */
+export function Verdicts() {
+  const invariants = usePage((page) => page.manifest?.invariants) ?? [];
+  const recording = useRecording();
+  const verdicts = useRun((run) => run.verdicts);
+  return (
+    <ScrollRegion label="Checks" className={styles.verdicts}>
+      <p className={styles.quiet}>
+        {recording
+          ? "For a real system, only the responses that its clients received can be checked."
+          : "Every guarantee is checked after every step of the run."}
+      </p>
+      <ul>
+        {invariants.map((invariant) => (
+          <Verdict
+            key={invariant.id}
+            invariant={invariant}
+            verdict={verdicts.find((verdict) => verdict.id === invariant.id) ?? null}
+          />
+        ))}
+      </ul>
+      <Metrics />
+      <Part>
+        <RunLattice />
+      </Part>
+    </ScrollRegion>
+  );
+}
+
+interface VerdictProps {
+  readonly invariant: InvariantInfo;
+  readonly verdict: VerdictFrame | null;
+}
+
+function Verdict({ invariant, verdict }: VerdictProps) {
+  const lab = useLab();
+  const wording = useWording();
+  const level = usePage((page) => page.level);
+  const rows = usePage((page) => page.shown.rows);
+  const result = verdict?.result ?? { verdict: "unknown" as const };
+  const Icon = VERDICT_ICONS[result.verdict];
+  const guaranteed = verdict?.guaranteed ?? true;
+  const events = (result.events ?? []).slice(0, 8);
+  return (
+    <li data-verdict={result.verdict} data-promised={guaranteed}>
+      <h2>
+        <Icon aria-hidden="true" />
+        {invariant.title}
+        <span className={styles.word}>{verdictLabel(result.verdict, guaranteed)}</span>
+      </h2>
+      <p>
+        {invariant.eli5} {level === "expert" && <small>{invariant.source}</small>}
+      </p>
+      {!guaranteed && result.verdict !== "unknown" && (
+        <p className={styles.quiet}>
+          {result.verdict === "violated"
+            ? "The settings at the time didn’t guarantee this."
+            : "The system doesn’t guarantee this with the current settings."}
+        </p>
+      )}
+      {result[wording] !== undefined && <p className={styles.finding}>{result[wording]}</p>}
+      {events.length > 0 && (
+        <div role="group" aria-label="Evidence" className={styles.evidence}>
+          {events.map((event) => {
+            const row = rows.find(event);
+            return (
+              <Button
+                key={event}
+                small
+                title={row?.[wording] ?? "Show this event"}
+                onClick={() => void lab.transport.visit(event)}
+              >
+                {row ? `Show ${row.label} · ${seconds(row.time)}` : `Show event ${event}`}
+              </Button>
+            );
+          })}
+          {result.verdict === "violated" && (
+            <Button
+              small
+              look="plain"
+              onClick={() => lab.explanations.explainInvariant(invariant.id)}
+            >
+              Why?
+            </Button>
+          )}
+        </div>
+      )}
+    </li>
+  );
+}
+
+/** The lesson's own metrics, followed by the counters that every run has. */
+function Metrics() {
+  const metricValues = useRun((run) => run.metricValues);
+  const counters = useRun((run) => run.counters);
+  // A capture does not say how large its messages are as JSON.
+  const unknown = useRecording() && "bytes";
+  if (Object.keys(counters).length === 0) return null;
+  return (
+    <section aria-label="All metrics">
+      <h2>Metrics</h2>
+      <dl>
+        {metricValues.map(({ id, label, value, unit }) => (
+          <div key={id}>
+            <dt>{label}</dt>
+            <dd>{value === null ? "–" : shortNumber(value) + unitText(unit)}</dd>
+          </div>
+        ))}
+        {MEASURES.filter(({ label }) => label !== unknown).map(({ label, help, of }) => (
+          <div key={label} title={help}>
+            <dt>{label}</dt>
+            <dd>{of(counters)}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}

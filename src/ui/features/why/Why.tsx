@@ -1,0 +1,70 @@
+import { use } from "react";
+import type { Explanation, StoryStep, TellableCause } from "../../../worker/messages/searching.ts";
+import { useLab, useWording } from "../lab-context.ts";
+import { Button } from "../../components/Button.tsx";
+import { seconds } from "../times.ts";
+import styles from "./Why.module.css";
+
+interface WhyProps {
+  readonly explanation: Explanation;
+  /** Shows the moment of a fact. */
+  readonly onShow: (fact: StoryStep) => void;
+  /** Called when another run takes the stage. */
+  readonly onDone?: () => void;
+}
+
+/** Why a promise broke: its cause by name, the two things that break it, and the same run without the cause. */
+export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps) {
+  const lab = useLab();
+  const wording = useWording();
+  const [main, ...others] = causes;
+  const watch = async ({ script }: TellableCause): Promise<void> => {
+    const from = Math.max(0, (facts[0]?.at ?? 0) - BEFORE);
+    if (await lab.opening.open({ script, from: "start" })) return;
+    onDone?.();
+    await lab.transport.seek(from);
+    lab.transport.play();
+  };
+  return (
+    <div className={styles.why}>
+      <p className={styles.cause}>
+        {main
+          ? main[wording]
+          : "There’s no single cause. The guarantee is still violated if you remove any one fault."}
+      </p>
+      {facts.length > 0 && (
+        <ol>
+          {facts.map((fact) => (
+            <li key={fact.event}>
+              <button type="button" onClick={() => onShow(fact)}>
+                <time>{seconds(fact.at, 2)}</time>
+                <span>{fact[wording]}</span>
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+      {main && (
+        <Button look="act" onClick={() => void watch(main)}>
+          {main.type === "rule" ? "Replay with this rule on" : "Replay without this fault"}
+        </Button>
+      )}
+      {others.length > 0 && (
+        <p className={styles.others}>
+          {`The guarantee would also hold without ${others.length > 1 ? "any one of these" : "this"}: ${others.map((other) => other[wording]).join(" ")}`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** So long before the first fact the repaired run is shown, in simulated µs. */
+const BEFORE = 1_000_000;
+
+/** The same once it has been found out. */
+export function AskedWhy({
+  asked,
+  ...rest
+}: Omit<WhyProps, "explanation"> & { readonly asked: Promise<Explanation> }) {
+  return <Why explanation={use(asked)} {...rest} />;
+}

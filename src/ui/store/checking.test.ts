@@ -1,0 +1,88 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import type { CheckerReply, CheckerRequest, Understood } from "../../worker/messages/checking.ts";
+import { HistoryCheck } from "./checking.ts";
+import type { WorkerLike } from "./port.ts";
+
+const UNDERSTOOD: Understood = {
+  format: "Jepsen log",
+  operations: 3,
+  processes: 2,
+  model: "register",
+  note: "Taken as a register.",
+  models: [],
+  questions: ["linearizable"],
+};
+
+describe("checking a history", () => {
+  beforeEach(() => void vi.useFakeTimers());
+  afterEach(() => void vi.useRealTimers());
+
+  function setUp() {
+    const asked: CheckerRequest[] = [];
+    const workers: WorkerLike[] = [];
+    let ended = 0;
+    const check = new HistoryCheck(() => {
+      const worker: WorkerLike = {
+        onmessage: null,
+        onerror: null,
+        onmessageerror: null,
+        postMessage: (message) => void asked.push(message as CheckerRequest),
+        terminate: () => void (ended += 1),
+      };
+      workers.push(worker);
+      return worker;
+    });
+    const emit = (reply: CheckerReply): void =>
+      workers.at(-1)?.onmessage?.({ data: reply } as MessageEvent);
+    return { check, asked, emit, now: () => check.state.getState(), ended: () => ended };
+  }
+
+  test("a text is read when the hand rests, once", () => {
+    const { check, asked, emit, now } = setUp();
+    check.write("a");
+    check.write("ab");
+    vi.advanceTimersByTime(250);
+    expect(asked).toEqual([{ type: "read", text: "ab", reading: {} }]);
+    emit({ type: "read", ...UNDERSTOOD });
+    expect(now()).toMatchObject({ busy: null, understood: { format: "Jepsen log" } });
+  });
+
+  test("what is refused keeps the text, and says why", () => {
+    const { check, emit, now } = setUp();
+    check.write("dear diary");
+    vi.advanceTimersByTime(250);
+    emit({ type: "refused", line: 1, sentence: "this is no history" });
+    expect(now()).toMatchObject({
+      text: "dear diary",
+      busy: null,
+      refusal: { line: 1, sentence: "this is no history" },
+    });
+  });
+
+  test("stopping ends the worker, and the next judging has another", () => {
+    const { check, asked, emit, now, ended } = setUp();
+    check.write("a");
+    vi.advanceTimersByTime(250);
+    emit({ type: "read", ...UNDERSTOOD });
+    check.check();
+    emit({ type: "progress", placed: 1, of: 3 });
+    expect(now()).toMatchObject({ busy: "judging", progress: { placed: 1, of: 3 } });
+    const before = ended();
+    check.stop();
+    expect(ended()).toBe(before + 1);
+    expect(now()).toMatchObject({ busy: null, stopped: true, result: null });
+    check.check();
+    expect(asked.at(-1)).toMatchObject({ type: "check", text: "a" });
+  });
+
+  test("a file that is too large is not read, and what was there stays", async () => {
+    const { check, now } = setUp();
+    check.write("mine");
+    const file = { name: "huge.log", size: 60_000_000 } as File;
+    await check.open(file);
+    expect(now().text).toBe("mine");
+    expect(now().refusal?.sentence).toBe(
+      "huge.log is 60 MB, which is over the 50 MB limit for histories.",
+    );
+  });
+});

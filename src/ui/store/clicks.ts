@@ -1,0 +1,47 @@
+/** What a plain click on a node or a link does in the lab. */
+import { nextRequest } from "../../worker/messages/click-request.ts";
+import { linked, type Manifest } from "../../worker/messages/manifest.ts";
+import type { Run } from "./run.ts";
+import { isCut } from "./scripts.ts";
+import type { Target } from "./target.ts";
+
+export interface ClickAction {
+  /** Completes “Click to …”. */
+  readonly description: string;
+  /** The script line that does it. */
+  readonly line: string;
+}
+
+/**
+ * Returns what a click on the target does, or null if it only selects.
+ *
+ * @param overTcp whether links stall instead of dropping messages.
+ */
+export function clickAction(
+  target: Target,
+  run: Run,
+  manifest: Manifest,
+  overTcp: boolean,
+): ClickAction | null {
+  if (target.type === "node") return nodeAction(target.id, run, manifest);
+  if (target.type !== "link") return null;
+  const { from, to } = target;
+  const directions = [[from, to] as const, [to, from] as const].filter(([a, b]) =>
+    linked(manifest, a, b),
+  );
+  const name = directions.length === 1 ? directions[0]!.join(">") : `${from}-${to}`;
+  // A link that is cut in only one direction already looks broken, so a click heals it.
+  const isBroken = directions.some(([a, b]) => isCut(run, a, b));
+  const verb = isBroken ? "heal" : overTcp ? "stall" : "cut";
+  return { description: `${verb} ${from}–${to}`, line: `${verb} ${name}` };
+}
+
+function nodeAction(id: string, run: Run, { nodes, lab }: Manifest): ClickAction {
+  const status = run.nodes.get(id)?.status;
+  const isClient = nodes.some((node) => node.id === id && node.kind === "client");
+  const request = status === "up" && isClient && lab ? nextRequest(run, lab, id) : null;
+  if (request !== null)
+    return { description: `send “${request}”`, line: `client ${id} ${request}` };
+  const verb = status === "crashed" ? "restart" : status === "paused" ? "resume" : "crash";
+  return { description: `${verb} ${id}`, line: `${verb} ${id}` };
+}

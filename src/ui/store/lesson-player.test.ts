@@ -1,0 +1,178 @@
+import { beforeEach, expect, test, vi } from "vitest";
+import type { Beat, LessonScene, SceneLesson } from "../../lessons/catalog/lesson-scenes.ts";
+import type { Frame } from "../../worker/messages/frame.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
+import type { Numbered, Reply, Request } from "../../worker/messages/index.ts";
+import { wayToScenes } from "./routes.ts";
+import type { Lab } from "./lab.ts";
+import type { WorkerLike } from "./port.ts";
+import { readingOf } from "./lesson-player.ts";
+import { bareLab } from "./testing/bare-lab.ts";
+
+const S = 1_000_000;
+const OWN = "scenario split-brain\nseed 1\n";
+const OTHER = "scenario primary-backup\nseed 2\n";
+
+const beat = (caption: string, to: number, run: Beat["run"] = null): Beat => ({
+  type: "beat",
+  caption,
+  run,
+  moves: [{ to: { at: to }, pace: null }],
+  light: null,
+  figures: null,
+  texts: {},
+});
+const scene = (title: string, parts: LessonScene["parts"]): LessonScene => ({
+  title,
+  script: OWN,
+  opens: S,
+  pace: 0.1,
+  stage: null,
+  rings: [],
+  figures: [],
+  shows: null,
+  parts,
+  turn: null,
+});
+const turn: LessonScene["turn"] = {
+  ...{ title: "Cut it", task: "", done: "", script: OWN, tools: ["cut"], goals: [], where: [] },
+  ...{ never: [], until: null, ends: 12 * S, acts: 3 * S, pace: null, solution: [] },
+};
+const lesson: SceneLesson = {
+  title: "Split brain",
+  question: "",
+  scenes: [
+    scene("Two runs", [
+      beat("With it.", 2 * S),
+      beat("Without it.", 3 * S, { script: OTHER, opens: 1.5 * S }),
+      { type: "question", ask: "?", text: "", answers: [] },
+      beat("And on.", 4 * S),
+    ]),
+    { ...scene("One run", [beat("Again with it.", 2 * S)]), turn },
+  ],
+  remember: "",
+  exam: [],
+  lecture: null,
+  playList: [],
+};
+
+vi.mock("../../lessons/catalog/lesson-scenes.ts", () => ({
+  scenesOf: (id: string) => (id === "split-brain" ? () => Promise.resolve(lesson) : null),
+}));
+
+/** A worker that only knows which script is open, and where its playhead is. */
+class Bench implements WorkerLike {
+  onmessage: WorkerLike["onmessage"] = null;
+  onerror: WorkerLike["onerror"] = null;
+  onmessageerror: WorkerLike["onmessageerror"] = null;
+  readonly lab: Lab;
+  #script = "";
+  #time = 0;
+
+  constructor() {
+    this.lab = bareLab(this);
+  }
+
+  /** Which run stands on the stage, and where, in simulated s. */
+  get stands(): readonly [string, number] {
+    return [this.#script, this.#time / S];
+  }
+
+  postMessage(message: unknown): void {
+    const request = message as Numbered<Request>;
+    if (request.type === "seek") this.#time = request.to;
+    if (request.type === "open") {
+      this.#script = request.script;
+      this.#time = 0;
+    }
+    const frame = { time: this.#time, nodes: [], packets: [], landed: [], undo: {} };
+    const scenario = /scenario (\S+)/.exec(this.#script)?.[1];
+    const reply = {
+      type: request.type === "open" ? "opened" : "frame",
+      frame: frame as unknown as Frame,
+      manifest: { scenario, nodes: [], pace: 1 } as unknown as Manifest,
+      script: this.#script,
+      until: null,
+      notice: null,
+      request: request.request,
+    } as unknown as Numbered<Reply>;
+    queueMicrotask(() => this.onmessage?.({ data: reply } as MessageEvent));
+  }
+
+  terminate(): void {}
+}
+
+let bench: Bench;
+
+async function enter(at: string | null): Promise<void> {
+  await bench.lab.opening.open({
+    address: at === null ? "#/split-brain" : `#/split-brain?scene=${at}`,
+  });
+  await readingOf(bench.lab).enter("split-brain", at);
+}
+
+beforeEach(() => {
+  bench = new Bench();
+});
+
+test("a beat with a run of its own opens it, forwards, backwards and again", async () => {
+  await enter(null);
+  const reading = readingOf(bench.lab);
+  expect(bench.stands).toEqual([OWN, 2]);
+  await reading.next();
+  expect(bench.stands).toEqual([OTHER, 3]);
+  await reading.back();
+  expect(bench.stands).toEqual([OWN, 2]);
+  await reading.next();
+  await reading.again();
+  expect(bench.stands).toEqual([OTHER, 3]);
+  await reading.goTo(1);
+  expect(bench.stands).toEqual([OWN, 2]);
+  await reading.back();
+  expect(bench.stands).toEqual([OTHER, 4]);
+});
+
+test("a link to a beat opens the run that it plays", async () => {
+  await enter("1.2");
+  expect(bench.stands).toEqual([OTHER, 3]);
+  await enter("1.3");
+  expect(bench.stands).toEqual([OTHER, 4]);
+  await enter("1.1");
+  expect(bench.stands).toEqual([OWN, 2]);
+});
+
+test("the way back from another lesson's laboratory leads to the beat that was left", async () => {
+  const { lab } = bench;
+  const page = () => lab.page.getState();
+  await enter("1.2");
+  expect(page().lesson).toBe("split-brain");
+  await lab.opening.open({ laboratory: true });
+  expect(page().lesson).toBe("primary-backup");
+  expect(lab.opening.address).toBe("#/primary-backup/lab");
+  await lab.transport.seek(9 * S);
+  expect(wayToScenes(page().lesson, page().left)).toBe("#/split-brain?scene=1.2");
+  await enter("1.2");
+  expect(page().lesson).toBe("split-brain");
+  expect(bench.stands).toEqual([OTHER, 3]);
+});
+
+test("opening another lesson in the laboratory leaves the scenes", async () => {
+  const { lab } = bench;
+  await enter("1.2");
+  await lab.opening.open({ laboratory: true });
+  await lab.opening.open({ lesson: "gossip" });
+  const { lesson: open, left } = lab.page.getState();
+  expect(wayToScenes(open, left)).toBeNull();
+});
+
+test("in one’s own turn the run is slow while there is something to do, and does not keep one waiting", async () => {
+  const { lab } = bench;
+  await enter("2.1");
+  await readingOf(lab).takeTurn();
+  const speeds: number[] = [];
+  for (const at of [2, 3.5, 4.5]) {
+    await lab.transport.seek(at * S);
+    speeds.push(lab.page.getState().speed);
+  }
+  expect(speeds).toEqual([0.25, 0.25, 1]);
+});

@@ -1,0 +1,140 @@
+/** Ready-made ways to part a network, for any lesson: made from its nodes, its links and who leads now. Pure. */
+import type { Manifest } from "../../worker/messages/manifest.ts";
+import type { Run } from "./run.ts";
+import { partitionLine } from "./scripts.ts";
+
+/** A named way to part the network. */
+export interface Split {
+  readonly id: string;
+  readonly label: string;
+  readonly help: string;
+  /** Lines that do it; they heal first where something is cut, so that the name says all. */
+  readonly script: string;
+}
+
+/** More lines than this would flood the script. */
+const MAX_CUTS = 200;
+
+/** The node that leads: one with a crown or in the leader's colour; null where nobody does. */
+export function leaderOf(run: Run): string | null {
+  const up = [...run.nodes.values()].filter((node) => node.status !== "crashed");
+  const leader = up.find(({ view }) => view.isLeader === true || view.tone === "leader");
+  return leader?.id ?? null;
+}
+
+/**
+ * The splits that this network allows.
+ * @param centre the node that some of them are about; the leader, or the first server, when it is null.
+ * @param other the node that cannot hear the centre in “all but one”; the next server when it is null.
+ */
+export function splitsOf(
+  manifest: Manifest,
+  run: Run,
+  center: string | null,
+  other: string | null,
+): readonly Split[] {
+  const all = manifest.nodes.map((node) => node.id);
+  const servers = manifest.nodes.filter((node) => node.kind !== "client").map((node) => node.id);
+  const hub = center ?? leaderOf(run) ?? servers[0];
+  if (hub === undefined || all.length < 2) return [];
+  const has = directions(manifest);
+  const linked = (a: string, b: string): boolean => has(a, b) || has(b, a);
+  const cutPair = (a: string, b: string): string | null => {
+    if (has(a, b) && has(b, a)) return `cut ${a}-${b}`;
+    if (has(a, b)) return `cut ${a}>${b}`;
+    return has(b, a) ? `cut ${b}>${a}` : null;
+  };
+  const pick =
+    other !== null && other !== hub && linked(hub, other)
+      ? other
+      : [...servers, ...all].find((id) => id !== hub && linked(hub, id));
+  const [left, right] = halves(manifest);
+  const bridge = servers.includes(hub) ? hub : servers[0];
+  const without = (side: readonly string[]): string[] => side.filter((id) => id !== bridge);
+
+  const broken = run.network.cut.length > 0 || run.network.partition !== null;
+  const split = (id: string, label: string, help: string, lines: string | null): Split | null =>
+    lines === null ? null : { id, label, help, script: broken ? `heal; ${lines}` : lines };
+
+  const found: (Split | null)[] = [
+    split(
+      "isolate",
+      `Isolate ${hub}`,
+      `${hub} can’t send or receive any messages.`,
+      partitionLine([[hub], all.filter((id) => id !== hub)]),
+    ),
+    split(
+      "split-brain",
+      "Split brain",
+      "Splits the network in half, with any clients divided between the two sides.",
+      partitionLine([left, right]),
+    ),
+    split(
+      "bridge",
+      `Bridged by ${bridge}`,
+      `Splits the network in half, but ${bridge} can still reach both sides.`,
+      servers.length < 3 ? null : partitionLine([without(left), without(right)]),
+    ),
+    split(
+      "ring",
+      "Ring topology",
+      "Each server can reach only its two neighbors.",
+      servers.length < 4 || servers.length > MAX_CUTS ? null : cuts(ringCuts(servers, cutPair)),
+    ),
+    pick === undefined
+      ? null
+      : split(
+          "all-but-one",
+          `Cut ${hub}–${pick}`,
+          `Cuts only the link between ${hub} and ${pick}.`,
+          cuts([cutPair(hub, pick)]),
+        ),
+    split(
+      "deaf",
+      `${hub} can’t receive`,
+      `${hub} can still send messages, but every message to it is lost.`,
+      cuts(all.filter((id) => has(id, hub)).map((id) => `cut ${id}>${hub}`)),
+    ),
+  ];
+  return found.filter((candidate) => candidate !== null);
+}
+
+/** Whether a direction exists, asked many times. */
+function directions({ links }: Manifest): (from: string, to: string) => boolean {
+  if (links === "all") return (from, to) => from !== to;
+  const listed = new Set(links.map(({ from, to }) => `${from}>${to}`));
+  return (from, to) => listed.has(`${from}>${to}`);
+}
+
+function cuts(lines: readonly (string | null)[]): string | null {
+  const real = lines.filter((line) => line !== null);
+  return real.length === 0 || real.length > MAX_CUTS ? null : real.join("; ");
+}
+
+function ringCuts(
+  servers: readonly string[],
+  cutPair: (a: string, b: string) => string | null,
+): (string | null)[] {
+  const lines: (string | null)[] = [];
+  servers.forEach((a, i) => {
+    servers.forEach((b, k) => {
+      const neighbors = k === i + 1 || (i === 0 && k === servers.length - 1);
+      if (k > i && !neighbors) lines.push(cutPair(a, b));
+    });
+  });
+  return lines;
+}
+
+/** Servers from left to right in two halves, the smaller one first; clients in turn on either side. */
+function halves(manifest: Manifest): [string[], string[]] {
+  const across = [...manifest.nodes].sort((a, b) => a.place.x - b.place.x);
+  const servers = across.filter((node) => node.kind !== "client");
+  const clients = across.filter((node) => node.kind === "client");
+  const middle = Math.floor(servers.length / 2);
+  const clientsLeft = Math.ceil(clients.length / 2);
+  const chosen = new Set(
+    [...servers.slice(0, middle), ...clients.slice(0, clientsLeft)].map((node) => node.id),
+  );
+  const ids = manifest.nodes.map((node) => node.id);
+  return [ids.filter((id) => chosen.has(id)), ids.filter((id) => !chosen.has(id))];
+}

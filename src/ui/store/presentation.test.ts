@@ -1,0 +1,39 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { readAddress } from "./routes.ts";
+import type { Beside } from "./slices/comparison.ts";
+import { MAX_CAPTION_LENGTH, MAX_CAPTIONS } from "./presentation.ts";
+import { LEVELS } from "../../worker/messages/level.ts";
+import { readPresentation, withPresentation } from "./presentation.ts";
+
+test("a link carries a presentation, whatever its captions say", () => {
+  const text = fc.string({ minLength: 1 });
+  const beside = fc.constantFrom<Beside>(
+    { changes: { parameters: { share: "51%" } } },
+    { changes: { rules: { "pre-vote": false } } },
+    { changes: { seed: 8 } },
+    { changes: { scenario: "raft-reads" } },
+    { packed: "ab_-9" },
+  );
+  const presentation = fc.record({
+    present: fc.boolean(),
+    level: fc.option(fc.constantFrom(...LEVELS)),
+    playList: fc.boolean(),
+    compared: fc.option(fc.record({ beside, left: text, right: text })),
+    captions: fc.dictionary(fc.constantFrom("2.3", "6000000"), text),
+  });
+  fc.assert(
+    fc.property(presentation, (given) => {
+      const { hash } = new URL(withPresentation("#/cap?run=abc", given), "http://localhost");
+      expect(readPresentation(hash)).toEqual(given);
+      expect(readAddress(hash)).toEqual(readAddress("#/cap?run=abc"));
+    }),
+  );
+});
+
+test("what a stranger's link carries is bounded, and is never a line of script", () => {
+  const many = Array.from({ length: 500 }, (_, i) => `caption.${i}=${"x".repeat(999)}`);
+  const read = readPresentation(`#/cap?level=x&beside=set:mode:AP%0Auntil+9s&${many.join("&")}`);
+  expect(read).toMatchObject({ level: null, compared: null });
+  expect(Object.values(read.captions).join("")).toHaveLength(MAX_CAPTIONS * MAX_CAPTION_LENGTH);
+});

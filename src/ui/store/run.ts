@@ -1,0 +1,141 @@
+import type {
+  BreakReasonFrame,
+  Caption,
+  PacketFrame,
+  Frame,
+  BranchFrame,
+  NetworkFrame,
+  NodeFrame,
+  VerdictFrame,
+} from "../../worker/messages/frame.ts";
+import { Rows } from "./rows.ts";
+
+/** A message that was lost, kept a moment so that one sees it die where it was lost. */
+export interface DroppedMessage {
+  readonly packet: PacketFrame;
+  readonly reason: string;
+  readonly at: number;
+  /** Simulated µs of the loss. */
+  readonly time: number;
+  /** Wall ms when the page learned of it. */
+  readonly seen: number;
+}
+
+/** The run at the playhead, whole: what the frames add up to. */
+export interface Run {
+  readonly number: number;
+  /** Simulated µs. */
+  readonly time: number;
+  readonly step: number;
+  readonly event: number;
+  readonly end: number;
+  readonly hash: string;
+  readonly nodes: ReadonlyMap<string, NodeFrame>;
+  readonly packets: ReadonlyMap<number, PacketFrame>;
+  readonly dropped: readonly DroppedMessage[];
+  readonly network: NetworkFrame;
+  readonly settings: NonNullable<Frame["settings"]>;
+  readonly metricValues: NonNullable<Frame["metricValues"]>;
+  readonly figures: NonNullable<Frame["figures"]>;
+  readonly verdicts: readonly VerdictFrame[];
+  readonly caption: Caption | null;
+  readonly rows: Rows;
+  readonly revision: number;
+  readonly branches: readonly BranchFrame[];
+  readonly undo: Frame["undo"];
+  readonly breakReason: BreakReasonFrame | null;
+  readonly counters: Readonly<Record<string, number>>;
+}
+
+/** How long a lost message stays to be seen, in wall ms. */
+const MOURNING = 1_400;
+
+/** A run of which nothing is known yet. */
+export function emptyRun(): Run {
+  return {
+    number: 0,
+    time: 0,
+    step: 0,
+    event: 0,
+    end: 0,
+    hash: "",
+    nodes: new Map(),
+    packets: new Map(),
+    dropped: [],
+    network: {
+      cut: [],
+      held: [],
+      holdAll: false,
+      holdTimers: false,
+      partition: null,
+      conditions: [],
+    },
+    settings: { parameters: {}, rules: {} },
+    metricValues: [],
+    figures: {},
+    verdicts: [],
+    caption: null,
+    rows: new Rows(),
+    revision: 0,
+    branches: [],
+    undo: { undo: null, redo: null },
+    breakReason: null,
+    counters: {},
+  };
+}
+
+/** The run after a frame. Parts that the frame leaves alone stay the very same objects. */
+export function fold(run: Run, frame: Frame, wall: number): Run {
+  if (frame.rows) run.rows.replace(frame.rows.from, frame.rows.added);
+  return {
+    number: frame.number,
+    time: frame.time,
+    step: frame.step,
+    event: frame.event,
+    end: frame.end,
+    hash: frame.hash,
+    nodes: nodesAfter(run, frame),
+    ...packetsAfter(run, frame, wall),
+    network: frame.network ?? run.network,
+    settings: frame.settings ?? run.settings,
+    metricValues: frame.metricValues ?? run.metricValues,
+    figures: frame.figures ?? run.figures,
+    verdicts: frame.verdicts ?? run.verdicts,
+    caption: frame.caption ?? (frame.whole ? null : run.caption),
+    rows: run.rows,
+    revision: run.rows.revision,
+    branches: frame.branches ?? run.branches,
+    undo: frame.undo,
+    breakReason: frame.breakReason,
+    counters: frame.counters,
+  };
+}
+
+function nodesAfter(run: Run, frame: Frame): Run["nodes"] {
+  if (frame.nodes.length === 0 && !frame.whole) return run.nodes;
+  const nodes = new Map(frame.whole ? [] : run.nodes);
+  for (const node of frame.nodes) nodes.set(node.id, node);
+  return nodes;
+}
+
+function packetsAfter(run: Run, frame: Frame, wall: number): Pick<Run, "packets" | "dropped"> {
+  const kept = frame.whole ? [] : run.dropped.filter((message) => wall - message.seen < MOURNING);
+  const same = kept.length === run.dropped.length ? run.dropped : kept;
+  if (!frame.whole && frame.packets.length === 0 && frame.landed.length === 0) {
+    return { packets: run.packets, dropped: same };
+  }
+  const packets = new Map(frame.whole ? [] : run.packets);
+  for (const packet of frame.packets) packets.set(packet.id, packet);
+  const dropped = [...kept];
+  for (const landing of frame.landed) {
+    const packet = packets.get(landing.id);
+    packets.delete(landing.id);
+    if (packet && landing.lost) {
+      const { reason, at } = landing.lost;
+      dropped.push({ packet, reason, at, time: landing.time, seen: wall });
+    }
+  }
+  return { packets, dropped: dropped.length === 0 ? NONE : dropped };
+}
+
+const NONE: readonly DroppedMessage[] = [];

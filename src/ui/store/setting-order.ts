@@ -1,0 +1,28 @@
+/** The order in which the page lists a setting's values. A scenario lists its default first, wherever that belongs numerically. */
+import type { Manifest } from "../../worker/messages/manifest.ts";
+
+type Values = Manifest["parameters"][number]["values"];
+
+const UNITS: Readonly<Record<string, number>> = { "": 1, "%": 1, ms: 0.001, s: 1 };
+/** Words that belong below every number. Any other word (`all`, `unlimited`) follows the numbers. */
+const LOWEST: ReadonlySet<string> = new Set(["off", "none", "small"]);
+
+/** Levels of traffic, in ascending order. */
+const TRAFFIC = ["off", "light", "on", "busy", "rush"];
+
+/** Sorts numbers and levels of traffic in ascending order. Any other list keeps its order. */
+export function inDisplayOrder(values: Values): Values {
+  if (values.every(({ value }) => TRAFFIC.includes(value)))
+    return values.toSorted((a, b) => TRAFFIC.indexOf(a.value) - TRAFFIC.indexOf(b.value));
+  const ranked = values.map((choice) => ({ choice, rank: rankOf(choice.value) }));
+  if (ranked.filter(({ rank }) => Number.isFinite(rank)).length < 2) return values;
+  return ranked
+    .toSorted((a, b) => (a.rank === b.rank ? 0 : a.rank - b.rank))
+    .map(({ choice }) => choice);
+}
+
+function rankOf(value: string): number {
+  const [, digits, unit = ""] = /^(\d+(?:\.\d+)?)(%|ms|s)?$/.exec(value) ?? [];
+  if (digits !== undefined) return Number(digits) * UNITS[unit]!;
+  return LOWEST.has(value) ? -Infinity : Infinity;
+}

@@ -1,0 +1,21 @@
+import type { AttemptStatus } from "../../../worker/messages/frame.ts";
+
+/** A learner's attempt to violate an invariant while one rule is off. */
+export interface ChallengeAttempt {
+  readonly lesson: string;
+  /** The rule that is off. */
+  readonly rule: string;
+  /** How many hints the learner has requested. */
+  readonly hints: number;
+  readonly standing: AttemptStatus | null;
+}
+
+/** The lab's challenges. */
+export interface ChallengeSlice {
+  /** The attempt that is under way. Its card appears below the canvas. */
+  readonly attempt: ChallengeAttempt | null;
+}
+
+export function initialChallenge(): ChallengeSlice {
+  return { attempt: null };
+}

@@ -1,0 +1,25 @@
+import type { ScriptChanges } from "../../../worker/messages/index.ts";
+
+/** The second run of a comparison: another branch, a branch packed into a link, or the same script with other settings. */
+export type Beside =
+  | { readonly branch: number }
+  | { readonly packed: string }
+  | { readonly changes: ScriptChanges };
+
+/** Two runs side by side. */
+export interface Compared {
+  readonly beside: Beside;
+  /** The labels of the two runs, such as `CP` and `AP`. */
+  readonly left: string;
+  readonly right: string;
+}
+
+/** The side-by-side view. */
+export interface ComparisonSlice {
+  /** The current comparison, or null if only one run is shown. */
+  readonly compared: Compared | null;
+}
+
+export function initialComparison(): ComparisonSlice {
+  return { compared: null };
+}

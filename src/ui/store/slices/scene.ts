@@ -1,0 +1,28 @@
+import type { LessonScene, Light } from "../../../lessons/catalog/lesson-scenes.ts";
+
+/** How the canvas shows a lesson's scene. */
+export interface Staged {
+  readonly places: LessonScene["stage"];
+  /** The links that messages use in this run, such as `c1>n1`. A client is drawn with only these links. */
+  readonly ways: ReadonlySet<string>;
+  readonly light: Light | null;
+  readonly rings: LessonScene["rings"];
+  /** The scene's start and end, in simulated µs. */
+  readonly span: { readonly from: number; readonly to: number };
+  /** The start of the current beat in simulated µs, or null during an exercise. */
+  readonly since: number | null;
+  /** The names of the figures beside the text. */
+  readonly figures: readonly string[];
+  /** The name of the figure that replaces the canvas, if there is one. */
+  readonly shows: string | null;
+}
+
+/** The lesson scene on the canvas. */
+export interface SceneSlice {
+  /** The current scene, or null in the lab. */
+  readonly staged: Staged | null;
+}
+
+export function initialScene(): SceneSlice {
+  return { staged: null };
+}

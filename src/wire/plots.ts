@@ -1,2 +1,0 @@
-/** Curves, as meters give them. */
-export type { Axis, Plot, Series } from "../sdk/view/plot.ts";

@@ -1,0 +1,199 @@
+/** The judge's side of the page: requests in, replies out; what runs it (a worker, a test) does not matter. */
+import { CHECKERS, usualQuestion } from "../checker/offline/check.ts";
+import type { Checker } from "../checker/offline/checker.ts";
+import { excerptOf, quotesOf } from "../checker/excerpt.ts";
+import { historyOf } from "../checker/formats/client-operations.ts";
+import { HistoryError } from "../checker/history-error.ts";
+import { latticeOf, OBJECT_LATTICE, TRANSACTION_LATTICE } from "../checker/offline/lattice.ts";
+import { fitModel, modelThatFits } from "../checker/models/for-history.ts";
+import { MODELS } from "../checker/models/index.ts";
+import type { AnyModel } from "../checker/models/model.ts";
+import type { History } from "../checker/operation.ts";
+import type { ParseOptions } from "../checker/parse-options.ts";
+import { reportOf } from "../checker/report/page.ts";
+import { suggestionFor } from "../checker/offline/suggestion.ts";
+import { DEFAULT_BUDGET, type Budget, type Consistency } from "../checker/verdict.ts";
+import { readHistoryOrRecording } from "../recordings/history.ts";
+import type {
+  CheckerReply,
+  CheckerRequest,
+  HistoryStatus,
+  LatticeResult,
+  Understood,
+} from "./messages/checking.ts";
+
+/** A run that plays is judged again and again: each question gets so many states. */
+const LIVE: Budget = { states: 200_000 };
+/** Beside the question that was asked, each of the others gets so many. */
+const BESIDE: Budget = { states: 2_000_000 };
+/** And so many wall ms: what a state costs grows with the number of processes. */
+const BESIDE_MS = 2_000;
+
+const NODES = [...OBJECT_LATTICE, ...TRANSACTION_LATTICE];
+
+/** @param send is given every reply, in order. @param now wall ms. */
+export function answer(
+  request: CheckerRequest,
+  send: (reply: CheckerReply) => void,
+  now: () => number,
+): void {
+  try {
+    switch (request.type) {
+      case "lattice":
+        return send({
+          type: "standing",
+          ...standingOf(historyOf(request.operations), request.model),
+        });
+      case "read":
+        return send({ type: "read", ...understand(request.text, request.reading) });
+      case "check":
+        return check(request, send, now);
+      default:
+        request satisfies never;
+    }
+  } catch (error) {
+    send(refusal(error));
+  }
+}
+
+function standingOf(history: History, named = ""): HistoryStatus {
+  const model = named === "none" ? null : modelThatFits({ ...history, model: named });
+  const lattice = model
+    ? checked(history, model, LIVE, familyOf(usualQuestion(model), askable(history, model)))
+    : [];
+  const completed = history.operations.filter((op) => op.returned !== null).length;
+  return { lattice, excerpt: excerptOf(history, verdictsOf(lattice)), completed };
+}
+
+function understand(text: string, reading: ParseOptions): Understood {
+  const { history, format, model, note, remark } = readAs(text, reading);
+  const functions = new Set(history.operations.map((op) => op.f));
+  const usual = usualQuestion(model);
+  const questions = askable(history, model).map(({ consistency }) => consistency);
+  return {
+    format,
+    operations: history.operations.length,
+    processes: new Set(history.operations.map((op) => op.process)).size,
+    model: model.id,
+    note: `${note} ${remark}`.trim(),
+    models: MODELS.filter((candidate) =>
+      [...functions].every((f) => candidate.functions.includes(f)),
+    ).map(({ id, title, help }) => ({ id, title: title, help: help })),
+    questions: [
+      ...questions.filter((question) => question === usual),
+      ...questions.filter((question) => question !== usual),
+    ],
+  };
+}
+
+function check(
+  { text, reading, consistency }: Extract<CheckerRequest, { type: "check" }>,
+  send: (reply: CheckerReply) => void,
+  now: () => number,
+): void {
+  const read = readAs(text, reading);
+  const { history, model } = read;
+  const began = now();
+  const questions = askable(history, model);
+  const asked = consistency ?? usualQuestion(model);
+  const checker = questions.find((question) => question.consistency === asked);
+  if (!checker) throw new HistoryError(0, pointless(asked, history, model));
+  const budget: Budget = {
+    ...DEFAULT_BUDGET,
+    progress: (placed, of) => send({ type: "progress", placed, of }),
+  };
+  const verdict = checker.check(history, model, budget);
+  const took = now() - began;
+  send({
+    type: "verdict",
+    verdict,
+    excerpt: excerptOf(history, [verdict]),
+    quotes: quotesOf(history, verdict, text),
+    suggestion: suggestionFor(history, model, verdict, BESIDE),
+    report: reportOf(read, reading, verdict, text),
+    took,
+  });
+  const known: Checker = { ...checker, check: () => verdict };
+  const lattice = checked(
+    history,
+    model,
+    BESIDE,
+    familyOf(asked, questions).map((other) =>
+      other === checker ? known : withDeadline(other, now),
+    ),
+  ).map((result) => (result.consistency === verdict.consistency ? { ...result, verdict } : result));
+  send({
+    type: "lattice",
+    lattice,
+    excerpt: excerptOf(history, [verdict, ...verdictsOf(lattice)]),
+  });
+}
+
+function withDeadline(checker: Checker, now: () => number): Checker {
+  return {
+    ...checker,
+    check(history, model, budget) {
+      const end = now() + BESIDE_MS;
+      return checker.check(history, model, { ...budget, stop: () => now() > end });
+    },
+  };
+}
+
+function checked(
+  history: History,
+  model: AnyModel,
+  budget: Budget,
+  checkers: readonly Checker[],
+): readonly LatticeResult[] {
+  return latticeOf(history, model, budget, checkers).map(({ consistency, answer, verdict }) => ({
+    ...NODES.find((node) => node.consistency === consistency)!,
+    answer,
+    verdict,
+  }));
+}
+
+/** A bank can be asked as an object and as transactions; a picture shows one of the two lattices. */
+function familyOf(asked: Consistency, checkers: readonly Checker[]): readonly Checker[] {
+  return checkers.filter(({ consistency }) => isIsolation(consistency) === isIsolation(asked));
+}
+
+function isIsolation(consistency: Consistency): boolean {
+  return TRANSACTION_LATTICE.some((node) => node.consistency === consistency);
+}
+
+function verdictsOf(lattice: readonly LatticeResult[]) {
+  return lattice.flatMap(({ verdict }) => verdict ?? []);
+}
+
+/** @throws HistoryError */
+function readAs(text: string, reading: ParseOptions) {
+  const read = readHistoryOrRecording(text, reading);
+  fitModel(read.history, read.model);
+  return read;
+}
+
+function askable(history: History, model: AnyModel): readonly Checker[] {
+  // Transactions have names of their own for the order of everything.
+  return CHECKERS.filter(
+    (checker) =>
+      checker.applies(history, model) === null &&
+      (model.id !== "transactions" || isIsolation(checker.consistency)),
+  );
+}
+
+function pointless(asked: Consistency, history: History, model: AnyModel): string {
+  const known = CHECKERS.find((checker) => checker.consistency === asked);
+  return known?.applies(history, model) ?? `this history can’t be checked for “${asked}”`;
+}
+
+function refusal(error: unknown): CheckerReply {
+  if (error instanceof HistoryError)
+    return {
+      type: "refused",
+      line: error.line,
+      sentence: error.sentence,
+      ...(error.remedy && { remedy: error.remedy }),
+    };
+  const why = error instanceof Error ? error.message : String(error);
+  return { type: "refused", line: 0, sentence: `The checker stopped working (${why}).` };
+}

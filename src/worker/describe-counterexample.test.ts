@@ -1,0 +1,82 @@
+import { describe, expect, test } from "vitest";
+import { describeCounterexample } from "./describe-counterexample.ts";
+import { scenario as cap } from "../lessons/cap/scenario.ts";
+import { scenario as election } from "../lessons/raft-election/scenario.ts";
+
+/** Without write-back c2 reads the new value from one side and the old one from the other. */
+const INTERVENTIONS = [
+  "client c1 write x a",
+  "client c1 write x b",
+  "cut n1>n3",
+  "cut n1>n4",
+  "cut n1>n5",
+  "partition n1 n2 n4 c1 | n3 n5",
+  "crash n1",
+  "partition n2 n4 n5 c2 | n1 n3 c1",
+  "client c2 read x",
+  "partition n3 n4 n5 c2 | n1 n2 c1",
+  "client c2 read x",
+];
+const TIMES = ["100ms", "2s", "2.3s", "2.3s", "2.3s", "2.7s", "2.8s", "3s", "3.1s", "4s", "4.1s"];
+const NEW_THEN_OLD = [
+  "scenario cap",
+  "seed 1",
+  "set workload off",
+  "rule write-back off",
+  ...INTERVENTIONS.map((line, i) => `at ${TIMES[i]!} ${line}`),
+  "at 20s crash n5",
+  "until 21s",
+  "",
+].join("\n");
+
+describe("a bad run is told", () => {
+  const story = describeCounterexample(cap, NEW_THEN_OLD, "linearizable")!;
+
+  test("with all that was done before the break, as scripts write it, and nothing after it", () => {
+    const interventions = story.steps.filter((step) => step.type === "intervention");
+    expect(interventions.map((step) => step.line)).toEqual(INTERVENTIONS);
+    expect(story.steps.at(-1)!.type).toBe("break");
+    expect(story.steps.filter((step) => step.type === "break")).toHaveLength(1);
+  });
+
+  test("under the settings that it starts with, where they are not the lesson’s own", () => {
+    expect(story.settings).toEqual(["Automatic requests: Off", "without reads write back"]);
+  });
+
+  test("in the order of time, each step at both levels, the operations that prove it among them", () => {
+    const times = story.steps.map((step) => step.at);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    for (const step of story.steps)
+      for (const sentence of [step.eli5, step.expert]) {
+        expect(sentence).toMatch(/[.?!”]$/);
+        expect(sentence).not.toMatch(/undefined|null|NaN/);
+      }
+    const proof = story.steps.filter((step) => step.type === "proof").map((step) => step.eli5);
+    expect(proof.join(" ")).toContain("c2 asked for x and got b");
+    expect(proof.join(" ")).toContain("c2 asked for x and got a");
+  });
+
+  test("who stood by is left out: the story is made of what led to it", () => {
+    const steps = describeCounterexample(
+      election,
+      "scenario raft-election\nseed 3\nrule one-vote-per-term off\nrule pre-vote off\nat 4s fire n1 electionTimeout\nat 4s fire n2 electionTimeout\nat 4s fire n4 electionTimeout\nuntil 6s\n",
+      "election-safety",
+    )?.steps;
+    expect(steps).toBeDefined();
+    expect(steps!.length).toBeLessThan(40);
+    // Both who won say so themselves, not only by their states.
+    const proof = steps!.filter((step) => step.type === "proof");
+    expect(proof.length).toBeGreaterThan(1);
+    for (const step of proof) expect(step.eli5).not.toMatch(/went from/);
+  });
+
+  test("a run that keeps the promise has no story", () => {
+    expect(
+      describeCounterexample(
+        cap,
+        NEW_THEN_OLD.replace("rule write-back off\n", ""),
+        "linearizable",
+      ),
+    ).toBeNull();
+  });
+});

@@ -1,0 +1,164 @@
+/**
+ * A run that breaks a promise, told step by step: what was done to it, the turns that led to the break, and the break
+ * itself. What lies beside its causes (Lamport 1978) is left out.
+ */
+import type { MessageId, Script } from "../sim/intervention.ts";
+import { Run } from "../sim/run.ts";
+import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import { formatIntervention } from "../sim/script-text.ts";
+import { parseScript } from "../sim/script.ts";
+import type { EventId, TraceEvent } from "../sim/trace.ts";
+import { scriptSchemaOf } from "../sim/script-schema.ts";
+import { FAULT } from "../search/request.ts";
+import { HappenedBefore, ITSELF, PAST } from "./messages/happened-before.ts";
+import type { TraceRow } from "./messages/frame.ts";
+import type { Story, StoryStep } from "./messages/searching.ts";
+import { describeIntervention } from "./describe-intervention.ts";
+import { Rows } from "./rows.ts";
+
+/** More steps than this between the interventions are no story: the earliest are left out, and details before turns. */
+const MAX_STEPS = 14;
+
+/**
+ * @param text a script whose run breaks the promise of this monitor, or with {@link FAULT} makes a program throw.
+ * @returns null when it does not.
+ */
+export function describeCounterexample(
+  lesson: LessonScenario,
+  text: string,
+  monitor: string,
+): Story | null {
+  const script = parseScript(text, scriptSchemaOf(lesson));
+  const run = new Run(lesson, script);
+  run.seek(script.until ?? 0);
+  const { scenario } = run;
+  const rows = new Rows(scenario);
+  const events = run.events(1, run.trace.last);
+  const verdict = events.findLast((event) => breaks(event, monitor));
+  if (!verdict) return null;
+  const told = events.map((event) => rows.row(event));
+  const proof = proofOf(told, verdict.type === "verdict" ? (verdict.data.result.events ?? []) : []);
+  const past = causesOf(told, [verdict.id, ...proof]);
+  const kept = shortened(
+    told.filter(
+      (row) =>
+        row.id < verdict.id &&
+        row.type !== "verdict" &&
+        !isIntervention(row.type) &&
+        (proof.has(row.id) || (isTurning(row) && past(row.id))),
+    ),
+    proof,
+  );
+  const names = namesOf(events, rows);
+  const steps = events.flatMap((event, i): StoryStep[] => {
+    const row = told[i]!;
+    if (event.type === "intervention" && row.type !== "initial" && event.id < verdict.id) {
+      return [
+        {
+          type: "intervention",
+          event: event.id,
+          at: event.time,
+          line: formatIntervention(event.data.what),
+          ...describeIntervention(event.data.what, scenario, names),
+        },
+      ];
+    }
+    return kept.has(row) ? [step(proof.has(row.id) ? "proof" : "turn", row)] : [];
+  });
+  return {
+    settings: settingsOf(scenario, script),
+    steps: [...steps, step("break", told[events.indexOf(verdict)]!)],
+  };
+}
+
+function settingsOf({ parameters, rules }: LessonScenario, script: Script): readonly string[] {
+  return [
+    ...parameters.flatMap(({ id, label, values }) => {
+      const value = values.find((candidate) => candidate.value === script.parameters[id]);
+      return value === undefined || value === values[0] ? [] : [`${label}: ${value.label}`];
+    }),
+    ...rules.filter(({ id }) => script.rules[id] === false).map(({ label }) => `without ${label}`),
+  ];
+}
+
+function breaks(event: TraceEvent, monitor: string): boolean {
+  if (monitor === FAULT) return event.type === "error";
+  return (
+    event.type === "verdict" &&
+    event.data.monitor === monitor &&
+    event.data.result.verdict === "violated"
+  );
+}
+
+/** What carries the story on. Clients' other answers do not: of those, only what proves the break matters. */
+function isTurning({ weight, type }: TraceRow): boolean {
+  return weight !== "detail" && type !== "return" && type !== "remark";
+}
+
+/** An intervention, or nothing but its direct effect, which is described with it. */
+function isIntervention(kind: TraceRow["type"]): boolean {
+  return ["intervention", "crash", "restart", "pause", "resume"].includes(kind);
+}
+
+function step(kind: StoryStep["type"], row: TraceRow): StoryStep {
+  const { id, time, eli5, expert, source } = row;
+  return {
+    type: kind,
+    event: id,
+    at: time,
+    eli5,
+    expert,
+    ...(source === undefined ? {} : { source }),
+  };
+}
+
+/**
+ * The events that prove the break. Where a node remarks in the same step on what it has become, the remark is what people
+ * understand: it takes the place of the bare change of state.
+ */
+function proofOf(rows: readonly TraceRow[], events: readonly EventId[]): ReadonlySet<EventId> {
+  return new Set(
+    events.map((id) => {
+      const row = rows.find((candidate) => candidate.id === id);
+      if (row?.weight !== "detail") return id;
+      const note = rows.find(
+        (candidate) =>
+          candidate.id > id &&
+          candidate.type === "log" &&
+          candidate.weight !== "detail" &&
+          candidate.node === row.node &&
+          candidate.time === row.time,
+      );
+      return note?.id ?? id;
+    }),
+  );
+}
+
+/** At most so many rows as make a story; what proves the break is always among them. */
+function shortened(rows: readonly TraceRow[], proof: ReadonlySet<EventId>): ReadonlySet<TraceRow> {
+  const worth = (row: TraceRow): number => (proof.has(row.id) ? 2 : row.weight === "turn" ? 1 : 0);
+  const best = rows.toSorted((a, b) => worth(b) - worth(a) || b.id - a.id);
+  return new Set(best.filter((row, i) => i < MAX_STEPS || proof.has(row.id)));
+}
+
+/** Whether an event is one of these, or among their causes. */
+function causesOf(rows: readonly TraceRow[], events: readonly EventId[]): (id: EventId) => boolean {
+  const order = new HappenedBefore();
+  for (const row of rows) order.push(row);
+  const cones = events.map((event) => order.cone(order.placeOf(event)).sides);
+  return (id) => {
+    const at = order.placeOf(id);
+    return cones.some((sides) => sides[at] === PAST || sides[at] === ITSELF);
+  };
+}
+
+/** What a message is called: whose, of what kind, and for whom. */
+function namesOf(events: readonly TraceEvent[], rows: Rows): (message: MessageId) => string {
+  const names = new Map<MessageId, string>();
+  for (const event of events) {
+    if (event.type !== "send" && event.type !== "duplicate") continue;
+    const { label } = rows.messageView(event.node ?? "", event.data.message);
+    names.set(event.message, `${event.node ?? ""}’s “${label}” to ${event.peer ?? ""}`);
+  }
+  return (message) => names.get(message) ?? `m${message}`;
+}

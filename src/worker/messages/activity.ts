@@ -1,0 +1,137 @@
+/** Measures a stretch of a run from its trace rows: what happened to requests, messages, and log events. Times are simulated µs. */
+import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
+import type { Micros } from "../../sim/time.ts";
+import type {
+  Frame,
+  BranchFrame,
+  NetworkFrame,
+  NodeFrame,
+  TraceRow,
+  VerdictFrame,
+} from "./frame.ts";
+
+/** The run at the playhead, as far as the lab's status needs it. The rows may continue past the playhead. */
+export interface RunSnapshot {
+  readonly time: Micros;
+  readonly event: number;
+  readonly nodes: ReadonlyMap<string, NodeFrame>;
+  readonly network: NetworkFrame;
+  readonly settings: NonNullable<Frame["settings"]>;
+  readonly metricValues: NonNullable<Frame["metricValues"]>;
+  readonly verdicts: readonly VerdictFrame[];
+  readonly branches: readonly BranchFrame[];
+  readonly rows: {
+    readonly all: readonly TraceRow[];
+    /** The rows whose weight isn't `detail`. */
+    readonly notable: readonly TraceRow[];
+  };
+}
+
+/** A stretch of simulated time. It includes both ends. */
+export interface Period {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+interface OpenRequest {
+  readonly client: string;
+  readonly began: Micros;
+}
+
+export interface RequestActivity {
+  readonly succeeded: readonly TraceRow[];
+  /** Requests that were refused, failed, or timed out. */
+  readonly failed: readonly TraceRow[];
+  /** Requests that were still waiting at the end of the period, either too long or after their message was lost. */
+  readonly stuck: readonly OpenRequest[];
+}
+
+/** Returns the rows of a period that lie at or before the playhead. */
+export function rowsIn(
+  run: RunSnapshot,
+  which: keyof RunSnapshot["rows"],
+  { from, to }: Period,
+): readonly TraceRow[] {
+  const rows = run.rows[which];
+  return rows.slice(
+    firstWhere(rows, (row) => row.time >= from),
+    firstWhere(rows, (row) => row.time > to || row.id > run.event),
+  );
+}
+
+/** Binary search: returns the index of the first row that passes a test that all later rows pass too. */
+function firstWhere(rows: readonly TraceRow[], test: (row: TraceRow) => boolean): number {
+  let [low, high] = [0, rows.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (test(rows[middle]!)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/**
+ * Sorts the requests of a period by outcome. Waiting requests count too, because a client that hangs reports no failure.
+ */
+export function requestsIn(
+  run: RunSnapshot,
+  period: Period,
+  { stuckAfter = Infinity, validRefusals = [] }: LabGuide,
+): RequestActivity {
+  const returns = rowsIn(run, "notable", { from: period.from, to: run.time }).filter(
+    ({ type, reason = "" }) => type === "return" && !validRefusals.includes(reason),
+  );
+  const finished = returns.filter(({ time }) => time <= period.to);
+  const open = [
+    ...returns.slice(finished.length).map((row) => ({ client: row.node!, began: row.began! })),
+    ...[...run.nodes.values()].flatMap(({ id, waitingSince = [] }) =>
+      waitingSince.map((began) => ({ client: id, began })),
+    ),
+  ];
+  const lost = lostRequests(run, { from: period.to - stuckAfter, to: period.to }, open);
+  const isStuck = (request: OpenRequest): boolean =>
+    period.to - request.began > stuckAfter || lost.has(`${request.client} ${request.began}`);
+  return {
+    succeeded: finished.filter(({ outcome }) => outcome === "ok"),
+    failed: finished.filter(({ outcome }) => outcome !== "ok"),
+    stuck: open.filter(isStuck),
+  };
+}
+
+/** Returns the sender and send time (`c1 4000000`) of each message that a waiting client lost or had stalled during a period. */
+function lostRequests(
+  run: RunSnapshot,
+  period: Period,
+  open: readonly OpenRequest[],
+): ReadonlySet<string> {
+  const clients = new Set(open.map(({ client }) => client));
+  const { all } = run.rows;
+  const losses = (clients.size === 0 ? [] : rowsIn(run, "all", period)).filter(
+    ({ type, node }) => (type === "drop" || type === "stalled") && clients.has(node!),
+  );
+  return new Set(
+    losses.map(
+      ({ node, cause }) => `${node} ${all[firstWhere(all, ({ id }) => id >= cause)]?.time}`,
+    ),
+  );
+}
+
+/** Counts the messages of a period that arrived, that were lost, and that a stalled link held back. */
+export function messagesIn(
+  run: RunSnapshot,
+  period: Period,
+): { readonly delivered: number; readonly lost: number; readonly stalled: number } {
+  const counts = { delivered: 0, lost: 0, stalled: 0 };
+  for (const { type } of rowsIn(run, "all", period)) {
+    if (type === "deliver") counts.delivered++;
+    else if (type === "drop") counts.lost++;
+    else if (type === "stalled") counts.stalled++;
+  }
+  return counts;
+}
+
+/** Returns the actions of the current branch that have already happened, oldest first. */
+export function actionsSoFar(run: RunSnapshot): BranchFrame["interventions"] {
+  const actions = run.branches.find(({ current }) => current)?.interventions ?? [];
+  return actions.filter(({ event }) => event !== null && event <= run.event);
+}

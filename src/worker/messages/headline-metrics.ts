@@ -1,0 +1,97 @@
+/** The two or three numbers on the lab's canvas. None of them averages over the whole run, so an outage shows right away. */
+import type { HeadlineMetric, LabGuide } from "../../sdk/teaching/lab-guide.ts";
+import { messagesIn, requestsIn, rowsIn, type Period, type RunSnapshot } from "./activity.ts";
+
+export interface MetricCard {
+  readonly label: string;
+  /** Null when the window holds nothing to measure. */
+  readonly value: number | null;
+  readonly unit: "%" | "ms" | "";
+  readonly tone: "good" | "warning" | "bad" | "plain";
+  /** Earlier values, oldest first and ending with the current one. Empty for a gauge, which has no window. */
+  readonly history: readonly (number | null)[];
+}
+
+/** A card's history has this many points and spans three windows. */
+const POINTS = 13;
+const POINTS_PER_WINDOW = 4;
+
+/** Measures the lab's headline metrics at the playhead. The first one is the same in every lab. */
+export function headlineMetrics(run: RunSnapshot, guide: LabGuide): readonly MetricCard[] {
+  const shared = guide.requests ? successRate(run, guide) : deliveryRate(run, guide);
+  return [shared, ...guide.metrics.map((metric) => lessonMetric(run, guide, metric))];
+}
+
+function successRate(run: RunSnapshot, guide: LabGuide): MetricCard {
+  const measured = overTime(run, guide, (period) => {
+    const { succeeded, failed, stuck } = requestsIn(run, period, guide);
+    return percentage(succeeded.length, failed.length + stuck.length);
+  });
+  const label = guide.validRefusals ? "valid requests succeeded" : "requests succeeded";
+  return { label, unit: "%", tone: rateTone(measured.value), ...measured };
+}
+
+function deliveryRate(run: RunSnapshot, guide: LabGuide): MetricCard {
+  const measured = overTime(run, guide, (period) => {
+    const { delivered, lost, stalled } = messagesIn(run, period);
+    return percentage(delivered, lost + stalled);
+  });
+  return { label: "messages delivered", unit: "%", tone: rateTone(measured.value), ...measured };
+}
+
+function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric): MetricCard {
+  switch (metric.type) {
+    case "latency": {
+      const measured = overTime(run, guide, (period) => {
+        const durations = requestsIn(run, period, guide).succeeded.map(
+          (row) => row.time - row.began!,
+        );
+        const median = durations.toSorted((a, b) => a - b)[durations.length >> 1];
+        return median === undefined ? null : Math.round(median / 1_000);
+      });
+      return { label: "median latency", unit: "ms", tone: "plain", ...measured };
+    }
+    case "count": {
+      const measured = overTime(
+        run,
+        guide,
+        (period) =>
+          rowsIn(run, "all", period).filter(({ name = "" }) => metric.events.includes(name)).length,
+      );
+      const tone = metric.bad && measured.value !== 0 ? "warning" : "plain";
+      return { label: metric.label, unit: "", tone, ...measured };
+    }
+    case "gauge": {
+      const reading = run.metricValues.find(({ id }) => id === metric.metric);
+      const { value = null, unit = "", tone = "plain" } = reading ?? {};
+      const rounded = value === null ? null : Number(value.toFixed(Math.abs(value) < 10 ? 1 : 0));
+      return { label: metric.label, value: rounded, unit, tone, history: [] };
+    }
+  }
+}
+
+/** Measures the window that ends at the playhead, and the windows that ended shortly before it. */
+function overTime(
+  run: RunSnapshot,
+  { window }: LabGuide,
+  measure: (period: Period) => number | null,
+): Pick<MetricCard, "value" | "history"> {
+  // Earlier points sit on a fixed grid, so the curve scrolls without changing shape.
+  const step = window / POINTS_PER_WINDOW;
+  const latest = Math.floor(run.time / step) * step;
+  const ends = Array.from({ length: POINTS - 1 }, (_, i) => latest - (POINTS - 2 - i) * step);
+  const history = [...ends, run.time].map((to) =>
+    to < 0 ? null : measure({ from: to - window, to }),
+  );
+  return { value: history.at(-1) ?? null, history };
+}
+
+/** Rounds down, so that 100% means that nothing went wrong. */
+function percentage(good: number, bad: number): number | null {
+  return good + bad === 0 ? null : Math.floor((100 * good) / (good + bad));
+}
+
+function rateTone(percent: number | null): MetricCard["tone"] {
+  if (percent === null) return "plain";
+  return percent === 100 ? "good" : percent > 50 ? "warning" : "bad";
+}

@@ -1,0 +1,2 @@
+/** Curves, as meters give them. */
+export type { Axis, Plot, Series } from "../../sdk/view/plot.ts";

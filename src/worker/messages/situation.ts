@@ -1,0 +1,260 @@
+/**
+ * What the explanation pane says about the present moment. The faults and their effects are measured from the run, and the
+ * lesson's guide supplies the mechanism behind them.
+ */
+import type { FaultExplanation, LabGuide } from "../../sdk/teaching/lab-guide.ts";
+import { plural } from "../../sim/text/plural.ts";
+import { activeFaults, listNames, type ActiveFault } from "./active-faults.ts";
+import {
+  actionsSoFar,
+  messagesIn,
+  requestsIn,
+  rowsIn,
+  type Period,
+  type RequestActivity,
+  type RunSnapshot,
+} from "./activity.ts";
+import { textFor, wordingFor, type Level, type Wording } from "./level.ts";
+import type { Manifest } from "./manifest.ts";
+
+export interface Situation {
+  /**
+   * `waiting`: something has just changed, and no request or message has shown its effect yet. `neutral`: nothing has gone wrong,
+   * but no request proves that the system is making progress. `idle`: no messages are being exchanged.
+   */
+  readonly outcome: "working" | "degraded" | "failing" | "waiting" | "neutral" | "idle";
+  readonly headline: string;
+  /** The active faults and what was measured, as full sentences. */
+  readonly facts: readonly string[];
+  /** The mechanism behind the facts. It may mark glossary terms. */
+  readonly why: string | null;
+}
+
+type Lesson = Pick<Manifest, "nodes" | "rules" | "invariants">;
+type Effect = Pick<Situation, "outcome" | "facts"> & { readonly headline?: string };
+
+/** The stretch of the run that the text describes, and the words that introduce it. */
+interface Scope extends Period {
+  readonly intro: string;
+  /** Whether it starts at the user's last change. Otherwise it's the metrics' window. */
+  readonly followsChange: boolean;
+}
+
+/** Actions that use the system without changing the conditions it runs under. */
+const ROUTINE_ACTIONS: ReadonlySet<string> = new Set(["client", "fire", "deliver"]);
+/** After this long without any message or request, the text says that nothing is happening. In simulated µs. */
+const QUIET_AFTER = 2_000_000;
+
+/** Describes the run at the playhead for a reader at this level. */
+export function describeSituation(
+  run: RunSnapshot,
+  lesson: Lesson,
+  guide: LabGuide,
+  level: Level,
+): Situation {
+  const wording = wordingFor(level);
+  const faults = activeFaults(run, wording);
+  const scope = scopeOf(run, guide);
+  const violation = anomaly(run, scope, wording);
+  const effect =
+    violation ??
+    effectOnRequests(run, guide, scope, faults, wording) ??
+    effectOnMessages(run, guide, scope);
+  const headline = effect.headline ?? faults[0]?.summary ?? "No faults right now";
+  const conditions = faults.flatMap(
+    ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
+  );
+  const rulesOff = lesson.rules
+    .filter(({ id }) => run.settings.rules[id] === false)
+    .map(({ label }) => `The rule “${label}” is off.`);
+  const explanation = guide.explanations.find((entry) => applies(entry, run, lesson, faults));
+  // Requests that succeed now don't undo an earlier violation.
+  const earlier = violation ? [] : violatedGuarantees(run, lesson, wording);
+  return {
+    outcome: effect.outcome === "working" && earlier.length > 0 ? "degraded" : effect.outcome,
+    headline,
+    facts: [...conditions, ...rulesOff, ...effect.facts, ...earlier],
+    why: explanation ? textFor(level, explanation.text) : null,
+  };
+}
+
+/** Returns the first suggestion that the user hasn't followed yet, or null if there is none left. */
+export function nextSuggestion(run: RunSnapshot, guide: LabGuide, level: Level): string | null {
+  const done = [
+    ...actionsSoFar(run).map(({ text }) => text),
+    ...Object.entries(run.settings.parameters).map(
+      ([parameter, value]) => `set ${parameter} ${value}`,
+    ),
+    ...Object.entries(run.settings.rules).flatMap(([rule, on]) => (on ? [] : `rule ${rule} off`)),
+  ];
+  const next = guide.suggestions.find(
+    (suggestion) => !done.some((line) => `${line} `.startsWith(`${suggestion.done} `)),
+  );
+  return next ? textFor(level, next.text) : null;
+}
+
+function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {
+  const change = actionsSoFar(run).findLast((action) => !ROUTINE_ACTIONS.has(action.type));
+  if (change && run.time - change.at < window)
+    return { from: change.at, to: run.time, intro: "Since the last change", followsChange: true };
+  const intro = run.time < window ? "So far" : `In the last ${window / 1_000_000} seconds`;
+  return { from: run.time - window, to: run.time, intro, followsChange: false };
+}
+
+function violatedGuarantees(run: RunSnapshot, lesson: Lesson, wording: Wording): string[] {
+  const titles = run.verdicts
+    .filter(({ result, guaranteed }) => guaranteed && result.verdict === "violated")
+    .map(({ id }) => `“${lesson.invariants.find((guarantee) => guarantee.id === id)?.title}”`);
+  if (titles.length === 0) return [];
+  if (wording === "eli5") return ["A promise was broken earlier."];
+  return [`${listNames(titles)} ${titles.length === 1 ? "was" : "were"} violated earlier.`];
+}
+
+/** Reports a guarantee that was just violated. */
+function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | null {
+  const row = rowsIn(run, "notable", scope).findLast(({ type }) => type === "verdict");
+  if (row?.verdict !== "violated") return null;
+  const check = run.verdicts.find(({ id }) => id === row.name);
+  const expected = check?.guaranteed === false;
+  const headlines = expected
+    ? { eli5: "Uh-oh, something got mixed up", expert: "An anomaly that this mode allows" }
+    : { eli5: "A promise was broken", expert: "A guarantee was violated" };
+  return {
+    outcome: expected ? "degraded" : "failing",
+    headline: headlines[wording],
+    // The list of guarantees names the guarantee, so the evidence is enough here.
+    facts: [check?.result[wording] ?? row[wording]],
+  };
+}
+
+/** Reports how clients are doing, or returns null if no request has finished or gotten stuck. */
+function effectOnRequests(
+  run: RunSnapshot,
+  guide: LabGuide,
+  scope: Scope,
+  faults: readonly ActiveFault[],
+  wording: Wording,
+): Effect | null {
+  const { failed, stuck, ...requests } = requestsIn(run, scope, guide);
+  // A request that was already under way at the change doesn't prove that the system still works.
+  const succeeded = requests.succeeded.filter(
+    ({ began }) => !scope.followsChange || began! >= scope.from,
+  );
+  const total = succeeded.length + failed.length + stuck.length;
+  if (total === 0 || !guide.requests) return null;
+  const verb = wording === "eli5" ? "worked" : "succeeded";
+  const count =
+    total > 1
+      ? `${scope.intro}, ${succeeded.length} of ${total} requests ${verb}.`
+      : `${scope.intro}, ${succeeded.length === 1 ? "one" : "no"} request has ${verb}.`;
+  if (succeeded.length === total) return allSucceeded(run, guide, scope, faults, wording, count);
+
+  const evidence = failed.at(-1)?.[wording] ?? longestWait(run, guide, stuck);
+  const facts = [count, evidence];
+  // Some systems turn down a request now and then without any fault: a transaction aborts, or a rate limit applies.
+  if (faults.length === 0 && total - succeeded.length <= Math.max(1, total / 2))
+    return { outcome: "degraded", facts };
+  const unserved =
+    faults.length === 0 && stuck.length === 0
+      ? []
+      : unservedClients(run, { succeeded, failed, stuck });
+  if (unserved.length === 0) {
+    const headline =
+      failed.length === 0
+        ? "Some requests are stuck"
+        : `${succeeded.length > 0 ? "Some" : "Recent"} requests failed`;
+    return { outcome: "degraded", headline, facts };
+  }
+  const state = failed.some(({ node }) => unserved.includes(node!))
+    ? `${unserved.length === 1 ? "isn’t" : "aren’t"} being served`
+    : `${unserved.length === 1 ? "is" : "are"} stuck waiting`;
+  return { outcome: "failing", headline: `${listNames(unserved)} ${state}`, facts };
+}
+
+function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["stuck"]): string {
+  const { client, began } = stuck.reduce((a, b) => (a.began <= b.began ? a : b));
+  const waited = run.time - began;
+  return waited > guide.stuckAfter!
+    ? `${client} has been waiting for ${(waited / 1_000_000).toFixed(1)} seconds.`
+    : `A request from ${client} didn’t arrive, and ${client} is still waiting for an answer.`;
+}
+
+/** Returns the running clients that have failed or stuck requests and not a single success. */
+function unservedClients(
+  run: RunSnapshot,
+  { succeeded, failed, stuck }: RequestActivity,
+): readonly string[] {
+  const served = new Set(succeeded.map(({ node }) => node));
+  const clients = new Set([
+    ...failed.map(({ node }) => node!),
+    ...stuck.map(({ client }) => client),
+  ]);
+  return [...clients]
+    .filter((id) => !served.has(id) && run.nodes.get(id)?.status === "up")
+    .toSorted();
+}
+
+function allSucceeded(
+  run: RunSnapshot,
+  guide: LabGuide,
+  scope: Scope,
+  faults: readonly ActiveFault[],
+  wording: Wording,
+  count: string,
+): Effect {
+  const badEvents = guide.metrics.flatMap((metric) =>
+    metric.type === "count" && metric.bad ? metric.events : [],
+  );
+  const remark = rowsIn(run, "notable", scope).findLast(
+    ({ type, name = "" }) => type === "remark" && badEvents.includes(name),
+  );
+  if (remark) {
+    const headline =
+      wording === "eli5" ? "It answers, but it’s mixed up" : "Answering, but not always correctly";
+    return { outcome: "degraded", headline, facts: [count, remark[wording]] };
+  }
+  return {
+    outcome: "working",
+    ...(faults.length > 0 && { headline: "Still working" }),
+    facts: [count],
+  };
+}
+
+/** Reports what the network did, for labs without clients and for the time until a request finishes. */
+function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effect {
+  const { delivered, lost, stalled } = messagesIn(run, scope);
+  const noRequest = guide.requests ? ["No request has finished in that time."] : [];
+  if (lost + stalled > 0) {
+    const problems = [
+      ...(lost > 0 ? [plural(lost, "{n} message was lost", "{n} messages were lost")] : []),
+      ...(stalled > 0 ? [plural(stalled, "{n} message got stuck", "{n} messages got stuck")] : []),
+    ];
+    const count = `${scope.intro}, ${listNames([...problems, `${delivered} arrived`])}.`;
+    return { outcome: "degraded", facts: [count, ...noRequest] };
+  }
+  const justChanged = scope.followsChange && scope.to - scope.from < QUIET_AFTER;
+  if (delivered > 0) {
+    const arrived = plural(delivered, "{n} message has arrived", "{n} messages have arrived");
+    const count = `${scope.intro}, ${arrived} and none has been lost.`;
+    return { outcome: justChanged ? "waiting" : "neutral", facts: [count, ...noRequest] };
+  }
+  if (justChanged || run.time < QUIET_AFTER) return { outcome: "waiting", facts: [] };
+  return { outcome: "idle", facts: [`${scope.intro}, no messages have been exchanged.`] };
+}
+
+function applies(
+  { settings = {}, fault, down }: FaultExplanation,
+  run: RunSnapshot,
+  lesson: Lesson,
+  faults: readonly ActiveFault[],
+): boolean {
+  const { parameters, rules } = run.settings;
+  const valueOf = (id: string): string => parameters[id] ?? (rules[id] === false ? "off" : "on");
+  const isDown = (id: string): boolean => run.nodes.get(id)?.status !== "up";
+  return (
+    Object.entries(settings).every(([id, value]) => valueOf(id) === value) &&
+    (fault === undefined ||
+      (fault === "none" ? faults.length === 0 : faults.some(({ type }) => type === fault))) &&
+    (down === undefined || lesson.nodes.some(({ id, kind }) => kind === down && isDown(id)))
+  );
+}

@@ -1,0 +1,131 @@
+/**
+ * Verdicts on whole histories, reading and proof included, in operations for each second of processor time: Jepsen's etcd
+ * histories and Porcupine's key–value ones if NETSPLIT_CASES names their folder, then generated ones. A history that is not decided
+ * in time counts as 0. Porcupine, compiled Go, needs well under 1 s for 102 etcd histories, and 0.3 s for the hardest.
+ */
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { check } from "../../src/checker/offline/check.ts";
+import { readHistory } from "../../src/checker/formats/read-history.ts";
+import type { ParseOptions } from "../../src/checker/parse-options.ts";
+import { report } from "./figures.ts";
+import { historyText, type Workload } from "./histories.ts";
+
+/** In seconds of processor time. */
+const TIMEOUT = 5;
+/** The argument with which it starts itself. */
+const CHILD = "--judge-input";
+/** The absolute path of the external suites, as described in docs/testing.md. */
+const CASES = process.env["NETSPLIT_CASES"];
+
+const GENERATED: Readonly<Record<string, Workload>> = {
+  "key–value, 50 clients": { object: "text", operations: 2_000, clients: 50, keys: 10 },
+  "key–value, 50 clients, a stale read": {
+    object: "text",
+    operations: 2_000,
+    clients: 50,
+    keys: 5,
+    falsify: (text) => String(text).replace(/y.*/, "y"),
+  },
+  "register, 5,000, 5 % crashed": {
+    object: "register",
+    operations: 5_000,
+    clients: 10,
+    crashed: 5,
+  },
+  "registers, 100,000": {
+    object: "register",
+    operations: 100_000,
+    clients: 20,
+    keys: 500,
+    crashed: 2,
+  },
+};
+
+function now(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+function measure(text: string, reading: ParseOptions = { failedCas: "mismatch" }) {
+  const start = now();
+  const { history } = readHistory(text, reading);
+  const verdict = check(history, {
+    budget: { states: Infinity, stop: () => now() > start + TIMEOUT },
+  });
+  return {
+    verdict,
+    seconds: now() - start,
+    decided: verdict.answer === "unknown" ? 0 : history.operations.length,
+  };
+}
+
+interface Row {
+  readonly decided: number;
+  readonly seconds: number;
+}
+
+function reportAll(name: string, rows: readonly Row[]): void {
+  const sum = (field: keyof Row) => rows.reduce((total, row) => total + row[field], 0);
+  report(name, sum("decided") / sum("seconds"), "operations/s");
+}
+
+/** Judges some histories in a process of their own, whose start counts: that is how people use the judge, and how Porcupine was measured. */
+function inProcess(texts: readonly string[]): Row {
+  const args = [fileURLToPath(import.meta.url), CHILD];
+  const input = JSON.stringify(texts);
+  // Node reads extra certificates before anything else, which takes longer than most verdicts.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+  return JSON.parse(execFileSync(process.execPath, args, { input, env, encoding: "utf8" })) as Row;
+}
+
+if (process.argv[2] === CHILD) {
+  const texts = JSON.parse(readFileSync(0, "utf8")) as string[];
+  const decided = texts.reduce((sum, text) => sum + measure(text).decided, 0);
+  console.log(JSON.stringify({ decided, seconds: now() }));
+  process.exit(0);
+}
+
+if (CASES !== undefined)
+  for (const folder of ["jepsen", "kv"]) {
+    const texts = readdirSync(`${CASES}/linearizability/${folder}`).map((name) =>
+      readFileSync(`${CASES}/linearizability/${folder}/${name}`, "utf8"),
+    );
+    reportAll(`${folder}: ${texts.length} files in one process`, [inProcess(texts)]);
+    const slowest = Math.max(...texts.map((text) => inProcess([text]).seconds));
+    report(`${folder}: the slowest file alone`, 60 / slowest, "a minute");
+  }
+else console.log("Set NETSPLIT_CASES to also measure the external histories.");
+
+for (const [name, workload] of Object.entries(GENERATED))
+  reportAll(name, [inProcess([historyText(workload)])]);
+
+// The rest is not compared with an older build.
+if (!process.send) {
+  for (const object of ["set", "counter", "bank", "lists"] as const)
+    reportAll(`${object}, 20,000`, [
+      measure(historyText({ object, operations: 20_000, clients: 5 })),
+    ]);
+  console.log(
+    "Operations in the proof of one falsified read, register of five values (goal: median 8):",
+  );
+  for (let operations = 40; operations <= 1_280; operations *= 2) {
+    const sizes: number[] = [];
+    for (let seed = 1; sizes.length < 21; seed++) {
+      const falsify = (answer: unknown) => (Number(answer) + 1) % 5;
+      const { evidence } = measure(
+        historyText({ object: "register", operations, clients: 5, falsify, seed }),
+        {},
+      ).verdict;
+      if (evidence) sizes.push(evidence.length);
+    }
+    sizes.sort((a, b) => a - b);
+    console.log(
+      `  of ${String(operations).padStart(4)}: median ${sizes[10]}, largest ${sizes[20]}`,
+    );
+  }
+  console.log(
+    `Largest memory: ${Math.round(process.resourceUsage().maxRSS / 1_000)} MB (goal 1,000)`,
+  );
+}

@@ -1,0 +1,8 @@
+/** The engine on a thousand members who never lose interest in news: some 30,000 messages a round. Baseline: `--against COMMIT`. */
+import { emptyScript } from "../../src/sim/intervention.ts";
+import { SECOND } from "../../src/sim/time.ts";
+import { scenario } from "../../src/lessons/gossip/scenario.ts";
+import { reportThroughput } from "./throughput.ts";
+
+const script = { ...emptyScript(scenario.id, 7), parameters: { members: "1000", k: "never" } };
+reportThroughput("1,000 members", scenario, script, 20 * SECOND);

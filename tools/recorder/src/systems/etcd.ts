@@ -1,0 +1,260 @@
+/** Three members of etcd, of which n1 leads. Two clients write and read one key. */
+import { plural } from "../../../../src/sim/text/plural.ts";
+import { MS, NoAnswer, now, SECOND, seconds, until } from "../clock.ts";
+import { endOf, expected, overlap, type Timeline } from "../events.ts";
+import type { Host } from "../host.ts";
+import type { Lab } from "../lab.ts";
+import { PEER_PORT, rafthttp } from "../protocols/etcd.ts";
+import { writeAndRead } from "../register.ts";
+import type { Script } from "../script.ts";
+
+const CLIENT_PORT = 2379;
+const TIMEOUT = 2 * SECOND;
+const base64 = (text: string) => Buffer.from(text).toString("base64");
+
+interface Answer {
+  readonly error?: string;
+  readonly header: { readonly member_id: string };
+  readonly leader?: string;
+  readonly kvs?: readonly { readonly value: string }[];
+}
+
+/** A request to a member's JSON gateway. A client that gives up closes its connection. */
+async function call(host: Host, path: string, body: object = {}): Promise<Answer> {
+  const signal = AbortSignal.timeout(TIMEOUT / MS);
+  const url = `http://${host.address}:${CLIENT_PORT}/v3/${path}`;
+  const response = await fetch(url, { method: "POST", body: JSON.stringify(body), signal }).catch(
+    (error: unknown) => {
+      throw signal.aborted ? new NoAnswer(TIMEOUT) : error;
+    },
+  );
+  const answer = (await response.json()) as Answer;
+  if (answer.error) throw new Error(answer.error);
+  return answer;
+}
+
+const put = (host: Host, value: number) =>
+  call(host, "kv/put", { key: base64("x"), value: base64(String(value)) });
+
+async function get(host: Host): Promise<number> {
+  const { kvs } = await call(host, "kv/range", { key: base64("x") });
+  return Number(Buffer.from(kvs![0]!.value, "base64").toString());
+}
+
+async function start(lab: Lab, preVote: boolean): Promise<void> {
+  const peer = ({ address }: Host) => `http://${address}:${PEER_PORT}`;
+  for (const host of lab.hosts) {
+    const client = `http://${host.address}:${CLIENT_PORT}`;
+    const flags = {
+      name: host.name,
+      logger: "zap",
+      "pre-vote": preVote,
+      "listen-client-urls": client,
+      "advertise-client-urls": client,
+      "listen-peer-urls": peer(host),
+      "initial-advertise-peer-urls": peer(host),
+      "initial-cluster": lab.hosts.map((other) => `${other.name}=${peer(other)}`).join(),
+    };
+    host.start(["etcd", ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)], {
+      onLine(line) {
+        const role = /"ts":"([^"]+)".* became (\S+) at term (\d+)/.exec(line);
+        if (!role) return;
+        // The log cuts its times down to whole ms; a role must not come before the message that caused it.
+        const time = Math.min(now(), (Date.parse(role[1]!) + 1) * MS);
+        lab.mode(host.name, { mode: role[2]!, term: Number(role[3]) }, time);
+      },
+    });
+  }
+  const n1 = lab.host("n1");
+  await until("n1 leads", async () => {
+    const leader = lab.hosts.find(({ name }) => lab.roleOf(name)?.mode === "leader");
+    if (!leader || leader === n1) return leader;
+    const { header } = await call(n1, "maintenance/status");
+    await call(leader, "maintenance/transfer-leadership", { targetID: header.member_id });
+    return false;
+  });
+  for (const host of lab.hosts) await until(`${host.name} takes writes`, () => put(host, 0));
+}
+
+/** The fault begins after 2 s and lasts 10 s. */
+function experiment(
+  {
+    name,
+    preVote,
+    fault,
+    tell,
+  }: Pick<Script, "name" | "tell"> & { preVote: boolean; fault: string[] },
+  texts: Pick<Script["header"], "title" | "what" | "guess">,
+): Script {
+  const clients = { c1: "n1", c2: "n2" };
+  return {
+    name,
+    lesson: "raft-election",
+    packages: ["etcd-server"],
+    header: {
+      ...texts,
+      product: "etcd",
+      settings: {
+        "heartbeat-interval": "100ms",
+        "election-timeout": "1000ms",
+        "pre-vote": preVote,
+      },
+      nodes: ["n1", "n2", "n3"],
+      clients,
+      roles: { "pre-candidate": "candidate" },
+      model: "register",
+      initial: 0,
+    },
+    observed:
+      "Roles are from the members' logs, to the millisecond. A client gives up after 2 s, and pauses 0.5 s between requests.",
+    protocol: rafthttp,
+    async run(lab) {
+      await start(lab, preVote);
+      lab.begin();
+      for (const [i, [client, node]] of Object.entries(clients).entries()) {
+        const host = lab.host(node);
+        await lab.at(0.1 + i / 4);
+        writeAndRead(lab, client, { write: (value) => put(host, value), read: () => get(host) });
+      }
+      await lab.at(2, ...fault);
+      await lab.at(12, "heal");
+      await lab.at(22);
+    },
+    tell,
+  };
+}
+
+/** How the others replaced n1 after the fault at `cut`. */
+function failover(run: Timeline, cut: number) {
+  const next = expected(
+    "a new leader",
+    run.modes("n2", "n3").find(({ mode }) => mode === "leader"),
+  );
+  const old = run.spans("n1", "leader").slice(0, 1);
+  const both = overlap(old, run.spans(next.node, "leader"));
+  // Each election has a term of its own.
+  const failed = next.term! - run.modes("n1")[0]!.term! - 1;
+  const rounds =
+    failed > 0
+      ? plural(
+          failed,
+          " One election before that had no winner.",
+          " {n} elections before that had no winner.",
+        )
+      : "";
+  const [elected, resigned] = [seconds(next.time - cut), seconds(old[0]!.to - cut)];
+  return {
+    seen:
+      `${next.node} was elected ${elected} after the cut.${rounds} n1 stepped down ${resigned} after the cut. ` +
+      (both > 0 ? `For ${seconds(both)} both were leaders.` : "There were never two leaders."),
+    figures: {
+      "new leader after": elected,
+      "n1 steps down after": resigned,
+      "two leaders for": seconds(both),
+    },
+  };
+}
+
+/** What the return of `node` did to the leader of the others. */
+function aftermath(run: Timeline, node: string) {
+  const heal = run.when("heal");
+  const all = run.modes("n1", "n2", "n3");
+  const termOf = (name: string) => run.modes(name).findLast(({ time }) => time < heal)!.term!;
+  const leader = all.findLast(({ mode, time }) => mode === "leader" && time < heal)!.node;
+  const deposed = run.modes(leader).find(({ time }) => time > heal);
+  const terms = `At the heal ${node} was in term ${termOf(node)}, and the leader ${leader} in term ${termOf(leader)}.`;
+  if (!deposed)
+    return {
+      seen: `${terms} ${leader} stayed leader.`,
+      figures: { "no leader after the heal for": "0 s" },
+    };
+  const next = all.find(({ mode, time }) => mode === "leader" && time > deposed.time);
+  const outage = seconds(expected("a leader after the heal", next).time - deposed.time);
+  return {
+    seen: `${terms} ${seconds(deposed.time - heal)} later ${leader} stepped down, and the cluster had no leader for ${outage}.`,
+    figures: { "no leader after the heal for": outage },
+  };
+}
+
+/** What TCP kept during the cut. */
+function late(run: Timeline) {
+  const kept = run.kept();
+  const oldest = seconds(Math.max(0, ...kept.map(({ took }) => took!)));
+  return {
+    seen: kept.length
+      ? `Messages from before the heal that arrived after it: ${kept.length}, up to ${oldest} old.`
+      : "No message from before the heal arrived after it.",
+    figures: { "messages kept by TCP": kept.length },
+  };
+}
+
+/** For how long n1 was still heard after it stopped hearing. */
+function stillHeard(run: Timeline) {
+  const [cut, heal] = [run.when("cut"), run.when("heal")];
+  const last = run.messages.findLast(
+    (m) => m.from === "n1" && m.type === "Heartbeat" && endOf(m) < heal,
+  );
+  const time = seconds(Math.max(0, endOf(expected("a heartbeat", last)) - cut));
+  return {
+    seen: `n1's heartbeats reached the others for ${time} after the cut. Then TCP, which got no acknowledgements, held them back.`,
+    figures: { "heartbeats heard for": time },
+  };
+}
+
+const together = (...parts: ReturnType<Script["tell"]>[]) => ({
+  seen: parts.map(({ seen }) => seen).join(" "),
+  figures: Object.fromEntries(parts.flatMap(({ figures }) => Object.entries(figures))),
+});
+
+const followerReturns = (name: string, preVote: boolean, guess: string) =>
+  experiment(
+    { name, preVote, fault: ["partition n3 | n1 n2 c1 c2"], tell: (run) => aftermath(run, "n3") },
+    {
+      title: `A follower returns, pre-vote ${preVote ? "on" : "off"}`,
+      what: "The follower n3 is cut off for 10 s. The leader n1 keeps its majority.",
+      guess,
+    },
+  );
+
+export const etcd: readonly Script[] = [
+  experiment(
+    {
+      name: "etcd-leader-cut",
+      preVote: false,
+      fault: ["partition n1 c1 | n2 n3 c2"],
+      tell: (run) =>
+        together(failover(run, run.when("partition")), aftermath(run, "n1"), late(run)),
+    },
+    {
+      title: "The leader is cut off",
+      what: "The leader n1 and its client c1 are cut off from the others for 10 s.",
+      guess:
+        "The others elect a leader within 1 to 2 s, and n1 steps down at about the same time. What n1 sends meanwhile is lost.",
+    },
+  ),
+  experiment(
+    {
+      name: "etcd-leader-deaf",
+      preVote: false,
+      fault: ["cut n2>n1", "cut n3>n1"],
+      tell: (run) =>
+        together(stillHeard(run), failover(run, run.when("cut")), aftermath(run, "n1")),
+    },
+    {
+      title: "The leader hears nothing",
+      what: "For 10 s no packet reaches the leader n1. Its own packets still reach the others.",
+      guess:
+        "Its heartbeats keep the others from an election until it steps down by itself. So a new leader takes 2 to 3.5 s.",
+    },
+  ),
+  followerReturns(
+    "etcd-follower-returns",
+    false,
+    "n3 comes back with a higher term and forces an election, which costs 1 to 2 s.",
+  ),
+  followerReturns(
+    "etcd-follower-returns-pre-vote",
+    true,
+    "n3 keeps its term, and its return disturbs nobody.",
+  ),
+];

@@ -1,0 +1,13 @@
+/** `npm run record -- NAME…`: records real clusters (`tools/recorder/README.md`). Installs and builds first when that is needed. */
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { ensureBuilt } from "./build.mjs";
+import { ensureInstalled, RECORDER } from "./install.mjs";
+
+ensureInstalled({ quiet: true });
+ensureInstalled({ quiet: true, folder: RECORDER });
+if (ensureBuilt("recorder", { quiet: true }) !== 0) {
+  console.error("The recorder does not build; the reason is above.");
+  process.exit(3);
+}
+await import(pathToFileURL(join(RECORDER, "dist", "main.js")).href);
