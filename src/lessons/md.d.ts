@@ -1,6 +1,6 @@
 /** A lesson in scenes, as `tools/vite/lessons.ts` reads it. */
 declare module "*/lesson.md" {
-  import type { SceneLesson } from "#src/sdk/teaching/scenes.ts";
+  import type { SceneLesson } from "#sdk";
 
   const lesson: SceneLesson;
   export default lesson;

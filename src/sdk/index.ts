@@ -77,6 +77,8 @@ export {
 } from "../sim/time.ts";
 
 // Clients and request queues
+export * as clientParts from "./clients/client-parts.ts";
+export * as queueView from "./request-queue-view.ts";
 export {
   atWorkload,
   enqueue,
@@ -249,6 +251,8 @@ export type { VisualMetric } from "./view/visual-meter.ts";
 export { numeral, plural } from "../sim/text/plural.ts";
 
 // Data structures
+export * as replicatedLog from "./structures/log.ts";
+export * as siblings from "./structures/siblings.ts";
 export { nextBallot } from "./structures/ballots.ts";
 export { boundedOwners, capacityOf } from "./structures/bounded-loads.ts";
 export {
@@ -317,6 +321,7 @@ export {
 } from "./structures/version-vector.ts";
 
 // Writing a lesson
+export type { SceneLesson } from "./teaching/scenes.ts";
 export type { LessonScenario, LessonVariant } from "./lesson-scenario.ts";
 export { group, inCircle, lesson, uniformMs, USUAL_FAULTS } from "./lesson.ts";
 export { after, ifFound, isolate, presetsOf } from "./presets.ts";

@@ -1,6 +1,6 @@
 /** An oxlint plugin that enforces the table in `layers.mjs` for every form of import, including `import.meta.glob`. */
 import { posix, sep } from "node:path";
-import { BASE_PROTOCOLS, LAYERS, TEST_PACKAGES, TEST_TIERS } from "./layers.mjs";
+import { BASE_PROTOCOLS, LAYERS, TEST_PACKAGES, TEST_TOOLS } from "./layers.mjs";
 
 /** @param {string} path A path relative to `src/`. */
 function locate(path) {
@@ -32,7 +32,7 @@ function violation(file, specifier, typeOnly) {
     const isAllowed = isListed || (inTest && TEST_PACKAGES.includes(name));
     return isAllowed ? null : `The ${from.name} layer can't import the package "${specifier}".`;
   }
-  if (inTest && path === TEST_TIERS) return null;
+  if (inTest && TEST_TOOLS.includes(path)) return null;
   const to = locate(path);
   if (!to) return `"${specifier}" isn't in any layer of src/.`;
   if (isTest(path))

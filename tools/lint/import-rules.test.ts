@@ -76,7 +76,7 @@ const VIOLATIONS: readonly Line[] = [
   // Tests follow the layers too, and nothing imports a test or a file outside src/.
   ["sim/up.test.ts", 'import "../checker/verdict.ts";'],
   ["sim/up.test.ts", 'import "d3";'],
-  ["sim/up.test.ts", 'import "../../tools/vite/lessons.ts";'],
+  ["sim/up.test.ts", 'import "../../tools/vite/offline.ts";'],
   ["sim/library.ts", 'export * from "./time.test.ts";'],
   ["utils/anything.ts", "export const outsideEveryLayer = 1;"],
   // Nothing may make two runs differ.
@@ -140,7 +140,7 @@ const DESIGN: Readonly<Record<string, readonly string[]>> = {
   ],
   "ui/store": ["recordings", "lessons/catalog", "worker/messages"],
   "ui/canvas": ["worker/messages"],
-  "ui/components": ["type worker/messages", "type ui/store"],
+  "ui/components": ["worker/messages", "type ui/store"],
   "ui/features": [
     "lessons/catalog",
     "lessons/playground",

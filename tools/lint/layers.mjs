@@ -113,7 +113,13 @@ export const LAYERS = [
     packages: "any",
     except: [...REACT, "zustand", "xstate"],
   },
-  { name: "components", files: /^ui\/components\//, types: ["messages", "store"], packages: "any" },
+  {
+    name: "components",
+    files: /^ui\/components\//,
+    imports: ["messages"],
+    types: ["store"],
+    packages: "any",
+  },
   {
     name: "features",
     files: /^ui\/features\//,
@@ -137,5 +143,5 @@ export const BASE_PROTOCOLS = new Map([
 /** The packages that every test and test helper may import. */
 export const TEST_PACKAGES = ["node:", "vitest", "vite", "fast-check"];
 
-/** The one file outside `src/` that tests may import. It tells them how much work to do in this tier. */
-export const TEST_TIERS = "../tools/vite/test-tiers.ts";
+/** The files outside `src/` that tests may import: the size of the current tier, and the parser for `lesson.md`. */
+export const TEST_TOOLS = ["../tools/vite/test-tiers.ts", "../tools/vite/lessons.ts"];

@@ -2,7 +2,7 @@
  * In which order the chapters stand, what most people come for first, and how they are called. A chapter that is not named here comes after
  * them.
  */
-import type { LessonMeta } from "./meta.ts";
+import type { LessonMeta } from "./lesson-meta.ts";
 
 const CHAPTERS: readonly string[] = [
   "Replication and consistency",

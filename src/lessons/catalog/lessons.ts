@@ -1,5 +1,5 @@
 /** Which lessons exist: one folder under `src/lessons` each. The cards are tiny and come with the page. */
-import type { LessonMeta } from "./meta.ts";
+import type { LessonMeta } from "./lesson-meta.ts";
 
 const found = import.meta.glob<LessonMeta>("/src/lessons/*/meta.ts", {
   eager: true,

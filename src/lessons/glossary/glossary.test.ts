@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it, test } from "vitest";
 import { lessons } from "../catalog/lessons.ts";
 import { termsOfLessons } from "../catalog/term-uses.ts";
-import { Glossary, glossary, type Term } from "./glossary.ts";
+import { Glossary, glossary, type Term } from "./index.ts";
 
 /** All words: those that lessons share, then those that stand in a lesson's own folder. */
 const terms = Object.values(

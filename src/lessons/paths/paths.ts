@@ -1,5 +1,5 @@
 /** Learning paths: fetched when somebody looks at them. Only lessons that are built are in them. */
-import type { LessonMeta } from "../catalog/meta.ts";
+import type { LessonMeta } from "../catalog/lesson-meta.ts";
 import type { LearningPath, PathStep } from "./path.ts";
 
 /** A path as it can be walked today. */

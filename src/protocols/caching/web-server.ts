@@ -4,6 +4,7 @@
  */
 import {
   between,
+  clientParts,
   listProtocol,
   MILLISECOND,
   nextDataOperation,
@@ -12,7 +13,6 @@ import {
   type Settings,
   type StepInput,
 } from "#sdk";
-import * as client from "../../sdk/clients/client-parts.ts";
 import type { logEvents } from "./text.ts";
 import {
   INVALIDATE,
@@ -25,9 +25,9 @@ import {
   type Updated,
 } from "./messages.ts";
 
-export interface WebServer extends Settings, client.ClosedLoop {
+export interface WebServer extends Settings, clientParts.ClosedLoop {
   readonly id: NodeId;
-  readonly config: client.ThinkTime;
+  readonly config: clientParts.ThinkTime;
   /** The lease for the value that it loads now. */
   readonly lease: Lease | null;
   /** The database's version after its write. */
@@ -47,7 +47,7 @@ const kit = listProtocol<WebServer, typeof logEvents, FromWeb>()({
   delays: {
     // The first pause may be short, so that they do not all ask in step.
     thinkTime: ({ config, operation, parameters }, random) =>
-      client.atWorkload(
+      clientParts.atWorkload(
         between(random, operation ? config.thinkLow : 0, config.thinkHigh),
         parameters["workload"],
       ),
@@ -64,7 +64,7 @@ function think({ id, op, parameters }: WebServer, { random }: StepInput) {
   return nextDataOperation({ type: "data", keys: [KEY], reads }, random, op + 1, id);
 }
 
-const begin = <E>(next: client.NextOperation<WebServer, E>) => [
+const begin = <E>(next: clientParts.NextOperation<WebServer, E>) => [
   assign((web, event: E) => ({ op: web.op + 1, operation: next(web, event), lease: null })),
   kit.persist(({ op }) => ({ op })),
   kit.call(({ op, operation }) => ({ op, operation: operation! })),
@@ -86,7 +86,7 @@ const done = { guard: "answers this", target: "#web.idle", actions: finish } as 
 const about = { reason: "nobody answered in time", answered: false };
 const giveUp = [
   assign((web) => ({
-    last: { operation: web.operation!, outcome: client.timeoutOutcome(web), value: null },
+    last: { operation: web.operation!, outcome: clientParts.timeoutOutcome(web), value: null },
   })),
   kit.return(({ op, last }) => ({ op, outcome: last!.outcome, data: about })),
 ];
@@ -104,15 +104,15 @@ const NEW = { operation: null, lease: null, version: null, queue: [], last: null
 export const webServer = kit.machine({
   id: "web",
   context({ input }) {
-    const config = input.config as client.ThinkTime;
-    return { ...NEW, ...input.settings, id: input.id, config, op: client.lastOp(input) };
+    const config = input.config as clientParts.ThinkTime;
+    return { ...NEW, ...input.settings, id: input.id, config, op: clientParts.lastOp(input) };
   },
   initial: "idle",
   states: {
-    idle: client.idleState(kit, "busy", begin, think),
+    idle: clientParts.idleState(kit, "busy", begin, think),
     busy: {
       initial: "choosing",
-      on: { command: { actions: assign(client.enqueue) } },
+      on: { command: { actions: assign(clientParts.enqueue) } },
       after: { patience: { target: "idle", actions: giveUp } },
       states: {
         choosing: {

@@ -5,6 +5,7 @@ import {
   lengthOf,
   messageView,
   plural,
+  queueView,
   rendererOf,
   type Badge,
   type Cell,
@@ -17,7 +18,6 @@ import {
   type Response,
   type StateStyle,
 } from "#sdk";
-import * as queueView from "../../sdk/request-queue-view.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
 import { speedOf } from "./server.ts";
 import { BREAKER, CALLER, failures, RETRY_BUDGET, SERVER, type CallerContext } from "./state.ts";

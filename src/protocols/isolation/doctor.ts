@@ -4,6 +4,7 @@
  */
 import {
   between,
+  clientParts,
   MILLISECOND,
   pick,
   protocol,
@@ -12,13 +13,12 @@ import {
   type ProtocolNode,
   type Settings,
 } from "#sdk";
-import * as client from "../../sdk/clients/client-parts.ts";
 import type { logEvents } from "./text.ts";
 import type { Answer, Rollback, Statement } from "./messages.ts";
 import { after, isAnswerTo, rowsOf, statementOf, writesOf, type Session } from "./session.ts";
 import { hasDocuments } from "./settings.ts";
 
-export interface Doctor extends client.ClosedLoop, Session, Settings {
+export interface Doctor extends clientParts.ClosedLoop, Session, Settings {
   /** The durable copy of the latest transaction's `number`, so that no number is used twice. */
   readonly op: number;
   /** Identifies the current operation in the history. It is the number of the operation's first transaction. */
@@ -44,8 +44,8 @@ const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doc
   initialContext: (boot) => ({
     ...boot.settings,
     by: boot.id,
-    op: client.lastOp(boot),
-    number: client.lastOp(boot),
+    op: clientParts.lastOp(boot),
+    number: clientParts.lastOp(boot),
     callId: 0,
     operation: null,
     queue: [],
@@ -62,7 +62,7 @@ const { machine, action } = protocol<Statement | Rollback, typeof logEvents, Doc
   },
   delays: {
     thinkTime: ({ parameters }, random) =>
-      client.atWorkload(
+      clientParts.atWorkload(
         between(random, 200 * MILLISECOND, 600 * MILLISECOND),
         parameters["workload"],
       ),
@@ -87,7 +87,7 @@ const startQueued = action((node) => {
   startOperation(node, operation!);
 });
 const enqueue = action((node, command: ManualRequest) =>
-  node.assign(client.enqueue(node.context, command)),
+  node.assign(clientParts.enqueue(node.context, command)),
 );
 
 function sendNextStatement(node: DoctorNode): void {

@@ -5,6 +5,7 @@ import {
   lengthOf,
   messageView,
   plural,
+  queueView,
   rendererOf,
   type Cell,
   type Job,
@@ -14,7 +15,6 @@ import {
   type Row,
   type StateStyle,
 } from "#sdk";
-import * as queueView from "../../sdk/request-queue-view.ts";
 import type { Algorithm } from "./algorithms.ts";
 import type { CrowdContext } from "./client.ts";
 import { help, logEvents, rowHelp } from "./text.ts";

@@ -1,6 +1,5 @@
 /** How the log is replicated, repaired and committed (Ongaro & Ousterhout 2014, §5.3, §5.4.2). */
-import { jointCommitted, membersOf, ruleOn, type NodeId, type Received } from "#sdk";
-import * as logs from "../../sdk/structures/log.ts";
+import { jointCommitted, membersOf, replicatedLog, ruleOn, type NodeId, type Received } from "#sdk";
 import { configurationIn } from "./configurations.ts";
 import type {
   Answer,
@@ -54,10 +53,10 @@ export function messageFor(context: RaftContext, follower: NodeId): Replication 
     type: "AppendEntries",
     term: currentTerm,
     prevLogIndex: previous,
-    prevLogTerm: logs.termAt(log, previous) ?? 0,
+    prevLogTerm: replicatedLog.termAt(log, previous) ?? 0,
     entries:
-      previous < logs.lastIndex(log)
-        ? logs.entriesAfter(log, previous, batchOf(context))
+      previous < replicatedLog.lastIndex(log)
+        ? replicatedLog.entriesAfter(log, previous, batchOf(context))
         : NO_ENTRIES,
     leaderCommit: context.commitIndex,
     ...round,
@@ -72,7 +71,7 @@ export function messagesForAll(context: RaftContext) {
 
 /** What a follower that has just answered needs next; null when it has everything. */
 export function nextFor(context: RaftContext, follower: NodeId) {
-  const behind = (context.nextIndex[follower] ?? 1) <= logs.lastIndex(context.log);
+  const behind = (context.nextIndex[follower] ?? 1) <= replicatedLog.lastIndex(context.log);
   return behind ? { to: follower, message: messageFor(context, follower) } : null;
 }
 
@@ -82,17 +81,17 @@ export function nextFor(context: RaftContext, follower: NodeId) {
 export function agrees(context: RaftContext, message: AppendEntries): boolean {
   return (
     !ruleOn(context, "log-matching-check") ||
-    logs.matches(context.log, message.prevLogIndex, message.prevLogTerm)
+    replicatedLog.matches(context.log, message.prevLogIndex, message.prevLogTerm)
   );
 }
 
 /** A follower takes the entries and learns what is committed (Figure 2, AppendEntries RPC, receiver 3 to 5). */
 function acceptEntries(context: RaftContext, message: AppendEntries): Patch {
-  const log = logs.appendAfter(context.log, message.prevLogIndex, message.entries);
+  const log = replicatedLog.appendAfter(context.log, message.prevLogIndex, message.entries);
   const known = message.prevLogIndex + message.entries.length;
   const commitIndex = Math.max(
     context.commitIndex,
-    Math.min(message.leaderCommit, known, logs.lastIndex(log)),
+    Math.min(message.leaderCommit, known, replicatedLog.lastIndex(log)),
   );
   if (log === context.log) return commitTo(context, commitIndex);
   const members = configurationIn(log, baseConfiguration(context));
@@ -118,7 +117,7 @@ export function appendEntriesReply(
     const index = message.prevLogIndex + message.entries.length;
     return { type, term, success: true, index, conflictTerm: 0, ...round };
   }
-  const hint = logs.conflictHint(context.log, message.prevLogIndex, message.prevLogTerm);
+  const hint = replicatedLog.conflictHint(context.log, message.prevLogIndex, message.prevLogTerm);
   return {
     type,
     term,
@@ -134,7 +133,7 @@ export function appendEntriesReply(
 
 /** A leader begins (§5.3, Figure 2 "volatile state on leaders") with an empty entry of its own term (§8). */
 export function startLeading(context: RaftContext): Patch {
-  const next = logs.lastIndex(context.log) + 1;
+  const next = replicatedLog.lastIndex(context.log) + 1;
   const begun: Patch = {
     leader: context.id,
     nextIndex: Object.fromEntries(context.peers.map((peer) => [peer, next])),
@@ -153,10 +152,10 @@ export function startLeading(context: RaftContext): Patch {
 
 /** A leader takes a command into its log, and uses a configuration from that moment on (§6). */
 export function appendCommand(context: RaftContext, command: Command): Patch {
-  const log = logs.append(context.log, { term: context.currentTerm, command });
+  const log = replicatedLog.append(context.log, { term: context.currentTerm, command });
   const members =
     command.is === "configuration"
-      ? { index: logs.lastIndex(log), configuration: command.configuration }
+      ? { index: replicatedLog.lastIndex(log), configuration: command.configuration }
       : context.members;
   const next = { ...context, log, members };
   return { log, members, ...commitTo(next, committable(next)) };
@@ -177,7 +176,7 @@ function raised(indices: RaftContext["matchIndex"], follower: NodeId, index: num
 
 /** The `prevLogIndex` of what a follower was last sent. */
 function latestPrevious({ nextIndex, log }: RaftContext, follower: NodeId): number {
-  return (nextIndex[follower] ?? logs.lastIndex(log) + 1) - 1;
+  return (nextIndex[follower] ?? replicatedLog.lastIndex(log) + 1) - 1;
 }
 
 /** Whether a follower denies what it has acknowledged. */
@@ -206,7 +205,7 @@ export function stepBack(context: RaftContext, reply: Received<AppendEntriesRepl
   const latest = latestPrevious(context, from);
   const known = context.matchIndex[from] ?? 0;
   const isLost = refused !== undefined && refused <= known;
-  const probe = logs.probeAfterHint(context.log, { index, term }, latest);
+  const probe = replicatedLog.probeAfterHint(context.log, { index, term }, latest);
   const next = Math.max(probe.index, isLost ? 0 : known) + 1;
   return {
     nextIndex: { ...context.nextIndex, [from]: next },
@@ -231,16 +230,18 @@ export function messageAfterRefusal(
  */
 export function committable(context: RaftContext): number {
   const index = jointCommitted(context.members.configuration, (server) =>
-    server === context.id ? logs.lastIndex(context.log) : (context.matchIndex[server] ?? 0),
+    server === context.id
+      ? replicatedLog.lastIndex(context.log)
+      : (context.matchIndex[server] ?? 0),
   );
   if (index <= context.commitIndex) return context.commitIndex;
-  const own = logs.termAt(context.log, index) === context.currentTerm;
+  const own = replicatedLog.termAt(context.log, index) === context.currentTerm;
   return own || !ruleOn(context, "commit-own-term-only") ? index : context.commitIndex;
 }
 
 /** Whether the leader has committed an entry of its own term, and so knows all that is committed (§8). */
 export function ownTermCommitted(context: RaftContext): boolean {
-  return logs.termAt(context.log, context.commitIndex) === context.currentTerm;
+  return replicatedLog.termAt(context.log, context.commitIndex) === context.currentTerm;
 }
 
 // ── Committing ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -254,7 +255,7 @@ function commitTo(context: RaftContext, commitIndex: number): Patch {
   let { machine } = context;
   const applied: Applied[] = [];
   for (let index = context.lastApplied + 1; index <= commitIndex; index++) {
-    const entry = logs.entryAt(context.log, index);
+    const entry = replicatedLog.entryAt(context.log, index);
     // Only where a rule is off can a committed entry have gone.
     if (entry === undefined) continue;
     const one = applyCommand(machine, index, entry.term, entry.command, sessions);

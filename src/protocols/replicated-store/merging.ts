@@ -1,6 +1,12 @@
 /** A replica’s copies: what others’ versions make of them, and which writes did not know of each other. */
-import type { Merge, Siblings, Tag, Version, VersionVector } from "#sdk";
-import * as siblings from "../../sdk/structures/siblings.ts";
+import {
+  siblings,
+  type Merge,
+  type Siblings,
+  type Tag,
+  type Version,
+  type VersionVector,
+} from "#sdk";
 import type { Replicate, Sync } from "./messages.ts";
 import type { ReplicaContext, Change, Request } from "./state.ts";
 

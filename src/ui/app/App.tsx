@@ -3,7 +3,7 @@ import { useHashLocation } from "wouter/use-hash-location";
 import { lessonOf } from "../../lessons/catalog/lessons.ts";
 import { Header } from "../features/header/Header.tsx";
 import { DropTarget } from "../features/files/DropTarget.tsx";
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { Transport } from "../features/playback/PlaybackBar.tsx";
 import type { Page } from "../store/page.ts";
 import { Failure, Part } from "../components/LazyBoundary.tsx";

@@ -1,5 +1,5 @@
 import { ArrowLeft } from "lucide-react";
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { nextTheme, themeName } from "../features/header/theme.ts";
 import { Check } from "../features/checker/check/Check.tsx";
 import { Button } from "../components/Button.tsx";

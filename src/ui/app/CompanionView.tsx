@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { useLab } from "../features/lab-context.ts";
+import { useLab } from "../components/lab-context.ts";
 import type { Companion } from "../store/comparison-run.ts";
 import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";

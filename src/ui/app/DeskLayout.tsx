@@ -1,7 +1,7 @@
 import { lazy, useState } from "react";
 import { HoldDock } from "../features/hold/HoldDock.tsx";
 import { LabActions, MoreToolsButton } from "../features/lab/LabActions.tsx";
-import { usePage } from "../features/lab-context.ts";
+import { usePage } from "../components/lab-context.ts";
 import { NewVersion } from "../features/offline/NewVersion.tsx";
 import { Notice } from "../features/overlays/Notice.tsx";
 import { Part } from "../components/LazyBoundary.tsx";

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useState } from "react";
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { Button } from "../components/Button.tsx";
 import { Splitter } from "../components/Splitter.tsx";
 import { Tabs } from "../components/Tabs.tsx";

@@ -1,4 +1,4 @@
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { lazyAhead } from "../components/lazy-ahead.tsx";
 import { Failure, Part } from "../components/LazyBoundary.tsx";
 

@@ -1,5 +1,5 @@
 import { lazy } from "react";
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { lazyAhead } from "../components/lazy-ahead.tsx";
 import { Failure, Part } from "../components/LazyBoundary.tsx";
 

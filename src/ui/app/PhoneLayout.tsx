@@ -3,7 +3,7 @@ import { Explain } from "../features/explain/Explain.tsx";
 import { HoldBar } from "../features/hold/HoldBar.tsx";
 import { HoldList } from "../features/hold/HoldDock.tsx";
 import { LabActions, MoreToolsButton } from "../features/lab/LabActions.tsx";
-import { useLab, usePage, useRecording } from "../features/lab-context.ts";
+import { useLab, usePage, useRecording } from "../components/lab-context.ts";
 import { NewVersion } from "../features/offline/NewVersion.tsx";
 import { Notice } from "../features/overlays/Notice.tsx";
 import { panelsFor } from "../features/panel-list.ts";

@@ -1,6 +1,6 @@
 import { SiteButtons, ThemeButton } from "../features/header/Header.tsx";
 import { RedoButton } from "../features/lab/LabActions.tsx";
-import { useLab, useRecording } from "../features/lab-context.ts";
+import { useLab, useRecording } from "../components/lab-context.ts";
 import { BranchesButton } from "../features/branches/BranchesButton.tsx";
 import { panelsFor } from "../features/panel-list.ts";
 import { Button } from "../components/Button.tsx";

@@ -1,5 +1,5 @@
 import { MainSetting } from "../features/lab/MainSetting.tsx";
-import { useLab, usePage, useRecording } from "../features/lab-context.ts";
+import { useLab, usePage, useRecording } from "../components/lab-context.ts";
 import { Button } from "../components/Button.tsx";
 import { Part } from "../components/LazyBoundary.tsx";
 import { RecordingBar } from "../features/recording/lazy.ts";

@@ -1,7 +1,7 @@
 import { CompareButton } from "../features/compare/CompareButton.tsx";
 import { ClipButton } from "../features/export/ClipButton.tsx";
 import { ExportMenu } from "../features/export/ExportMenu.tsx";
-import { usePage } from "../features/lab-context.ts";
+import { usePage } from "../components/lab-context.ts";
 
 /** Compare, Record, and Export. While two runs are compared, the bar above them has the button that stops it. */
 export function RunButtons() {

@@ -1,7 +1,7 @@
 import { GestureHint } from "../features/lab/GestureHint.tsx";
 import { MainSetting } from "../features/lab/MainSetting.tsx";
 import { MetricCards } from "../features/lab/MetricCards.tsx";
-import { useInPhase, usePage, useRecording } from "../features/lab-context.ts";
+import { useInPhase, usePage, useRecording } from "../components/lab-context.ts";
 import { AlarmBanner } from "../features/overlays/AlarmBanner.tsx";
 import { Cover } from "../features/overlays/Cover.tsx";
 import { Legend } from "../features/overlays/Legend.tsx";

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import type { Insets } from "../canvas/scene.ts";
 import { clickAction } from "../store/clicks.ts";
 import { recordGesture } from "../store/gestures-used.ts";

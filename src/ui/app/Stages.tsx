@@ -1,5 +1,5 @@
 import { lazy } from "react";
-import { useLab, usePage } from "../features/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { Failure, Part } from "../components/LazyBoundary.tsx";
 import { StageBox } from "./StageBox.tsx";
 

@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import { useLab, usePage, useRecording } from "../features/lab-context.ts";
+import { useLab, usePage, useRecording } from "../components/lab-context.ts";
 import { panelsFor } from "../features/panel-list.ts";
 import { Button } from "../components/Button.tsx";
 import { Tabs } from "../components/Tabs.tsx";

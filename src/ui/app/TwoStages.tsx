@@ -1,7 +1,7 @@
 import { useStore } from "zustand";
 import { CompareTable } from "../features/compare/CompareTable.tsx";
 import { KeyNumbers } from "../features/compare/KeyNumbers.tsx";
-import { usePage, useRun, useRecording } from "../features/lab-context.ts";
+import { usePage, useRun, useRecording } from "../components/lab-context.ts";
 import { Legend, LegendOf } from "../features/overlays/Legend.tsx";
 import { ReadingsOf } from "../features/overlays/Metrics.tsx";
 import type { Companion } from "../store/comparison-run.ts";

@@ -1,5 +1,5 @@
 import { lazy } from "react";
-import { usePage } from "../features/lab-context.ts";
+import { usePage } from "../components/lab-context.ts";
 import type { DrawerTab, Panel } from "../store/slices/panels.ts";
 import { lazyAhead } from "../components/lazy-ahead.tsx";
 import { Part } from "../components/LazyBoundary.tsx";

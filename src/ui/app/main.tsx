@@ -4,7 +4,7 @@ import "./tokens.css";
 import "./global.css";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { LabContext } from "../features/lab-context.ts";
+import { LabContext } from "../components/lab-context.ts";
 import { watchInstall } from "../features/offline/install.ts";
 import { reopenPanels } from "../components/reload.ts";
 import { createLab } from "../store/lab.ts";

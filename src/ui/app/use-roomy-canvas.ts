@@ -1,4 +1,4 @@
-import { usePage } from "../features/lab-context.ts";
+import { usePage } from "../components/lab-context.ts";
 import { showsToolColumn } from "../store/slices/panels.ts";
 import { useMedia } from "./use-media.ts";
 

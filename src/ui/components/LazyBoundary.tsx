@@ -1,5 +1,5 @@
 import { Component, Suspense, useState, type ReactNode } from "react";
-import { useLab } from "../features/lab-context.ts";
+import { useLab } from "./lab-context.ts";
 import { hostAnswers, reloadIntoRun } from "./reload.ts";
 import { Button } from "./Button.tsx";
 import styles from "./LazyBoundary.module.css";

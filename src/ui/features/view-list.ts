@@ -1,6 +1,6 @@
 import type { DrawerTab } from "../store/slices/panels.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { usePage } from "./lab-context.ts";
+import { usePage } from "../components/lab-context.ts";
 
 interface View {
   readonly id: DrawerTab;

@@ -3,7 +3,7 @@ import type { MouseEvent } from "react";
 import { Caption } from "../../features/caption/Caption.tsx";
 import { Logo } from "../../features/header/Logo.tsx";
 import { UndoButton } from "../../features/lab/LabActions.tsx";
-import { useLab, usePage } from "../../features/lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Transport } from "../../features/playback/PlaybackBar.tsx";
 import { linkTo } from "../../store/routes.ts";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { useStore } from "zustand";
-import { LabContext, useLab, usePage } from "../../features/lab-context.ts";
+import { LabContext, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Lab } from "../../store/lab.ts";
 import type { Staged } from "../../store/slices/scene.ts";

@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { useLab } from "../../features/lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import styles from "./Presenter.module.css";
 
 /** Nothing to look at: the lecturer speaks. The run waits; any key or a click brings everything back. */

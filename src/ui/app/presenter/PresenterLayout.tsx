@@ -1,7 +1,7 @@
 import { Presentation, X } from "lucide-react";
 import { useCallback, useEffect, useState } from "react";
 import { Explain } from "../../features/explain/Explain.tsx";
-import { useLab, usePage } from "../../features/lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Transport } from "../../features/playback/PlaybackBar.tsx";

@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ReactNode } from "react";
 import { LabActions } from "../../features/lab/LabActions.tsx";
 import { MainSetting } from "../../features/lab/MainSetting.tsx";
-import { useRecording } from "../../features/lab-context.ts";
+import { useRecording } from "../../components/lab-context.ts";
 import { FaultsPanel } from "../../features/controls/FaultsPanel.tsx";
 import { Flyout } from "../../features/controls/Flyout.tsx";
 import { SettingsPanel } from "../../features/controls/SettingsPanel.tsx";

@@ -1,6 +1,6 @@
 import { useStore } from "zustand";
 import { Caption } from "../../features/caption/Caption.tsx";
-import { useLab, usePage, useWording } from "../../features/lab-context.ts";
+import { useLab, usePage, useWording } from "../../components/lab-context.ts";
 import type { Run } from "../../store/run.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import styles from "./Presenter.module.css";

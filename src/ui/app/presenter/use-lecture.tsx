@@ -9,7 +9,7 @@ import {
   type LucideIcon,
 } from "lucide-react";
 import { useCallback, useEffect, useRef, useState } from "react";
-import { useLab, usePage } from "../../features/lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Overlay } from "../../store/slices/overlays.ts";
 import { Blackout } from "./Blackout.tsx";

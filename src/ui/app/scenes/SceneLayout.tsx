@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { useLab, usePage } from "../../features/lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Toaster } from "../../features/overlays/Toaster.tsx";
 import { SceneCaption } from "../../features/scenes/SceneCaption.tsx";

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { useLab, usePage } from "../../features/lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { ShownFigure } from "../../features/scenes/figures/Figures.tsx";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
 import { actionsFor } from "../../store/menu-actions.ts";

@@ -1,5 +1,5 @@
 import { GitFork } from "lucide-react";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 
 /** How many futures this run has, once it has more than one; opens the list of them. */

@@ -1,7 +1,7 @@
 import { Columns2, Trash2 } from "lucide-react";
 import { useState } from "react";
 import type { BranchFrame } from "../../../worker/messages/frame.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { seconds } from "../times.ts";

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { create } from "zustand";
 import { remember, remembered } from "../../store/preferences.ts";
-import { usePhase } from "../lab-context.ts";
+import { usePhase } from "../../components/lab-context.ts";
 
 /** Wall seconds between two captions while the run plays, or none at all. */
 const RATES = ["2", "5", "15", "paused"];

@@ -1,7 +1,7 @@
 import { firstFrom } from "../../store/rows.ts";
 import type { Run } from "../../store/run.ts";
 import type { Caption as CaptionFrame, TraceRow } from "../../../worker/messages/frame.ts";
-import { useLab, usePage, usePhase, useRun, useWording } from "../lab-context.ts";
+import { useLab, usePage, usePhase, useRun, useWording } from "../../components/lab-context.ts";
 
 import { seconds } from "../times.ts";
 import { Announcer } from "./Announcer.tsx";

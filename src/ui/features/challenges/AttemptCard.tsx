@@ -2,7 +2,7 @@ import { Lightbulb, Link, Play, RotateCcw, SearchCode, Star, Trophy, X } from "l
 import { useState } from "react";
 import { plural } from "../../../sim/text/plural.ts";
 import { copiedLink } from "../files/copy.ts";
-import { useLab, usePage, useWording } from "../lab-context.ts";
+import { useLab, usePage, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { challengeText } from "./challenge-text.ts";
 import styles from "./Challenges.module.css";

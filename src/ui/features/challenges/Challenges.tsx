@@ -4,7 +4,7 @@ import { plural } from "../../../sim/text/plural.ts";
 import { achievementOf } from "../../store/challenges.ts";
 import { doneIn, progress } from "../../store/progress.ts";
 import type { SearchRecord } from "../../../worker/messages/manifest.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import styles from "./Challenges.module.css";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useChallenges } from "./use-challenges.ts";

@@ -1,5 +1,5 @@
 import { challengesOf, type Challenges } from "../../store/challenges.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 
 /** What a hand can do with the laboratory's challenges. */
 export function useChallenges(): Challenges {

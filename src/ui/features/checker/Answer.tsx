@@ -1,4 +1,4 @@
-import { useWording } from "../lab-context.ts";
+import { useWording } from "../../components/lab-context.ts";
 import type { HistoryOperation, LatticeResult } from "../../../worker/messages/checking.ts";
 import { provenBy, SIGN, wordFor } from "./answers.ts";
 import styles from "./Answer.module.css";

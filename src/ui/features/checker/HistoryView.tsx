@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import type { Consistency } from "../../../worker/messages/checking.ts";
-import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useRecording, useWording } from "../../components/lab-context.ts";
 import { chosenOf, proofOf, wordFor } from "./answers.ts";
 import styles from "./HistoryView.module.css";
 import { OperationBars } from "./OperationBars.tsx";

@@ -1,5 +1,5 @@
 import { plural } from "../../../sim/text/plural.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Answer } from "./Answer.tsx";
 import { chosenOf } from "./answers.ts";

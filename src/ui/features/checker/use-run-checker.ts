@@ -2,7 +2,7 @@ import { useEffect } from "react";
 import { useStore } from "zustand";
 import { RunChecker, type Checked } from "../../store/run-checker.ts";
 import type { Lab } from "../../store/lab.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 
 /** One judge for each laboratory, no matter who looks at what it says. */
 const checkers = new WeakMap<Lab, RunChecker>();

@@ -1,5 +1,5 @@
 import { Columns2 } from "lucide-react";
-import { useLab, usePage, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 
 /** Puts another run beside this one, and takes it away again. */

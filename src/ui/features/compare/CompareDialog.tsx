@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import type { Compared } from "../../store/slices/comparison.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { choicesOf } from "./choices.ts";

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import type { Companion } from "../../store/comparison-run.ts";
 import type { Compared } from "../../store/slices/comparison.ts";
 import type { Run } from "../../store/run.ts";
-import { useRun } from "../lab-context.ts";
+import { useRun } from "../../components/lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Compare.module.css";

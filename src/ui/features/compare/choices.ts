@@ -1,5 +1,5 @@
 import type { Compared } from "../../store/slices/comparison.ts";
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import type { BranchFrame } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 

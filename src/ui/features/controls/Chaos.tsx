@@ -1,6 +1,6 @@
 import { HeartPulse } from "lucide-react";
 import { makeWell } from "../../store/scripts.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { levels } from "./levels.ts";

@@ -1,6 +1,6 @@
 import { Scissors } from "lucide-react";
 import { holdOrRelease, isHolding } from "../../store/scripts.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Switch } from "../../components/Switch.tsx";

@@ -1,4 +1,4 @@
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./InHand.module.css";
 import { OverTcp } from "./OverTcp.tsx";

@@ -1,4 +1,4 @@
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Switch } from "../../components/Switch.tsx";
 
 /** Whether cuts and partitions are stalls; nothing in a lesson that offers none, or where a turn decides it. */

@@ -1,7 +1,7 @@
 import { RotateCcw } from "lucide-react";
 import { inDisplayOrder } from "../../store/setting-order.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { Hint } from "../../components/Tooltip.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";

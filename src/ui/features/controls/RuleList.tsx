@@ -1,4 +1,4 @@
-import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import styles from "./RuleList.module.css";

@@ -1,4 +1,4 @@
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Seed } from "../playback/Seed.tsx";
 import { Parameters } from "./Parameters.tsx";

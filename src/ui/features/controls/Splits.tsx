@@ -1,5 +1,5 @@
 import { splitsOf } from "../../store/partition-presets.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Controls.module.css";
 

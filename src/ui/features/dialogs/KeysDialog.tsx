@@ -1,5 +1,5 @@
 import { AnnouncementRate } from "../caption/Announcer.tsx";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Dialogs.module.css";

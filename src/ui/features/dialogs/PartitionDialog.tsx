@@ -2,7 +2,7 @@ import { useState } from "react";
 import { leaderOf, splitsOf } from "../../store/partition-presets.ts";
 import { fewOf } from "../../store/sample-nodes.ts";
 import { overTcpIf, partitionLine } from "../../store/scripts.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { OfCrowd } from "../NodeSample.tsx";

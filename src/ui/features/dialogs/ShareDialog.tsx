@@ -5,7 +5,7 @@ import { copied } from "../files/copy.ts";
 import { chooseFile } from "../files/open-file.ts";
 import { save } from "../files/save.ts";
 import { LINK_COPIED, shares } from "../files/share.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./Share.module.css";

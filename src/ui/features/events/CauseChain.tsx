@@ -1,5 +1,5 @@
 import { plural } from "../../../sim/text/plural.ts";
-import { useLab, useRun, useRecording, useWording } from "../lab-context.ts";
+import { useLab, useRun, useRecording, useWording } from "../../components/lab-context.ts";
 import { seconds } from "../times.ts";
 import styles from "./Events.module.css";
 

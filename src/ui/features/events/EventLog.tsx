@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent } from
 import { plural } from "../../../sim/text/plural.ts";
 import { isAbout } from "../../store/linked-selection.ts";
 import { firstFrom } from "../../store/rows.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Switch } from "../../components/Switch.tsx";
 import { CauseChain } from "./CauseChain.tsx";
 import { EventRow } from "./EventRow.tsx";

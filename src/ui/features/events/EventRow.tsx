@@ -1,6 +1,6 @@
 import { memo } from "react";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import { useLab, useWording } from "../lab-context.ts";
+import { useLab, useWording } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Events.module.css";

@@ -1,5 +1,5 @@
 import { Search } from "lucide-react";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import styles from "./Events.module.css";
 import { SORTS, type Filter, type Sort } from "./filter.ts";
 

@@ -4,7 +4,7 @@ import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import { progress } from "../../store/progress.ts";
 import { lessonAfter } from "../home/next-lesson.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./AfterText.module.css";
 

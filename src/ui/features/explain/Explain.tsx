@@ -3,7 +3,7 @@ import { textFor } from "../../../worker/messages/level.ts";
 import type { LabGuide } from "../../../worker/messages/manifest.ts";
 import { nextSuggestion } from "../../../worker/messages/situation.ts";
 import { Caption } from "../caption/Caption.tsx";
-import { usePage, useRecording } from "../lab-context.ts";
+import { usePage, useRecording } from "../../components/lab-context.ts";
 import { Legend } from "../overlays/Legend.tsx";
 import { Part } from "../../components/LazyBoundary.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";

@@ -1,4 +1,4 @@
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { VERDICT_ICONS, verdictLabel } from "../verdicts/status.ts";
 import styles from "./Pane.module.css";
 

@@ -1,6 +1,6 @@
 import type { Level } from "../../../worker/messages/level.ts";
 import { LEVELS } from "../../../worker/messages/level.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Segmented } from "../../components/Segmented.tsx";
 
 export const LEVEL_LABELS: Readonly<Record<Level, string>> = {

@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { linkToMoment } from "../../store/deep-link.ts";
 import type { Page } from "../../store/page.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 
 interface MomentLinkProps {
   /** As the text writes it: `seed 1; at 5s crash n3; until 9s`. */

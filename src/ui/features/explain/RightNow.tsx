@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { LabGuide } from "../../../worker/messages/manifest.ts";
 import { describeSituation } from "../../../worker/messages/situation.ts";
 import { Announcer } from "../caption/Announcer.tsx";
-import { useInPhase, usePage } from "../lab-context.ts";
+import { useInPhase, usePage } from "../../components/lab-context.ts";
 import { GuideText } from "./GuideText.tsx";
 import styles from "./Pane.module.css";
 

@@ -1,7 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState, type ReactNode } from "react";
-import { glossary, type Term } from "../../../lessons/glossary/glossary.ts";
+import { glossary, type Term } from "../../../lessons/glossary/index.ts";
 import { linkToTerm } from "../../store/routes.ts";
-import { useWording } from "../lab-context.ts";
+import { useWording } from "../../components/lab-context.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./TermLink.module.css";
 

@@ -1,6 +1,6 @@
 import type { AnchorHTMLAttributes, ElementType, ReactNode, TableHTMLAttributes } from "react";
 import { linkToScene } from "../../store/routes.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import styles from "./Explain.module.css";
 import { lessonAt, MomentLink, RecordedRun } from "./MomentLink.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";

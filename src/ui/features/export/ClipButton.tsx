@@ -1,7 +1,7 @@
 import { Circle, Square } from "lucide-react";
 import { useEffect, useState } from "react";
 import { save } from "../files/save.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Flyout } from "../controls/Flyout.tsx";
 import { clipFormats, record, type ClipFormat, type Recording } from "./clip.ts";

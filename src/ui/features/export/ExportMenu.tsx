@@ -1,5 +1,5 @@
 import { Download } from "lucide-react";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { Flyout } from "../controls/Flyout.tsx";
 import styles from "./Export.module.css";
 import { EXPORTS, exportNow } from "./exports.ts";

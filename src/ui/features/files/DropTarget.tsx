@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { FileDown } from "lucide-react";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import styles from "./DropTarget.module.css";
 
 /** The whole page takes a file that is dropped on it. */

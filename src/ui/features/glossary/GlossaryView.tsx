@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from "react";
-import { glossary, type Glossary, type Term } from "../../../lessons/glossary/glossary.ts";
+import { glossary, type Glossary, type Term } from "../../../lessons/glossary/index.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { termsOfLessons } from "../../../lessons/catalog/term-uses.ts";
 import { linkTo, linkToTerm } from "../../store/routes.ts";
-import { useWording } from "../lab-context.ts";
+import { useWording } from "../../components/lab-context.ts";
 
 import styles from "./GlossaryView.module.css";
 

@@ -1,6 +1,6 @@
 import { Moon, Sun, Contrast } from "lucide-react";
 import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./BesideHeader.module.css";

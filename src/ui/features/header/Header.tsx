@@ -3,7 +3,7 @@ import type { MouseEvent } from "react";
 import { wayToScenes } from "../../store/routes.ts";
 import type { Lab } from "../../store/lab.ts";
 import { shareRun } from "../files/share.ts";
-import { useLab, usePage, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { install } from "../offline/install.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Header.module.css";

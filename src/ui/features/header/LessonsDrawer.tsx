@@ -1,7 +1,7 @@
 import { Check } from "lucide-react";
 import { chapters, lessons } from "../../../lessons/catalog/lessons.ts";
 import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./LessonsDrawer.module.css";
 

@@ -1,6 +1,6 @@
 import { Hand } from "lucide-react";
 import { deliverablesOf, isAnythingHeld } from "../../store/held-items.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import styles from "./Hold.module.css";
 
 /** On a phone: how much waits for a hand, and the way to the list of it. */

@@ -1,6 +1,6 @@
 import { lazy } from "react";
 import { isAnythingHeld } from "../../store/held-items.ts";
-import { useRun } from "../lab-context.ts";
+import { useRun } from "../../components/lab-context.ts";
 import { Part } from "../../components/LazyBoundary.tsx";
 import styles from "./Hold.module.css";
 

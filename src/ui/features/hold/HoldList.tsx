@@ -2,7 +2,7 @@ import { Copy, Trash2 } from "lucide-react";
 import { useEffect, useId, useRef, useState, type KeyboardEvent } from "react";
 import { deliverablesOf, type Deliverable } from "../../store/held-items.ts";
 import { isHolding } from "../../store/scripts.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { brief } from "../times.ts";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
-import { glossary, type Glossary } from "../../../lessons/glossary/glossary.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
+import { glossary, type Glossary } from "../../../lessons/glossary/index.ts";
 import { pictureOf } from "../../../lessons/catalog/pictures.ts";
 import { termsOfLessons } from "../../../lessons/catalog/term-uses.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { pathsOf, type WalkablePath } from "../../../lessons/paths/paths.ts";
 import { plural } from "../../../sim/text/plural.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";

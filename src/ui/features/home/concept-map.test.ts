@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { BOX, buildingOn, conceptMap, leadingTo, neighbor, type Direction } from "./concept-map.ts";
 import { seventy } from "./testing/large-catalog.ts";

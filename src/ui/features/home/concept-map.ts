@@ -2,7 +2,7 @@
  * Where the lessons stand on the concept map. A column for each step of prerequisites, a band for each chapter: every
  * arrow points to the right, lessons of a chapter stay together, and nothing overlaps, with five lessons or seventy.
  */
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 
 /** A lesson's box, in px from the map's upper left corner. */
 export interface Spot {

@@ -1,4 +1,4 @@
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 
 /** A lesson that was found. */
 export interface Found {

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { pathsOf, walkable } from "../../../lessons/paths/paths.ts";

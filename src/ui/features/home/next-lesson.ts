@@ -1,4 +1,4 @@
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { markOf } from "./marks.ts";
 import type { Done } from "../../store/progress.ts";

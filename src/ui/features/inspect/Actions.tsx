@@ -1,5 +1,5 @@
 import type { MenuAction } from "../../store/menu-actions.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";

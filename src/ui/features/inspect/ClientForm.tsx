@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { clientLine, type ClientRequest } from "../../store/scripts.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";
 

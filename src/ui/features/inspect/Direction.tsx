@@ -2,7 +2,7 @@ import { RotateCcw } from "lucide-react";
 import { HOLD, isHeld, STALL } from "../../store/menu-actions.ts";
 import { duration, writeLatency } from "../../store/latency.ts";
 import { isCut, isStalled, percent, readMoment, resetLines } from "../../store/scripts.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Amount } from "./Amount.tsx";

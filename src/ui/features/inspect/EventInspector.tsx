@@ -1,5 +1,5 @@
 import { CauseChain } from "../events/CauseChain.tsx";
-import { useLab, useRun, useWording } from "../lab-context.ts";
+import { useLab, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Inspect.module.css";

@@ -1,4 +1,4 @@
-import { usePage, useRecording } from "../lab-context.ts";
+import { usePage, useRecording } from "../../components/lab-context.ts";
 import { EventInspector } from "./EventInspector.tsx";
 import styles from "./Inspect.module.css";
 import { LinkInspector } from "./LinkInspector.tsx";

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { claimOf } from "../../../worker/messages/manifest.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";
 

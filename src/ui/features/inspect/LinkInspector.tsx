@@ -2,7 +2,7 @@ import { Scissors, Timer, Undo2 } from "lucide-react";
 import { linked } from "../../../worker/messages/manifest.ts";
 import { STALL } from "../../store/menu-actions.ts";
 import { isCut, isStalled } from "../../store/scripts.ts";
-import { useLab, usePage, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Direction } from "./Direction.tsx";
 import styles from "./Inspect.module.css";

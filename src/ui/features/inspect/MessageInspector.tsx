@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { actionsFor } from "../../store/menu-actions.ts";
 import { isInReach, type PacketFrame, type TraceRow } from "../../../worker/messages/frame.ts";
-import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { brief, seconds, written } from "../times.ts";

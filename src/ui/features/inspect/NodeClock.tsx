@@ -1,6 +1,6 @@
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import { clockOffset } from "../../store/scripts.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { brief, seconds } from "../times.ts";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";

@@ -1,5 +1,5 @@
 import { actionsFor } from "../../store/menu-actions.ts";
-import { usePage, useRun } from "../lab-context.ts";
+import { usePage, useRun } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
 import { Acts } from "./Actions.tsx";
 import { Cells } from "./Cells.tsx";

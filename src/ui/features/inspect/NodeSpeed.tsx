@@ -1,6 +1,6 @@
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import { duration } from "../../store/latency.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 

@@ -1,4 +1,4 @@
-import { useLab, usePage, useRun, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useRecording } from "../../components/lab-context.ts";
 import { fewOf } from "../../store/sample-nodes.ts";
 import { OfCrowd } from "../NodeSample.tsx";
 import { Mark } from "../../components/Mark.tsx";

@@ -1,6 +1,6 @@
 import { BellRing } from "lucide-react";
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { brief } from "../times.ts";
 import styles from "./Inspect.module.css";

@@ -1,6 +1,6 @@
 import { useStore } from "zustand";
 import { gesturesUsed, type Gesture } from "../../store/gestures-used.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import styles from "./GestureHint.module.css";
 
 interface GestureHintProps {

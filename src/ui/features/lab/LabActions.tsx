@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp, Redo2 } from "lucide-react";
-import { useLab, usePage, useRecording, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRecording, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./LabActions.module.css";
 import { TrafficSlider } from "./TrafficSlider.tsx";

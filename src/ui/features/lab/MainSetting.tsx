@@ -1,6 +1,6 @@
 import { inDisplayOrder } from "../../store/setting-order.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Segmented } from "../../components/Segmented.tsx";
 import { Select } from "../../components/Select.tsx";
 import styles from "./MainSetting.module.css";

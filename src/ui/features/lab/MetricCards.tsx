@@ -1,5 +1,5 @@
 import { headlineMetrics, type MetricCard } from "../../../worker/messages/headline-metrics.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { shortNumber, unitText } from "../overlays/Metrics.tsx";
 import styles from "./MetricCards.module.css";
 

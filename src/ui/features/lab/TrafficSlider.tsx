@@ -1,4 +1,4 @@
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { useEager } from "../../components/use-eager.ts";
 import styles from "./LabActions.module.css";
 

@@ -1,4 +1,4 @@
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./Lecture.module.css";
 import { addressOf, QrCode } from "./QrCode.tsx";

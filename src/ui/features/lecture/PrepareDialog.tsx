@@ -5,7 +5,7 @@ import { ownCaption } from "../../store/lecture.ts";
 import { MAX_CAPTION_LENGTH } from "../../store/presentation.ts";
 import { readingOf } from "../../store/lesson-player.ts";
 import { copied } from "../files/copy.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { Switch } from "../../components/Switch.tsx";

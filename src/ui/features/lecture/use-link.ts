@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { linkToScreen } from "../../store/lecture.ts";
 import { readingOf } from "../../store/lesson-player.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 
 /** The hash of what is on the screen, or why there is none; both null while it is made. */
 export function useLink(audience: "lecturer" | "class") {

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef } from "react";
 import { actionsFor } from "../../store/menu-actions.ts";
 import type { Menu } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./StageMenu.module.css";

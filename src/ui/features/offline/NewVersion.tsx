@@ -1,5 +1,5 @@
 import { RefreshCw } from "lucide-react";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./NewVersion.module.css";
 import { reloadIntoRun } from "../../components/reload.ts";

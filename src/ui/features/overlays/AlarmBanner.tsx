@@ -1,5 +1,5 @@
 import { OctagonAlert, TriangleAlert } from "lucide-react";
-import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { accusedBy, brokenInvariant } from "./highlighted.ts";
 import styles from "./OverStage.module.css";

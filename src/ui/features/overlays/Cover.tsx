@@ -1,6 +1,6 @@
 import { lazy } from "react";
 import { useStore } from "zustand";
-import { useInPhase, useLab, usePage } from "../lab-context.ts";
+import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Failure, Part } from "../../components/LazyBoundary.tsx";
 import { seconds } from "../times.ts";

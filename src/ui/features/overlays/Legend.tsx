@@ -1,5 +1,5 @@
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
 import styles from "./OverStage.module.css";
 

@@ -1,5 +1,5 @@
 import type { Run } from "../../store/run.ts";
-import { usePage, useRun } from "../lab-context.ts";
+import { usePage, useRun } from "../../components/lab-context.ts";
 import styles from "./OverStage.module.css";
 
 /** More than this do not fit in the corner without covering a node. */

@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import { useInPhase, useLab, usePage } from "../lab-context.ts";
+import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./OverStage.module.css";
 

@@ -1,5 +1,5 @@
 import { Command } from "cmdk";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import { commandsOf, panelCommands, found, isLine, type PaletteCommand } from "./commands.ts";
 import styles from "./Palette.module.css";

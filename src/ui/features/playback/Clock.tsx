@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { seconds } from "../times.ts";
 import styles from "./PlaybackBar.module.css";
 

@@ -18,7 +18,7 @@ import {
   Zap,
 } from "lucide-react";
 import type { LucideIcon } from "lucide-react";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { seconds } from "../times.ts";
 import type { InterventionGroup } from "./span.ts";
 import styles from "./TimeLine.module.css";

@@ -1,7 +1,7 @@
 import { Pause, Play, RotateCcw, StepBack, StepForward } from "lucide-react";
 import type { ReactNode } from "react";
 import { nearestSpeed, speedText, SPEEDS } from "../../store/speed.ts";
-import { useInPhase, useLab, usePage } from "../lab-context.ts";
+import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { BranchesButton } from "../branches/BranchesButton.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Select } from "../../components/Select.tsx";

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, type KeyboardEvent, type PointerEvent } from "react";
-import { useLab, usePage, useRun, useRecording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useRecording } from "../../components/lab-context.ts";
 import { seconds, spoken } from "../times.ts";
 import { InterventionMark } from "./InterventionMark.tsx";
 import { density, groupInterventions, leftBehind, spanOf, type LeftBehind } from "./span.ts";

@@ -1,4 +1,4 @@
-import { usePage, useRun } from "../lab-context.ts";
+import { usePage, useRun } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Captioned } from "../scenes/figures/Figures.tsx";
 import styles from "./Dashboard.module.css";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { Plot } from "../../../worker/messages/plots.ts";
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { Curves } from "./Curves.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Plots.module.css";

@@ -1,6 +1,6 @@
 import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 import text from "../explain/Explain.module.css";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { OnRealSystem } from "./OnRealSystem.tsx";
 import styles from "./Recording.module.css";

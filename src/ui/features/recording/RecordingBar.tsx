@@ -2,7 +2,7 @@ import { Columns2 } from "lucide-react";
 import { linkToLaboratory } from "../../store/routes.ts";
 import { BESIDE_TWIN } from "../../store/comparison.ts";
 import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Recording.module.css";
 

@@ -4,7 +4,7 @@ import { referenceOf, type LessonText } from "../../../lessons/catalog/texts.ts"
 import { linkTo, linkToLaboratory, linkToReference } from "../../store/routes.ts";
 import { lessonAt } from "../explain/MomentLink.tsx";
 import { textParts } from "../explain/text-parts.tsx";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { Part } from "../../components/LazyBoundary.tsx";
 import { OnRealSystem } from "../recording/OnRealSystem.tsx";
 import styles from "./Reference.module.css";

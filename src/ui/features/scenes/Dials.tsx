@@ -2,7 +2,7 @@ import { linked } from "../../../worker/messages/manifest.ts";
 import { Latency } from "../inspect/Direction.tsx";
 import inspect from "../inspect/Inspect.module.css";
 import { ClockOffset, ClockSpeed } from "../inspect/NodeClock.tsx";
-import { usePage, useRun } from "../lab-context.ts";
+import { usePage, useRun } from "../../components/lab-context.ts";
 
 /** The tools of a turn that take an amount: a press on the stage chooses a node or a link, and here it is set. */
 export function Dials({ tools }: { readonly tools: readonly string[] }) {

@@ -4,7 +4,7 @@ import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { linkToReference } from "../../store/routes.ts";
 import { progress } from "../../store/progress.ts";
 import { lessonAfter } from "../home/next-lesson.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { OnRealSystem } from "../recording/OnRealSystem.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";

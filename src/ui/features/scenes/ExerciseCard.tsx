@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
 import { clientRequests } from "../../store/scripts.ts";
 import { ClientForm } from "../inspect/ClientForm.tsx";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import { Parameters } from "../controls/Parameters.tsx";

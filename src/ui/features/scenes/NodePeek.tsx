@@ -1,6 +1,6 @@
 import { X } from "lucide-react";
 import { lazy } from "react";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Part } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
 

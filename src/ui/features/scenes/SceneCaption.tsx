@@ -1,7 +1,7 @@
 import { ChevronLeft, Pause, Play, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
-import { useLab, usePhase, useRun } from "../lab-context.ts";
+import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 import styles from "./SceneCaption.module.css";
 import { useReading } from "./use-reading.ts";
 import { clickWord } from "./click-word.ts";

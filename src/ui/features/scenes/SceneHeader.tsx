@@ -3,7 +3,7 @@ import { useId } from "react";
 import { useStore } from "zustand";
 import { doneIn, progress } from "../../store/progress.ts";
 import { Logo } from "../header/Logo.tsx";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { LEVEL_LABELS, LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./SceneHeader.module.css";
 import { useReading } from "./use-reading.ts";

@@ -11,7 +11,7 @@ import { TurnCard } from "./ExerciseCard.tsx";
 import { useFit } from "./use-fit.ts";
 import { useReading } from "./use-reading.ts";
 import type { Level } from "../../../worker/messages/level.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 
 interface ScenePaneProps {
   /** Before a class: questions, and beside them pictures, tables and formulas alone. */

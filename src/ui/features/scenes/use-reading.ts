@@ -1,5 +1,5 @@
 import { readingOf, type LessonPlayer } from "../../store/lesson-player.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 
 export function useReading(): LessonPlayer {
   return readingOf(useLab());

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { FoundRun } from "./FoundRun.tsx";
 import styles from "./Search.module.css";
 import { SearchForm } from "./SearchForm.tsx";

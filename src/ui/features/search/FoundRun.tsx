@@ -8,7 +8,7 @@ import type { Searching } from "../../store/searching.ts";
 import type { StoryStep, Told } from "../../../worker/messages/searching.ts";
 import { copiedLink } from "../files/copy.ts";
 import { save } from "../files/save.ts";
-import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Search.module.css";

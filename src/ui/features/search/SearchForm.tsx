@@ -2,7 +2,7 @@ import { Search as SearchIcon, Square } from "lucide-react";
 import { useId, useState, type FormEvent } from "react";
 import type { Searching } from "../../store/searching.ts";
 import type { FaultBudget, Method } from "../../../worker/messages/searching.ts";
-import { usePage, useRun } from "../lab-context.ts";
+import { usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { seconds } from "../times.ts";

@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { searchOf, type BadRunSearch, type Searching } from "../../store/searching.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 
 /** The laboratory's search. */
 export function useSearch(): BadRunSearch {

@@ -2,7 +2,7 @@ import { Copy } from "lucide-react";
 import { useEffect, useState } from "react";
 import { plural } from "../../../sim/text/plural.ts";
 import { draw } from "../diagrams/draw.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { MAX_ARROWS, rowsOf, sequenceText } from "./sequence-text.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";

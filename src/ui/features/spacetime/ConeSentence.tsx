@@ -1,4 +1,4 @@
-import { useLab, useRun } from "../lab-context.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Spacetime.module.css";
 import { coneSentence, nameOf } from "./cone-sentence.ts";

@@ -4,7 +4,7 @@ import type { Lab } from "../../store/lab.ts";
 import { nameOf } from "../export/exports.ts";
 import { save } from "../files/save.ts";
 import { fewOf } from "../../store/sample-nodes.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { OfCrowd } from "../NodeSample.tsx";
 import { Button } from "../../components/Button.tsx";
 import { ConeSentence, type ConeCounts } from "./ConeSentence.tsx";

@@ -1,5 +1,5 @@
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
-import { useLab, usePage, useRun } from "../lab-context.ts";
+import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { fewOf } from "../../store/sample-nodes.ts";
 import { OfCrowd } from "../NodeSample.tsx";
 

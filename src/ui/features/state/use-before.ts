@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
-import { useLab, usePhase, useRun } from "../lab-context.ts";
+import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 
 /** The nodes one step before the playhead; null while the run plays, when there is no time to look at steps. */
 export function useBefore(): ReadonlyMap<string, NodeFrame> | null {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { draw } from "../diagrams/draw.ts";
-import { usePage } from "../lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { nameOf } from "./chart-text.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Statechart.module.css";

@@ -1,7 +1,7 @@
 import { lazy, useMemo, useState } from "react";
 import { nodeOf } from "../../store/linked-selection.ts";
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
-import { useLab, usePage, useRun, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { brief, seconds } from "../times.ts";

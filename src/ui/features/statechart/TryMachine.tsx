@@ -10,7 +10,7 @@ import type {
   Reaction,
   PlaygroundState,
 } from "../../../lessons/playground/playground.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { chartText, modeName } from "./chart-text.ts";
 import { Diagram } from "./Diagram.tsx";

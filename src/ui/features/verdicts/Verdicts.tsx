@@ -1,7 +1,7 @@
 import { lazy } from "react";
 import type { VerdictFrame } from "../../../worker/messages/frame.ts";
 import type { InvariantInfo } from "../../../worker/messages/manifest.ts";
-import { useLab, usePage, useRun, useRecording, useWording } from "../lab-context.ts";
+import { useLab, usePage, useRun, useRecording, useWording } from "../../components/lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";

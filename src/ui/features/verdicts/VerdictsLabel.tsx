@@ -1,4 +1,4 @@
-import { useRun } from "../lab-context.ts";
+import { useRun } from "../../components/lab-context.ts";
 import styles from "./VerdictsLabel.module.css";
 
 /** A dot on the tab when a promise is broken. */

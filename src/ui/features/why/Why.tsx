@@ -1,6 +1,6 @@
 import { use } from "react";
 import type { Explanation, StoryStep, TellableCause } from "../../../worker/messages/searching.ts";
-import { useLab, useWording } from "../lab-context.ts";
+import { useLab, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Why.module.css";

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { explainBreak } from "../../store/explaining.ts";
-import { useLab, usePage } from "../lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { brokenInvariant } from "../overlays/highlighted.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";

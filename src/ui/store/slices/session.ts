@@ -1,4 +1,4 @@
-import type { LessonMeta } from "../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import type { Progress } from "../../../worker/messages/index.ts";
 import { emptyRun, type Run } from "../run.ts";

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { HistoryCheck } from "../../../store/checking.ts";
-import { useLab } from "../../lab-context.ts";
+import { useLab } from "../../../components/lab-context.ts";
 
 import styles from "./Check.module.css";
 import { CheckResult } from "./CheckResult.tsx";

@@ -9,7 +9,7 @@ import type {
   ParseOptions,
 } from "../../../../worker/messages/checking.ts";
 import { save } from "../../files/save.ts";
-import { useWording } from "../../lab-context.ts";
+import { useWording } from "../../../components/lab-context.ts";
 import { Button } from "../../../components/Button.tsx";
 import { Answer } from "../Answer.tsx";
 import { chosenOf, proofOf, SIGN } from "../answers.ts";

@@ -1,5 +1,5 @@
 /** A made-up catalogue as large as the curriculum: seventy lessons in eight chapters, building on each other. */
-import type { LessonMeta } from "../../../../lessons/catalog/meta.ts";
+import type { LessonMeta } from "../../../../lessons/catalog/lesson-meta.ts";
 
 const CHAPTERS: readonly (readonly [title: string, lessons: number])[] = [
   ["Communication", 7],

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "react";
 import type { Tree, TreeBlock } from "../../../../worker/messages/frame.ts";
-import { usePage } from "../../lab-context.ts";
+import { usePage } from "../../../components/lab-context.ts";
 import styles from "./Branches.module.css";
 import { colors } from "./colors.ts";
 import { layOut, longest, type Placed } from "./tree-layout.ts";

@@ -1,5 +1,5 @@
 import type { Plot } from "../../../../worker/messages/plots.ts";
-import { usePage, useRun } from "../../lab-context.ts";
+import { usePage, useRun } from "../../../components/lab-context.ts";
 import { Chart } from "../../plots/Chart.tsx";
 import { usePlots } from "../../plots/Plots.tsx";
 import styles from "./Curve.module.css";

@@ -1,5 +1,5 @@
 import type { Figure } from "../../../../worker/messages/frame.ts";
-import { usePage } from "../../lab-context.ts";
+import { usePage } from "../../../components/lab-context.ts";
 import { figureOf } from "./any-figure.ts";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";

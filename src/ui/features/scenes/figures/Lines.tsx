@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import type { TimeLines } from "../../../../worker/messages/frame.ts";
-import { useRun } from "../../lab-context.ts";
+import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
 import { colors } from "./colors.ts";
 import styles from "./Lines.module.css";

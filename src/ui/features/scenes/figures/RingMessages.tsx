@@ -1,6 +1,6 @@
 import { useStore } from "zustand";
 import type { Ring } from "../../../../worker/messages/frame.ts";
-import { useLab, usePage } from "../../lab-context.ts";
+import { useLab, usePage } from "../../../components/lab-context.ts";
 import { colors } from "./colors.ts";
 import styles from "./HashRing.module.css";
 import { SIZE, spotAt, type Spot } from "./ring-places.ts";

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "react";
 import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
-import { useRun } from "../../lab-context.ts";
+import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
 import { placesOf } from "./places.ts";
 import styles from "./Spacetime.module.css";
