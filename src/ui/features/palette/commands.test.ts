@@ -25,7 +25,7 @@ describe("the palette", () => {
   });
 
   test("offers what acts on the run, found by any of its words", () => {
-    const page = { faults: 0, compared: null, card: null, installable: false };
+    const page = { chaosLevel: 0, compared: null, card: null, installable: false };
     const lab = { page: { getState: () => page } } as unknown as Lab;
     const ids = (words: string): readonly string[] => {
       const run = emptyRun();
