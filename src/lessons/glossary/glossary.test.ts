@@ -12,11 +12,11 @@ const terms = Object.values(
   }),
 ).flat();
 const words = new Glossary(terms);
-const scenarios = new URL("../../scenarios/", import.meta.url);
+const scenarios = new URL("../", import.meta.url);
 
 /** Every text of every lesson read as the authors wrote it. */
 const texts = readdirSync(scenarios, { recursive: true, encoding: "utf8" })
-  .filter((path) => /^[\w-]+\/([\w-]+\/[\w-]+\.(mdx|ts)|lesson\.md)$/.test(path))
+  .filter((path) => /^[\w-]+\/(reference\.mdx|glossary\.ts|text\.ts|lesson\.md)$/.test(path))
   .map((path) => [path, readFileSync(new URL(path, scenarios), "utf8")] as const);
 
 const marked = texts.flatMap(([path, text]) =>
