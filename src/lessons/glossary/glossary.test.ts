@@ -5,12 +5,13 @@ import { termsOfLessons } from "../catalog/term-uses.ts";
 import { Glossary, glossary, type Term } from "./index.ts";
 
 /** All words: those that lessons share, then those that stand in a lesson's own folder. */
-const terms = Object.values(
-  import.meta.glob<readonly Term[]>(["./terms.ts", "/src/lessons/*/glossary.ts"], {
+const terms = Object.values({
+  ...import.meta.glob<readonly Term[]>("./terms.ts", { import: "terms", eager: true }),
+  ...import.meta.glob<readonly Term[]>("/src/lessons/*/glossary.ts", {
     import: "terms",
     eager: true,
   }),
-).flat();
+}).flat();
 const words = new Glossary(terms);
 const scenarios = new URL("../", import.meta.url);
 

@@ -4,9 +4,10 @@ import type { Term } from "./term.ts";
 export type { Term } from "./term.ts";
 
 /** The words that all lessons share stand here; what only one needs may stand in its own folder. */
-const found = import.meta.glob<readonly Term[]>(["./terms.ts", "/src/lessons/*/glossary.ts"], {
-  import: "terms",
-});
+const found = {
+  ...import.meta.glob<readonly Term[]>("./terms.ts", { import: "terms" }),
+  ...import.meta.glob<readonly Term[]>("/src/lessons/*/glossary.ts", { import: "terms" }),
+};
 
 /** A glossary that can be asked. */
 export class Glossary {

@@ -9,7 +9,7 @@ import { replicasOn } from "./testing/replicas.ts";
 
 test.each([
   ["merges", STATE_BASED, ["likes", "stock"]],
-  ["keeps no count", OP_BASED, ["title", "cart", "log"]],
+  ["keeps no count", OP_BASED, ["title", "cart", "note"]],
 ])("an operation that takes effect twice hurts nobody who %s", (_, spread, keys) => {
   const scenario = replicasOn(keys);
   for (let seed = 1; seed <= 25; seed++) {

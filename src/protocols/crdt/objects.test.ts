@@ -26,10 +26,10 @@ describe("what clients may ask", () => {
     ["title", "assign", "red"],
     ["cart", "add", "milk"],
     ["cart", "remove", "milk"],
-    ["log", "insert", "a"],
-    ["log", "insert", "a@2"],
-    ["log", "insert", "@"],
-    ["log", "delete", "2"],
+    ["note", "insert", "a"],
+    ["note", "insert", "a@2"],
+    ["note", "insert", "@"],
+    ["note", "delete", "2"],
   ])("%s: %s %s", (key, f, value) => {
     expect(updateOf(schema, { f, key, value })).toHaveProperty("update");
   });
@@ -38,10 +38,10 @@ describe("what clients may ask", () => {
     ["likes", "decrement", undefined],
     ["cart", "add", ""],
     ["title", "add", "x"],
-    ["log", "insert", "ab"],
-    ["log", "insert", "a@x"],
-    ["log", "delete", "0"],
-    ["log", "delete", "x"],
+    ["note", "insert", "ab"],
+    ["note", "insert", "a@x"],
+    ["note", "delete", "0"],
+    ["note", "delete", "x"],
     ["toString", "increment", undefined],
   ])("not %s: %s %s", (key, f, value) => {
     expect(updateOf(schema, { f, key, value })).toHaveProperty("reason");
@@ -59,15 +59,15 @@ describe("what clients may ask", () => {
 });
 
 test("what is typed at a place stands there, and without a place at the end", () => {
-  const type = typeOf(schema, "log");
+  const type = typeOf(schema, "note");
   let payloads: Payloads = {};
   for (const value of ["a", "b", "x@1", "y@0"]) {
-    const asked = updateOf(schema, { f: "insert", key: "log", value });
-    const payload = payloadOf(schema, payloads, "log");
+    const asked = updateOf(schema, { f: "insert", key: "note", value });
+    const payload = payloadOf(schema, payloads, "note");
     const operation = type.prepare(payload, "update" in asked ? asked.update : null, "n1");
     payloads = { note: type.effect(payload, operation) };
   }
-  expect(valueOf(schema, payloads, "log")).toBe("yaxb");
+  expect(valueOf(schema, payloads, "note")).toBe("yaxb");
 });
 
 test("merging what is no news keeps what is there", () => {
