@@ -5,12 +5,15 @@ interface OfCrowdProps {
   readonly all: number;
 }
 
-/** Says that a table or a diagram shows some of a crowd only; nothing where it shows all. */
+/**
+ * Tells the user that a table or diagram lists only a sample of a large cluster. Renders nothing if all nodes are
+ * listed.
+ */
 export function OfCrowd({ shown, all }: OfCrowdProps) {
   if (shown >= all) return null;
   return (
     <small
       className={styles.few}
-    >{`${shown} of ${all} nodes are listed. Any of them can be chosen on the stage.`}</small>
+    >{`${shown} of ${all} nodes are listed. You can select any node on the canvas.`}</small>
   );
 }

@@ -1,12 +1,12 @@
 import { numeral } from "../../sim/text/plural.ts";
 import type { Run } from "../store/run.ts";
 
-/** Something that is counted in every run. */
+/** A built-in metric that every run has. */
 export interface Measure {
   readonly label: string;
-  /** What it means, in a sentence. */
+  /** A one-sentence description. */
   readonly help: string;
-  /** With its unit. */
+  /** Formats the metric's value with its unit. */
   readonly of: (counters: Run["counters"]) => string;
 }
 

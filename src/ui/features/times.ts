@@ -1,11 +1,11 @@
-/** How simulated times are written on the page. */
+/** Formatters for simulated time. All of them take simulated µs. */
 
-/** `3.412 s`; the space is a narrow no-break one. */
+/** Formats a time in seconds, such as `3.412 s`, with a narrow no-break space. */
 export function seconds(micros: number, digits = 3): string {
   return `${(micros / 1_000_000).toFixed(digits)} s`;
 }
 
-/** As short as it can be said: `350 µs`, `42 ms`, `1.25 s`. */
+/** Formats a duration in the most compact unit: `350 µs`, `42 ms`, `1.25 s`. */
 export function brief(micros: number): string {
   const size = Math.abs(micros);
   if (size < 1_000) return `${micros} µs`;
@@ -13,12 +13,12 @@ export function brief(micros: number): string {
   return `${trim(micros / 1_000_000)} s`;
 }
 
-/** For scripts: `42ms`, `1.25s`. */
+/** Formats a duration in script syntax: `42ms`, or `350us` if it isn't a whole number of milliseconds. */
 export function written(micros: number): string {
   return micros % 1_000 === 0 ? `${micros / 1_000}ms` : `${micros}us`;
 }
 
-/** In words, for screen readers: `3.4 seconds`. */
+/** Formats a time for screen readers: `3.4 seconds`. */
 export function spoken(micros: number): string {
   return `${(micros / 1_000_000).toFixed(1)} seconds`;
 }

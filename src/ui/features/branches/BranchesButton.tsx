@@ -2,7 +2,7 @@ import { GitFork } from "lucide-react";
 import { useLab, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 
-/** How many futures this run has, once it has more than one; opens the list of them. */
+/** Shows the number of branches and opens the branches dialog. Hidden while the run has only one branch. */
 export function BranchesButton() {
   const lab = useLab();
   const count = useRun((run) => run.branches.length);

@@ -8,12 +8,13 @@ import { seconds } from "../times.ts";
 import styles from "./Branches.module.css";
 import { plural } from "../../../sim/text/plural.ts";
 
-/** Every future of this run: go over to it, name it, compare it, let it go. */
+/** Lists the run's branches, with controls to switch to, rename, compare, or delete each one. */
 export function BranchesDialog() {
   const lab = useLab();
   const played = useRun((run) => run.end);
   const told = useRun((run) => run.branches);
-  // How far a lane has been played is told when the lanes change; the present one plays on meanwhile.
+  // The worker only reports each branch's end time when the branches change, so use the live end time for the current
+  // branch.
   const branches = told.map((branch) => (branch.current ? { ...branch, end: played } : branch));
   const end = Math.max(1, ...branches.map((branch) => branch.end));
   return (
@@ -98,7 +99,10 @@ function BranchLine({ branch, end }: { readonly branch: BranchFrame; readonly en
   );
 }
 
-/** Its name, to be written over; empty, it goes back to what started it. */
+/**
+ * An editable branch name. Clearing it restores the default name, which describes the intervention that started the
+ * branch.
+ */
 function Name({ branch }: { readonly branch: BranchFrame }) {
   const lab = useLab();
   const [name, setName] = useState(branch.label);

@@ -3,11 +3,14 @@ import { create } from "zustand";
 import { remember, remembered } from "../../store/preferences.ts";
 import { usePhase } from "../../components/lab-context.ts";
 
-/** Wall seconds between two captions while the run plays, or none at all. */
+/** The announcement rates: wall seconds between captions during playback, or "paused" to announce only while paused. */
 const RATES = ["2", "5", "15", "paused"];
 const useRate = create(() => remembered("announce", RATES, "2"));
 
-/** Tells screen readers the newest sentence: at once while the run stands still, else at the rate that the reader has chosen. */
+/**
+ * Announces the latest caption to screen readers: immediately while paused, and at the user's chosen rate during
+ * playback.
+ */
 export function Announcer({ text }: { readonly text: string }) {
   const rate = useRate();
   const playing = usePhase() === "playing";

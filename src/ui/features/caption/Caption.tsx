@@ -7,14 +7,14 @@ import { seconds } from "../times.ts";
 import { Announcer } from "./Announcer.tsx";
 import styles from "./Caption.module.css";
 
-/** The teacher's voice: what just happened, and why, in one sentence. */
+/** Shows a one-sentence explanation of the latest event. */
 export function Caption() {
   const lab = useLab();
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
   const level = usePage((page) => page.level);
   const wording = useWording();
   const invariant = usePage((page) => page.manifest?.recording?.what ?? page.card?.summary);
-  // Where stage, caption and transport stand alone there is no log to answer in.
+  // Presentations and embeds have no event log, so "Why?" would have nowhere to show its answer.
   const alone = usePage((page) => page.presenter || page.embed !== null);
   const sentence = caption?.[wording] ?? "";
   return (
@@ -69,7 +69,10 @@ function HowToBegin() {
 type Said = Pick<CaptionFrame, "event" | "time" | "eli5" | "expert" | "source">;
 const said = new WeakMap<TraceRow, Said>();
 
-/** The frame's caption; after a long leap it may have none, and then the log's last sentence is the caption. */
+/**
+ * Returns the frame's caption. A frame may have none after a long seek, so this falls back to the last notable event
+ * at or before the playhead.
+ */
 export function captionOf(run: Run): Said | null {
   if (run.caption) return run.caption;
   const notable = run.rows.notable;
@@ -80,7 +83,7 @@ export function captionOf(run: Run): Said | null {
   return known;
 }
 
-/** A sentence, what stands before its colon in bold. */
+/** Renders a sentence, with the text up to its first colon in bold. */
 export function Sentence({ text }: { readonly text: string }) {
   const at = text.indexOf(": ");
   if (at < 0) return <span>{text}</span>;

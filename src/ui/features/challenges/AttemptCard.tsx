@@ -10,8 +10,8 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useChallenges } from "./use-challenges.ts";
 
 /**
- * The attempt that is under way: what to break, how much was done for it, and a hint more whenever one is wanted. It takes room of
- * its own at the stage's edge and covers nothing.
+ * Shows the challenge in progress: the goal, the number of actions so far, and hints on request. The card has its own
+ * space next to the canvas, so it never covers a node.
  */
 export function AttemptCard() {
   const lab = useLab();

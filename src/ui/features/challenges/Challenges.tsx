@@ -9,7 +9,7 @@ import styles from "./Challenges.module.css";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useChallenges } from "./use-challenges.ts";
 
-/** A challenge for each rule of the lesson: break a promise without it. */
+/** Lists one challenge per protocol rule: turn the rule off and violate an invariant. */
 export function Challenges() {
   const lab = useLab();
   const challenges = useChallenges();
@@ -23,7 +23,7 @@ export function Challenges() {
     else void (record.actions.length > 0 ? challenges.begin(rule) : challenges.showRecord(rule));
   };
   return (
-    // A region that scrolls can be reached by keyboard.
+    // ScrollRegion makes the list scrollable by keyboard.
     <ScrollRegion label="Challenges" className={styles.challenges}>
       <h2>Break it</h2>
       <p>
@@ -58,7 +58,7 @@ function recordText(record: SearchRecord | undefined): string {
   return plural(length, "Best: {n} action.", "Best: {n} actions.");
 }
 
-/** What has been done of it: a mark, and a star where it was done as well as the search. */
+/** Marks a solved challenge with a check, or with a star if the user matched the best known solution. */
 function Medal({ star }: { readonly star: boolean }) {
   const Icon = star ? Star : Check;
   return (

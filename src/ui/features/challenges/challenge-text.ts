@@ -4,13 +4,13 @@ import type { Manifest, SearchRecord } from "../../../worker/messages/manifest.t
 interface ChallengeText {
   readonly title: string;
   readonly goal: string;
-  /** One after the other, each tells more. */
+  /** Ordered so that each hint reveals more than the previous one. */
   readonly hints: readonly string[];
-  /** Why it worked, at both levels. */
+  /** Explains why the attempt worked, in simple and in expert wording. */
   readonly done: { readonly eli5: string; readonly expert: string };
 }
 
-/** The words of an attempt to break a promise without a rule, and so to beat the search. */
+/** Builds the text of a challenge from the search's best known counterexample for its rule. */
 export function challengeText(record: SearchRecord, manifest: Manifest): ChallengeText {
   const {
     label,

@@ -9,11 +9,11 @@ interface AnswerProps {
   readonly lattice: readonly LatticeResult[];
   readonly operations: readonly HistoryOperation[];
   readonly running: boolean;
-  /** Shows one of the operations that prove it. */
+  /** Called when the user clicks an operation in the evidence. */
   readonly onShow: (op: HistoryOperation) => void;
 }
 
-/** What one consistency means, whether the history has it, and what proves that it has not. */
+/** Explains one consistency model, says whether the history satisfies it, and shows the evidence if it doesn't. */
 export function Answer({ of, lattice, operations, running, onShow }: AnswerProps) {
   const wording = useWording();
   const Sign = SIGN[of.answer];

@@ -8,7 +8,10 @@ import bars from "./OperationBars.module.css";
 import { Tried } from "./Tried.tsx";
 import { useRunChecker } from "./use-run-checker.ts";
 
-/** The run's client operations as bars under the run's own time, and what they prove. */
+/**
+ * Draws the run's client operations as bars on a simulated time axis, with the result for the selected consistency
+ * model.
+ */
 export function HistoryView() {
   const lab = useLab();
   const { standing, failed } = useRunChecker();
@@ -19,7 +22,7 @@ export function HistoryView() {
   const [shown, setShown] = useState<number | null>(null);
   const here = useRef<HTMLDivElement>(null);
   const checked = standing !== null;
-  // In a small window the proof that was asked for may lie below.
+  // In a small window, the requested evidence may be below the fold, so scroll it into view.
   useEffect(() => {
     if (checked && question !== null) here.current?.scrollIntoView({ block: "nearest" });
   }, [checked, question]);
@@ -92,7 +95,7 @@ const KEPT = {
   unknown: "Unknown.",
 } as const;
 
-/** The run's playhead over the bars. It follows every frame, past React. */
+/** Draws the playhead over the bars. It updates the DOM directly on every frame to avoid React renders. */
 function Cursor({ from, to }: { readonly from: number; readonly to: number }) {
   const lab = useLab();
   const line = useRef<HTMLDivElement>(null);

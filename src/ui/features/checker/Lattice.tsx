@@ -6,12 +6,15 @@ import { COLUMNS, heightOf, implicationsIn, placeOf } from "./places.ts";
 interface LatticeProps {
   readonly lattice: readonly LatticeResult[];
   readonly chosen: Consistency | null;
-  /** More may still happen in the history. */
+  /** Whether the run is still in progress, so the history can grow. */
   readonly running: boolean;
   readonly onChoose: (question: Consistency) => void;
 }
 
-/** Which consistencies a history has: the strongest on top, lines lead to what each implies. */
+/**
+ * Draws the lattice of consistency models with the result for each. The strongest model is at the top, and lines lead
+ * to the models it implies.
+ */
 export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
   const height = heightOf(lattice);
   return (

@@ -14,27 +14,27 @@ import { operationText, ending, lineOf, nameOf } from "./words.ts";
 
 interface OperationBarsProps {
   readonly operations: readonly HistoryOperation[];
-  /** Drawn as bands behind the bars. */
+  /** Faults to draw as bands behind the bars. */
   readonly faults?: readonly Fault[] | undefined;
-  /** Whose culprits are outlined, or whose order is numbered. */
+  /** The verdict to illustrate. Its evidence is outlined, or its witness order is numbered. */
   readonly verdict: Verdict | null;
-  /** How far the run has come, in simulated µs; null without a run. */
+  /** The playhead time in simulated µs, or null if the history doesn't come from a run. */
   readonly until: number | null;
-  /** Lit by whatever else speaks of it. */
+  /** The ID of the operation to highlight and scroll to. */
   readonly shown: number | null;
   readonly onShow: (op: HistoryOperation) => void;
-  /** Over the bars: gets the scale. */
+  /** Renders an overlay on the bars, given the range of the time axis. */
   readonly cursor?: (scale: { readonly from: number; readonly to: number }) => ReactNode;
 }
 
-/** Three bars of four have so much room for their words, in pixels. */
+/** The width in pixels that at least three quarters of the bars get for their labels. */
 const ROOM = 112;
-/** The width of the names before the bars, in pixels. */
+/** The width of the process name column, in pixels. */
 const NAMES = 84;
-/** The picture is never wider, whatever the bars want, in pixels. */
+/** The maximum width of the chart, in pixels. */
 const WIDEST = 30_000;
 
-/** Every process's operations as bars on its own line, from call to return. */
+/** Draws one row per process, with a bar from each operation's call to its return. */
 export function OperationBars(props: OperationBarsProps) {
   const { operations, faults = [], verdict, until, shown, onShow, cursor } = props;
   const bars = barsOf(operations, verdict, until);
@@ -46,7 +46,7 @@ export function OperationBars(props: OperationBarsProps) {
   const target = shown ?? (proves ? (verdict.last ?? verdict.evidence!.at(-1)!) : null);
   const earliest = operations[0]?.id ?? null;
   const latest = operations.at(-1)?.id ?? null;
-  // What is spoken of comes into the middle; of a run that goes on, its latest part.
+  // Center the highlighted operation. If there is none, scroll to the latest one.
   useEffect(() => {
     const area = scroller.current;
     const bar = area?.querySelector(`[data-operation="${target ?? latest}"]`);
@@ -57,7 +57,7 @@ export function OperationBars(props: OperationBarsProps) {
     if (target !== null)
       area.scrollTop += own.top - frame.top - (area.clientHeight - own.height) / 2;
   }, [target, latest, earliest]);
-  // One stop for Tab; arrows walk in the order of calls.
+  // The chart is a single tab stop. The arrow keys move between operations in call order.
   const tabStop = operations.some((op) => op.id === stop) ? stop : (target ?? operations[0]?.id);
   const onKeyDown = (event: KeyboardEvent): void => {
     const at = operations.findIndex((op) => op.id === tabStop);
@@ -93,7 +93,7 @@ export function OperationBars(props: OperationBarsProps) {
         {bars.lines.map((line) => (
           <div key={line.process} className={styles.line}>
             <span className={styles.process}>
-              {/* There is no room for “process” beside a long number. */}
+              {/* Drop the word "process" when the number is too long for both to fit. */}
               {line.process.length > 2 ? line.process : nameOf(line.process)}
             </span>
             <ol aria-label={`Operations of ${nameOf(line.process)}`} className={styles.track}>
@@ -163,7 +163,7 @@ function OperationBar({ bar, accused, dim, shown, stop, onShow }: OperationBarPr
   );
 }
 
-/** A bar in words: who, what, how it ended, when, and what part it plays. */
+/** Returns a bar's accessible name: the process, operation, outcome, time, and its role in the verdict. */
 function describeBar({ op, culprit, order }: Bar, accused: boolean): string {
   const parts = [`${nameOf(op.process)} ${operationText(op)}`];
   if (ending(op) !== "") parts.push(ending(op));

@@ -7,7 +7,7 @@ import { Lattice } from "./Lattice.tsx";
 import styles from "./RunLattice.module.css";
 import { useRunChecker } from "./use-run-checker.ts";
 
-/** Which consistency models the run's history has so far, as its operations complete. */
+/** Shows which consistency models the run's history satisfies so far, and updates as operations complete. */
 export function RunLattice() {
   const lab = useLab();
   const { standing, failed } = useRunChecker();

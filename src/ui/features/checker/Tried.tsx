@@ -7,7 +7,7 @@ interface TriedProps {
   readonly operations: readonly HistoryOperation[];
 }
 
-/** Orders that were tried, each as far as it went; or the one that explains everything. */
+/** Lists the orders of operations that the checker tried, each up to the point where it got stuck. */
 export function Tried({ verdict, operations }: TriedProps) {
   const byId = new Map(operations.map((op) => [op.id, op]));
   const evidence = new Map((verdict.evidence ?? []).map((id, i) => [id, i + 1]));

@@ -10,7 +10,7 @@ interface EvidenceProps {
   readonly onShow: (op: HistoryOperation) => void;
 }
 
-/** The operations that together have no order, numbered as in the picture. */
+/** Lists the operations that together have no valid order, numbered as in the bar chart. */
 export function Evidence({ verdict, operations, onShow }: EvidenceProps) {
   const evidence = (verdict.evidence ?? []).flatMap(
     (id) => operations.find((op) => op.id === id) ?? [],
@@ -31,7 +31,7 @@ export function Evidence({ verdict, operations, onShow }: EvidenceProps) {
   );
 }
 
-/** When it was, or on which line. */
+/** Returns the operation's source line number if it has one, and otherwise its time. */
 function whereabouts(op: HistoryOperation): string {
   if (lineOf(op) > 0) return `line ${lineOf(op)}`;
   return op.time ? seconds(op.time.returned ?? op.time.called) : "";

@@ -6,20 +6,23 @@ import type {
   Verdict,
 } from "../../../worker/messages/checking.ts";
 
-/** Beside its colour each answer has a sign and a word. */
+/** An icon for each answer, so that answers don't differ by color alone. */
 export const SIGN: Readonly<Record<Answer, LucideIcon>> = {
   yes: Check,
   no: X,
   unknown: CircleHelp,
 };
 
-/** An answer in a word. What a run's copies do not agree on now, they may still come to agree on. */
+/**
+ * Returns the label for an answer. During a run, a "no" for eventual consistency is "not yet," because the replicas
+ * can still converge.
+ */
 export function wordFor(answer: Answer, question: Consistency, running: boolean): string {
   if (answer === "no" && question === "eventual" && running) return "not yet";
   return answer === "yes" ? "yes" : answer === "no" ? "no" : "unknown";
 }
 
-/** What is most worth asking: the strongest consistency. */
+/** Returns the result for the selected consistency model. Defaults to the strongest model. */
 export function chosenOf(
   lattice: readonly LatticeResult[],
   question: Consistency | null,
@@ -27,7 +30,10 @@ export function chosenOf(
   return lattice.find(({ consistency }) => consistency === question) ?? lattice[0];
 }
 
-/** What a verdict that was not needed follows from, for a no: the strongest of what it implies that was judged and broken. */
+/**
+ * Finds the reason for a "no" that the checker inferred without checking: the nearest weaker model that was checked
+ * and violated. Returns null if there is none.
+ */
 export function provenBy(
   lattice: readonly LatticeResult[],
   of: LatticeResult,
@@ -44,7 +50,7 @@ export function provenBy(
   return null;
 }
 
-/** The verdict that proves an answer: its own, or the one that it follows from. */
+/** Returns the verdict behind a result: its own, or that of the weaker model whose violation implies it. */
 export function proofOf(lattice: readonly LatticeResult[], of: LatticeResult): Verdict | null {
   return of.verdict ?? (of.answer === "no" ? (provenBy(lattice, of)?.verdict ?? null) : null);
 }

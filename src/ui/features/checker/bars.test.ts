@@ -25,7 +25,7 @@ function op(
 describe("bars", () => {
   const operations = [op(0, "c2", 0, 1), op(1, "c1", 2, null), op(2, "c1", 6, 10)];
 
-  test("stand on the line of the client that asked, in order", () => {
+  test("appear in call order on the row of the calling client", () => {
     const { lines, narrow, timed } = barsOf(operations, null, null);
     expect(lines.map((line) => line.process)).toEqual(["c1", "c2"]);
     expect(lines[0]!.bars.map((bar) => bar.op.id)).toEqual([1, 2]);
@@ -33,13 +33,13 @@ describe("bars", () => {
     expect(timed).toBe(false);
   });
 
-  test("of unknown outcome stay open until the next of their line", () => {
+  test("with an unknown outcome extend to the next bar in the row", () => {
     const { lines } = barsOf(operations, null, null);
     const [open, next] = lines[0]!.bars;
     expect(open!.to).toBe(next!.from);
   });
 
-  test("that are culprits are numbered, and so is the order that explains everything", () => {
+  test("are numbered by their position in the evidence or in the witness order", () => {
     const silent = { consistency: "linearizable", eli5: "", expert: "", explored: 0 } as const;
     const no = barsOf(operations, { ...silent, answer: "no", evidence: [2, 0] }, null);
     expect(no.lines.flatMap((line) => line.bars.map((bar) => bar.culprit))).toEqual([null, 1, 2]);
@@ -47,7 +47,7 @@ describe("bars", () => {
     expect(yes.lines.flatMap((line) => line.bars.map((bar) => bar.order))).toEqual([3, 2, 1]);
   });
 
-  test("of a run stand at their times, and reach as far as the run", () => {
+  test("from a run use simulated time, and the axis reaches the playhead", () => {
     const timed = operations.map((operation) => ({
       ...operation,
       time: { called: operation.called * 10, returned: operation.returned === null ? null : 10 },
@@ -59,7 +59,7 @@ describe("bars", () => {
   });
 });
 
-describe("words", () => {
+describe("operation labels", () => {
   const base = op(0, "c1", 0, 1);
   test.each([
     [{ ...base, input: 2 }, "write x 2"],
@@ -78,11 +78,11 @@ describe("words", () => {
       },
       "append x 1, r y [1,2]",
     ],
-  ])("say what was asked and answered", (given, words) => {
+  ])("show the request and the response", (given, words) => {
     expect(operationText(given)).toBe(words);
   });
 
-  test("say how it ended where that matters", () => {
+  test("show the outcome unless the operation succeeded", () => {
     expect(ending(base)).toBe("");
     expect(ending({ ...base, outcome: "fail" })).toBe("failed");
     expect(ending({ ...base, outcome: "unknown" })).toBe("outcome unknown");

@@ -1,15 +1,15 @@
 import type { Fault, HistoryOperation, Verdict } from "../../../worker/messages/checking.ts";
 
-/** One operation as a bar on its process's line. Places are shares of the whole width, 0 to 1. */
+/** One operation, drawn as a bar in its process's row. Positions are fractions of the total width, from 0 to 1. */
 export interface Bar {
   readonly op: HistoryOperation;
   readonly from: number;
   readonly to: number;
-  /** Where its words have to end. */
+  /** The position where the label must end: the start of the next bar, or 1 for the last bar. */
   readonly room: number;
-  /** Which of the culprits it is, from 1; null when it is none. */
+  /** The operation's 1-based position in the verdict's evidence, or null if it isn't part of it. */
   readonly culprit: number | null;
-  /** Its place in the order that explains everything, from 1; null when there is none. */
+  /** The operation's 1-based position in the witness order, or null if it has none. */
   readonly order: number | null;
 }
 
@@ -20,15 +20,26 @@ export interface Line {
 
 export interface Bars {
   readonly lines: readonly Line[];
-  /** What 0 and 1 mean: simulated µs where all operations have their times, else places among calls and returns. */
+  /**
+   * The range of the axis: simulated µs if every operation has timestamps, and otherwise indexes into the sequence of
+   * calls and returns.
+   */
   readonly from: number;
   readonly to: number;
   readonly timed: boolean;
-  /** How much room a narrow bar's words have: of four bars three have more; down to half of that for a culprit. */
+  /**
+   * The label space of a narrow bar, as a fraction of the total width. It's the first quartile over all bars, reduced
+   * by up to half if a bar in the evidence is narrower.
+   */
   readonly narrow: number;
 }
 
-/** @param until how far the run has come, in simulated µs; what is still open is drawn up to there. */
+/**
+ * Lays out operations as bars, with one row per process.
+ *
+ * @param until the playhead time in simulated µs, or null. The axis and any pending operations extend at least this
+ * far.
+ */
 export function barsOf(
   operations: readonly HistoryOperation[],
   verdict: Verdict | null,
@@ -85,7 +96,7 @@ export function barsOf(
   };
 }
 
-/** The faults that fall into the picture, from and to as shares of its width. */
+/** Returns the faults that overlap the chart, with `from` and `to` as fractions of its width. */
 export function bandsOf(
   faults: readonly Fault[],
   bars: Bars,

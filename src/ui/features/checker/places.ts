@@ -1,6 +1,6 @@
 import type { Consistency, LatticeResult } from "../../../worker/messages/checking.ts";
 
-/** Where a question stands in the picture's width, in columns from 0: the left edge of its box, which is one wide. */
+/** The left edge of each consistency model's box, in columns from 0. Every box is one column wide. */
 const COLUMN: Readonly<Record<Consistency, number>> = {
   linearizable: 1,
   sequential: 1,
@@ -23,7 +23,7 @@ const COLUMN: Readonly<Record<Consistency, number>> = {
 };
 export const COLUMNS = 4;
 
-/** A line that goes past a row does so here, between that row's boxes. */
+/** For an edge that skips a row, the column where it passes between that row's boxes. */
 const BRANCHES: Readonly<Record<string, number>> = {
   "linearizable eventual": 3.5,
   "causal-memory writes-follow-reads": 1,
@@ -32,11 +32,11 @@ const BRANCHES: Readonly<Record<string, number>> = {
   "causal-convergence monotonic-reads": 2.5,
 };
 
-/** A box and the height of what lies between two rows, in pixels. */
+/** The height of a box and of the gap between rows, in pixels. */
 export const BOX = 40;
 const GAP = 22;
 
-/** The box's place: its left edge as a share of the width, its top in pixels. */
+/** Returns a box's position: `left` as a fraction of the width, and `top` in pixels. */
 export function placeOf({ consistency, row }: LatticeResult): { left: number; top: number } {
   return { left: COLUMN[consistency] / COLUMNS, top: row * (BOX + GAP) };
 }
@@ -45,11 +45,11 @@ export function heightOf(lattice: readonly LatticeResult[]): number {
   return Math.max(0, ...lattice.map(({ row }) => row)) * (BOX + GAP) + BOX;
 }
 
-/** A line from a consistency to what it implies. */
+/** An edge from a consistency model to a weaker model that it implies. */
 export interface Implication {
   readonly strong: LatticeResult;
   readonly weak: LatticeResult;
-  /** An SVG path; its x are shares of 100, its y pixels. */
+  /** An SVG path, with x in percent of the width and y in pixels. */
   readonly path: string;
 }
 
@@ -74,7 +74,7 @@ function pathBetween(strong: LatticeResult, weak: LatticeResult): string {
   return `${start}${into}V${top - GAP}${bend(branch, top - GAP, middle(weak), top)}`;
 }
 
-/** From a place straight down, over, and straight down into another. */
+/** Returns an S-shaped curve that leaves the first point and enters the second point vertically. */
 function bend(fromX: number, fromY: number, toX: number, toY: number): string {
   const half = (fromY + toY) / 2;
   return `C${x(fromX)} ${half} ${x(toX)} ${half} ${x(toX)} ${toY}`;

@@ -4,7 +4,7 @@ import { RunChecker, type Checked } from "../../store/run-checker.ts";
 import type { Lab } from "../../store/lab.ts";
 import { useLab } from "../../components/lab-context.ts";
 
-/** One judge for each laboratory, no matter who looks at what it says. */
+/** One checker per lab, shared by all components that show its results. */
 const checkers = new WeakMap<Lab, RunChecker>();
 
 function checkerOf(lab: Lab): RunChecker {
@@ -13,7 +13,10 @@ function checkerOf(lab: Lab): RunChecker {
   return checker;
 }
 
-/** What is known of the run's history; it is judged for as long as somebody looks. */
+/**
+ * Returns the check results for the run's history. The checker runs only while a component that uses this hook is
+ * mounted.
+ */
 export function useRunChecker(): Checked {
   const checker = checkerOf(useLab());
   useEffect(() => checker.watch(), [checker]);

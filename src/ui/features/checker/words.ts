@@ -4,7 +4,7 @@ import type {
   HistoryOperation,
 } from "../../../worker/messages/checking.ts";
 
-/** As much of a value as there is room for. */
+/** The maximum number of characters of a value to show. */
 const LONG = 24;
 
 const CONSISTENCIES: Readonly<Record<Consistency, string>> = {
@@ -28,12 +28,12 @@ const CONSISTENCIES: Readonly<Record<Consistency, string>> = {
   "read-uncommitted": "read uncommitted",
 };
 
-/** A consistency as one asks for it: `causal memory`. */
+/** Returns the display name of a consistency model, such as `causal memory`. */
 export function consistencyName(consistency: Consistency): string {
   return CONSISTENCIES[consistency];
 }
 
-/** What was asked and answered, in as few words as there are: `write x 2`, `read x → 1`. */
+/** Returns a short label with an operation's request and response, such as `write x 2` or `read x → 1`. */
 export function operationText(op: HistoryOperation): string {
   if (op.label !== undefined) return op.label;
   if (op.f === "txn") return transaction(op);
@@ -44,19 +44,19 @@ export function operationText(op: HistoryOperation): string {
   return `${asked.join(" ")}${answered ? ` → ${value(op.output)}` : ""}`;
 }
 
-/** How it ended, where that is not as one hopes. */
+/** Describes the outcome of an operation that didn't succeed. Returns an empty string if it succeeded. */
 export function ending(op: HistoryOperation): string {
   if (op.outcome === "ok") return "";
   if (op.outcome === "fail") return "failed";
   return op.returned === null && op.line === undefined ? "no answer yet" : "outcome unknown";
 }
 
-/** The line of a file that says how the operation ended, else that of its call; 0 where it has none. */
+/** Returns the source line of the operation's completion, or else of its call. Returns 0 if it has neither. */
 export function lineOf(op: HistoryOperation): number {
   return op.endLine ?? op.line ?? 0;
 }
 
-/** The process that asked; one without a name is a number. */
+/** Returns a process's display name. A bare number such as `3` becomes `process 3`. */
 export function nameOf(process: string): string {
   return /^\d+$/.test(process) ? `process ${process}` : process;
 }

@@ -2,11 +2,11 @@ import { Columns2 } from "lucide-react";
 import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 
-/** Puts another run beside this one, and takes it away again. */
+/** Opens the compare dialog, or ends the comparison if one is active. */
 export function CompareButton() {
   const lab = useLab();
   const compared = usePage((page) => page.compared !== null);
-  // A recording has its own button for that.
+  // Recordings have their own compare button in `RecordingBar`.
   if (useRecording()) return null;
   return (
     <Button

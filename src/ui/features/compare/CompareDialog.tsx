@@ -7,7 +7,10 @@ import { Dialog } from "../../components/Dialog.tsx";
 import { choicesOf } from "./choices.ts";
 import styles from "./Compare.module.css";
 
-/** Chooses what stands beside the run: the same script under another setting, or one of its other futures. */
+/**
+ * Lets the user pick the comparison run: the same script with a different setting, seed, or protocol, or another
+ * branch.
+ */
 export function CompareDialog() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);

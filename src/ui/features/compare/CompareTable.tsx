@@ -8,7 +8,7 @@ import { MEASURES } from "../measures.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Compare.module.css";
 
-/** What the two runs have cost and given so far, in two lines. */
+/** Shows the counters and violated invariants of the two compared runs, one row per run. */
 export function CompareTable(props: {
   readonly compared: Compared;
   readonly companion: Companion;
@@ -82,7 +82,7 @@ function Invariants({ run }: { readonly run: Run }) {
   );
 }
 
-/** The promises that a run has broken: those that the system makes under its settings first. */
+/** Returns the invariants that a run has violated, starting with those that its settings guarantee. */
 function brokenBy(run: Run): readonly { readonly id: string; readonly guaranteed: boolean }[] {
   return run.verdicts
     .filter((verdict) => verdict.result.verdict === "violated")

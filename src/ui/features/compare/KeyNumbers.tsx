@@ -3,10 +3,10 @@ import { MEASURES } from "../measures.ts";
 import { shortNumber } from "../overlays/Metrics.tsx";
 import styles from "./Compare.module.css";
 
-/** More do not fit under half a wall in large type. */
+/** The number of metrics that fit in large type across half of a projector screen. */
 const SHOWN = 3;
 
-/** Under one of two presented runs: the lesson's first readings, as the largest text on the screen. */
+/** Shows a run's first few metrics in large type, below its canvas in a side-by-side presentation. */
 export function KeyNumbers({ run: { metricValues, counters } }: { readonly run: Run }) {
   const numbers = [
     ...metricValues.map(({ label, value, unit, tone }) =>

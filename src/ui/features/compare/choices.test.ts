@@ -27,7 +27,7 @@ const manifest = {
   rules: [{ id: "write-back", label: "write-back", eli5: "", expert: "", source: "" }],
 } as unknown as Manifest;
 
-test("a run can stand beside each other setting, each of its futures and each other lesson", () => {
+test("a run can be compared with every other setting, branch, and lesson", () => {
   const branch = { parent: null, from: 0, end: 9, interventions: [], name: null };
   const choices = choicesOf(
     manifest,

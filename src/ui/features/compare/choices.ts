@@ -3,15 +3,15 @@ import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import type { BranchFrame } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 
-/** What a run may be compared with. */
+/** The comparison runs that the user can choose from. */
 export interface Choices {
-  /** Each knob with its other values, each rule with its other position. */
+  /** One group per parameter with its other values, plus one group that toggles each rule. */
   readonly settings: readonly { readonly label: string; readonly choices: readonly Compared[] }[];
   readonly branches: readonly Compared[];
   readonly lessons: readonly Compared[];
 }
 
-/** Everything that could stand beside a run under its present settings. Pure. */
+/** Returns every comparison available for a run with the given settings. */
 export function choicesOf(
   manifest: Manifest,
   settings: {
@@ -65,7 +65,7 @@ export function choicesOf(
   };
 }
 
-/** `CP` speaks for itself; `5 s` does not. */
+/** Prefixes a value with its parameter's label, unless it's an acronym: `CP` is clear by itself, but `5 s` isn't. */
 function named(parameter: string, value: string): string {
   return /^[A-Z]{2}/.test(value) ? value : `${parameter}: ${value}`;
 }

@@ -6,7 +6,7 @@ import { Segmented } from "../../components/Segmented.tsx";
 import { levels } from "./levels.ts";
 import styles from "./Controls.module.css";
 
-/** The dial for random trouble, and the way out of all of it. */
+/** The chaos mode selector and the "Clear all faults" button. */
 export function Chaos({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const faults = usePage((page) => page.chaosLevel);

@@ -8,7 +8,7 @@ interface FlyoutProps {
   readonly name: string;
   readonly button: Omit<ButtonProps, "children">;
   readonly face: ReactNode;
-  /** Only asked for while the panel is open: what nobody sees costs nothing while the run plays. */
+  /** Called only while the panel is open, so a closed panel costs nothing to render during playback. */
   readonly children: (close: () => void) => ReactNode;
 }
 

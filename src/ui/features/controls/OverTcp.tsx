@@ -1,7 +1,10 @@
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Switch } from "../../components/Switch.tsx";
 
-/** Whether cuts and partitions are stalls; nothing in a lesson that offers none, or where a turn decides it. */
+/**
+ * The TCP mode switch, which makes cuts and partitions stall messages instead of dropping them. Hidden if the lesson
+ * doesn't support stalls, and in the lesson player, where the exercise sets the mode.
+ */
 export function OverTcp() {
   const lab = useLab();
   const offered = usePage((page) => page.manifest?.stalls === true && page.place.type !== "scenes");

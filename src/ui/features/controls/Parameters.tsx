@@ -15,11 +15,14 @@ const MAX_SEGMENTED_WIDTH = 40;
 
 interface ParametersProps {
   readonly parameters: readonly Parameter[];
-  /** With what they do, in words. */
+  /** Whether to show the help text inline instead of in a tooltip. */
   readonly roomy: boolean;
 }
 
-/** The lesson's choices: on and off as a switch, few values side by side, many as a list. */
+/**
+ * Renders a control for each parameter: a switch for on/off, a segmented control for a few values, or a dropdown for
+ * many.
+ */
 export function Parameters({ parameters, roomy }: ParametersProps) {
   return parameters.map((parameter) => (
     <ParameterControl key={parameter.id} parameter={parameter} roomy={roomy} />

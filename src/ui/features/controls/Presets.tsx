@@ -5,7 +5,7 @@ import styles from "./Controls.module.css";
 
 type Preset = Manifest["presets"][number];
 
-/** The lesson's ready-made troubles, computed from the moment, and the runs that it sets up, with what they do. */
+/** Lists the lesson's fault presets, which act on the current state, and its scenarios, which start a new run. */
 export function Presets({ onDone }: { readonly onDone: () => void }) {
   const presets = usePage((page) => page.manifest?.presets) ?? [];
   const setUps = presets.filter((preset) => preset.opens);

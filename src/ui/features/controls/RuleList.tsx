@@ -3,7 +3,7 @@ import { Button } from "../../components/Button.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import styles from "./RuleList.module.css";
 
-/** Every rule with its switch, what it is for, where it stands written, what history knows it by, and the way to find out why. */
+/** Lists each protocol rule with its switch, explanation, source, real-world example, and "See what breaks" button. */
 export function RuleList() {
   const lab = useLab();
   const rules = usePage((page) => page.manifest?.rules) ?? [];

@@ -3,7 +3,7 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Controls.module.css";
 
-/** The network's own troubles, about the chosen node or the one that leads. */
+/** Lists the partition presets, centered on the selected node or else on the leader. */
 export function Splits({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);

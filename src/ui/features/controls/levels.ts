@@ -1,6 +1,6 @@
 import type { Page } from "../../store/page.ts";
 
-/** The marks of the dial for random trouble. */
+/** Returns the levels of chaos mode, with their labels. */
 export const levels = (): readonly {
   readonly level: Page["chaosLevel"];
   readonly label: string;

@@ -51,7 +51,7 @@ const KEYS: Keys = [
   ["?", "Show these shortcuts"],
 ];
 
-/** The keys in a lesson's scenes. */
+/** The shortcuts in the lesson player. */
 const SCENE_KEYS: Keys = [
   ["Space  →", "Next"],
   ["←", "Back"],
@@ -66,7 +66,7 @@ const SCENE_KEYS: Keys = [
   ["?", "Show these shortcuts"],
 ];
 
-/** Every key of the page, and the lesson's own. */
+/** Lists the keyboard shortcuts, including those of the lesson's presets. */
 export function KeysDialog() {
   const lab = useLab();
   const taught = usePage((page) => page.place.type === "scenes");
@@ -76,7 +76,7 @@ export function KeysDialog() {
   );
   return (
     <Dialog title="Keyboard shortcuts" onClose={() => lab.overlays.setOverlay(null)}>
-      {/* The list may be longer than the window: the arrows scroll it. */}
+      {/* The list can be taller than the window, so the arrow keys must be able to scroll it. */}
       <ScrollRegion label="All shortcuts" className={styles.scroll}>
         {!taught && <AnnouncementRate />}
         <dl className={styles.keys}>

@@ -11,18 +11,18 @@ import { Segmented } from "../../components/Segmented.tsx";
 import { OverTcp } from "../controls/OverTcp.tsx";
 import styles from "./Dialogs.module.css";
 
-/** A side's letter, or `all` for a node that hears every side. */
+/** A group's letter, or `all` for a node that stays connected to every group. */
 type Side = string;
 
 const LETTERS: readonly Side[] = ["A", "B", "C", "D", "E", "F", "G", "H"];
 const EVERY: Side = "all";
 
-/** Draws the line of a partition without a pointer: a ready-made one, or every node takes a side. */
+/** Creates a partition without drawing on the canvas. The user picks a preset or assigns each node to a group. */
 export function PartitionDialog() {
   const lab = useLab();
   const cards = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
-  // Left and right as they stand on the stage is a good first guess.
+  // By default, split the nodes into the left and right halves of the canvas.
   const [sides, setSides] = useState<Readonly<Record<string, Side>>>(() =>
     Object.fromEntries(cards.map(({ id, place }) => [id, place.x < 0.5 ? "A" : "B"])),
   );
@@ -92,7 +92,7 @@ export function PartitionDialog() {
   );
 }
 
-/** Splits with a name, about a node of one's choice. */
+/** Lists the partition presets for the nodes that the user picks. */
 function ReadyMade({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);

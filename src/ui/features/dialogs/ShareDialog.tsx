@@ -116,7 +116,7 @@ export function ShareDialog() {
   );
 }
 
-/** Shows a script, with the lines for the reader's actions emphasized. */
+/** Shows a script with the user's interventions emphasized. */
 function Lines({ script }: { readonly script: string }) {
   return script
     .trimEnd()

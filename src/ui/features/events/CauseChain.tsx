@@ -3,10 +3,13 @@ import { useLab, useRun, useRecording, useWording } from "../../components/lab-c
 import { seconds } from "../times.ts";
 import styles from "./Events.module.css";
 
-/** Longer chains show their ends; the middle opens by walking. */
+/** Longer causal chains are cut off after this many events. */
 const MAX_CHAIN_LENGTH = 200;
 
-/** Everything that led to an event, back to the beginning; every line leads to its moment. */
+/**
+ * Lists the chain of events that caused an event, back to the start of the run. Clicking an entry jumps to that
+ * event.
+ */
 export function CauseChain({ event }: { readonly event: number }) {
   const lab = useLab();
   const wording = useWording();

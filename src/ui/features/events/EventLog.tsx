@@ -12,12 +12,12 @@ import { FilterBar } from "./FilterBar.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { inSight, offsetOf, totalOf, type Layout } from "./window.ts";
 
-/** A row's height: in a narrow place its sentence has two lines. */
+/** Row heights in pixels. In a log narrower than `NARROW`, each row has two lines of text. */
 const ROW = 30;
 const TALL_ROW = 48;
 const NARROW = 560;
 
-/** How many buttons on each arrow leads; a row has two, the event and “why?”. */
+/** How many buttons each arrow key moves the focus by. Every row has two: the event and "Why?". */
 const ARROWS: Readonly<Record<string, number>> = {
   ArrowUp: -2,
   ArrowDown: 2,
@@ -25,7 +25,7 @@ const ARROWS: Readonly<Record<string, number>> = {
   ArrowRight: 1,
 };
 
-/** The log is one stop of the Tab key, and arrows move in it. Answers whether the key was one. */
+/** Moves the focus within the log, which is a single tab stop. Returns whether the key was an arrow key. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): boolean {
   const by = ARROWS[event.key];
   if (by === undefined) return false;
@@ -41,7 +41,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): boolean {
   return true;
 }
 
-/** Everything that happened, in order. Only the rows in sight are drawn, however long the run. */
+/** Lists the run's events in order. The list is virtualized, so only the visible rows are rendered. */
 export function EventLog() {
   const lab = useLab();
   const rows = useRun((run) => run.rows);
@@ -52,17 +52,17 @@ export function EventLog() {
   const selected = usePage((page) => (page.selected?.type === "event" ? page.selected.id : null));
   const pointed = usePage((page) => page.pointed);
   const chosen = selected === null ? null : rows.find(selected);
-  // A reader who comes here with a detail chosen in another view wants to see it.
+  // Start in verbose mode if the event selected in another view is a low-level one.
   const [details, setDetails] = useState(chosen?.weight === "detail");
   const shownWhy = why === null ? null : rows.find(why);
   const [filter, setFilter] = useState(NO_FILTER);
   const [filtered] = useState(() => new Filtered());
-  // A reader who looks for something looks for it among the details too.
+  // Filters also search the low-level events.
   const every = details || isNarrow(filter) || shownWhy?.weight === "detail";
   const list = filtered.of(every ? rows.all : rows.notable, filter);
   const whyAt = shownWhy ? firstFrom(list, shownWhy.id) : -1;
   const openAt = whyAt >= 0 && list[whyAt] === shownWhy ? whyAt : -1;
-  // A question asked elsewhere is answered here, whatever one was looking for.
+  // Clear the filter if it would hide the event that the user clicked "Why?" on.
   useEffect(() => {
     if (shownWhy && !passes(filter)(shownWhy)) setFilter(NO_FILTER);
     // oxlint-disable-next-line react/exhaustive-deps
@@ -93,15 +93,15 @@ export function EventLog() {
     const height = unfolded.current?.offsetHeight;
     if (height !== undefined && height !== extra) setExtra(height);
   }, [extra, openAt, revision]);
-  // The row asked about comes into view.
+  // Scroll to the row whose causal chain was just opened.
   useEffect(() => {
     if (openAt < 0) return;
     setFollow(false);
     scroller.current?.scrollTo({ top: Math.max(0, (openAt - 1) * rowHeight) });
-    // Only a new question scrolls; rows that come later do not.
+    // Scroll only when `why` changes, not when rows are added.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [why]);
-  // The playhead's row stays in view until somebody scrolls away.
+  // Keep the playhead's row in view until the user scrolls away.
   useEffect(() => {
     const element = scroller.current;
     if (!follow || !element) return;
@@ -114,7 +114,7 @@ export function EventLog() {
     }
     // oxlint-disable-next-line react/exhaustive-deps
   }, [follow, now, revision, list]);
-  // A row that is chosen in another view comes into view.
+  // Scroll to a row that was selected in another view.
   useEffect(() => {
     const element = scroller.current;
     const at = chosen ? firstFrom(list, chosen.id) : -1;
@@ -124,7 +124,7 @@ export function EventLog() {
     if (top >= low && top + rowHeight <= low + element.clientHeight) return;
     setFollow(false);
     element.scrollTo({ top: Math.max(0, top - (element.clientHeight - rowHeight) / 2) });
-    // Only a new choice scrolls; rows that come later do not.
+    // Scroll only when the selection changes, not when rows are added.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [selected]);
 

@@ -8,16 +8,16 @@ import styles from "./Events.module.css";
 interface EventRowProps {
   readonly row: TraceRow;
   readonly height: number;
-  /** It lies beyond the playhead. */
+  /** Whether the event comes after the playhead. */
   readonly future: boolean;
   readonly selected: boolean;
-  /** It is, or is about, what a hand points at in any view. */
+  /** Whether the event is, or involves, the item that the user is hovering over in any view. */
   readonly pointed: boolean;
   readonly open: boolean;
   readonly onWhy: () => void;
 }
 
-/** One line of the log. */
+/** One row of the event log. */
 export const EventRow = memo(function EventRow(props: EventRowProps) {
   const { row } = props;
   const lab = useLab();

@@ -8,7 +8,7 @@ interface FilterBarProps {
   readonly onChange: (filter: Filter) => void;
 }
 
-/** Narrows the log to words, a node, a sort of event. */
+/** Filters the event log by text, event type, and node. */
 export function FilterBar({ filter, onChange }: FilterBarProps) {
   const nodes = usePage((page) => page.manifest?.nodes) ?? [];
   return (

@@ -22,8 +22,8 @@ function row(changes: Partial<TraceRow>): TraceRow {
 
 const only = (changes: Partial<Filter>) => passes({ ...NO_FILTER, ...changes });
 
-describe("narrowing the log", () => {
-  test("to words, wherever they stand, and to a message by its whole number", () => {
+describe("the event log filter", () => {
+  test("matches words in any field, and message IDs exactly", () => {
     expect(only({ text: "requestvote" })(row({}))).toBe(true);
     expect(only({ text: "votes N2" })(row({}))).toBe(true);
     expect(only({ text: "votes n3" })(row({}))).toBe(false);
@@ -31,14 +31,14 @@ describe("narrowing the log", () => {
     expect(only({ text: "m1" })(row({ message: 17 }))).toBe(false);
   });
 
-  test("to a node at either end, and to a sort of event", () => {
+  test("matches a node as sender or receiver, and an event type", () => {
     expect(only({ node: "n2" })(row({}))).toBe(true);
     expect(only({ node: "n3" })(row({}))).toBe(false);
     expect(only({ sort: "messages" })(row({ type: "drop" }))).toBe(true);
     expect(only({ sort: "clients" })(row({ type: "drop" }))).toBe(false);
   });
 
-  test("a list that grows, is cut by a fork, or is asked for by other words, gives what a fresh look gives", () => {
+  test("cached results stay correct when the list grows or forks, or the filter changes", () => {
     const filtered = new Filtered();
     const list = [row({}), row({ type: "timer" }), row({})];
     const messages: Filter = { ...NO_FILTER, sort: "messages" };

@@ -1,6 +1,6 @@
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 
-/** Sorts of events that the log can be narrowed to. */
+/** The event categories that the log can be filtered by. */
 export const SORTS = [
   { id: "all", label: "All", kinds: null },
   {
@@ -25,11 +25,11 @@ export const SORTS = [
 
 export type Sort = (typeof SORTS)[number]["id"];
 
-/** What the log shows. */
+/** The event log's filter settings. */
 export interface Filter {
-  /** Words that must all stand somewhere in the row: in its sentence, its label, its nodes, or as a message's `m17`. */
+  /** Space-separated words that must all appear in the row's text, label, nodes, or message ID (such as `m17`). */
   readonly text: string;
-  /** Happened there, or at its other end; null for anywhere. */
+  /** Matches events whose node or peer is this node. Null matches all nodes. */
   readonly node: string | null;
   readonly sort: Sort;
 }
@@ -40,7 +40,7 @@ export function isNarrow(filter: Filter): boolean {
   return filter.text.trim() !== "" || filter.node !== null || filter.sort !== "all";
 }
 
-/** Whether a row passes. */
+/** Returns a predicate that tests whether a row matches the filter. */
 export function passes(filter: Filter): (row: TraceRow) => boolean {
   const kinds: readonly TraceRow["type"][] | null =
     SORTS.find((sort) => sort.id === filter.sort)?.kinds ?? null;
@@ -53,12 +53,14 @@ export function passes(filter: Filter): (row: TraceRow) => boolean {
     const message = row.message > 0 ? `m${row.message}` : "";
     const text =
       `${row.label} ${row.eli5} ${row.expert} ${row.node ?? ""} ${row.peer ?? ""} ${row.type}`.toLowerCase();
-    // A message's number is meant whole: m1 is not m17.
+    // Message IDs must match exactly, so that m1 doesn't match m17.
     return words.every((word) => word === message || text.includes(word));
   };
 }
 
-/** The rows that pass, kept from call to call: of a list that has only grown, only what is new is looked at. */
+/**
+ * Caches the rows that match a filter. If the list has only grown since the last call, only the new rows are tested.
+ */
 export class Filtered {
   private filter: Filter = NO_FILTER;
   private list: readonly TraceRow[] = [];

@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { inSight, offsetOf, totalOf } from "./window.ts";
 
-describe("the window on a long list", () => {
-  test("draws every row that can be seen, wherever one is unfolded and however far one scrolls", () => {
+describe("list virtualization", () => {
+  test("renders every visible row, for any expanded row and scroll position", () => {
     fc.assert(
       fc.property(
         fc.record({

@@ -1,8 +1,8 @@
-/** Which rows of a long list are in sight, when all have one height but one that is unfolded below. */
+/** The layout of a virtualized list. All rows have the same height, except for at most one expanded row. */
 export interface Layout {
   readonly count: number;
   readonly row: number;
-  /** The unfolded row's index, or -1, and how much it adds. */
+  /** `open` is the index of the expanded row, or -1. `extra` is the height that it adds, in pixels. */
   readonly open: number;
   readonly extra: number;
 }
@@ -15,7 +15,7 @@ export function totalOf(layout: Layout): number {
   return offsetOf(layout, layout.count);
 }
 
-/** First and one past the last row to draw, a few more than can be seen. */
+/** Returns the half-open range of rows to render: the visible rows plus a few on each side. */
 export function inSight(layout: Layout, top: number, height: number): readonly [number, number] {
   const at = (y: number): number => {
     const plain = Math.floor(y / layout.row);

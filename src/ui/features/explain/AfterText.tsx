@@ -8,7 +8,7 @@ import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./AfterText.module.css";
 
-/** The ways on from the end of a text: a rule to break, the next lesson. */
+/** Links to the next steps after a lesson's text: the challenges and the next lesson. */
 export function AfterText({ lesson }: { readonly lesson: string }) {
   const lab = useLab();
   const done = useStore(progress.list);

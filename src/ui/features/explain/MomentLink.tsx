@@ -4,14 +4,14 @@ import type { Page } from "../../store/page.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 
 interface MomentLinkProps {
-  /** As the text writes it: `seed 1; at 5s crash n3; until 9s`. */
+  /** The deep link as written in the article, such as `seed 1; at 5s crash n3; until 9s`. */
   readonly moment: string;
-  /** It plays from its start, where it would wait at the moment. */
+  /** Whether the run plays from the start instead of opening paused at the linked time. */
   readonly plays?: boolean;
   readonly children?: ReactNode;
 }
 
-/** Leads to a run at a moment. It is a link like any other: it can be copied, sent and opened in another tab. */
+/** Links to a run at a specific time. It's an ordinary link, so the user can copy it or open it in a new tab. */
 export function MomentLink({ moment, plays = false, children }: MomentLinkProps) {
   const lab = useLab();
   const lesson = usePage(lessonAt) ?? "";
@@ -43,7 +43,7 @@ interface RecordedRunProps {
   readonly children?: ReactNode;
 }
 
-/** Leads to the recorded run in which a promise is broken because this rule is off. */
+/** Links to the stored counterexample in which turning off `rule` violates an invariant. */
 export function RecordedRun({ rule, children }: RecordedRunProps) {
   const record = usePage((page) =>
     page.manifest?.records.find((candidate) => candidate.rule === rule),
@@ -56,7 +56,7 @@ export function RecordedRun({ rule, children }: RecordedRunProps) {
   );
 }
 
-/** The lesson that a text is about: that of its own page, or the one that is open. */
+/** Returns the lesson that an article belongs to: the one in the route, or else the open lesson. */
 export function lessonAt({ place, lesson }: Page): string | null {
   return "lesson" in place ? place.lesson : lesson;
 }

@@ -28,7 +28,7 @@ function Text({ fetched }: { readonly fetched: Promise<LessonText> }) {
 
 const fetched = new Map<string, Promise<LessonText>>();
 
-/** One promise for one text, so that it is fetched once; a failed one is asked for again next time. */
+/** Loads a lesson's article and caches the promise. A failed load is evicted, so the next call retries it. */
 function fetchText(lesson: string): Promise<LessonText> | null {
   const known = fetched.get(lesson);
   if (known) return known;

@@ -8,7 +8,7 @@ import styles from "./Pane.module.css";
 
 interface RightNowProps {
   readonly guide: LabGuide;
-  /** Follows the explanation. */
+  /** Content to show below the explanation. */
   readonly children: ReactNode;
 }
 

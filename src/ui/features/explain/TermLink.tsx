@@ -13,8 +13,8 @@ const FAILED = "The glossary couldn’t be loaded. Check your connection and rel
 const UNKNOWN = "This term isn’t in the glossary.";
 
 /**
- * A glossary term that shows its definition in a popover, at the reader's level. Hovering previews the definition. A click, a
- * tap, or keyboard focus keeps it open until the reader presses Escape or goes elsewhere.
+ * A glossary term that shows its definition in a popover, at the user's explanation level. Hovering previews the definition. A click, a
+ * tap, or keyboard focus keeps it open until the user presses Escape or goes elsewhere.
  */
 export function TermLink({ id, children }: { readonly id: string; readonly children?: ReactNode }) {
   const wording = useWording();
@@ -93,7 +93,7 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
         if (event.pointerType === "mouse" && leaves(document.activeElement)) soon(false, LEAVE);
       }}
       onKeyDown={(event) => {
-        // The lesson must not move on while the reader is in a definition.
+        // The lesson must not move on while the user is in a definition.
         if (open && (event.key === " " || event.key.startsWith("Arrow"))) event.stopPropagation();
       }}
       onBlur={(event) => leaves(event.relatedTarget) && now(false)}

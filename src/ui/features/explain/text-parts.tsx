@@ -7,8 +7,8 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { TermLink } from "./TermLink.tsx";
 
 /**
- * A link of a text. `term:` shows what the glossary says. Three lead to a prepared moment: `scene:2.3` to a beat of the lesson,
- * `open:` to a run that the link writes out, `without:` to the recorded run without a rule.
+ * Renders a link in an article. `term:` shows a glossary definition, `scene:2.3` opens a beat of the lesson, `open:`
+ * opens the run that the link describes, and `without:` opens the stored counterexample for a rule.
  */
 function TextLink({ href = "", children, ...rest }: AnchorHTMLAttributes<HTMLAnchorElement>) {
   if (href.startsWith("term:")) {
@@ -39,7 +39,7 @@ function decode(text: string): string {
   }
 }
 
-/** Wide tables scroll by themselves. */
+/** Wraps a table so that it scrolls horizontally when it's too wide. */
 function Table(props: TableHTMLAttributes<HTMLTableElement>) {
   return (
     <ScrollRegion label="Table" className={styles.table}>
@@ -48,7 +48,7 @@ function Table(props: TableHTMLAttributes<HTMLTableElement>) {
   );
 }
 
-/** How a lesson's text is drawn. */
+/** The MDX component overrides for lesson articles. */
 export const textParts: Readonly<Record<string, ElementType>> = {
   a: TextLink,
   table: Table,

@@ -4,7 +4,7 @@ import { Flyout } from "../controls/Flyout.tsx";
 import styles from "./Export.module.css";
 import { EXPORTS, exportNow } from "./exports.ts";
 
-/** Takes the run elsewhere: pictures and traces. */
+/** The menu for exporting the run as an image or a trace. */
 export function ExportMenu() {
   const lab = useLab();
   return (

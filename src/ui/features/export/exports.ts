@@ -2,17 +2,21 @@ import type { Lab } from "../../store/lab.ts";
 import type { TraceFormat } from "../../../worker/messages/index.ts";
 import { save } from "../files/save.ts";
 
-/** A way to take the run elsewhere. */
+/** One entry in the export menu. */
 export interface Export {
   readonly id: string;
   readonly label: string;
-  /** What it is good for, in a few words. */
+  /** A short description for the menu. */
   readonly help: string;
-  /** @throws Error with a sentence when it cannot be done */
+  /**
+   * Saves the file.
+   *
+   * @throws Error with a user-facing message if the export fails
+   */
   run(lab: Lab): Promise<void>;
 }
 
-/** Everything that can be saved of a run but clips, which take their time. */
+/** All export formats except video, which `ClipButton` records in real time. */
 export const EXPORTS: readonly Export[] = [
   {
     id: "png",
@@ -40,7 +44,7 @@ export const EXPORTS: readonly Export[] = [
   },
 ];
 
-/** Does it, and says how it went. */
+/** Runs an export and reports the result in a toast. */
 export function exportNow(lab: Lab, what: Export): void {
   what.run(lab).then(
     () => lab.notifications.toast(`${what.label} saved.`),
@@ -49,7 +53,7 @@ export function exportNow(lab: Lab, what: Export): void {
   );
 }
 
-/** `raft-election-7-at-3.412s.png`. */
+/** Returns a file name with the lesson, seed, and playhead time, such as `raft-election-7-at-3.412s.png`. */
 export function nameOf(lab: Lab, extension: string): string {
   const { lesson, seed } = lab.page.getState();
   const at = Number((lab.live.getState().time / 1_000_000).toFixed(3));

@@ -1,4 +1,4 @@
-/** The stage with its caption and legend, as a picture for a slide. */
+/** Exports the canvas with its caption and legend as an image for a slide. */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import type { Lab } from "../../store/lab.ts";
@@ -10,14 +10,19 @@ import styles from "./Export.module.css";
 import { pngFile, svgFile } from "./svg-file.ts";
 import { wordingFor } from "../../../worker/messages/level.ts";
 
-/** @throws Error with a sentence */
+/**
+ * Renders the slide as an SVG or PNG file.
+ *
+ * @throws Error with a user-facing message if there is no canvas
+ */
 export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
   const { picture } = lab;
-  if (!picture) throw new Error("There is no stage to take a picture of.");
+  if (!picture) throw new Error("There’s no canvas to export.");
   const stage = await picture.svg();
   const { clientWidth: width, clientHeight: height } = picture.canvas;
   const legend = lab.page.getState().manifest?.legend ?? [];
-  // The browser breaks the lines, out of sight; each word and mark is then copied from its place.
+  // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
+  // measured position.
   const sheet = document.body.appendChild(document.createElement("div"));
   sheet.className = styles["slide"]!;
   Object.assign(sheet.style, { width: `${width}px`, paddingTop: `${height}px` });
@@ -67,7 +72,7 @@ function captionNow(lab: Lab): string {
     : (caption ?? card?.summary ?? "");
 }
 
-/** A word or a mark, where and as the browser shows it. */
+/** Converts a word or legend symbol to SVG markup with the same position and style that it has on the page. */
 function asSvg(element: Element): string {
   const { x, y, width, height } = element.getBoundingClientRect();
   const { color, font } = getComputedStyle(element);

@@ -1,4 +1,4 @@
-/** Pictures as files that look the same on any machine. */
+/** Creates self-contained image files that look the same on any machine. */
 import mono from "@fontsource-variable/atkinson-hyperlegible-mono/files/atkinson-hyperlegible-mono-latin-wght-normal.woff2?inline";
 import text from "@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?inline";
 
@@ -9,16 +9,16 @@ const FONTS = Object.entries({ Next: text, Mono: mono })
   )
   .join("");
 
-/** Characters that XML does not allow. Values that clients write may hold them. */
+/** Characters that XML doesn't allow. They can appear in values that clients write. */
 const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
-/** An SVG document with the page's fonts in it. */
+/** Returns the SVG as a file with the page's fonts embedded. */
 export function svgFile(svg: string): Blob {
   const whole = svg.replace(/<\/svg>\s*$/, `<style>${FONTS}</style></svg>`);
   return new Blob([whole.replaceAll(NOT_XML, "\uFFFD")], { type: "image/svg+xml" });
 }
 
-/** The same picture at twice the screen's pixels. */
+/** Rasterizes an SVG file to a PNG at twice the screen's resolution. */
 export async function pngFile(svg: Blob): Promise<Blob> {
   const image = new Image();
   image.src = URL.createObjectURL(svg);

@@ -3,7 +3,7 @@ import { FileDown } from "lucide-react";
 import { useLab } from "../../components/lab-context.ts";
 import styles from "./DropTarget.module.css";
 
-/** The whole page takes a file that is dropped on it. */
+/** Makes the whole page a drop target for files, and shows an overlay while a file is dragged over it. */
 export function DropTarget() {
   const lab = useLab();
   const [over, setOver] = useState(false);
@@ -17,7 +17,8 @@ export function DropTarget() {
       setOver(true);
     };
     const leave = (event: DragEvent): void => {
-      // Going from one element to another leaves the first; only without a next one has it left the window.
+      // `dragleave` also fires when moving between elements. The drag has left the window only if there is no related
+      // target.
       if (event.relatedTarget === null) setOver(false);
     };
     const drop = (event: DragEvent): void => {

@@ -1,5 +1,5 @@
 /**
- * Copies text to the clipboard and returns a message for the reader: `done`, the result of `blocked`, or the error that `text`
+ * Copies text to the clipboard and returns a message for the user: `done`, the result of `blocked`, or the error that `text`
  * rejected with. Safari only allows a write that starts during the click, so call this before any `await` and pass a promise if
  * the text isn't ready.
  */

@@ -2,10 +2,10 @@ import { FileError, scriptIn } from "../../store/files.ts";
 import type { Lab } from "../../store/lab.ts";
 import { asSentence } from "../../store/rejection.ts";
 
-/** Kinds of files that a browser should offer first. */
+/** The file types that the file picker offers by default. */
 const KINDS = ".netsplit,.txt,.jsonl,.json,.log,.md,.html,.eml,text/plain";
 
-/** Opens the run in a file. When there is none, what is open stays, and a sentence says what was expected. */
+/** Opens the run in a file. If the file doesn't contain one, keeps the current run and shows an error toast. */
 export async function openFile(lab: Lab, file: File): Promise<void> {
   try {
     const { script, note } = await scriptIn(file);
@@ -20,12 +20,13 @@ export async function openFile(lab: Lab, file: File): Promise<void> {
   }
 }
 
-/** Lets the reader choose a file, and opens it. */
+/** Shows the file picker and opens the chosen file. */
 export function chooseFile(lab: Lab): void {
   const field = document.createElement("input");
   field.type = "file";
   field.accept = KINDS;
-  // In the page while it is open: a field that nobody holds may be gone before anything is chosen.
+  // Keep the input in the document while the picker is open. A detached input can be garbage collected before the
+  // user picks a file.
   field.hidden = true;
   document.body.append(field);
   field.addEventListener("cancel", () => field.remove());

@@ -1,7 +1,7 @@
 import { scriptName } from "../../store/files.ts";
 import type { Lab } from "../../store/lab.ts";
 
-/** Saves the script of the run up to the playhead, and says under which name. */
+/** Downloads the run's script up to the playhead and shows the file name in a toast. */
 export async function saveScript(lab: Lab): Promise<void> {
   const { manifest, seed } = lab.page.getState();
   if (!manifest) return lab.notifications.toast("No lesson is open.", "wrong");
@@ -10,7 +10,7 @@ export async function saveScript(lab: Lab): Promise<void> {
   lab.notifications.toast(`Saved as ${name}.`);
 }
 
-/** Hands a text or a picture to the browser's own downloads. */
+/** Downloads text or a blob as a file with the given name. */
 export function save(name: string, content: Blob | string): void {
   const blob = typeof content === "string" ? new Blob([content], { type: "text/plain" }) : content;
   const address = URL.createObjectURL(blob);
@@ -18,6 +18,6 @@ export function save(name: string, content: Blob | string): void {
   link.href = address;
   link.download = name;
   link.click();
-  // The browser has taken hold of it by the next task; until then it must exist.
+  // The browser reads the URL asynchronously, so don't revoke it right away.
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
 }

@@ -7,7 +7,7 @@ import { useWording } from "../../components/lab-context.ts";
 
 import styles from "./GlossaryView.module.css";
 
-/** Every word that the texts use, to be searched; the one that the address names is shown first. */
+/** The searchable glossary page. If the route names a term, the page scrolls to it. */
 export function GlossaryView({ term: asked }: { readonly term: string | null }) {
   const [words, setWords] = useState<Glossary | null>(null);
   const [failed, setFailed] = useState(false);
@@ -80,7 +80,7 @@ export function GlossaryView({ term: asked }: { readonly term: string | null }) 
 interface EntryProps {
   readonly term: Term;
   readonly words: Glossary;
-  /** The address names it. */
+  /** Whether the route names this term. */
   readonly named: boolean;
 }
 

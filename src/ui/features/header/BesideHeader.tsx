@@ -9,7 +9,7 @@ import { nextTheme, themeName } from "./theme.ts";
 
 const THEME_ICON = { auto: Contrast, light: Sun, dark: Moon } as const;
 
-/** The line above the pages beside the laboratory: where one can go from here. */
+/** The header with site navigation for pages outside the lab, such as the home page and the glossary. */
 export function BesideHeader() {
   const lab = useLab();
   const theme = usePage((page) => page.theme);

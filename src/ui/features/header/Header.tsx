@@ -12,7 +12,7 @@ import { nextTheme, themeName } from "./theme.ts";
 
 const THEME_ICON = { auto: Contrast, light: Sun, dark: Moon } as const;
 
-/** What this computer calls the command key. */
+/** The label of this platform's command key. */
 const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl";
 
 /** The lab's header. On a phone, the site-wide buttons move under “More tools”. */

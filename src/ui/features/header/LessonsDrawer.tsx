@@ -5,7 +5,7 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./LessonsDrawer.module.css";
 
-/** The lessons that exist, by chapter. */
+/** A side drawer that lists the lessons by chapter. */
 export function LessonsDrawer() {
   const lab = useLab();
   return (

@@ -1,4 +1,4 @@
-/** Two nodes, and the cut link between them. */
+/** The logo: two nodes with a cut link between them. */
 export function Logo() {
   return (
     <svg viewBox="0 0 28 28" width="28" height="28" fill="none" aria-hidden="true">

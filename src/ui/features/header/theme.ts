@@ -4,7 +4,7 @@ export function nextTheme(theme: Theme): Theme {
   return theme === "auto" ? "light" : theme === "light" ? "dark" : "auto";
 }
 
-/** A theme in a word. */
+/** Returns a theme's display name. */
 export function themeName(theme: Theme): string {
   return theme === "auto" ? "System" : theme === "light" ? "Light" : "Dark";
 }

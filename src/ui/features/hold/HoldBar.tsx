@@ -3,7 +3,7 @@ import { deliverablesOf, isAnythingHeld } from "../../store/held-items.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
 import styles from "./Hold.module.css";
 
-/** On a phone: how much waits for a hand, and the way to the list of it. */
+/** On a phone, shows the number of pending messages and timers, and opens the list of them. */
 export function HoldBar() {
   const lab = useLab();
   const held = useRun(isAnythingHeld);

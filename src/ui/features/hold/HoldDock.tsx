@@ -4,12 +4,12 @@ import { useRun } from "../../components/lab-context.ts";
 import { Part } from "../../components/LazyBoundary.tsx";
 import styles from "./Hold.module.css";
 
-/** Fetched when something is first held. */
+/** Loaded the first time a message or timer is held. */
 export const HoldList = lazy(() =>
   import("./HoldList.tsx").then((file) => ({ default: file.HoldList })),
 );
 
-/** The list of what waits for a hand, above the explanation, for as long as anything is held. */
+/** Shows the list of pending messages above the explanation while any message or timer is held. */
 export function HoldDock() {
   const held = useRun(isAnythingHeld);
   if (!held) return null;

@@ -9,12 +9,12 @@ import { brief } from "../times.ts";
 import styles from "./Hold.module.css";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
-/** More rows than this are only counted. */
+/** The maximum number of rows to render. The rest are only counted. */
 const MAX_ROWS = 100;
 
 /**
- * The adversary's seat: everything that waits for a hand, in the order in which it would come by itself. One stop of
- * the Tab key; from there arrows choose, Enter delivers or rings, Delete drops and 2 doubles.
+ * Lists the pending messages and timers for manual delivery, in the order they would occur automatically. The list is
+ * a single tab stop: the arrow keys select a row, Enter delivers or fires it, Delete drops it, and 2 duplicates it.
  */
 export function HoldList() {
   const lab = useLab();
@@ -23,7 +23,7 @@ export function HoldList() {
   const [about, setAbout] = useState<string | null>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   const list = useRef<HTMLOListElement>(null);
-  /** Where the focus was when its row went away. */
+  /** The index of the focused row, used to restore the focus after that row is removed. */
   const focused = useRef<number | null>(null);
   const heading = useId();
 
@@ -38,7 +38,7 @@ export function HoldList() {
     ...(list.current?.querySelectorAll<HTMLElement>("[data-deliver]") ?? []),
   ];
   const keys = rows.map((row) => row.key).join(" ");
-  // A message delivered under the keyboard's focus must not throw it back to the top of the page.
+  // When the focused row is removed, focus its neighbor. Otherwise the focus would jump to the top of the page.
   useEffect(() => {
     const at = focused.current;
     if (at === null || list.current?.contains(document.activeElement)) return;
@@ -52,7 +52,7 @@ export function HoldList() {
       const row = target instanceof Element ? target.closest("li") : null;
       focused.current = row && element ? [...element.children].indexOf(row) : 0;
     };
-    // Focus that moves elsewhere by itself leaves the list; a row that goes away has no next.
+    // Forget the row only if the focus moved outside the list. When a row is removed, there is no related target.
     const went = ({ relatedTarget }: FocusEvent): void => {
       if (relatedTarget instanceof Node && !element?.contains(relatedTarget))
         focused.current = null;
@@ -103,7 +103,7 @@ export function HoldList() {
           Resume automatic delivery
         </Button>
       </header>
-      {/* It takes the focus when the last row is gone. */}
+      {/* The list itself takes the focus after its last row is removed. */}
       <ol ref={list} tabIndex={-1} aria-label="Pending messages">
         {rows.map((row, at) => (
           <Row
@@ -126,7 +126,7 @@ export function HoldList() {
 interface RowProps {
   readonly row: Deliverable;
   readonly time: number;
-  /** The Tab key stops here. */
+  /** Whether this row is the list's tab stop. */
   readonly stop: boolean;
   readonly onFocus: () => void;
   readonly onAct: (does: "deliver" | "drop" | "duplicate") => void;

@@ -19,11 +19,14 @@ import { markOf } from "./marks.ts";
 interface ConceptMapProps {
   readonly cards: readonly LessonMeta[];
   readonly done: readonly Done[];
-  /** The lesson that is offered as the next one. */
+  /** The ID of the recommended next lesson. */
   readonly next: string | null;
 }
 
-/** The lessons and what builds on what. One stop for Tab; the arrow keys walk from lesson to lesson. */
+/**
+ * Draws the lessons and their prerequisites as a graph. The map is a single tab stop, and the arrow keys move between
+ * lessons.
+ */
 export function ConceptMap({ cards, done, next }: ConceptMapProps) {
   const map = useMemo(() => conceptMap(cards), [cards]);
   const frame = useRef<HTMLElement>(null);
@@ -103,7 +106,7 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
   );
 }
 
-/** What screen readers hear in the place of the arrows. */
+/** Lists a lesson's prerequisites for screen readers, which can't see the arrows. */
 function afterWhat(card: LessonMeta, cards: readonly LessonMeta[]): readonly string[] {
   const before = card.prerequisites.flatMap(
     (id) => cards.find((candidate) => candidate.id === id) ?? [],
@@ -113,11 +116,11 @@ function afterWhat(card: LessonMeta, cards: readonly LessonMeta[]): readonly str
     : [`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`];
 }
 
-/** From the right edge of one box to the left edge of the other, with its head. */
+/** Returns the SVG path of an arrow, including its head, from the right edge of one box to the left edge of another. */
 function curve({ from, to }: Arrow): string {
   const [x1, y1] = [from.x + BOX.width, from.y + BOX.height / 2];
   const [x2, y2] = [to.x - 3, to.y + BOX.height / 2];
-  // The bend stays in the gap beside the later box, so that the arrow crosses few others.
+  // Keep the curve in the gap before the target box, so that the arrow crosses fewer other arrows.
   const bend = Math.min(48, (x2 - x1) / 2);
   const level = x2 - bend * 2;
   return [

@@ -18,7 +18,7 @@ type View = (typeof VIEWS)[number];
 
 const CARDS = byChapter(lessons);
 
-/** What people come for, and the learning path that serves it. */
+/** Common goals, each with the learning path that fits it. */
 const WANTS = [
   { path: "exam", label: "pass an exam in three weeks" },
   { path: "interview", label: "prepare for an interview" },
@@ -27,11 +27,11 @@ const WANTS = [
 ] as const;
 
 interface HomeProps {
-  /** The cluster that runs behind the welcome. */
+  /** The live cluster that runs behind the welcome text. */
   readonly cluster: ReactNode;
 }
 
-/** The beginning: what there is to learn, in which order, and where somebody stands. */
+/** The home page: the lessons, their suggested order, and the user's progress. */
 export function Home({ cluster }: HomeProps) {
   const done = useStore(progress.list);
   const [view, setView] = useState<View>(() => remembered("home", VIEWS, "list"));

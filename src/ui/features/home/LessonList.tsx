@@ -17,12 +17,12 @@ interface LessonListProps {
 
 function Picture({ lesson }: { readonly lesson: string }) {
   const picture = pictureOf(lesson);
-  // The lesson's own file, put in by the build.
+  // The markup is trusted, because the build inlines it from the lesson's own file.
   // oxlint-disable-next-line react/no-danger
   return picture && <span dangerouslySetInnerHTML={{ __html: picture }} />;
 }
 
-/** The lessons by chapter; typing leaves those in whose card or terms all the words occur. */
+/** Lists the lessons by chapter. The search box matches each lesson's metadata and glossary terms. */
 export function LessonList({ cards, done }: LessonListProps) {
   const [words, setWords] = useState("");
   const [terms, setTerms] = useState<Glossary | null>(null);

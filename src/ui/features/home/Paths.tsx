@@ -11,11 +11,11 @@ import { ProgressMark } from "./ProgressMark.tsx";
 interface PathsProps {
   readonly cards: readonly LessonMeta[];
   readonly done: readonly Done[];
-  /** The path that was asked for stands first. */
+  /** The ID of the path to list first. */
   readonly first: string | null;
 }
 
-/** Ways through the lessons for a course, a lecture, an evening. */
+/** Lists the learning paths, which are sequences of lessons for a course, a lecture, or self-study. */
 export function Paths({ cards, done, first }: PathsProps) {
   const [paths, setPaths] = useState<readonly WalkablePath[]>([]);
   useEffect(() => {

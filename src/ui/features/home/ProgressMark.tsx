@@ -1,7 +1,10 @@
 import type { Mark } from "./marks.ts";
 import styles from "./ProgressMark.module.css";
 
-/** A ring for what is new, half full for what is begun, ticked for what is done: told apart without colour. */
+/**
+ * Shows a lesson's progress without relying on color: an empty circle if new, half filled if started, and checked if
+ * done.
+ */
 export function ProgressMark({ mark }: { readonly mark: Mark }) {
   return (
     <svg viewBox="0 0 18 18" width="18" height="18" aria-hidden="true" className={styles.mark}>

@@ -10,7 +10,7 @@ import { challengesIn } from "./marks.ts";
 
 const FILE = "netsplit-progress.json";
 
-/** What is kept of somebody's progress, and how to take it along or forget it. */
+/** Summarizes the user's saved progress, with buttons to export, import, or reset it. */
 export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
   const file = useRef<HTMLInputElement>(null);
   const [status, setStatus] = useState<string | null>(null);

@@ -7,7 +7,7 @@ import { seventy } from "./testing/large-catalog.ts";
 
 const KEYS: readonly Direction[] = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"];
 
-/** Catalogues of any shape whose prerequisites come earlier in the list. */
+/** Generates random catalogs in which every prerequisite comes earlier in the list. */
 const catalog: fc.Arbitrary<readonly LessonMeta[]> = fc
   .array(
     fc.record({
@@ -55,21 +55,21 @@ function expectWalkable(cards: readonly LessonMeta[]): void {
 }
 
 describe("the concept map", () => {
-  it("is readable and walkable with the lessons that stand", () => {
+  it("is readable and keyboard navigable with the real lessons", () => {
     expectReadable(lessons);
     expectWalkable(lessons);
   });
 
-  it("is readable and walkable with seventy lessons in eight chapters", () => {
+  it("is readable and keyboard navigable with seventy lessons in eight chapters", () => {
     const cards = seventy();
     expect(cards).toHaveLength(70);
     expectReadable(cards);
     expectWalkable(cards);
-    // Readable also means that it is no roll of wallpaper.
+    // A readable map also can't be too wide.
     expect(conceptMap(cards).width).toBeLessThan(1_800);
   });
 
-  it("is readable and walkable whatever the catalogue", () => {
+  it("is readable and keyboard navigable for any catalog", () => {
     fc.assert(
       fc.property(catalog, (cards) => {
         expectReadable(cards);
@@ -78,7 +78,7 @@ describe("the concept map", () => {
     );
   });
 
-  it("lights exactly what comes before and after, also where the arrow is left out", () => {
+  it("highlights prerequisites and dependents, even when a redundant arrow is omitted", () => {
     fc.assert(
       fc.property(catalog, (cards) => {
         const map = conceptMap(cards);
@@ -94,7 +94,7 @@ describe("the concept map", () => {
     );
   });
 
-  it("survives prerequisites that run in a circle or lead nowhere", () => {
+  it("handles cyclic and missing prerequisites", () => {
     const card = (id: string, ...prerequisites: string[]): LessonMeta => ({
       ...{ id, title: id, chapter: "One", summary: "", realWorld: [] },
       prerequisites,

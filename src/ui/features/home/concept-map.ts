@@ -1,24 +1,25 @@
 /**
- * Where the lessons stand on the concept map. A column for each step of prerequisites, a band for each chapter: every
- * arrow points to the right, lessons of a chapter stay together, and nothing overlaps, with five lessons or seventy.
+ * Lays out the concept map, with a column for each prerequisite depth and a horizontal band for each chapter. Every
+ * arrow points right, the lessons of a chapter stay together, and boxes never overlap, whatever the number of
+ * lessons.
  */
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 
-/** A lesson's box, in px from the map's upper left corner. */
+/** A lesson's box. Coordinates are in pixels from the map's top left corner. */
 export interface Spot {
   readonly card: LessonMeta;
   readonly x: number;
   readonly y: number;
 }
 
-/** A chapter's stripe across the map. */
+/** The horizontal band that holds a chapter's lessons. */
 export interface Band {
   readonly title: string;
   readonly y: number;
   readonly height: number;
 }
 
-/** From a lesson to one that builds on it. */
+/** An arrow from a lesson to a lesson that builds on it. */
 export interface Arrow {
   readonly from: Spot;
   readonly to: Spot;
@@ -37,7 +38,11 @@ const GAP = { x: 56, y: 12 };
 const BAND = { head: 30, foot: 16 };
 const MARGIN = 16;
 
-/** @param cards in the order in which lessons are listed; prerequisites that are not among them are left out */
+/**
+ * Computes the layout of the concept map.
+ *
+ * @param lessons the lessons in display order. Prerequisites that aren't in this list are ignored.
+ */
 export function conceptMap(cards: readonly LessonMeta[]): ConceptMap {
   const before = directly(cards);
   const column = columns(cards, before);
@@ -70,14 +75,14 @@ export function conceptMap(cards: readonly LessonMeta[]): ConceptMap {
   return { width, height: y, bands, spots, arrows };
 }
 
-/** All lessons before one, and before those, and so on. */
+/** Returns the IDs of a lesson's direct and indirect prerequisites. */
 export function leadingTo(map: ConceptMap, id: string): ReadonlySet<string> {
   return reach(id, (at) =>
     map.arrows.filter(({ to }) => to.card.id === at).map(({ from }) => from.card.id),
   );
 }
 
-/** All lessons that build on one, directly or not. */
+/** Returns the IDs of all lessons that build on this one, directly or indirectly. */
 export function buildingOn(map: ConceptMap, id: string): ReadonlySet<string> {
   return reach(id, (at) =>
     map.arrows.filter(({ from }) => from.card.id === at).map(({ to }) => to.card.id),
@@ -87,8 +92,8 @@ export function buildingOn(map: ConceptMap, id: string): ReadonlySet<string> {
 export type Direction = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
 
 /**
- * Where an arrow key leads from a lesson. Up and down walk the column, across the bands; left and right go to the
- * nearest column that has a box, along an arrow where one leads there. Null at the map's edge.
+ * Returns the box that an arrow key moves to, or null at the edge of the map. Up and down move within the column,
+ * across chapters. Left and right move to the nearest nonempty column, preferring a box connected by an arrow.
  */
 export function neighbor(map: ConceptMap, id: string, key: Direction): Spot | null {
   const here = map.spots.find(({ card }) => card.id === id);
@@ -109,7 +114,10 @@ export function neighbor(map: ConceptMap, id: string, key: Direction): Spot | nu
   );
 }
 
-/** What comes right before each lesson, without what comes before that anyway. */
+/**
+ * Returns each lesson's direct prerequisites, without those that another prerequisite already implies (the transitive
+ * reduction).
+ */
 function directly(cards: readonly LessonMeta[]): ReadonlyMap<string, readonly string[]> {
   const known = new Map(cards.map((card) => [card.id, card]));
   const named = (id: string): readonly string[] =>
@@ -126,7 +134,7 @@ function directly(cards: readonly LessonMeta[]): ReadonlyMap<string, readonly st
   );
 }
 
-/** The longest way to each lesson, in steps. */
+/** Returns each lesson's column, which is the length of its longest chain of prerequisites. */
 function columns(
   cards: readonly LessonMeta[],
   before: ReadonlyMap<string, readonly string[]>,
@@ -135,7 +143,7 @@ function columns(
   const depth = (id: string, above: ReadonlySet<string>): number => {
     const found = known.get(id);
     if (found !== undefined) return found;
-    // A circle would be a mistake in the cards; it must not hang the page.
+    // A cycle would be a mistake in the lesson metadata, but it must not hang the page.
     const deeper = (before.get(id) ?? [])
       .filter((item) => !above.has(item))
       .map((item) => 1 + depth(item, new Set([...above, id])));
@@ -146,7 +154,7 @@ function columns(
   return new Map(cards.map((card) => [card.id, depth(card.id, new Set())]));
 }
 
-/** A chapter's lessons, so that each stands about as high as what comes before it: fewer arrows cross. */
+/** Sorts a chapter's lessons by the average vertical position of their prerequisites, so that fewer arrows cross. */
 function calm(
   cards: readonly LessonMeta[],
   before: ReadonlyMap<string, readonly string[]>,

@@ -1,13 +1,17 @@
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 
-/** A lesson that was found. */
+/** A lesson that matches a search. */
 export interface Found {
   readonly card: LessonMeta;
-  /** Terms for whose sake it was found; none when its card already says it. */
+  /** The glossary terms that matched. Empty if the lesson's metadata alone matched. */
   readonly because: readonly string[];
 }
 
-/** The lessons in whose card or terms all words occur, in the order given. @param terms the names of a lesson's terms */
+/**
+ * Returns the lessons whose metadata or glossary terms contain every search word, in their original order.
+ *
+ * @param terms returns the names of a lesson's glossary terms
+ */
 export function found(
   cards: readonly LessonMeta[],
   words: string,

@@ -17,8 +17,8 @@ const cards = [card("a"), card("b", "a"), card("c", "b")];
 const opened = (id: string): Done => ({ lesson: id, what: "opened", id });
 const met = (lesson: string): Done => ({ lesson, what: "challenge", id: "x", stars: 2 });
 
-describe("what is offered next", () => {
-  it("is the first lesson, then one that was begun, then one whose prerequisites were seen", () => {
+describe("the recommended next lesson", () => {
+  it("is the first lesson, then one in progress, then one whose prerequisites were opened", () => {
     expect(nextLesson(cards, [])?.id).toBe("a");
     expect(nextLesson(cards, [opened("a")])?.id).toBe("a");
     expect(nextLesson(cards, [opened("a"), met("a")])?.id).toBe("b");
@@ -31,7 +31,7 @@ describe("what is offered next", () => {
     expect(flat.map(({ id }) => lessonAfter(flat, [], id)?.id)).toEqual(["b", "c", "a"]);
   });
 
-  it("is never nothing while there are lessons, also when all are done", () => {
+  it("always exists if there are lessons, even when all are done", () => {
     expect(
       nextLesson(
         cards,
@@ -45,7 +45,7 @@ describe("what is offered next", () => {
   });
 });
 
-test("chapters stand in the order in which one begins, unknown ones at the end, and lessons keep theirs", () => {
+test("chapters are sorted in teaching order with unknown ones last, and lessons keep their order", () => {
   const of = (id: string, chapter: string): LessonMeta => ({ ...card(id), chapter });
   const mixed = [
     of("x", "Elsewhere"),
@@ -55,12 +55,12 @@ test("chapters stand in the order in which one begins, unknown ones at the end, 
     of("y", "Nowhere"),
   ];
   expect(byChapter(mixed).map(({ id }) => id)).toEqual(["c", "a", "b", "x", "y"]);
-  // A lesson whose chapter is misspelt would stand by itself at the end.
+  // A lesson with a misspelled chapter would end up alone at the end.
   const known = byChapter([...lessons, of("z", "Elsewhere")]);
   expect(known.at(-1)?.id).toBe("z");
 });
 
-test("marks say in words what they show", () => {
+test("progress marks have text labels", () => {
   expect(markOf([], "a")).toEqual({ type: "new", says: "Not started" });
   expect(markOf([opened("a")], "a")).toEqual({ type: "begun", says: "opened" });
   expect(markOf([opened("a"), met("a")], "a")).toEqual({
@@ -78,7 +78,7 @@ test("marks say in words what they show", () => {
   });
 });
 
-test("lessons are found by words of their card and by terms of their texts", () => {
+test("search matches lesson metadata and glossary terms", () => {
   const terms = (id: string) => (id === "b" ? ["quorum", "lease"] : []);
   expect(found(cards, "", terms)).toHaveLength(3);
   expect(found(cards, "ETCD about", terms)).toHaveLength(3);
@@ -89,7 +89,7 @@ test("lessons are found by words of their card and by terms of their texts", () 
 });
 
 describe("learning paths", () => {
-  it("show built lessons only, and say how many parts are missing", async () => {
+  it("include only existing lessons, and count the missing parts", async () => {
     for (const path of await pathsOf(lessons)) {
       expect(path.steps.length, path.id).toBeGreaterThan(0);
       for (const step of path.steps) {
@@ -101,14 +101,14 @@ describe("learning paths", () => {
     }
   });
 
-  it("lead to every lesson that stands", () => {
+  it("cover every lesson", () => {
     const named = paths.flatMap((path) =>
       walkable(path, lessons).steps.flatMap((step) => step.lessons.map(({ id }) => id)),
     );
     for (const { id } of lessons) expect(named).toContain(id);
   });
 
-  it("take twelve weeks where they say so, each lesson after its prerequisites", () => {
+  it("include a twelve-week course, and list each lesson after its prerequisites", () => {
     expect(paths.find(({ id }) => id === "course")!.steps).toHaveLength(12);
     for (const path of paths) {
       const order = path.steps.flatMap((step) => step.lessons);

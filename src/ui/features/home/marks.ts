@@ -1,14 +1,17 @@
 import { plural } from "../../../sim/text/plural.ts";
 import { doneIn, type Achievement, type Done } from "../../store/progress.ts";
 
-/** How far somebody has come in a lesson. */
+/** The user's progress in one lesson. */
 export interface Mark {
   readonly type: "new" | "begun" | "done";
-  /** In words, for anyone who cannot see the mark. */
+  /** A text label, also used for screen readers. */
   readonly says: string;
 }
 
-/** Begun when it was opened; done when all its scenes were seen, or a challenge was met. */
+/**
+ * Returns the user's progress in a lesson. It's "begun" once opened, and "done" once the user has seen every scene or
+ * solved a challenge.
+ */
 export function markOf(list: readonly Done[], lesson: string): Mark {
   const done = doneIn(list, lesson);
   const count = (what: Achievement): number =>
@@ -28,7 +31,7 @@ export function markOf(list: readonly Done[], lesson: string): Mark {
   };
 }
 
-/** The challenges that were met, and their stars, in words; what there is none of is left out. */
+/** Describes the solved challenges and earned stars, such as `["2 challenges", "1 star"]`. Omits zero counts. */
 export function challengesIn(done: readonly Done[]): readonly string[] {
   const challenges = done.filter(({ what }) => what === "challenge");
   const stars = challenges.reduce((sum, challenge) => sum + (challenge.stars ?? 0), 0);

@@ -3,7 +3,10 @@ import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { markOf } from "./marks.ts";
 import type { Done } from "../../store/progress.ts";
 
-/** The lesson to go on with: one that was begun, else the first that is new and whose prerequisites are not. */
+/**
+ * Returns the lesson to continue with: the last one in progress, or else the first new one whose prerequisites have
+ * all been started.
+ */
 export function nextLesson(cards: readonly LessonMeta[], list: readonly Done[]): LessonMeta | null {
   const is = (id: string) => markOf(list, id).type;
   const known = new Set(cards.map((card) => card.id));
@@ -18,7 +21,10 @@ export function nextLesson(cards: readonly LessonMeta[], list: readonly Done[]):
   );
 }
 
-/** What to open after a lesson: what builds on it and is new, else the next new one on the map, else what builds on it. */
+/**
+ * Returns the lesson to suggest after `lesson`. Prefers a new lesson that builds on it, then the next new lesson on
+ * the map, then any lesson that builds on it.
+ */
 export function lessonAfter(
   cards: readonly LessonMeta[],
   list: readonly Done[],

@@ -4,7 +4,7 @@ import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";
 
-/** What hands can do, as buttons. */
+/** Renders menu actions as a row of buttons. */
 export function Acts({
   name,
   acts,

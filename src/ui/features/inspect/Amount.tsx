@@ -4,21 +4,24 @@ import { Setting } from "./Setting.tsx";
 
 interface AmountProps {
   readonly label: string;
-  /** As it is written beside the slider, and how, as an example. */
+  /** `text` is the value shown next to the slider, and `hint` is an example of its format. */
   readonly text: string;
   readonly hint: string;
   readonly onText: (text: string) => void;
-  /** The slider's scale and where it stands. */
+  /** The slider's range, step, and position. */
   readonly min: number;
   readonly max: number;
   readonly step: number;
   readonly value: number;
-  /** What a place on the slider means, as it is written. */
+  /** Formats a slider position as text. */
   readonly write: (value: number) => string;
   readonly disabled?: boolean;
 }
 
-/** An amount that one drags or writes. It is set once, when the slider is let go, so that the script stays short. */
+/**
+ * A slider with a text field. The value is committed only when the slider is released, so a drag adds just one line
+ * to the script.
+ */
 export function Amount(props: AmountProps) {
   const { label, text, value, onText, write } = props;
   const slider = useRef<HTMLInputElement>(null);
@@ -29,7 +32,7 @@ export function Amount(props: AmountProps) {
   }, [onText]);
   useEffect(() => {
     const element = slider.current;
-    // React calls every movement a change; the browser's own event comes once, at the end.
+    // React's `onChange` fires on every movement, but the native `change` event fires once, on release.
     const commit = (): void => {
       set.current(write(Number(element?.value)));
       setDraft(null);

@@ -1,7 +1,7 @@
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import styles from "./Inspect.module.css";
 
-/** A log, or what a store holds, cell by cell. */
+/** Shows a node's log or stored data as a row of cells. */
 export function Cells({ cells }: { readonly cells: NodeFrame["view"]["cells"] }) {
   if (cells.length === 0) return null;
   return (

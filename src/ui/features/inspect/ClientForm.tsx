@@ -6,15 +6,15 @@ import styles from "./Inspect.module.css";
 
 interface ClientFormProps {
   readonly clients: readonly string[];
-  /** The operations that are offered; null for all. */
+  /** The operations to offer, or null for all of them. */
   readonly only?: readonly string[] | null;
-  /** What to ask, one after the other: the form is filled in with it. */
+  /** Requests to prefill the form with, one after another. */
   readonly suggests?: readonly ClientRequest[];
 }
 
 const NOTHING: readonly ClientRequest[] = [];
 
-/** Asks something of the system in a client's name. */
+/** A form that sends a request from a client. */
 export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientFormProps) {
   const lab = useLab();
   const all = usePage((page) => page.manifest?.operations) ?? [];
@@ -41,7 +41,7 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
     const [suggested, ...rest] = next;
     setNext(rest);
     if (suggested) setRequest(suggested);
-    // A next write that writes something else is easier to follow.
+    // Increment the value, because a run is easier to follow when each write is different.
     else if (takes("value") && /^\d+$/.test(value)) set({ value: String(+value + 1) });
   };
   return (

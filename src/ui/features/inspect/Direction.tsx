@@ -8,12 +8,12 @@ import { Segmented } from "../../components/Segmented.tsx";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 
-/** Latencies are dragged by their order of size: from 1 ms to 10 s, in powers of ten. */
+/** The latency slider is logarithmic, from 1 ms (10^0) to 10 s (10^4). */
 const TIMES = { min: 0, max: 4, step: 0.05 };
 const SHARES = { min: 0, max: 100, step: 1 };
 
 const toPower = (micros: number): number => Math.log10(Math.max(1_000, micros) / 1_000);
-/** Two digits are enough for a drag. */
+/** Converts a slider position to simulated µs, rounded to two significant digits. */
 const fromPower = (power: number): number =>
   Math.round(Number((10 ** power).toPrecision(2)) * 1_000);
 const asShare = (value: number): string => `${value}%`;
@@ -25,7 +25,7 @@ interface LatencyProps {
   readonly label: string;
 }
 
-/** How long messages take in one direction. */
+/** Sets the latency of one direction of a link. */
 export function Latency({ from, to, label }: LatencyProps) {
   const lab = useLab();
   const is = usePage((page) =>
@@ -48,7 +48,10 @@ export function Latency({ from, to, label }: LatencyProps) {
   );
 }
 
-/** One direction of a link: how long it takes, what it loses, doubles and turns around, cut or held. */
+/**
+ * The controls for one direction of a link: latency, loss, duplication, ordering, and buttons to cut, stall, or hold
+ * it.
+ */
 export function Direction({ from, to }: { readonly from: string; readonly to: string }) {
   const lab = useLab();
   const run = usePage((page) => page.shown);
@@ -144,7 +147,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
   );
 }
 
-/** A range keeps its proportions when its middle moves; a tail stays as it is. */
+/** Moves a latency's midpoint to `to`. Jitter scales proportionally, but a tail stays the same. */
 function scaled(
   { middle, jitter, tail }: { middle: number; jitter: number; tail: boolean },
   to: number,

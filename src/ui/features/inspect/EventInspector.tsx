@@ -4,7 +4,7 @@ import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Inspect.module.css";
 
-/** One moment of the trace: its sentence, and everything that led to it. */
+/** Shows a trace event's description and its causal chain. */
 export function EventInspector({ id }: { readonly id: number }) {
   const lab = useLab();
   const wording = useWording();

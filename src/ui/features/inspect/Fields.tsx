@@ -7,7 +7,7 @@ interface FieldsProps {
   readonly fields: NodeFrame["view"]["fields"];
 }
 
-/** Named values of a node. */
+/** Shows a titled list of a node's fields. */
 export function Fields({ title, note, fields }: FieldsProps) {
   if (fields.length === 0) return null;
   return (

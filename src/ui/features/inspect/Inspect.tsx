@@ -7,7 +7,7 @@ import { NodeInspector } from "./NodeInspector.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Overview } from "./Overview.tsx";
 
-/** Everything about what is chosen; with nothing chosen, everything that can be. */
+/** The Inspector panel. Shows the selected node, link, message, or event, or a list of nodes if nothing is selected. */
 export function Inspect() {
   const selected = usePage((page) => page.selected);
   const recording = useRecording();

@@ -5,11 +5,14 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";
 
 interface LieFormProps {
-  /** The nodes and topics that are offered, by their ids. Where it names no node, all are; the same for topics. */
+  /** The IDs of the nodes and topics to offer. If it lists no nodes, all nodes are offered, and likewise for topics. */
   readonly only: readonly string[];
 }
 
-/** Says what a traitor tells to whom. Nothing happens until the form is sent, so that several lies begin at the same moment. */
+/**
+ * Lets the user choose what a Byzantine node tells each recipient. Changes apply together on submit, so that several
+ * lies can start at the same simulated time.
+ */
 export function LieForm({ only }: LieFormProps) {
   const lab = useLab();
   const all = usePage((page) => page.manifest?.topics) ?? [];
@@ -18,7 +21,7 @@ export function LieForm({ only }: LieFormProps) {
   const open = all.filter(({ id }) => offered(all.map((info) => info.id)).includes(id));
   const liars = offered([...new Set(open.flatMap(({ from }) => from))]);
   const [chosen, choose] = useState({ liar: "", topic: "" });
-  /** The claims that wait to be sent, by the line up to the claim. */
+  /** The claims that haven't been applied yet, keyed by the start of their script line (`lie FROM>TO TOPIC`). */
   const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
   const liar = liars.includes(chosen.liar) ? chosen.liar : (liars[0] ?? "");
   const nodes = useRun((run) => run.nodes);

@@ -12,7 +12,7 @@ interface Ends {
   readonly to: string;
 }
 
-/** A link: both directions, each with its own troubles. */
+/** Shows a link, with separate fault controls for each direction. */
 export function LinkInspector({ from, to }: Ends) {
   const lab = useLab();
   const links = usePage((page) => page.manifest?.links) ?? [];

@@ -9,7 +9,7 @@ import { Acts } from "./Actions.tsx";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 
-/** A message: what it says, where it is, and what hands can do to it while it is on its way. */
+/** Shows a message's payload and progress, and the actions available while it's in flight. */
 export function MessageInspector({ id }: { readonly id: number }) {
   const lab = useLab();
   const packet = useRun((run) => run.packets.get(id));
@@ -17,7 +17,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
   const [delay, setDelay] = useState(200_000);
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
-  // The stage shows a recording's message for longer than it took; its story has the true times.
+  // The canvas slows down a recording's messages, so show the message's events, which have the real times.
   if (!packet || manifest?.recording) return <Gone id={id} />;
   const { view, from, to, waits } = packet;
   const far = Math.round(shareOf(packet, time) * 100);
@@ -112,7 +112,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
 
 const asShare = (value: number): string => `${value}%`;
 
-/** How far along its link a message is, 0 to 1. */
+/** Returns how far a message has traveled along its link, from 0 to 1. */
 function shareOf({ progress, since, arrives, waits }: PacketFrame, time: number): number {
   if (waits !== null) return waits === "retransmission" ? 0 : 1;
   const span = arrives - since;
@@ -120,7 +120,7 @@ function shareOf({ progress, since, arrives, waits }: PacketFrame, time: number)
   return progress + (1 - progress) * gone;
 }
 
-/** A message that is no longer on its way: what became of it, and the way back to it. */
+/** Lists the events of a message that is no longer in flight. Clicking one jumps to it. */
 function Gone({ id }: { readonly id: number }) {
   const lab = useLab();
   const rows = usePage((page) => page.shown.rows);

@@ -5,7 +5,7 @@ import { brief, seconds } from "../times.ts";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 
-/** How far a clock is put off or how fast it runs at most by the slider; more can be written. */
+/** The slider ranges for clock offset (in ms) and clock rate. The text fields accept values outside them. */
 const OFFSET = { min: -2_000, max: 2_000, step: 10 };
 const RATE = { min: 0.5, max: 1.5, step: 0.01 };
 
@@ -17,7 +17,7 @@ interface DialProps {
   readonly label: string;
 }
 
-/** How far a clock is put off. */
+/** Sets a node's clock offset. */
 export function ClockOffset({ node, label }: DialProps) {
   const lab = useLab();
   const time = useRun((run) => run.time);
@@ -37,7 +37,7 @@ export function ClockOffset({ node, label }: DialProps) {
   );
 }
 
-/** How fast a clock runs; 1 is true. */
+/** Sets a node's clock rate, where 1 is accurate. */
 export function ClockSpeed({ node, label }: DialProps) {
   const lab = useLab();
   const rate = node.clock.rate / 1_000_000;
@@ -54,7 +54,7 @@ export function ClockSpeed({ node, label }: DialProps) {
   );
 }
 
-/** What the node's own clock shows, how wrong it is, and how to make it more so. */
+/** Shows a node's local time and its offset from true time, with controls for offset and rate. */
 export function NodeClock({ node }: { readonly node: NodeFrame }) {
   const time = useRun((run) => run.time);
   const offset = clockOffset(node, time);

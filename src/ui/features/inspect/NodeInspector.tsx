@@ -14,11 +14,11 @@ import { Timers } from "./Timers.tsx";
 
 interface NodeInspectorProps {
   readonly id: string;
-  /** Whether hands can do something to it from here. */
+  /** Whether to show the controls that intervene on the node. */
   readonly acts?: boolean;
 }
 
-/** A node from the inside: what it is, what it knows, what survives, and what hands can do to it. */
+/** Shows a node's role, its durable and volatile state, and the actions available for it. */
 export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
   const node = useRun((run) => run.nodes.get(id));
   const kind = usePage((page) => page.manifest?.nodes.find((card) => card.id === id)?.kind);
@@ -57,7 +57,7 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
         )}
       </header>
       {view.caption !== undefined && <p className={styles.quiet}>{view.caption}</p>}
-      {/* Timers and slowness have their own places below. */}
+      {/* Timers and processing time have their own sections below. */}
       {acts && (
         <Acts
           name={`Actions for ${id}`}

@@ -4,7 +4,7 @@ import { useLab } from "../../components/lab-context.ts";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 
-/** How long a node takes for each thing that it handles. */
+/** Sets how long a node takes to process each event. */
 export function NodeSpeed({ node }: { readonly node: NodeFrame }) {
   const lab = useLab();
   return (

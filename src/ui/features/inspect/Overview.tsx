@@ -6,7 +6,7 @@ import { ClientForm } from "./ClientForm.tsx";
 import styles from "./Inspect.module.css";
 import { statusWord } from "./status.ts";
 
-/** All nodes in a table, to choose one from. */
+/** Lists the nodes so that the user can pick one to inspect. */
 export function Overview() {
   const lab = useLab();
   const cards = usePage((page) => page.manifest?.nodes) ?? [];

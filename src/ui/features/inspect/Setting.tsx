@@ -4,12 +4,12 @@ import styles from "./Inspect.module.css";
 interface SettingProps {
   readonly label: string;
   readonly value: string;
-  /** How it is written, as an example. */
+  /** An example value that shows the expected format. */
   readonly hint: string;
   readonly onSet: (value: string) => void;
 }
 
-/** A value that one can write over: Enter or leaving it sets it, Escape leaves it as it was. */
+/** An editable value. Enter or blur commits the edit, and Escape cancels it. */
 export function Setting({ label, value, hint, onSet }: SettingProps) {
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);

@@ -6,7 +6,7 @@ import { brief } from "../times.ts";
 import styles from "./Inspect.module.css";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
-/** The alarms that a node has set, running down. */
+/** Lists a node's pending timers with the time left on each. */
 export function Timers({ node }: { readonly node: NodeFrame }) {
   const lab = useLab();
   const time = useRun((run) => run.time);

@@ -1,12 +1,12 @@
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 
-/** Whether a node runs, in a word. */
+/** Returns the label for a node's status. */
 export function statusWord(status: NodeFrame["status"]): string {
   return status === "up" ? "running" : status === "paused" ? "paused" : "crashed";
 }
 
-/** How a node betrays: `traitor: says the opposite`. */
+/** Returns the label for a Byzantine node, such as `traitor: says the opposite`. */
 export function traitorWord(
   as: string,
   { byzantineBehaviors }: Pick<Manifest, "byzantineBehaviors">,

@@ -9,7 +9,7 @@ interface GestureHintProps {
   readonly showsLinks: boolean;
 }
 
-/** One line that teaches the canvas's gestures, and fades once the reader has used them all. */
+/** One line that teaches the canvas's gestures, and fades once the user has used them all. */
 export function GestureHint({ touch, showsLinks }: GestureHintProps) {
   const used = useStore(gesturesUsed);
   const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);

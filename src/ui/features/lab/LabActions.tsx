@@ -25,7 +25,11 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
   );
 }
 
-/** @param onlyWhenUseful hides the button while there is nothing to undo. */
+/**
+ * Undoes the last intervention.
+ *
+ * @param onlyWhenUseful hides the button while there is nothing to undo
+ */
 export function UndoButton({ onlyWhenUseful = false }: { readonly onlyWhenUseful?: boolean }) {
   const lab = useLab();
   const undo = usePage((page) =>

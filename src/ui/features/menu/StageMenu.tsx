@@ -8,10 +8,10 @@ import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./StageMenu.module.css";
 
-/** The menu of what hands can do to one thing, beside it on the stage. */
+/** The canvas's context menu, which lists the actions for a node, link, or message. */
 export function StageMenu() {
   const menu = usePage((page) => page.menu);
-  // Another place or another thing is another menu: it takes the focus anew.
+  // The key remounts the menu when its position or target changes, so that it takes the focus again.
   return menu && <Open key={`${JSON.stringify(menu)}`} {...menu} />;
 }
 
@@ -22,7 +22,8 @@ function Open({ target, at }: Menu) {
   const inLesson = usePage((page) => page.place.type === "scenes");
   const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
   const list = useRef<HTMLDivElement>(null);
-  // The tap that opens the menu ends in a click, which must not choose what has come to lie under the finger.
+  // The tap that opens the menu ends with a click event, which must not activate the item that appears under the
+  // finger.
   const pressed = useRef(false);
   const acts = manifest ? actionsFor(target, run, manifest) : [];
 
@@ -58,7 +59,7 @@ function Open({ target, at }: Menu) {
     if (next !== undefined) items[next % items.length]?.focus();
     else if (event.key === "Escape" || event.key === "Tab") lab.selection.closeMenu();
     else if (event.key !== "Enter" && event.key !== " ") return;
-    // Nothing of this is for the page's own keys.
+    // Keep these keys from triggering the page's shortcuts.
     event.stopPropagation();
     if (event.key !== "Enter" && event.key !== " ") event.preventDefault();
   };

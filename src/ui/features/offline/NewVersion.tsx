@@ -4,7 +4,9 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./NewVersion.module.css";
 import { reloadIntoRun } from "../../components/reload.ts";
 
-/** Offers a new version of the page; the run goes on meanwhile and afterwards. */
+/**
+ * Offers to reload into a new version of the app. The run continues in the meantime and is restored after the reload.
+ */
 export function NewVersion() {
   const lab = useLab();
   const waits = usePage((page) => page.update);

@@ -1,16 +1,16 @@
 import type { Lab } from "../../store/lab.ts";
 
-/** What browsers that can install a page offer; not in TypeScript's library, since not every browser has it. */
+/** The `beforeinstallprompt` event. TypeScript's DOM library omits it because not every browser supports it. */
 interface InstallOffer extends Event {
   prompt(): Promise<unknown>;
 }
 
 let offer: InstallOffer | null = null;
 
-/** Keeps the browser's offer to install the page until somebody asks for it. */
+/** Saves the browser's install prompt so that it can be shown when the user asks for it. */
 export function watchInstall(lab: Lab): void {
   window.addEventListener("beforeinstallprompt", (event) => {
-    // Else some browsers lay a banner of their own over the lesson.
+    // Otherwise, some browsers show their own banner on top of the lesson.
     event.preventDefault();
     offer = event as InstallOffer;
     lab.page.setState({ installable: true });
@@ -18,7 +18,7 @@ export function watchInstall(lab: Lab): void {
   window.addEventListener("appinstalled", () => withdraw(lab));
 }
 
-/** Lets the browser ask whether to install. An offer can be taken up once. */
+/** Shows the browser's install prompt. Each saved prompt can be used only once. */
 export async function install(lab: Lab): Promise<void> {
   const taken = offer;
   withdraw(lab);

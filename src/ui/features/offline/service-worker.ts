@@ -1,8 +1,8 @@
 import type { Lab } from "../../store/lab.ts";
 
 /**
- * Registers the service worker that lets the page open without a network. A new version is offered on the page and
- * waits until the reader takes it: a run is never reloaded under anybody's hands.
+ * Registers the service worker that makes the app work offline. A new version waits until the user accepts it, so the
+ * page never reloads in the middle of a run.
  */
 export async function keepForOffline(lab: Lab): Promise<void> {
   if (!("serviceWorker" in navigator)) return;
@@ -12,7 +12,7 @@ export async function keepForOffline(lab: Lab): Promise<void> {
   try {
     registration = await serviceWorker.register("./sw.js");
   } catch {
-    // Private windows and full disks: the page then needs its network.
+    // Registration can fail in a private window or on a full disk. The app still works online.
     return;
   }
   const offer = (): void => {
@@ -25,8 +25,8 @@ export async function keepForOffline(lab: Lab): Promise<void> {
       if (next.state === "installed") offer();
     });
   });
-  // Browsers look for a new version in their own time, some only hours later.
-  // One that waits is enough: a further look at that moment keeps it from taking over.
+  // Check for updates explicitly, because some browsers wait hours. Skip the check if a version is already waiting,
+  // because a check at that point can keep it from activating.
   const look = (): void => {
     if (!registration.waiting) registration.update().catch(() => undefined);
   };

@@ -4,7 +4,10 @@ import { Button } from "../../components/Button.tsx";
 import { accusedBy, brokenInvariant } from "./highlighted.ts";
 import styles from "./OverStage.module.css";
 
-/** Why the run has stopped by itself, and the ways on. */
+/**
+ * Explains why the run stopped (a violated invariant or an error in a node), and offers to explain, rewind, or
+ * continue.
+ */
 export function AlarmBanner() {
   const lab = useLab();
   const breakReason = useRun((run) => run.breakReason);
@@ -23,7 +26,7 @@ export function AlarmBanner() {
       ? "Guarantee violated."
       : `Guarantee violated: ${title}.`
     : "A node’s program threw an error.";
-  // The log's line says which promise it was; here the heading does.
+  // The log text starts by naming the invariant. Strip that prefix, because the heading already shows it.
   const sentence = breakReason[wording].startsWith(`${head} `)
     ? breakReason[wording].slice(head.length + 1)
     : breakReason[wording];

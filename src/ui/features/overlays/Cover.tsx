@@ -10,7 +10,7 @@ const LessonsList = lazy(() =>
   import("../header/LessonsDrawer.tsx").then((file) => ({ default: file.LessonsList })),
 );
 
-/** What stands in the stage's place while there is nothing to show on it, and the way on. */
+/** Covers the canvas while a run is loading, is being replayed, or has failed to open. */
 export function Cover() {
   const lab = useLab();
   const failed = useInPhase("failed");
@@ -24,7 +24,7 @@ export function Cover() {
       <div role="alert" data-solid="true" className={styles.cover}>
         <p>
           {lesson === "recording"
-            ? "This recording was too large for an address. Drop its file here again, or choose a lesson:"
+            ? "This recording is too large for a link. Drop its file here again, or choose a lesson:"
             : `There is no lesson “${lesson?.slice(0, 60)}”. Choose one of these:`}
         </p>
         <div>
@@ -45,8 +45,8 @@ export function Cover() {
   if (progress) {
     return (
       <div data-solid="true" className={styles.cover}>
-        <p role="status">Playing the run up to {seconds(progress.to)}…</p>
-        <progress aria-label="Played so far" value={progress.at} max={progress.to} />
+        <p role="status">Replaying the run to {seconds(progress.to)}…</p>
+        <progress aria-label="Replay progress" value={progress.at} max={progress.to} />
         <Button onClick={() => lab.transport.stop()}>Stop</Button>
       </div>
     );

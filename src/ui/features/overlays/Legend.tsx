@@ -3,7 +3,7 @@ import { usePage } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
 import styles from "./OverStage.module.css";
 
-/** What shapes and glyphs mean here. */
+/** Explains the lesson's node shapes and message glyphs. */
 export function Legend() {
   return <LegendOf legend={usePage((page) => page.manifest?.legend) ?? []} />;
 }

@@ -2,20 +2,20 @@ import type { Run } from "../../store/run.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import styles from "./OverStage.module.css";
 
-/** More than this do not fit in the corner without covering a node. */
+/** The number of metrics that fit in the corner without covering a node. */
 const IN_THE_CORNER = 3;
 
-/** The numbers worth watching of the run on the stage. */
+/** Shows the metrics of the run on the canvas. */
 export function Readings() {
   return <ReadingsOf metricValues={useRun((run) => run.metricValues)} />;
 }
 
-/** A few in the corner of the stage, many in a line above it. */
+/** Shows a few metrics in the corner of the canvas, or many in a row above it. */
 export function ReadingsOf({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
   const many = large || all.length > IN_THE_CORNER;
-  // In a line that wraps, what is not measured yet only takes room.
+  // The row wraps, so save space by omitting metrics that have no value yet.
   const metricValues = many ? all.filter((reading) => reading.value !== null) : all;
   return (
     <dl aria-label="Metrics" className={many ? styles.line : styles.readings}>
@@ -32,7 +32,7 @@ export function ReadingsOf({ metricValues: all }: { readonly metricValues: Run["
   );
 }
 
-/** As many decimals as the meter gives, at most two. */
+/** Formats a number with at most two decimals and no trailing zeros. */
 export function shortNumber(value: number): string {
   return String(Number(value.toFixed(2)));
 }

@@ -3,7 +3,7 @@ import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./OverStage.module.css";
 
-/** What is worth knowing of the run that was opened; it stays until it is closed. */
+/** Shows a notice about the run that was just opened, until the user dismisses it. */
 export function Notice() {
   const lab = useLab();
   const notice = usePage((page) => page.notice);

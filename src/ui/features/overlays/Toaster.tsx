@@ -4,10 +4,10 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./OverStage.module.css";
 
-/** How long a sentence stays, in ms: longer when there is more to read. */
+/** Returns how long a toast stays, in wall ms. Longer text stays longer. */
 const stay = (text: string): number => 4_000 + text.length * 60;
 
-/** Sentences that come and go over the stage: mostly why nothing was done. */
+/** Shows temporary messages over the canvas, usually to explain why an action was rejected. */
 export function Toaster() {
   const lab = useLab();
   const toast = usePage((page) => page.toast);

@@ -1,7 +1,7 @@
 import type { VerdictFrame } from "../../../worker/messages/frame.ts";
 import type { Run } from "../../store/run.ts";
 
-/** The verdict that the present alarm is about. */
+/** Returns the verdict of the invariant whose violation stopped the run, or null if no violation stopped it. */
 export function brokenInvariant(run: Run): VerdictFrame | null {
   const { breakReason } = run;
   if (breakReason?.type !== "violation") return null;
@@ -13,7 +13,7 @@ export function brokenInvariant(run: Run): VerdictFrame | null {
   );
 }
 
-/** The nodes that the present alarm names. */
+/** Returns the nodes involved in the violation or error that stopped the run. */
 export function accusedBy(run: Run): readonly string[] {
   if (run.breakReason?.type === "error") {
     const node = run.rows.find(run.breakReason.event)?.node;

@@ -4,7 +4,7 @@ import { Dialog } from "../../components/Dialog.tsx";
 import { commandsOf, panelCommands, found, isLine, type PaletteCommand } from "./commands.ts";
 import styles from "./Palette.module.css";
 
-/** Search everything that can be done here; any line of a script runs. */
+/** The command palette. It searches all available commands and can also run any script line. */
 export function Palette() {
   const lab = useLab();
   const words = usePage((page) => page.search);

@@ -13,7 +13,7 @@ const command = (label: string, ...keywords: string[]): PaletteCommand => ({
 });
 
 describe("the palette", () => {
-  test("finds what has every word, in its label before in its description", () => {
+  test("finds commands that match every word, and ranks label matches first", () => {
     const all = [
       command("Split", "both sides go on"),
       command("Writes: keep both"),
@@ -24,7 +24,7 @@ describe("the palette", () => {
     expect(found(all, "")).toEqual(all);
   });
 
-  test("offers what acts on the run, found by any of its words", () => {
+  test("finds run commands by their label or group", () => {
     const page = { chaosLevel: 0, compared: null, card: null, installable: false };
     const lab = { page: { getState: () => page } } as unknown as Lab;
     const ids = (words: string): readonly string[] => {
@@ -35,7 +35,7 @@ describe("the palette", () => {
     expect(ids("chaos")).toEqual(["trouble 1", "trouble 2", "trouble 3"]);
   });
 
-  test("tells a line from a search", () => {
+  test("distinguishes a script line from a search", () => {
     const manifest = { verbs: ["at", "crash"] } as unknown as Manifest;
     const isLineHere = (words: string): boolean => isLine(words, manifest);
     expect(isLineHere("crash n9")).toBe(true);

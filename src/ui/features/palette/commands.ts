@@ -18,18 +18,18 @@ import { panelsFor } from "../panel-list.ts";
 import { viewsFor } from "../view-list.ts";
 import { levels } from "../controls/levels.ts";
 
-/** One thing that the palette offers. */
+/** A command in the palette. */
 export interface PaletteCommand {
   readonly id: string;
   readonly group: string;
   readonly label: string;
-  /** Said in small at the end of the line: its key, its script. */
+  /** Small text at the end of the row, such as the shortcut or script line. */
   readonly aside?: string;
   readonly keywords: readonly string[];
   readonly run: () => void;
 }
 
-/** Everything that can be done now. */
+/** Returns the commands that are available in the current state. */
 export function commandsOf(
   lab: Lab,
   manifest: Manifest | null,
@@ -38,7 +38,7 @@ export function commandsOf(
   selected: Target | null,
 ): readonly PaletteCommand[] {
   return [
-    // Nothing can be done to a recording.
+    // A recording can't be changed.
     ...(manifest?.recording ? [] : runCommands(lab, manifest, run, settings, selected)),
     ...exportCommands(lab),
     ...pageCommands(lab),
@@ -55,7 +55,7 @@ export function commandsOf(
   ];
 }
 
-/** What changes the run, or asks about other runs of its lesson. */
+/** Returns the commands that change the run or explore other runs of the same lesson. */
 function runCommands(
   lab: Lab,
   manifest: Manifest | null,
@@ -109,7 +109,7 @@ function runCommands(
   ];
 }
 
-/** The ways between a lesson's scenes and its laboratory, and what there is to break. */
+/** Returns the commands that switch between the lesson and the lab, and the one that opens the challenges. */
 function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
   const { lesson, left, place } = lab.page.getState();
   const scenes = manifest && wayToScenes(lesson, left);
@@ -144,7 +144,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
   ];
 }
 
-/** What the rules are for, asked of the search. */
+/** Returns the commands that search for a counterexample, including one for each rule. */
 function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
   if (!manifest) return [];
   return [
@@ -167,7 +167,7 @@ function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCo
   ];
 }
 
-/** Other futures, other runs. */
+/** Returns the commands for comparing runs and managing branches. */
 function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
   const compared = lab.page.getState().compared !== null;
   return [
@@ -213,7 +213,7 @@ function act(lab: Lab, group: string, line: string, label = line): PaletteComman
   };
 }
 
-/** All that can be done to what is chosen. */
+/** Returns the actions for the selected node, link, or message. */
 function chosenCommands(
   lab: Lab,
   manifest: Manifest | null,
@@ -330,7 +330,7 @@ function settingCommands(
   return [...parameters, ...rules];
 }
 
-/** The sheet of the lesson that is open. */
+/** Returns the command that opens the current lesson's teaching notes. */
 function sheetCommand(
   lab: Lab,
   page: (id: string, label: string, aside: string, run: () => void) => PaletteCommand,
@@ -416,13 +416,13 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
   ];
 }
 
-/** Whether what is typed is more likely a line to run than a search. */
+/** Returns whether the input starts with a script verb, and so is probably a script line rather than a search. */
 export function isLine(words: string, manifest: Manifest | null): boolean {
   const [verb = ""] = words.trim().toLowerCase().split(/\s/, 1);
   return manifest?.verbs.includes(verb) ?? false;
 }
 
-/** The commands in which every word is found, those first whose label begins so. */
+/** Returns the commands that match every word. Commands whose label contains all the words come first. */
 export function found(
   commands: readonly PaletteCommand[],
   words: string,

@@ -3,10 +3,10 @@ import { useLab } from "../../components/lab-context.ts";
 import { seconds } from "../times.ts";
 import styles from "./PlaybackBar.module.css";
 
-/** While the run plays the digits change this often, in wall ms: faster than anybody reads them. */
+/** The minimum time between clock updates during playback, in wall ms. Nobody could read faster updates. */
 const PACE = 90;
 
-/** The playhead's time. It follows the frames without going through React. */
+/** Shows the playhead time. It updates the DOM directly to avoid a React render on every frame. */
 export function Clock({ decimals }: { readonly decimals: number }) {
   const lab = useLab();
   const element = useRef<HTMLTimeElement>(null);
@@ -26,7 +26,7 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     };
     write(lab.live.getState().time);
     const frames = lab.live.subscribe(follow);
-    // A reader who stops the run wants to know exactly where.
+    // When playback stops, show the exact time instead of the last throttled value.
     const stops = lab.playback.store.subscribe(() => {
       if (!lab.transport.playing) write(lab.live.getState().time);
     });

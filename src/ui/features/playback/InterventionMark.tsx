@@ -53,11 +53,11 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
 interface Props {
   readonly group: InterventionGroup;
   readonly left: string;
-  /** Whether a click jumps to the action. Otherwise the mark is only a picture. */
+  /** Whether a click jumps to the action. Otherwise the mark isn't interactive. */
   readonly isButton: boolean;
 }
 
-/** What hands did, in its place on the time line; it leads to that moment. */
+/** Marks a group of interventions on the timeline. Clicking the mark jumps to the last one. */
 export function InterventionMark({ group, left, isButton }: Props) {
   const lab = useLab();
   const [first, ...more] = group.actions;

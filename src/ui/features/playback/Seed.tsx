@@ -4,7 +4,7 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./PlaybackBar.module.css";
 
-/** The run's luck as a number. Another number is another run, from its start, under the same settings. */
+/** Shows and edits the random seed. Changing the seed starts a new run with the same settings. */
 export function Seed() {
   const lab = useLab();
   const seed = usePage((page) => page.seed);
@@ -48,7 +48,10 @@ export function Seed() {
   );
 }
 
-/** Chance of the page's own, outside every simulation: which run to see next. */
+/**
+ * Returns a random seed other than `current`. It uses real randomness, which is safe because it runs outside the
+ * simulator.
+ */
 function randomSeed(but: number): number {
   const [drawn = 0] = crypto.getRandomValues(new Uint32Array(1));
   const seed = 1 + (drawn % 9_999);

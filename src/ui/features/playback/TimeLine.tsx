@@ -33,12 +33,12 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
   const played = useRef<HTMLDivElement>(null);
   const slider = useSlider(span);
   useEffect(() => {
-    // Transforms alone: the playhead moves sixty times a second and must cost the page no layout.
+    // Use only transforms, because the playhead moves 60 times per second and must not trigger layout.
     let placed = -1;
     const least = 0.25 / innerWidth;
     const place = (run: { readonly time: number }): void => {
       const now = Math.min(1, run.time / span);
-      // Every change costs a paint, also one that is too small to be seen.
+      // Skip moves that are too small to see, because each one still costs a repaint.
       if (lab.transport.playing && Math.abs(now - placed) < least) return;
       placed = now;
       if (head.current) head.current.style.transform = `translateX(${now * 100}%)`;
@@ -85,7 +85,7 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
   );
 }
 
-/** A future left behind, dashed from where it parts; its words stand where there is room. */
+/** Draws an inactive branch as a dashed line from its fork point, with its label wherever there is room. */
 function Branch({ branch, span }: { readonly branch: LeftBehind; readonly span: number }) {
   const lab = useLab();
   const from = (branch.from / span) * 100;
@@ -118,7 +118,10 @@ function Bars({ bars }: { readonly bars: readonly number[] }) {
   return <path d={path} className={styles.bars} />;
 }
 
-/** Drag and keys move the playhead; a run that played goes on when it is let go. */
+/**
+ * Returns handlers that move the playhead by dragging or by keyboard. Playback pauses during a drag and resumes on
+ * release.
+ */
 function useSlider(span: number) {
   const lab = useLab();
   const moment = (event: PointerEvent<HTMLElement>): number => {

@@ -14,14 +14,14 @@ const branch = (changes: Partial<BranchFrame> & Pick<BranchFrame, "id">): Branch
   ...changes,
 });
 
-describe("the time line", () => {
-  test("grows by whole steps, before the playhead reaches its end", () => {
+describe("the timeline", () => {
+  test("grows in fixed steps before the playhead reaches its end", () => {
     expect(spanOf(0, [], 0)).toBe(5 * SECOND);
     expect(spanOf(4.9 * SECOND, [], 0)).toBe(10 * SECOND);
     expect(spanOf(1 * SECOND, [branch({ id: 0, end: 25 * SECOND })], 0)).toBe(30 * SECOND);
   });
 
-  test("draws a future left behind from where the present one parted from it", () => {
+  test("draws an inactive branch from where the current branch forked off", () => {
     const branches = [
       branch({ id: 0, end: 9, label: "before you crash n1" }),
       branch({ id: 1, parent: 0, from: 4, end: 6, label: "before you heal" }),
@@ -33,7 +33,7 @@ describe("the time line", () => {
     ]);
   });
 
-  test("gathers what hands did too close together to be told apart", () => {
+  test("groups interventions that are too close together to draw separately", () => {
     const action = (at: number) => ({ at, text: "heal", type: "heal", event: null });
     const marks = groupInterventions([action(0), action(10), action(500), action(501)], 1_000);
     expect(marks.map((mark) => [mark.at, mark.actions.length])).toEqual([

@@ -1,15 +1,18 @@
 import type { BranchFrame, TraceRow } from "../../../worker/messages/frame.ts";
 
-/** Lengths that the time line may have, in simulated µs: it grows by whole steps, not all the time. */
+/** The lengths that the timeline can have, in simulated µs. It grows in steps instead of continuously. */
 const SPANS = [5, 10, 20, 30, 60, 120, 300, 600, 1_800, 3_600].map((value) => value * 1_000_000);
 
-/** How much time the line shows. */
+/** Returns the length of the timeline, in simulated µs. */
 export function spanOf(time: number, branches: readonly BranchFrame[], end: number): number {
   const reached = Math.max(time, end, ...branches.map((branch) => branch.end));
   return SPANS.find((span) => reached <= span * 0.96) ?? reached * 1.2;
 }
 
-/** How many events fell into each of `bins` equal parts of the span, as shares of the fullest. */
+/**
+ * Returns a histogram of events over `bins` equal parts of the span. Each value is the square root of the bin's count
+ * divided by the largest count.
+ */
 export function density(rows: readonly TraceRow[], span: number, bins: number): readonly number[] {
   const counts = Array.from({ length: bins }, () => 0);
   for (const row of rows) {
@@ -22,16 +25,16 @@ export function density(rows: readonly TraceRow[], span: number, bins: number): 
 
 type Action = BranchFrame["interventions"][number];
 
-/** Interventions so close together that one mark stands for them. */
+/** Interventions that are close enough together to share one mark. */
 export interface InterventionGroup {
   readonly at: number;
   readonly actions: readonly Action[];
 }
 
-/** Marks nearer than this share of the line would cover each other. */
+/** Marks that are closer than this fraction of the timeline would overlap. */
 const TOO_NEAR = 0.022;
 
-/** The interventions in order, those together that lie too close to tell apart. */
+/** Groups time-ordered interventions whose marks would overlap. */
 export function groupInterventions(
   actions: readonly Action[],
   span: number,
@@ -45,17 +48,17 @@ export function groupInterventions(
   return groups;
 }
 
-/** A future left behind, as the time line draws it. */
+/** An inactive branch, as drawn on the timeline. */
 export interface LeftBehind {
   readonly id: number;
-  /** Where it parts from what is played now. */
+  /** The time at which it diverges from the current branch, in simulated µs. */
   readonly from: number;
   readonly end: number;
-  /** `before you cut n1-n2`. */
+  /** The branch's name, such as `before you cut n1-n2`. */
   readonly label: string;
 }
 
-/** Every lane but the current one, the latest first. */
+/** Returns every branch except the current one, newest first. */
 export function leftBehind(branches: readonly BranchFrame[]): readonly LeftBehind[] {
   const byId = new Map(branches.map((branch) => [branch.id, branch]));
   const forks = new Map<number, BranchFrame>();

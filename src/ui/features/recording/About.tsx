@@ -6,7 +6,7 @@ import { OnRealSystem } from "./OnRealSystem.tsx";
 import styles from "./Recording.module.css";
 import { systemOf, timesOf } from "./words.ts";
 
-/** What was recorded, what one would have guessed, what was seen, and where the simulation differs. */
+/** Describes a recording: what was recorded, what was expected and observed, and how the simulation differs. */
 export function About({ recording }: { readonly recording: RecordingFacts }) {
   const lesson = usePage((page) => page.lesson);
   const { title, date, what, guess, seen, settings, capture, thinned, differences } = recording;

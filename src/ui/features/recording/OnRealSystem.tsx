@@ -5,11 +5,11 @@ import styles from "./Recording.module.css";
 
 interface OnRealSystemProps {
   readonly lesson: string;
-  /** The title of a recording to leave out: the one that is open. */
+  /** The title of the open recording, which is omitted from the list. */
   readonly but?: string;
 }
 
-/** The ways to a lesson's recordings. Nothing where it has none. */
+/** Links to a lesson's real-world recordings. Renders nothing if it has none. */
 export function OnRealSystem({ lesson, but }: OnRealSystemProps) {
   const recordings = recordingsOf(lesson).filter(({ title }) => title !== but);
   if (recordings.length === 0) return null;

@@ -6,7 +6,9 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Recording.module.css";
 
-/** In the toolbar's place: nothing can be done to a recording, but to its simulation. */
+/**
+ * Replaces the toolbar for a recording. A recording can't be changed, so the bar links to its simulated counterpart.
+ */
 export function RecordingBar({ recording }: { readonly recording: RecordingFacts }) {
   const lab = useLab();
   const compared = usePage((page) => page.compared !== null);

@@ -2,7 +2,7 @@ import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 import styles from "./RecordingTag.module.css";
 import { isStretched, roughly, systemOf } from "./words.ts";
 
-/** Stands on the stage of a recording, in every layout. */
+/** Labels the canvas as a recording. It appears in every layout. */
 export function RecordingTag({ recording }: { readonly recording: RecordingFacts }) {
   return (
     <p role="note" className={styles.tag}>

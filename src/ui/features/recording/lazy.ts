@@ -1,4 +1,4 @@
-/** What only recordings need is fetched when it is wanted. */
+/** Components that only recordings need, loaded on demand. */
 import { lazy } from "react";
 
 export const About = lazy(() => import("./About.tsx").then((file) => ({ default: file.About })));

@@ -1,23 +1,23 @@
 import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 
-/** `etcd 3.4.23`. */
+/** Returns the recorded system's name and version, such as `etcd 3.4.23`. */
 export function systemOf({ product, release }: RecordingFacts): string {
   return `${product} ${release}`.trim();
 }
 
-/** A span in µs to two or three digits: `35 µs`, `100 ms`, `1.6 s`. */
+/** Formats a duration in µs to at most three significant digits: `35 µs`, `100 ms`, `1.6 s`. */
 export function roughly(span: number): string {
   if (span < 1_000) return `${span}\u00a0µs`;
   const [size, unit] = span < 1_000_000 ? [span / 1_000, "ms"] : [span / 1_000_000, "s"];
   return `${Number(size.toPrecision(3))}\u00a0${unit}`;
 }
 
-/** Whether the stage shows some of its messages for longer than they took. */
+/** Returns whether the canvas slows down some of the recording's messages to make them visible. */
 export function isStretched({ timed, usual }: RecordingFacts): boolean {
   return timed && usual !== null;
 }
 
-/** How far the times on the page are the recorded ones. */
+/** Explains how the displayed times differ from the recorded ones. Returns an empty string if they don't. */
 export function timesOf(recording: RecordingFacts): string {
   const { timed, usual, stretch } = recording;
   if (!timed)

@@ -11,11 +11,14 @@ import styles from "./Reference.module.css";
 
 interface ReferenceProps {
   readonly lesson: string;
-  /** The heading to begin at. */
+  /** The ID of the heading to scroll to. */
   readonly section: string | null;
 }
 
-/** All about a lesson, to be read at length: model, guarantee, proof, cost, where it breaks, real systems, sources. */
+/**
+ * The full-page reference article for a lesson: model, guarantees, proof, cost, failure modes, real systems, and
+ * sources.
+ */
 export function Reference({ lesson, section }: ReferenceProps) {
   const card = lessonOf(lesson);
   const [text] = useState(() => referenceOf(lesson)?.() ?? null);
@@ -77,7 +80,7 @@ interface HeadingProps {
   readonly children?: ReactNode;
 }
 
-/** A heading is a link to itself, to be copied. */
+/** A heading that links to itself, so that the user can copy a link to the section. */
 function Heading({ id = "", children }: HeadingProps) {
   const lesson = usePage(lessonAt) ?? "";
   return (

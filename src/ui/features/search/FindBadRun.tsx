@@ -8,12 +8,13 @@ import { Settings } from "./Settings.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useSearching } from "./use-search.ts";
 
-/** Looks for a run in which a promise breaks, and tells it step by step. */
+/** The Counterexamples panel. It searches for a run that violates an invariant and describes it step by step. */
 export function FindBadRun() {
   const searching = useSearching();
   const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const heading = useRef<HTMLHeadingElement>(null);
-  // Who came by a button or a key reads from the heading on; who came along the tabs stays there.
+  // Focus the heading if a button or shortcut opened the panel. If the user is moving through the tabs, leave the
+  // focus there.
   useEffect(() => {
     if (document.activeElement?.getAttribute("role") !== "tab") heading.current?.focus();
   }, []);

@@ -20,7 +20,7 @@ interface FoundRunProps {
   readonly searching: Searching;
 }
 
-/** The bad run: what breaks, step by step; it plays, and is taken away as a link or a script. */
+/** Describes a counterexample step by step, with buttons to replay it, copy its link, or save its script. */
 export function FoundRun({ found, searching }: FoundRunProps) {
   const lab = useLab();
   const search = useSearch();

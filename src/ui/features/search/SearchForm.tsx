@@ -13,7 +13,7 @@ import { useSearch } from "./use-search.ts";
 
 interface MethodCard {
   readonly label: string;
-  /** The label within a sentence. */
+  /** The label as it appears in the middle of a sentence. */
   readonly word: string;
   readonly help: string;
 }
@@ -36,7 +36,7 @@ const methods = (): Readonly<Record<Method, MethodCard>> => ({
   },
 });
 
-/** What is to be searched: from where, what may happen, how, and for how long. */
+/** The search options: the starting point, allowed faults, strategy, and time limit. */
 export function SearchForm({ searching }: { readonly searching: Searching }) {
   const search = useSearch();
   const time = useRun((run) => run.time);

@@ -4,10 +4,10 @@ import type { Searching } from "../../store/searching.ts";
 import { describeFaultBudget } from "./fault-budgets.ts";
 import styles from "./Search.module.css";
 
-/** Screen readers get the progress so often at most, in wall ms. */
+/** The minimum time between progress announcements for screen readers, in wall ms. */
 const POLITE = 10_000;
 
-/** What it is at. */
+/** Returns the status text for a search phase. */
 function doing(phase: NonNullable<Searching["progress"]>["phase"]): string {
   return {
     walks: "Trying random runs…",
@@ -16,7 +16,7 @@ function doing(phase: NonNullable<Searching["progress"]>["phase"]): string {
   }[phase];
 }
 
-/** How far the search is, and in the end what was looked at. It never says that nothing can break. */
+/** Shows the search's progress, and its statistics once it ends. It never claims that no violation is possible. */
 export function SearchProgress({ searching }: { readonly searching: Searching }) {
   const { phase, progress, took, choices, losses, found, workers, shortening } = searching;
   const explored = progress?.explored ?? null;
@@ -125,7 +125,7 @@ function Count({ name, value }: { readonly name: string; readonly value: string 
   );
 }
 
-/** Tells screen readers now and then, and the end at once. */
+/** Announces progress to screen readers at a limited rate, or immediately if `now` is set. */
 function Announcer({ text, now }: { readonly text: string; readonly now: boolean }) {
   const [status, setStatus] = useState("");
   const last = useRef(Number.NEGATIVE_INFINITY);

@@ -4,12 +4,12 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Search.module.css";
 import { useSearch } from "./use-search.ts";
 
-/** Under which rules and settings the runs are played: those of the run on the stage. */
+/** Shows the rules and settings that the search uses, which are those of the run on the canvas. */
 export function Settings() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const search = useSearch();
-  // Whatever is on the stage, and whenever it changes.
+  // Subscribe so that this renders again when the settings change or another run opens.
   useRun((run) => run.settings);
   usePage((page) => page.opened);
   const { settings } = search;

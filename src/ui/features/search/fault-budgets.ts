@@ -1,4 +1,4 @@
-/** What may happen in a search, as the page speaks of it. */
+/** The UI text for one type of fault that a search can inject. */
 import { plural } from "../../../sim/text/plural.ts";
 import type { FaultBudget } from "../../../worker/messages/searching.ts";
 
@@ -6,7 +6,7 @@ export interface FaultBudgetCard {
   readonly key: keyof FaultBudget;
   readonly label: string;
   readonly help: string;
-  /** So many of them, within a sentence. */
+  /** Formats a count for use in a sentence, such as `2 crashes`. */
   readonly text: (count: number) => string;
 }
 
@@ -79,7 +79,7 @@ export const FAULT_BUDGETS: readonly FaultBudgetCard[] = [
   },
 ];
 
-/** `at most 3 crashes, 2 cuts and 1 partition`; what may not happen is left out. */
+/** Describes a fault budget, such as `at most 3 crashes, 2 cuts, and 1 partition`. Omits faults whose limit is 0. */
 export function describeFaultBudget(allowance: FaultBudget): string {
   const parts = FAULT_BUDGETS.filter(({ key }) => allowance[key] > 0).map(({ key, text }) =>
     text(allowance[key]),

@@ -14,8 +14,8 @@ const CHOICES: SearchChoices = {
   seed: 1,
 };
 
-describe("the numbers of a search", () => {
-  test("what is written over counts, the rest stays", () => {
+describe("the search form's number fields", () => {
+  test("edited fields override the current values, and the rest are kept", () => {
     expect(readNumbers(CHOICES, { cuts: " 2 ", seed: "0", seconds: "1.5" })).toEqual({
       allowance: { ...CHOICES.allowance, cuts: 2 },
       seconds: 1.5,
@@ -39,12 +39,12 @@ describe("the numbers of a search", () => {
     [{ seed: "-1" }, "Seed: “-1” isn’t valid"],
     [{ seed: "seven" }, "Seed: “seven” isn’t valid"],
     [{ seed: "12345678901234567890123" }, "“12345678901234567890…” isn’t valid"],
-  ])("%j is refused in a sentence that names the field", (draft, sentence) => {
+  ])("%j is rejected with a message that names the field", (draft, sentence) => {
     expect(readNumbers(CHOICES, draft)).toContain(sentence);
   });
 });
 
-test("an allowance is told in words, what may not happen left out", () => {
+test("a fault budget's description omits faults with a limit of 0", () => {
   expect(describeFaultBudget(NONE)).toBe("no faults or extra requests");
   expect(describeFaultBudget({ ...NONE, crashes: 1 })).toBe("at most 1 crash");
   expect(describeFaultBudget({ ...NONE, crashes: 1, cuts: 2, fires: 3 })).toBe(

@@ -1,21 +1,24 @@
-/** The search's numbers, as they are written by hand. */
+/** Parses the number fields of the search form. */
 import type { SearchChoices } from "../../store/searching.ts";
 import type { FaultBudget } from "../../../worker/messages/searching.ts";
 import { FAULT_BUDGETS } from "./fault-budgets.ts";
 
-/** Fields that have been written over, as they stand there. */
+/** The raw text of the fields that the user has edited. */
 export type Draft = Partial<Record<keyof FaultBudget | "seconds" | "seed", string>>;
 
-/** The longest search, in wall seconds. */
+/** The maximum time limit for a search, in wall seconds. */
 const MAX_SEARCH_SECONDS = 3_600;
 
-/** The choices with what has been written; or what is wrong with it, in a sentence. Whether so many faults are possible the search itself knows. */
+/**
+ * Applies the edited fields to the choices. Returns the new values, or an error message for the first invalid field.
+ * The search itself validates the range of each fault limit.
+ */
 export function readNumbers(choices: SearchChoices, draft: Draft): Partial<SearchChoices> | string {
   const allowance: Record<string, number> = { ...choices.allowance };
   for (const { key, label } of FAULT_BUDGETS) {
     const text = draft[key]?.trim();
     if (text === undefined) continue;
-    // Negative numbers are numbers: the search says itself why they are none for it.
+    // Accept negative numbers here, because the search rejects them with a more specific message.
     if (!/^-?\d{1,9}$/.test(text))
       return `${label}: “${clip(text)}” isn’t a whole number. Enter a number like 3, or 0 for none.`;
     allowance[key] = Number(text);

@@ -3,12 +3,12 @@ import { useStore } from "zustand";
 import { searchOf, type BadRunSearch, type Searching } from "../../store/searching.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 
-/** The laboratory's search. */
+/** Returns the lab's counterexample search. */
 export function useSearch(): BadRunSearch {
   return searchOf(useLab());
 }
 
-/** What the search is at; the lesson's usual allowance is fetched when somebody looks. */
+/** Returns the search's current state. Also loads the lesson's default fault budget once a component uses it. */
 export function useSearching(): Searching {
   const search = useSearch();
   const lesson = usePage((page) => page.manifest?.scenario);

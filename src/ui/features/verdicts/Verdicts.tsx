@@ -15,7 +15,7 @@ const RunLattice = lazy(() =>
   import("../checker/RunLattice.tsx").then((file) => ({ default: file.RunLattice })),
 );
 
-/** What the system promises, whether it has kept it so far, and what proves that it has not. */
+/** The Checks panel. Lists each invariant, whether it has held so far, and the evidence for any violation. */
 export function Verdicts() {
   const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const recording = useRecording();
@@ -110,7 +110,7 @@ function Verdict({ invariant, verdict }: VerdictProps) {
 function Metrics() {
   const metricValues = useRun((run) => run.metricValues);
   const counters = useRun((run) => run.counters);
-  // A capture does not say how large its messages are as JSON.
+  // Omit the byte count for recordings, which don't include the JSON size of their messages.
   const unknown = useRecording() && "bytes";
   if (Object.keys(counters).length === 0) return null;
   return (

@@ -1,7 +1,7 @@
 import { useRun } from "../../components/lab-context.ts";
 import styles from "./VerdictsLabel.module.css";
 
-/** A dot on the tab when a promise is broken. */
+/** The label of the Checks tab, with a dot if a guaranteed invariant is violated. */
 export function VerdictsLabel() {
   const broken = useRun((run) =>
     run.verdicts.some((verdict) => verdict.guaranteed && verdict.result.verdict === "violated"),

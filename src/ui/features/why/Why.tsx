@@ -7,13 +7,13 @@ import styles from "./Why.module.css";
 
 interface WhyProps {
   readonly explanation: Explanation;
-  /** Shows the moment of a fact. */
+  /** Jumps to the event behind a fact. */
   readonly onShow: (fact: StoryStep) => void;
-  /** Called when another run takes the stage. */
+  /** Called after the replay has replaced the run on the canvas. */
   readonly onDone?: () => void;
 }
 
-/** Why a promise broke: its cause by name, the two things that break it, and the same run without the cause. */
+/** Explains a violation: its cause, the events that conflict, and a button that replays the run without the cause. */
 export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps) {
   const lab = useLab();
   const wording = useWording();
@@ -58,10 +58,10 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
   );
 }
 
-/** So long before the first fact the repaired run is shown, in simulated µs. */
+/** How long before the first fact the replay starts, in simulated µs. */
 const BEFORE = 1_000_000;
 
-/** The same once it has been found out. */
+/** Renders `Why` once the explanation has been computed, and suspends until then. */
 export function AskedWhy({
   asked,
   ...rest

@@ -8,7 +8,7 @@ import { Part } from "../../components/LazyBoundary.tsx";
 import { AskedWhy } from "./Why.tsx";
 import styles from "./Why.module.css";
 
-/** Answers “Why?” about a promise that the open run has broken. */
+/** A dialog that explains why the current run violated an invariant. */
 export function WhyDialog() {
   const lab = useLab();
   const run = usePage((page) => page.shown);

@@ -8,13 +8,13 @@ import { CheckResult } from "./CheckResult.tsx";
 import { Choices } from "./Choices.tsx";
 import { HistoryField } from "./HistoryField.tsx";
 
-/** A history from elsewhere: pasted, opened or dropped; judged here, in the reader's own browser. */
+/** The consistency checker page. The user pastes, opens, or drops a history, and it's checked in the browser. */
 export function Check() {
   const lab = useLab();
   const [check] = useState(() => new HistoryCheck(() => lab.makeChecker()));
   useEffect(() => () => check.close(), [check]);
   const checking = useStore(check.state);
-  // Another verdict begins with nothing chosen in it.
+  // Used as a key, so that a new verdict resets the selection in the result.
   const checked = useStore(check.state, ({ result }) => result?.verdict.consistency ?? "none");
   const field = useRef<HTMLTextAreaElement>(null);
   const [over, setOver] = useState(false);
@@ -34,7 +34,7 @@ export function Check() {
       event.preventDefault();
       void check.open(file);
     };
-    // The whole window takes it: a file let go of beside the page would replace it.
+    // Listen on the whole window, because the browser would navigate to a file dropped anywhere else.
     const parts = [
       ["dragenter", drag],
       ["dragover", drag],
@@ -71,7 +71,7 @@ export function Check() {
   );
 }
 
-/** Selects a line, from 1, and brings it into view. */
+/** Selects a line of the text area and scrolls it into view. `line` is 1-based. */
 function showLine(field: HTMLTextAreaElement, line: number): void {
   const lines = field.value.split("\n");
   const start = lines.slice(0, line - 1).reduce((sum, other) => sum + other.length + 1, 0);

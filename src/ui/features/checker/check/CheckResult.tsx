@@ -23,15 +23,18 @@ import { Cycle } from "./Cycle.tsx";
 
 interface CheckResultProps {
   readonly checking: Checking;
-  /** Shows a line of the text, from 1. */
+  /** Scrolls to a 1-based line of the input. */
   readonly onLine: (line: number) => void;
-  /** Checks again, reading the text as suggested. */
+  /** Runs the check again with the suggested parse options. */
   readonly onFollow: (reading: ParseOptions) => void;
 }
 
 const HEAD = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
 
-/** The verdict and what proves it: in a sentence, as lines of the file, as bars, and beside all that could be asked. */
+/**
+ * Shows the verdict with its evidence (a summary, the source lines, and a bar chart), followed by the results for all
+ * other models.
+ */
 export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   const wording = useWording();
   const { result, lattice } = checking;
@@ -135,7 +138,7 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   );
 }
 
-/** The culprits' lines, as they stand in the text. */
+/** Quotes the input lines of the operations in the evidence. */
 function Lines({ quotes }: { readonly quotes: readonly Quote[] }) {
   if (quotes.length === 0) return null;
   return (

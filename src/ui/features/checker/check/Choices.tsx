@@ -10,7 +10,7 @@ interface ChoicesProps {
   readonly checking: Checking;
 }
 
-/** What the text was taken for, what is asked of it, and the button that asks. */
+/** Shows the detected format, the choice of data type and consistency model, and the Check button. */
 export function Choices({ check, checking }: ChoicesProps) {
   const { understood, reading, question, busy, progress, text } = checking;
   if (text.trim() === "") return null;
@@ -95,14 +95,14 @@ export function Choices({ check, checking }: ChoicesProps) {
         <p role="status" className={styles.quiet}>
           {busy === "reading" && "Reading…"}
           {busy === "judging" &&
-            (progress ? `Placed ${progress.placed} of ${progress.of} at most…` : "Checking…")}
+            (progress ? `Ordered up to ${progress.placed} of ${progress.of}…` : "Checking…")}
           {busy === "comparing" && "Checking the other models…"}
           {checking.stopped && "Stopped."}
         </p>
       </div>
       {busy === "judging" && (
         <progress
-          aria-label="Operations placed"
+          aria-label="Operations ordered"
           {...(progress ? { value: progress.placed, max: progress.of } : {})}
         />
       )}

@@ -7,7 +7,10 @@ interface CycleProps {
   readonly operations: readonly HistoryOperation[];
 }
 
-/** Transactions below each other, each with an arrow to the one that must come after it. The last leads back to the first. */
+/**
+ * Draws a dependency cycle as a vertical list. Each transaction has an arrow to the one that must follow it, and the
+ * last points back to the first.
+ */
 export function Cycle({ cycle, operations }: CycleProps) {
   return (
     <ol aria-label="Dependency cycle" className={styles.cycle}>

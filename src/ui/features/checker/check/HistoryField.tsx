@@ -12,10 +12,10 @@ interface HistoryFieldProps {
   readonly field: RefObject<HTMLTextAreaElement | null>;
 }
 
-/** Kinds of files that a browser should offer first. */
+/** The file types that the file picker offers by default. */
 const KINDS = ".edn,.log,.txt,.json,.jsonl,.ndjson,.csv,.gz,text/plain,application/json";
 
-/** Where the history comes from: a field to paste into, a file, an example. */
+/** The input for a history: a text area, a button that opens a file, and examples. */
 export function HistoryField({ check, checking, field }: HistoryFieldProps) {
   const { text, name, refusal } = checking;
   const remedy = refusal?.remedy;

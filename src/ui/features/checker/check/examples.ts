@@ -1,4 +1,4 @@
-/** Short histories to begin with. */
+/** A short example history for the consistency checker. */
 interface Example {
   readonly id: string;
   readonly label: string;

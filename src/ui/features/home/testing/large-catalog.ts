@@ -1,4 +1,4 @@
-/** A made-up catalogue as large as the curriculum: seventy lessons in eight chapters, building on each other. */
+/** A fake catalog the size of the full curriculum: seventy lessons in eight chapters, with prerequisites. */
 import type { LessonMeta } from "../../../../lessons/catalog/lesson-meta.ts";
 
 const CHAPTERS: readonly (readonly [title: string, lessons: number])[] = [
@@ -18,14 +18,15 @@ export function seventy(): readonly LessonMeta[] {
   const cards: LessonMeta[] = [];
   for (const [c, [chapter, count]] of CHAPTERS.entries()) {
     for (let i = 0; i < count; i++) {
-      // Four begin each chapter; the others build on one of their own, and here and there on the second chapter's.
+      // The first four lessons of a chapter have no prerequisite within it, and the rest have one. Some lessons also
+      // depend on one from the second chapter.
       const own = i < 4 ? [] : [`c${c}-l${i - (i % 2 === 0 ? 4 : 3)}`];
       const other = c > 1 && i % 4 === 1 ? [`c1-l${i % 6}`] : [];
       cards.push({
         id: `c${c}-l${i}`,
         title: `${WORDS[(c + i) % WORDS.length]}: a lesson with a long name, number ${i + 1}`,
         chapter,
-        summary: "After it one can say what holds, and what breaks it.",
+        summary: "Learn what the system guarantees and what breaks it.",
         prerequisites: [...own, ...other],
         realWorld: ["etcd", "Cassandra"],
       });
