@@ -51,7 +51,7 @@ test("a run of a day shows its progress, stops, and gives way to another lesson"
   await lab.button("Stop").click();
   await expect(page.getByText(/^Stopped at/)).toBeVisible();
   await page.evaluate(() => void window.netsplit.seek(86_400_000_000));
-  await expect(page.getByRole("progressbar", { name: "Played so far" })).toBeVisible();
+  await expect(page.getByRole("progressbar", { name: "Replay progress" })).toBeVisible();
   await lab.open("cap");
   expect(lab.complaints).toEqual([]);
 });
