@@ -1,6 +1,6 @@
 import styles from "./NodeSample.module.css";
 
-interface OfCrowdProps {
+interface NodeSampleProps {
   readonly shown: number;
   readonly all: number;
 }
@@ -9,11 +9,11 @@ interface OfCrowdProps {
  * Tells the user that a table or diagram lists only a sample of a large cluster. Renders nothing if all nodes are
  * listed.
  */
-export function OfCrowd({ shown, all }: OfCrowdProps) {
+export function OfCrowd({ shown, all }: NodeSampleProps) {
   if (shown >= all) return null;
   return (
     <small
-      className={styles.few}
+      className={styles.note}
     >{`${shown} of ${all} nodes are listed. You can select any node on the canvas.`}</small>
   );
 }

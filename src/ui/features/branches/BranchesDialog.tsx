@@ -12,14 +12,14 @@ import { plural } from "../../../sim/text/plural.ts";
 export function BranchesDialog() {
   const lab = useLab();
   const played = useRun((run) => run.end);
-  const told = useRun((run) => run.branches);
+  const reported = useRun((run) => run.branches);
   // The worker only reports each branch's end time when the branches change, so use the live end time for the current
   // branch.
-  const branches = told.map((branch) => (branch.current ? { ...branch, end: played } : branch));
+  const branches = reported.map((branch) => (branch.current ? { ...branch, end: played } : branch));
   const end = Math.max(1, ...branches.map((branch) => branch.end));
   return (
     <Dialog title="Branches" onClose={() => lab.overlays.setOverlay(null)}>
-      <div className={styles.lanes}>
+      <div className={styles.branches}>
         <p>
           When you rewind and do something different, you create a new branch. You can switch back
           to the old one at any time.

@@ -42,9 +42,9 @@ export function AnnouncementRate() {
     <label>
       Screen readers read the caption{" "}
       <select value={rate} onChange={({ target }) => choose(target.value)}>
-        {RATES.map((other) => (
-          <option key={other} value={other}>
-            {other === "paused" ? "only while paused" : `every ${other} seconds`}
+        {RATES.map((option) => (
+          <option key={option} value={option}>
+            {option === "paused" ? "only while paused" : `every ${option} seconds`}
           </option>
         ))}
       </select>

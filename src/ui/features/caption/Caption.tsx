@@ -13,10 +13,10 @@ export function Caption() {
   const caption = usePage(({ manifest, shown }) => manifest && captionOf(shown));
   const level = usePage((page) => page.level);
   const wording = useWording();
-  const invariant = usePage((page) => page.manifest?.recording?.what ?? page.card?.summary);
+  const summary = usePage((page) => page.manifest?.recording?.what ?? page.card?.summary);
   // Presentations and embeds have no event log, so "Why?" would have nowhere to show its answer.
-  const alone = usePage((page) => page.presenter || page.embed !== null);
-  const sentence = caption?.[wording] ?? "";
+  const isStandalone = usePage((page) => page.presenter || page.embed !== null);
+  const text = caption?.[wording] ?? "";
   return (
     <section data-part="caption" aria-label="What happens" className={styles.caption}>
       {caption ? (
@@ -29,11 +29,11 @@ export function Caption() {
           >
             {seconds(caption.time)}
           </button>
-          <Sentence text={sentence} />
+          <Sentence text={text} />
           {level === "expert" && caption.source !== undefined && (
             <span className={styles.source}>{caption.source}</span>
           )}
-          {!alone && (
+          {!isStandalone && (
             <button
               type="button"
               className={styles.why}
@@ -45,16 +45,16 @@ export function Caption() {
         </p>
       ) : (
         <p className={styles.quiet}>
-          {alone && invariant}
-          <HowToBegin />
+          {isStandalone && summary}
+          <StartPrompt />
         </p>
       )}
-      <Announcer text={sentence} />
+      <Announcer text={text} />
     </section>
   );
 }
 
-function HowToBegin() {
+function StartPrompt() {
   const paused = usePhase() === "paused";
   const begun = useRun((run) => run.time > 0);
   if (!paused || begun) return null;
@@ -66,21 +66,21 @@ function HowToBegin() {
   );
 }
 
-type Said = Pick<CaptionFrame, "event" | "time" | "eli5" | "expert" | "source">;
-const said = new WeakMap<TraceRow, Said>();
+type CaptionText = Pick<CaptionFrame, "event" | "time" | "eli5" | "expert" | "source">;
+const captionCache = new WeakMap<TraceRow, CaptionText>();
 
 /**
  * Returns the frame's caption. A frame may have none after a long seek, so this falls back to the last notable event
  * at or before the playhead.
  */
-export function captionOf(run: Run): Said | null {
+export function captionOf(run: Run): CaptionText | null {
   if (run.caption) return run.caption;
   const notable = run.rows.notable;
   const row = notable[firstFrom(notable, run.event + 1) - 1];
   if (!row) return null;
-  const known = said.get(row) ?? { ...row, event: row.id };
-  said.set(row, known);
-  return known;
+  const cached = captionCache.get(row) ?? { ...row, event: row.id };
+  captionCache.set(row, cached);
+  return cached;
 }
 
 /** Renders a sentence, with the text up to its first colon in bold. */

@@ -29,11 +29,11 @@ export function AttemptCard() {
   const unfit = standing?.unfit ?? null;
   const met = unfit === null ? (standing?.met ?? null) : null;
   const star = met !== null && met.actions <= best;
-  const faults =
+  const problem =
     unfit === null
       ? null
       : `This run doesn’t count toward the challenge because ${unfit}. Try again from the start.`;
-  const verdict =
+  const successText =
     met === null
       ? ""
       : plural(met.actions, "Solved in {n} action.", "Solved in {n} actions.") +
@@ -62,14 +62,14 @@ export function AttemptCard() {
           <>
             <p className={styles.done}>
               {star ? <Star aria-hidden="true" /> : <Trophy aria-hidden="true" />}
-              <strong>{verdict}</strong>
+              <strong>{successText}</strong>
             </p>
             <p>{text.done[wording]}</p>
           </>
         ) : (
           <>
             <p>{text.goal}</p>
-            {faults !== null && <p className={styles.wrong}>{faults}</p>}
+            {problem !== null && <p className={styles.wrong}>{problem}</p>}
             {hints > 0 && (
               <ol className={styles.hints}>
                 {text.hints.slice(0, hints).map((hint) => (
@@ -109,9 +109,9 @@ export function AttemptCard() {
             </Button>
           )
         )}
-        {(faults !== null || (standing?.actions ?? 0) > 0) && (
+        {(problem !== null || (standing?.actions ?? 0) > 0) && (
           <Button
-            look={faults === null ? "plain" : "outlined"}
+            look={problem === null ? "plain" : "outlined"}
             onClick={() => void challenges.begin(rule)}
           >
             <RotateCcw aria-hidden="true" />
@@ -133,7 +133,7 @@ export function AttemptCard() {
         </span>
       </div>
       <p aria-live="polite" className="hidden">
-        {met ? `${verdict} ${text.done[wording]}` : (faults ?? "")}
+        {met ? `${successText} ${text.done[wording]}` : (problem ?? "")}
       </p>
     </section>
   );

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "react";
 import type { Consistency } from "../../../worker/messages/checking.ts";
 import { useLab, usePage, useRun, useRecording, useWording } from "../../components/lab-context.ts";
-import { chosenOf, proofOf, wordFor } from "./answers.ts";
+import { selectedResult, proofOf, answerLabel } from "./answers.ts";
 import styles from "./HistoryView.module.css";
 import { OperationBars } from "./OperationBars.tsx";
 import bars from "./OperationBars.module.css";
-import { Tried } from "./Tried.tsx";
+import { TriedOrders } from "./Tried.tsx";
 import { useRunChecker } from "./use-run-checker.ts";
 
 /**
@@ -20,14 +20,14 @@ export function HistoryView() {
   const time = useRun((run) => run.time);
   const recording = useRecording();
   const [shown, setShown] = useState<number | null>(null);
-  const here = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const checked = standing !== null;
   // In a small window, the requested evidence may be below the fold, so scroll it into view.
   useEffect(() => {
-    if (checked && question !== null) here.current?.scrollIntoView({ block: "nearest" });
+    if (checked && question !== null) container.current?.scrollIntoView({ block: "nearest" });
   }, [checked, question]);
   const lattice = standing?.lattice ?? [];
-  const chosen = chosenOf(lattice, question);
+  const chosen = selectedResult(lattice, question);
   if (failed !== null) return <p className={styles.empty}>{failed}</p>;
   if (!standing) return <p className={styles.empty}>Checking…</p>;
   const { operations, of } = standing.excerpt;
@@ -38,7 +38,7 @@ export function HistoryView() {
     .filter(({ from }) => from <= time)
     .map(({ label, ...span }) => ({ label, from: 0, to: null, time: span }));
   return (
-    <div ref={here} role="region" aria-label="Client history" className={styles.history}>
+    <div ref={container} role="region" aria-label="Client history" className={styles.history}>
       <div className={styles.head}>
         {chosen ? (
           <>
@@ -52,17 +52,19 @@ export function HistoryView() {
               >
                 {lattice.map((result) => (
                   <option key={result.consistency} value={result.consistency}>
-                    {result.title}: {wordFor(result.answer, result.consistency, true)}
+                    {result.title}: {answerLabel(result.answer, result.consistency, true)}
                   </option>
                 ))}
               </select>
             </label>
-            <p className={styles.sentence} data-answer={chosen.answer}>
-              {verdict === null || verdict[wording] === "" ? KEPT[chosen.answer] : verdict[wording]}
+            <p className={styles.summary} data-answer={chosen.answer}>
+              {verdict === null || verdict[wording] === ""
+                ? DEFAULT_SUMMARIES[chosen.answer]
+                : verdict[wording]}
             </p>
           </>
         ) : (
-          <p className={styles.sentence}>
+          <p className={styles.summary}>
             These operations don’t match any data type, so they can’t be checked.
           </p>
         )}
@@ -70,7 +72,7 @@ export function HistoryView() {
           <small className={styles.part}>{`${operations.length} of ${of} operations`}</small>
         )}
       </div>
-      {verdict && <Tried verdict={verdict} operations={operations} />}
+      {verdict && <TriedOrders verdict={verdict} operations={operations} />}
       <OperationBars
         operations={operations}
         faults={faults}
@@ -89,7 +91,7 @@ export function HistoryView() {
   );
 }
 
-const KEPT = {
+const DEFAULT_SUMMARIES = {
   yes: "Yes. Every response so far is valid in the order numbered on the bars.",
   no: "No.",
   unknown: "Unknown.",
@@ -105,9 +107,9 @@ function Cursor({ from, to }: { readonly from: number; readonly to: number }) {
       const { time } = lab.live.getState();
       if (time === drawn || !line.current) return;
       drawn = time;
-      const share = (time - from) / (to - from);
-      line.current.hidden = share < 0 || share > 1;
-      line.current.style.left = `calc(84px + (100% - 84px) * ${share})`;
+      const fraction = (time - from) / (to - from);
+      line.current.hidden = fraction < 0 || fraction > 1;
+      line.current.style.left = `calc(84px + (100% - 84px) * ${fraction})`;
     };
     draw();
     return lab.live.subscribe(draw);

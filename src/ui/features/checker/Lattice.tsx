@@ -1,7 +1,7 @@
 import type { Consistency, LatticeResult } from "../../../worker/messages/checking.ts";
-import { SIGN, wordFor } from "./answers.ts";
+import { ANSWER_ICONS, answerLabel } from "./answers.ts";
 import styles from "./Lattice.module.css";
-import { COLUMNS, heightOf, implicationsIn, placeOf } from "./places.ts";
+import { COLUMNS, latticeHeight, implicationEdges, boxPosition } from "./places.ts";
 
 interface LatticeProps {
   readonly lattice: readonly LatticeResult[];
@@ -16,11 +16,11 @@ interface LatticeProps {
  * to the models it implies.
  */
 export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
-  const height = heightOf(lattice);
+  const height = latticeHeight(lattice);
   return (
     <div className={styles.lattice} style={{ height }}>
       <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none" aria-hidden="true">
-        {implicationsIn(lattice).map(({ strong, weak, path }) => (
+        {implicationEdges(lattice).map(({ strong, weak, path }) => (
           <path
             key={`${strong.consistency} ${weak.consistency}`}
             d={path}
@@ -30,9 +30,9 @@ export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
       </svg>
       <ul aria-label="Consistency models, strongest first">
         {lattice.map((result) => {
-          const { left, top } = placeOf(result);
-          const Sign = SIGN[result.answer];
-          const word = wordFor(result.answer, result.consistency, running);
+          const { left, top } = boxPosition(result);
+          const Icon = ANSWER_ICONS[result.answer];
+          const word = answerLabel(result.answer, result.consistency, running);
           return (
             <li
               key={result.consistency}
@@ -48,7 +48,7 @@ export function Lattice({ lattice, chosen, running, onChoose }: LatticeProps) {
               >
                 <span className={styles.title}>{result.title}</span>
                 <span className={styles.word}>
-                  <Sign aria-hidden="true" />
+                  <Icon aria-hidden="true" />
                   {word}
                 </span>
               </button>

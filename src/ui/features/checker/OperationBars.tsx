@@ -8,9 +8,9 @@ import {
 } from "react";
 import type { Fault, HistoryOperation, Verdict } from "../../../worker/messages/checking.ts";
 import { seconds } from "../times.ts";
-import { bandsOf, barsOf, type Bar } from "./bars.ts";
+import { layOutFaultBands, layOutBars, type Bar } from "./bars.ts";
 import styles from "./OperationBars.module.css";
-import { operationText, ending, lineOf, nameOf } from "./words.ts";
+import { operationText, outcomeText, sourceLine, processName } from "./words.ts";
 
 interface OperationBarsProps {
   readonly operations: readonly HistoryOperation[];
@@ -28,22 +28,22 @@ interface OperationBarsProps {
 }
 
 /** The width in pixels that at least three quarters of the bars get for their labels. */
-const ROOM = 112;
+const LABEL_WIDTH = 112;
 /** The width of the process name column, in pixels. */
-const NAMES = 84;
+const NAME_COLUMN_WIDTH = 84;
 /** The maximum width of the chart, in pixels. */
-const WIDEST = 30_000;
+const MAX_WIDTH = 30_000;
 
 /** Draws one row per process, with a bar from each operation's call to its return. */
 export function OperationBars(props: OperationBarsProps) {
   const { operations, faults = [], verdict, until, shown, onShow, cursor } = props;
-  const bars = barsOf(operations, verdict, until);
-  const bands = bandsOf(faults, bars);
-  const width = Math.min(WIDEST, Math.max(320, ROOM / Math.max(bars.narrow, 1e-6)));
+  const bars = layOutBars(operations, verdict, until);
+  const bands = layOutFaultBands(faults, bars);
+  const width = Math.min(MAX_WIDTH, Math.max(320, LABEL_WIDTH / Math.max(bars.narrow, 1e-6)));
   const scroller = useRef<HTMLDivElement>(null);
   const [stop, setStop] = useState<number | null>(null);
-  const proves = verdict?.answer === "no" && (verdict.evidence?.length ?? 0) > 0;
-  const target = shown ?? (proves ? (verdict.last ?? verdict.evidence!.at(-1)!) : null);
+  const hasEvidence = verdict?.answer === "no" && (verdict.evidence?.length ?? 0) > 0;
+  const target = shown ?? (hasEvidence ? (verdict.last ?? verdict.evidence!.at(-1)!) : null);
   const earliest = operations[0]?.id ?? null;
   const latest = operations.at(-1)?.id ?? null;
   // Center the highlighted operation. If there is none, scroll to the latest one.
@@ -52,7 +52,10 @@ export function OperationBars(props: OperationBarsProps) {
     const bar = area?.querySelector(`[data-operation="${target ?? latest}"]`);
     if (!area || !bar) return;
     const [own, frame] = [bar.getBoundingClientRect(), area.getBoundingClientRect()];
-    const left = target === null ? area.clientWidth - 180 : (area.clientWidth + NAMES - ROOM) / 2;
+    const left =
+      target === null
+        ? area.clientWidth - 180
+        : (area.clientWidth + NAME_COLUMN_WIDTH - LABEL_WIDTH) / 2;
     area.scrollLeft += own.left - frame.left - left;
     if (target !== null)
       area.scrollTop += own.top - frame.top - (area.clientHeight - own.height) / 2;
@@ -75,7 +78,7 @@ export function OperationBars(props: OperationBarsProps) {
     <div ref={scroller} className={styles.scroller} onKeyDown={onKeyDown}>
       <div
         className={styles.lines}
-        data-centred={proves && until === null}
+        data-centred={hasEvidence && until === null}
         style={{ "--width": `${width}px` } as CSSProperties}
       >
         {bands.length > 0 && (
@@ -94,15 +97,15 @@ export function OperationBars(props: OperationBarsProps) {
           <div key={line.process} className={styles.line}>
             <span className={styles.process}>
               {/* Drop the word "process" when the number is too long for both to fit. */}
-              {line.process.length > 2 ? line.process : nameOf(line.process)}
+              {line.process.length > 2 ? line.process : processName(line.process)}
             </span>
-            <ol aria-label={`Operations of ${nameOf(line.process)}`} className={styles.track}>
+            <ol aria-label={`Operations of ${processName(line.process)}`} className={styles.track}>
               {line.bars.map((bar) => (
                 <OperationBar
                   key={bar.op.id}
                   bar={bar}
-                  accused={bar.op.id === verdict?.last}
-                  dim={proves && bar.culprit === null}
+                  isUnexplained={bar.op.id === verdict?.last}
+                  dim={hasEvidence && bar.evidenceNumber === null}
                   shown={bar.op.id === shown}
                   stop={bar.op.id === tabStop}
                   onShow={() => {
@@ -122,29 +125,29 @@ export function OperationBars(props: OperationBarsProps) {
 
 interface OperationBarProps {
   readonly bar: Bar;
-  readonly accused: boolean;
+  readonly isUnexplained: boolean;
   readonly dim: boolean;
   readonly shown: boolean;
   readonly stop: boolean;
   readonly onShow: () => void;
 }
 
-function OperationBar({ bar, accused, dim, shown, stop, onShow }: OperationBarProps) {
-  const { op, from, to, room, culprit, order } = bar;
-  const width = Math.max(room - from, 0.0001);
+function OperationBar({ bar, isUnexplained, dim, shown, stop, onShow }: OperationBarProps) {
+  const { op, from, to, labelEnd, evidenceNumber, order } = bar;
+  const width = Math.max(labelEnd - from, 0.0001);
   return (
-    <li className={styles.place} style={{ left: `${from * 100}%`, width: `${width * 100}%` }}>
+    <li className={styles.slot} style={{ left: `${from * 100}%`, width: `${width * 100}%` }}>
       <button
         type="button"
         data-operation={op.id}
         data-outcome={op.outcome}
-        data-culprit={culprit !== null}
-        data-accused={accused}
+        data-culprit={evidenceNumber !== null}
+        data-accused={isUnexplained}
         data-dim={dim}
         aria-current={shown}
         tabIndex={stop ? 0 : -1}
-        aria-label={describeBar(bar, accused)}
-        title={describeBar(bar, accused)}
+        aria-label={describeBar(bar, isUnexplained)}
+        title={describeBar(bar, isUnexplained)}
         className={styles.bar}
         onClick={onShow}
       >
@@ -152,11 +155,11 @@ function OperationBar({ bar, accused, dim, shown, stop, onShow }: OperationBarPr
           className={styles.extent}
           style={{ width: `${Math.min(1, (to - from) / width) * 100}%` }}
         />
-        <span className={styles.words}>
-          {culprit !== null && <b>{culprit}</b>}
+        <span className={styles.label}>
+          {evidenceNumber !== null && <b>{evidenceNumber}</b>}
           {order !== null && <i>{order}.</i>}
           {operationText(op)}
-          {ending(op) !== "" && <em> · {op.outcome === "fail" ? "failed" : "?"}</em>}
+          {outcomeText(op) !== "" && <em> · {op.outcome === "fail" ? "failed" : "?"}</em>}
         </span>
       </button>
     </li>
@@ -164,9 +167,9 @@ function OperationBar({ bar, accused, dim, shown, stop, onShow }: OperationBarPr
 }
 
 /** Returns a bar's accessible name: the process, operation, outcome, time, and its role in the verdict. */
-function describeBar({ op, culprit, order }: Bar, accused: boolean): string {
-  const parts = [`${nameOf(op.process)} ${operationText(op)}`];
-  if (ending(op) !== "") parts.push(ending(op));
+function describeBar({ op, evidenceNumber, order }: Bar, isUnexplained: boolean): string {
+  const parts = [`${processName(op.process)} ${operationText(op)}`];
+  if (outcomeText(op) !== "") parts.push(outcomeText(op));
   if (op.time) {
     const { called, returned } = op.time;
     parts.push(
@@ -175,9 +178,9 @@ function describeBar({ op, culprit, order }: Bar, accused: boolean): string {
         : `${seconds(called)} to ${seconds(returned)}`,
     );
   }
-  if (lineOf(op) > 0) parts.push(`line ${lineOf(op)}`);
-  if (culprit !== null) parts.push(`number ${culprit} in the evidence`);
-  if (accused) parts.push("the response that can’t be explained");
+  if (sourceLine(op) > 0) parts.push(`line ${sourceLine(op)}`);
+  if (evidenceNumber !== null) parts.push(`number ${evidenceNumber} in the evidence`);
+  if (isUnexplained) parts.push("the response that can’t be explained");
   if (order !== null) parts.push(`number ${order} in a valid order`);
   return parts.join(", ");
 }

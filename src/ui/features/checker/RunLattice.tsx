@@ -2,7 +2,7 @@ import { plural } from "../../../sim/text/plural.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Answer } from "./Answer.tsx";
-import { chosenOf } from "./answers.ts";
+import { selectedResult } from "./answers.ts";
 import { Lattice } from "./Lattice.tsx";
 import styles from "./RunLattice.module.css";
 import { useRunChecker } from "./use-run-checker.ts";
@@ -13,7 +13,7 @@ export function RunLattice() {
   const { standing, failed } = useRunChecker();
   const question = usePage((page) => page.question);
   const lattice = standing?.lattice ?? [];
-  const chosen = chosenOf(lattice, question);
+  const chosen = selectedResult(lattice, question);
   return (
     <section aria-label="Consistency of this run" className={styles.run}>
       <h2>
@@ -46,7 +46,7 @@ export function RunLattice() {
             onChoose={(next) => lab.explanations.setQuestion(next)}
           />
           <Answer
-            of={chosen}
+            result={chosen}
             lattice={lattice}
             operations={standing.excerpt.operations}
             running

@@ -1,14 +1,14 @@
 import type { HistoryOperation, Verdict } from "../../../worker/messages/checking.ts";
 import styles from "./Tried.module.css";
-import { operationText, nameOf } from "./words.ts";
+import { operationText, processName } from "./words.ts";
 
-interface TriedProps {
+interface TriedOrdersProps {
   readonly verdict: Verdict;
   readonly operations: readonly HistoryOperation[];
 }
 
 /** Lists the orders of operations that the checker tried, each up to the point where it got stuck. */
-export function Tried({ verdict, operations }: TriedProps) {
+export function TriedOrders({ verdict, operations }: TriedOrdersProps) {
   const byId = new Map(operations.map((op) => [op.id, op]));
   const evidence = new Map((verdict.evidence ?? []).map((id, i) => [id, i + 1]));
   const tried = verdict.tried?.filter((order) => order.length > 0) ?? [];
@@ -46,7 +46,7 @@ function Chip({
   return (
     <li className={styles.chip}>
       {number !== undefined && <b>{number}</b>}
-      {nameOf(op.process)} {operationText(op)}
+      {processName(op.process)} {operationText(op)}
     </li>
   );
 }

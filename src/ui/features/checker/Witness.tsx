@@ -2,7 +2,7 @@ import type { HistoryOperation, Verdict } from "../../../worker/messages/checkin
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Answer.module.css";
-import { operationText, ending, lineOf, nameOf } from "./words.ts";
+import { operationText, outcomeText, sourceLine, processName } from "./words.ts";
 
 interface EvidenceProps {
   readonly verdict: Verdict;
@@ -16,14 +16,14 @@ export function Evidence({ verdict, operations, onShow }: EvidenceProps) {
     (id) => operations.find((op) => op.id === id) ?? [],
   );
   return (
-    <ol aria-label="Evidence" className={styles.culprits}>
+    <ol aria-label="Evidence" className={styles.evidence}>
       {evidence.map((op) => (
         <li key={op.id} data-accused={op.id === verdict.last}>
           <Button small title="Show this operation" onClick={() => onShow(op)}>
-            <strong>{nameOf(op.process)}</strong>
+            <strong>{processName(op.process)}</strong>
             <span className={styles.operation}>{operationText(op)}</span>
-            {ending(op) !== "" && <em>{ending(op)}</em>}
-            <small>{whereabouts(op)}</small>
+            {outcomeText(op) !== "" && <em>{outcomeText(op)}</em>}
+            <small>{formatLocation(op)}</small>
           </Button>
         </li>
       ))}
@@ -32,7 +32,7 @@ export function Evidence({ verdict, operations, onShow }: EvidenceProps) {
 }
 
 /** Returns the operation's source line number if it has one, and otherwise its time. */
-function whereabouts(op: HistoryOperation): string {
-  if (lineOf(op) > 0) return `line ${lineOf(op)}`;
+function formatLocation(op: HistoryOperation): string {
+  if (sourceLine(op) > 0) return `line ${sourceLine(op)}`;
   return op.time ? seconds(op.time.returned ?? op.time.called) : "";
 }

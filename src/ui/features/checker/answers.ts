@@ -7,7 +7,7 @@ import type {
 } from "../../../worker/messages/checking.ts";
 
 /** An icon for each answer, so that answers don't differ by color alone. */
-export const SIGN: Readonly<Record<Answer, LucideIcon>> = {
+export const ANSWER_ICONS: Readonly<Record<Answer, LucideIcon>> = {
   yes: Check,
   no: X,
   unknown: CircleHelp,
@@ -17,13 +17,13 @@ export const SIGN: Readonly<Record<Answer, LucideIcon>> = {
  * Returns the label for an answer. During a run, a "no" for eventual consistency is "not yet," because the replicas
  * can still converge.
  */
-export function wordFor(answer: Answer, question: Consistency, running: boolean): string {
-  if (answer === "no" && question === "eventual" && running) return "not yet";
+export function answerLabel(answer: Answer, consistency: Consistency, running: boolean): string {
+  if (answer === "no" && consistency === "eventual" && running) return "not yet";
   return answer === "yes" ? "yes" : answer === "no" ? "no" : "unknown";
 }
 
 /** Returns the result for the selected consistency model. Defaults to the strongest model. */
-export function chosenOf(
+export function selectedResult(
   lattice: readonly LatticeResult[],
   question: Consistency | null,
 ): LatticeResult | undefined {
@@ -36,10 +36,10 @@ export function chosenOf(
  */
 export function provenBy(
   lattice: readonly LatticeResult[],
-  of: LatticeResult,
+  result: LatticeResult,
 ): LatticeResult | null {
   const seen = new Set<Consistency>();
-  const open = [...of.implies];
+  const open = [...result.implies];
   for (let next = open.shift(); next !== undefined; next = open.shift()) {
     if (seen.has(next)) continue;
     seen.add(next);
@@ -51,6 +51,8 @@ export function provenBy(
 }
 
 /** Returns the verdict behind a result: its own, or that of the weaker model whose violation implies it. */
-export function proofOf(lattice: readonly LatticeResult[], of: LatticeResult): Verdict | null {
-  return of.verdict ?? (of.answer === "no" ? (provenBy(lattice, of)?.verdict ?? null) : null);
+export function proofOf(lattice: readonly LatticeResult[], result: LatticeResult): Verdict | null {
+  return (
+    result.verdict ?? (result.answer === "no" ? (provenBy(lattice, result)?.verdict ?? null) : null)
+  );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { HistoryOperation } from "../../../worker/messages/checking.ts";
-import { barsOf } from "./bars.ts";
-import { operationText, ending } from "./words.ts";
+import { layOutBars } from "./bars.ts";
+import { operationText, outcomeText } from "./words.ts";
 
 function op(
   id: number,
@@ -26,7 +26,7 @@ describe("bars", () => {
   const operations = [op(0, "c2", 0, 1), op(1, "c1", 2, null), op(2, "c1", 6, 10)];
 
   test("appear in call order on the row of the calling client", () => {
-    const { lines, narrow, timed } = barsOf(operations, null, null);
+    const { lines, narrow, timed } = layOutBars(operations, null, null);
     expect(lines.map((line) => line.process)).toEqual(["c1", "c2"]);
     expect(lines[0]!.bars.map((bar) => bar.op.id)).toEqual([1, 2]);
     expect(narrow).toBeGreaterThan(0.3);
@@ -34,16 +34,20 @@ describe("bars", () => {
   });
 
   test("with an unknown outcome extend to the next bar in the row", () => {
-    const { lines } = barsOf(operations, null, null);
+    const { lines } = layOutBars(operations, null, null);
     const [open, next] = lines[0]!.bars;
     expect(open!.to).toBe(next!.from);
   });
 
   test("are numbered by their position in the evidence or in the witness order", () => {
-    const silent = { consistency: "linearizable", eli5: "", expert: "", explored: 0 } as const;
-    const no = barsOf(operations, { ...silent, answer: "no", evidence: [2, 0] }, null);
-    expect(no.lines.flatMap((line) => line.bars.map((bar) => bar.culprit))).toEqual([null, 1, 2]);
-    const yes = barsOf(operations, { ...silent, answer: "yes", witness: [0, 2, 1] }, null);
+    const baseVerdict = { consistency: "linearizable", eli5: "", expert: "", explored: 0 } as const;
+    const no = layOutBars(operations, { ...baseVerdict, answer: "no", evidence: [2, 0] }, null);
+    expect(no.lines.flatMap((line) => line.bars.map((bar) => bar.evidenceNumber))).toEqual([
+      null,
+      1,
+      2,
+    ]);
+    const yes = layOutBars(operations, { ...baseVerdict, answer: "yes", witness: [0, 2, 1] }, null);
     expect(yes.lines.flatMap((line) => line.bars.map((bar) => bar.order))).toEqual([3, 2, 1]);
   });
 
@@ -52,7 +56,7 @@ describe("bars", () => {
       ...operation,
       time: { called: operation.called * 10, returned: operation.returned === null ? null : 10 },
     }));
-    const { from, to, timed: isTimed } = barsOf(timed, null, 200);
+    const { from, to, timed: isTimed } = layOutBars(timed, null, 200);
     expect(isTimed).toBe(true);
     expect(from).toBe(0);
     expect(to).toBeGreaterThanOrEqual(200);
@@ -83,9 +87,9 @@ describe("operation labels", () => {
   });
 
   test("show the outcome unless the operation succeeded", () => {
-    expect(ending(base)).toBe("");
-    expect(ending({ ...base, outcome: "fail" })).toBe("failed");
-    expect(ending({ ...base, outcome: "unknown" })).toBe("outcome unknown");
-    expect(ending({ ...base, outcome: "unknown", returned: null })).toBe("no answer yet");
+    expect(outcomeText(base)).toBe("");
+    expect(outcomeText({ ...base, outcome: "fail" })).toBe("failed");
+    expect(outcomeText({ ...base, outcome: "unknown" })).toBe("outcome unknown");
+    expect(outcomeText({ ...base, outcome: "unknown", returned: null })).toBe("no answer yet");
   });
 });

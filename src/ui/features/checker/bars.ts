@@ -6,9 +6,9 @@ export interface Bar {
   readonly from: number;
   readonly to: number;
   /** The position where the label must end: the start of the next bar, or 1 for the last bar. */
-  readonly room: number;
+  readonly labelEnd: number;
   /** The operation's 1-based position in the verdict's evidence, or null if it isn't part of it. */
-  readonly culprit: number | null;
+  readonly evidenceNumber: number | null;
   /** The operation's 1-based position in the witness order, or null if it has none. */
   readonly order: number | null;
 }
@@ -40,7 +40,7 @@ export interface Bars {
  * @param until the playhead time in simulated µs, or null. The axis and any pending operations extend at least this
  * far.
  */
-export function barsOf(
+export function layOutBars(
   operations: readonly HistoryOperation[],
   verdict: Verdict | null,
   until: number | null,
@@ -54,7 +54,7 @@ export function barsOf(
     timed ? (until ?? 0) : 0,
   );
   const span = Math.max(1, last - from) * 1.12;
-  const share = (at: number): number => (at - from) / span;
+  const toFraction = (at: number): number => (at - from) / span;
   const evidence = new Map((verdict?.evidence ?? []).map((id, i) => [id, i + 1]));
   const orders = new Map((verdict?.witness ?? []).map((id, i) => [id, i + 1]));
   const processes = [...new Set(operations.map((op) => op.process))];
@@ -66,24 +66,24 @@ export function barsOf(
       process,
       bars: inOrder.map((op, i) => {
         const after = inOrder[i + 1];
-        const room = after ? share(began(after)) : 1;
+        const labelEnd = after ? toFraction(began(after)) : 1;
         const end = op.outcome === "unknown" ? null : ended(op);
         return {
           op,
-          from: share(began(op)),
-          to: end === null ? room : share(end),
-          room,
-          culprit: evidence.get(op.id) ?? null,
+          from: toFraction(began(op)),
+          to: end === null ? labelEnd : toFraction(end),
+          labelEnd,
+          evidenceNumber: evidence.get(op.id) ?? null,
           order: orders.get(op.id) ?? null,
         };
       }),
     };
   });
-  const rooms = lines
-    .flatMap((line) => line.bars.map((bar) => bar.room - bar.from))
+  const labelWidths = lines
+    .flatMap((line) => line.bars.map((bar) => bar.labelEnd - bar.from))
     .toSorted((a, b) => a - b);
-  const usual = rooms[Math.floor(rooms.length / 4)] ?? 1;
-  const proof = lines.flatMap((line) => line.bars.filter((bar) => bar.culprit !== null));
+  const usual = labelWidths[Math.floor(labelWidths.length / 4)] ?? 1;
+  const proof = lines.flatMap((line) => line.bars.filter((bar) => bar.evidenceNumber !== null));
   return {
     lines: lines.toSorted((a, b) => a.process.localeCompare(b.process, "en", { numeric: true })),
     from,
@@ -91,21 +91,24 @@ export function barsOf(
     timed,
     narrow: Math.max(
       usual / 2,
-      proof.reduce((least, bar) => Math.min(least, bar.room - bar.from), usual),
+      proof.reduce((least, bar) => Math.min(least, bar.labelEnd - bar.from), usual),
     ),
   };
 }
 
 /** Returns the faults that overlap the chart, with `from` and `to` as fractions of its width. */
-export function bandsOf(
+export function layOutFaultBands(
   faults: readonly Fault[],
   bars: Bars,
 ): readonly { label: string; from: number; to: number }[] {
-  const share = (at: number): number => (at - bars.from) / (bars.to - bars.from);
+  const toFraction = (at: number): number => (at - bars.from) / (bars.to - bars.from);
   return faults.flatMap((fault) => {
     const span = bars.timed ? fault.time : fault;
     if (!span) return [];
-    const [from, to] = [Math.max(0, share(span.from)), Math.min(1, share(span.to ?? Infinity))];
+    const [from, to] = [
+      Math.max(0, toFraction(span.from)),
+      Math.min(1, toFraction(span.to ?? Infinity)),
+    ];
     return from <= to ? [{ label: fault.label, from, to }] : [];
   });
 }

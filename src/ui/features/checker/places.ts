@@ -24,7 +24,7 @@ const COLUMN: Readonly<Record<Consistency, number>> = {
 export const COLUMNS = 4;
 
 /** For an edge that skips a row, the column where it passes between that row's boxes. */
-const BRANCHES: Readonly<Record<string, number>> = {
+const BYPASS_COLUMNS: Readonly<Record<string, number>> = {
   "linearizable eventual": 3.5,
   "causal-memory writes-follow-reads": 1,
   "causal read-your-writes": 1,
@@ -37,11 +37,11 @@ export const BOX = 40;
 const GAP = 22;
 
 /** Returns a box's position: `left` as a fraction of the width, and `top` in pixels. */
-export function placeOf({ consistency, row }: LatticeResult): { left: number; top: number } {
+export function boxPosition({ consistency, row }: LatticeResult): { left: number; top: number } {
   return { left: COLUMN[consistency] / COLUMNS, top: row * (BOX + GAP) };
 }
 
-export function heightOf(lattice: readonly LatticeResult[]): number {
+export function latticeHeight(lattice: readonly LatticeResult[]): number {
   return Math.max(0, ...lattice.map(({ row }) => row)) * (BOX + GAP) + BOX;
 }
 
@@ -53,25 +53,25 @@ export interface Implication {
   readonly path: string;
 }
 
-export function implicationsIn(lattice: readonly LatticeResult[]): readonly Implication[] {
+export function implicationEdges(lattice: readonly LatticeResult[]): readonly Implication[] {
   return lattice.flatMap((strong) =>
-    strong.implies.flatMap((other) => {
-      const weak = lattice.find(({ consistency }) => consistency === other);
+    strong.implies.flatMap((implied) => {
+      const weak = lattice.find(({ consistency }) => consistency === implied);
       return weak ? [{ strong, weak, path: pathBetween(strong, weak) }] : [];
     }),
   );
 }
 
 function pathBetween(strong: LatticeResult, weak: LatticeResult): string {
-  const middle = (each: LatticeResult): number => COLUMN[each.consistency] + 0.5;
-  const bottom = placeOf(strong).top + BOX;
-  const top = placeOf(weak).top;
+  const middle = (result: LatticeResult): number => COLUMN[result.consistency] + 0.5;
+  const bottom = boxPosition(strong).top + BOX;
+  const top = boxPosition(weak).top;
   const start = `M${x(middle(strong))} ${bottom}`;
   if (weak.row === strong.row + 1)
     return `${start}${bend(middle(strong), bottom, middle(weak), top)}`;
-  const branch = BRANCHES[`${strong.consistency} ${weak.consistency}`] ?? middle(weak);
-  const into = bend(middle(strong), bottom, branch, bottom + GAP);
-  return `${start}${into}V${top - GAP}${bend(branch, top - GAP, middle(weak), top)}`;
+  const bypass = BYPASS_COLUMNS[`${strong.consistency} ${weak.consistency}`] ?? middle(weak);
+  const into = bend(middle(strong), bottom, bypass, bottom + GAP);
+  return `${start}${into}V${top - GAP}${bend(bypass, top - GAP, middle(weak), top)}`;
 }
 
 /** Returns an S-shaped curve that leaves the first point and enters the second point vertically. */

@@ -5,7 +5,7 @@ import type {
 } from "../../../worker/messages/checking.ts";
 
 /** The maximum number of characters of a value to show. */
-const LONG = 24;
+const MAX_VALUE_LENGTH = 24;
 
 const CONSISTENCIES: Readonly<Record<Consistency, string>> = {
   linearizable: "linearizable",
@@ -37,27 +37,27 @@ export function consistencyName(consistency: Consistency): string {
 export function operationText(op: HistoryOperation): string {
   if (op.label !== undefined) return op.label;
   if (op.f === "txn") return transaction(op);
-  const asked = [op.f, op.key, op.input === null ? null : input(op)].filter(
+  const request = [op.f, op.key, op.input === null ? null : input(op)].filter(
     (part) => part !== null,
   );
   const answered = op.outcome === "ok" && op.output !== undefined;
-  return `${asked.join(" ")}${answered ? ` → ${value(op.output)}` : ""}`;
+  return `${request.join(" ")}${answered ? ` → ${value(op.output)}` : ""}`;
 }
 
 /** Describes the outcome of an operation that didn't succeed. Returns an empty string if it succeeded. */
-export function ending(op: HistoryOperation): string {
+export function outcomeText(op: HistoryOperation): string {
   if (op.outcome === "ok") return "";
   if (op.outcome === "fail") return "failed";
   return op.returned === null && op.line === undefined ? "no answer yet" : "outcome unknown";
 }
 
 /** Returns the source line of the operation's completion, or else of its call. Returns 0 if it has neither. */
-export function lineOf(op: HistoryOperation): number {
+export function sourceLine(op: HistoryOperation): number {
   return op.endLine ?? op.line ?? 0;
 }
 
 /** Returns a process's display name. A bare number such as `3` becomes `process 3`. */
-export function nameOf(process: string): string {
+export function processName(process: string): string {
   return /^\d+$/.test(process) ? `process ${process}` : process;
 }
 
@@ -79,5 +79,5 @@ function input({ f, input: given }: HistoryOperation): string {
 function value(of: unknown): string {
   if (of === null || of === undefined) return "nothing";
   const text = typeof of === "string" ? of : JSON.stringify(of);
-  return text.length > LONG ? `…${text.slice(1 - LONG)}` : text;
+  return text.length > MAX_VALUE_LENGTH ? `…${text.slice(1 - MAX_VALUE_LENGTH)}` : text;
 }

@@ -4,7 +4,7 @@ import type { Compared } from "../../store/slices/comparison.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
-import { choicesOf } from "./choices.ts";
+import { comparisonChoices } from "./choices.ts";
 import styles from "./Compare.module.css";
 
 /**
@@ -17,7 +17,7 @@ export function CompareDialog() {
   const settings = useRun((run) => run.settings);
   const branches = useRun((run) => run.branches);
   if (!manifest) return null;
-  const choices = choicesOf(manifest, settings, branches, lessons);
+  const choices = comparisonChoices(manifest, settings, branches, lessons);
   const start = (compared: Compared): void => {
     lab.comparison.compare(compared);
     lab.overlays.setOverlay(null);

@@ -61,19 +61,19 @@ export function CompareTable(props: {
 }
 
 function Invariants({ run }: { readonly run: Run }) {
-  const broken = brokenBy(run);
+  const violated = violatedInvariants(run);
   const nameOf = (id: string): string => id.replaceAll("-", " ");
-  if (broken.length === 0) {
+  if (violated.length === 0) {
     return (
-      <span className={styles.kept}>
+      <span className={styles.holds}>
         <Check aria-hidden="true" /> none violated
       </span>
     );
   }
   return (
     <ul>
-      {broken.map(({ id, guaranteed }) => (
-        <li key={id} className={guaranteed ? styles.broken : styles.given}>
+      {violated.map(({ id, guaranteed }) => (
+        <li key={id} className={guaranteed ? styles.violated : styles.expected}>
           {guaranteed ? <X aria-hidden="true" /> : null}
           {guaranteed ? "violated" : "violated (expected in this mode)"}: {nameOf(id)}
         </li>
@@ -83,7 +83,9 @@ function Invariants({ run }: { readonly run: Run }) {
 }
 
 /** Returns the invariants that a run has violated, starting with those that its settings guarantee. */
-function brokenBy(run: Run): readonly { readonly id: string; readonly guaranteed: boolean }[] {
+function violatedInvariants(
+  run: Run,
+): readonly { readonly id: string; readonly guaranteed: boolean }[] {
   return run.verdicts
     .filter((verdict) => verdict.result.verdict === "violated")
     .map(({ id, guaranteed }) => ({ id, guaranteed }))

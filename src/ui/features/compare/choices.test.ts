@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { choicesOf } from "./choices.ts";
+import { comparisonChoices } from "./choices.ts";
 
 const manifest = {
   scenario: "cap",
@@ -29,7 +29,7 @@ const manifest = {
 
 test("a run can be compared with every other setting, branch, and lesson", () => {
   const branch = { parent: null, from: 0, end: 9, interventions: [], name: null };
-  const choices = choicesOf(
+  const choices = comparisonChoices(
     manifest,
     { parameters: { mode: "AP" }, rules: { "write-back": false } },
     [

@@ -12,7 +12,7 @@ export interface Choices {
 }
 
 /** Returns every comparison available for a run with the given settings. */
-export function choicesOf(
+export function comparisonChoices(
   manifest: Manifest,
   settings: {
     readonly parameters: Readonly<Record<string, string>>;
@@ -30,8 +30,8 @@ export function choicesOf(
         .filter(({ value }) => value !== now)
         .map((other) => ({
           beside: { changes: { parameters: { [id]: other.value } } },
-          left: named(label, left),
-          right: named(label, other.label),
+          left: qualifiedLabel(label, left),
+          right: qualifiedLabel(label, other.label),
         })),
     };
   });
@@ -56,16 +56,16 @@ export function choicesOf(
         right: branch.label,
       })),
     lessons: lessons
-      .filter((card) => card.id !== manifest.scenario)
-      .map((card) => ({
-        beside: { changes: { scenario: card.id } },
+      .filter((lesson) => lesson.id !== manifest.scenario)
+      .map((lesson) => ({
+        beside: { changes: { scenario: lesson.id } },
         left: lessons.find((lesson) => lesson.id === manifest.scenario)?.title ?? manifest.scenario,
-        right: card.title,
+        right: lesson.title,
       })),
   };
 }
 
 /** Prefixes a value with its parameter's label, unless it's an acronym: `CP` is clear by itself, but `5 s` isn't. */
-function named(parameter: string, value: string): string {
+function qualifiedLabel(parameter: string, value: string): string {
   return /^[A-Z]{2}/.test(value) ? value : `${parameter}: ${value}`;
 }

@@ -3,17 +3,17 @@ import { makeWell } from "../../store/scripts.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
-import { levels } from "./levels.ts";
+import { chaosLevels } from "./levels.ts";
 import styles from "./Controls.module.css";
 
 /** The chaos mode selector and the "Clear all faults" button. */
-export function Chaos({ onDone }: { readonly onDone: () => void }) {
+export function ChaosMode({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
-  const faults = usePage((page) => page.chaosLevel);
-  const ill = useRun((run) => makeWell(run) !== null);
-  const mend = (): void => {
+  const chaosLevel = usePage((page) => page.chaosLevel);
+  const hasFaults = useRun((run) => makeWell(run) !== null);
+  const clearFaults = (): void => {
     const lines = makeWell(lab.live.getState());
-    if (faults > 0) void lab.interventions.setChaosLevel(0);
+    if (chaosLevel > 0) void lab.interventions.setChaosLevel(0);
     if (lines === null) lab.notifications.toast("No active faults");
     else void lab.interventions.tryTo(lines);
     onDone();
@@ -24,10 +24,10 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
       <Segmented
         wide
         name="Chaos mode"
-        choices={levels().map(({ level, label }) => ({ value: String(level), label }))}
-        value={String(faults)}
+        choices={chaosLevels().map(({ level, label }) => ({ value: String(level), label }))}
+        value={String(chaosLevel)}
         onChange={(value) => {
-          const found = levels().find(({ level }) => String(level) === value);
+          const found = chaosLevels().find(({ level }) => String(level) === value);
           if (found) void lab.interventions.setChaosLevel(found.level);
         }}
       />
@@ -35,7 +35,7 @@ export function Chaos({ onDone }: { readonly onDone: () => void }) {
         Injects random crashes, cuts, message loss, and pauses while the simulation runs, within
         this lesson’s fault model.
       </p>
-      <Button disabled={!ill && faults === 0} onClick={mend}>
+      <Button disabled={!hasFaults && chaosLevel === 0} onClick={clearFaults}>
         <HeartPulse aria-hidden="true" />
         Clear all faults
       </Button>

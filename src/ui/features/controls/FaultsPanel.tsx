@@ -4,10 +4,10 @@ import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Switch } from "../../components/Switch.tsx";
-import { Chaos } from "./Chaos.tsx";
+import { ChaosMode } from "./Chaos.tsx";
 import { OverTcp } from "./OverTcp.tsx";
 import { Presets } from "./Presets.tsx";
-import { Splits } from "./Splits.tsx";
+import { PartitionPresets } from "./Splits.tsx";
 import styles from "./Controls.module.css";
 
 /** Every way to inject faults other than a click on the canvas. @param onDone called after a fault was injected. */
@@ -15,8 +15,8 @@ export function FaultsPanel({ onDone = () => undefined }: { readonly onDone?: ()
   return (
     <ScrollRegion label="Inject faults" className={`${styles.panel} ${styles.roomy}`}>
       <Presets onDone={onDone} />
-      <Splits onDone={onDone} />
-      <Chaos onDone={onDone} />
+      <PartitionPresets onDone={onDone} />
+      <ChaosMode onDone={onDone} />
       <CanvasOptions onDone={onDone} />
     </ScrollRegion>
   );

@@ -66,20 +66,20 @@ function ParameterControl({
     </label>
   );
   const control = parameter.atStart ? (
-    <span className={styles.anew}>
+    <span className={styles.restarts}>
       {choose}
       <RotateCcw role="img" aria-label="Starts a new run" />
     </span>
   ) : (
     choose
   );
-  const anew = parameter.atStart && "Changing it starts a new run with the same seed.";
+  const restartNote = parameter.atStart && "Changing it starts a new run with the same seed.";
   if (roomy) {
     return (
       <div className={styles.setting}>
         {control}
         <p className={styles.help}>
-          {help} {anew}
+          {help} {restartNote}
         </p>
       </div>
     );
@@ -94,7 +94,7 @@ function ParameterControl({
               {choice.label}: {choice.help}
             </p>
           )}
-          {anew && <p>{anew}</p>}
+          {restartNote && <p>{restartNote}</p>}
         </>
       }
     >

@@ -8,7 +8,7 @@ type Preset = Manifest["presets"][number];
 /** Lists the lesson's fault presets, which act on the current state, and its scenarios, which start a new run. */
 export function Presets({ onDone }: { readonly onDone: () => void }) {
   const presets = usePage((page) => page.manifest?.presets) ?? [];
-  const setUps = presets.filter((preset) => preset.opens);
+  const scenarios = presets.filter((preset) => preset.opens);
   const faultPresets = presets.filter((preset) => !preset.opens);
   return (
     <>
@@ -18,10 +18,10 @@ export function Presets({ onDone }: { readonly onDone: () => void }) {
           <List presets={faultPresets} onDone={onDone} />
         </section>
       )}
-      {setUps.length > 0 && (
+      {scenarios.length > 0 && (
         <section aria-label="Scenarios" className={styles.part}>
           <h2>Scenarios (restarts the simulation)</h2>
-          <List presets={setUps} onDone={onDone} />
+          <List presets={scenarios} onDone={onDone} />
         </section>
       )}
     </>

@@ -32,7 +32,7 @@ export function RuleList() {
           <p>{rule[wording]}</p>
           <p className={styles.source}>{rule.source}</p>
           {rule.realWorld !== undefined && (
-            <p className={styles.known}>
+            <p className={styles.realWorld}>
               <strong>In the real world</strong> {rule.realWorld}
             </p>
           )}

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Controls.module.css";
 
 /** Lists the partition presets, centered on the selected node or else on the leader. */
-export function Splits({ onDone }: { readonly onDone: () => void }) {
+export function PartitionPresets({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const run = usePage((page) => page.shown);

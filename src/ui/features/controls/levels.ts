@@ -1,7 +1,7 @@
 import type { Page } from "../../store/page.ts";
 
 /** Returns the levels of chaos mode, with their labels. */
-export const levels = (): readonly {
+export const chaosLevels = (): readonly {
   readonly level: Page["chaosLevel"];
   readonly label: string;
 }[] => [

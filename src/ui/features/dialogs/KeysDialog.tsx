@@ -69,25 +69,25 @@ const SCENE_KEYS: Keys = [
 /** Lists the keyboard shortcuts, including those of the lesson's presets. */
 export function KeysDialog() {
   const lab = useLab();
-  const taught = usePage((page) => page.place.type === "scenes");
+  const inLesson = usePage((page) => page.place.type === "scenes");
   const presets = usePage((page) => page.manifest?.presets) ?? [];
-  const own = presets.flatMap(({ key, label }) =>
+  const presetKeys = presets.flatMap(({ key, label }) =>
     key === undefined ? [] : [[key.toUpperCase(), label] as const],
   );
   return (
     <Dialog title="Keyboard shortcuts" onClose={() => lab.overlays.setOverlay(null)}>
       {/* The list can be taller than the window, so the arrow keys must be able to scroll it. */}
       <ScrollRegion label="All shortcuts" className={styles.scroll}>
-        {!taught && <AnnouncementRate />}
+        {!inLesson && <AnnouncementRate />}
         <dl className={styles.keys}>
-          {(taught ? SCENE_KEYS : [...KEYS, ...own]).map(([keys, does]) => (
+          {(inLesson ? SCENE_KEYS : [...KEYS, ...presetKeys]).map(([keys, description]) => (
             <div key={keys}>
               <dt>
                 {keys.split(/\s+/).map((key) => (
                   <kbd key={key}>{key}</kbd>
                 ))}
               </dt>
-              <dd>{does}</dd>
+              <dd>{description}</dd>
             </div>
           ))}
         </dl>

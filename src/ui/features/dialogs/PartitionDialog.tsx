@@ -15,28 +15,28 @@ import styles from "./Dialogs.module.css";
 type Side = string;
 
 const LETTERS: readonly Side[] = ["A", "B", "C", "D", "E", "F", "G", "H"];
-const EVERY: Side = "all";
+const ALL_GROUPS: Side = "all";
 
 /** Creates a partition without drawing on the canvas. The user picks a preset or assigns each node to a group. */
 export function PartitionDialog() {
   const lab = useLab();
-  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
   // By default, split the nodes into the left and right halves of the canvas.
   const [sides, setSides] = useState<Readonly<Record<string, Side>>>(() =>
-    Object.fromEntries(cards.map(({ id, place }) => [id, place.x < 0.5 ? "A" : "B"])),
+    Object.fromEntries(nodeInfos.map(({ id, place }) => [id, place.x < 0.5 ? "A" : "B"])),
   );
   const [count, setCount] = useState(2);
   const letters = LETTERS.slice(0, count);
-  const most = Math.min(LETTERS.length, cards.length);
+  const maxGroups = Math.min(LETTERS.length, nodeInfos.length);
   const on = (side: Side): readonly string[] =>
-    cards.map((card) => card.id).filter((id) => sides[id] === side);
+    nodeInfos.map((node) => node.id).filter((id) => sides[id] === side);
   const overTcp = usePage((page) => page.overTcp);
-  const parted = partitionLine(letters.map(on));
-  const line = parted === null ? null : overTcpIf(overTcp, parted);
+  const partition = partitionLine(letters.map(on));
+  const line = partition === null ? null : overTcpIf(overTcp, partition);
   const choices = [
     ...letters.map((letter) => ({ value: letter, label: `Group ${letter}` })),
-    { value: EVERY, label: "Connected to all" },
+    { value: ALL_GROUPS, label: "Connected to all" },
   ];
   const close = (): void => lab.overlays.setOverlay(null);
   return (
@@ -52,24 +52,24 @@ export function PartitionDialog() {
         }}
       >
         <OverTcp />
-        <ReadyMade onDone={close} />
+        <PresetPicker onDone={close} />
         <h3>Or assign nodes to groups</h3>
         <div className={styles.sides}>
-          {fewOf(cards, 20, null).map(({ id }) => (
+          {fewOf(nodeInfos, 20, null).map(({ id }) => (
             <div key={id}>
               <strong>{id}</strong>
               <span>{nodes.get(id)?.view.role ?? ""}</span>
               <Segmented
                 name={`Group for ${id}`}
                 choices={choices}
-                value={sides[id] ?? EVERY}
+                value={sides[id] ?? ALL_GROUPS}
                 onChange={(side) => setSides({ ...sides, [id]: side })}
               />
             </div>
           ))}
         </div>
-        <OfCrowd shown={fewOf(cards, 20, null).length} all={cards.length} />
-        {count < most && (
+        <OfCrowd shown={fewOf(nodeInfos, 20, null).length} all={nodeInfos.length} />
+        {count < maxGroups && (
           <Button small onClick={() => setCount(count + 1)}>
             Add group
           </Button>
@@ -93,18 +93,18 @@ export function PartitionDialog() {
 }
 
 /** Lists the partition presets for the nodes that the user picks. */
-function ReadyMade({ onDone }: { readonly onDone: () => void }) {
+function PresetPicker({ onDone }: { readonly onDone: () => void }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const run = usePage((page) => page.shown);
   const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
-  const ids = manifest?.nodes.map((card) => card.id) ?? [];
+  const ids = manifest?.nodes.map((node) => node.id) ?? [];
   const [center, setCenter] = useState(chosen ?? leaderOf(run) ?? ids[0] ?? "");
   const [other, setOther] = useState<string | null>(null);
   if (!manifest) return null;
   const splits = splitsOf(manifest, run, center, other);
   return (
-    <section aria-label="Partition presets" className={styles.ready}>
+    <section aria-label="Partition presets" className={styles.presets}>
       <h3>Partition presets</h3>
       <div className={styles.about}>
         <label>

@@ -69,7 +69,7 @@ export function ShareDialog() {
             </Button>
           </div>
         )}
-        <p role="status" className={styles.told} data-done={status === LINK_COPIED}>
+        <p role="status" className={styles.status} data-done={status === LINK_COPIED}>
           {status === LINK_COPIED && <Check aria-hidden="true" />}
           {status}
         </p>

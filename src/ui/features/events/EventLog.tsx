@@ -7,10 +7,10 @@ import { Switch } from "../../components/Switch.tsx";
 import { CauseChain } from "./CauseChain.tsx";
 import { EventRow } from "./EventRow.tsx";
 import styles from "./Events.module.css";
-import { Filtered, isNarrow, NO_FILTER, passes } from "./filter.ts";
+import { FilterCache, isFiltering, NO_FILTER, matchesFilter } from "./filter.ts";
 import { FilterBar } from "./FilterBar.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
-import { inSight, offsetOf, totalOf, type Layout } from "./window.ts";
+import { visibleRange, rowOffset, totalHeight, type Layout } from "./window.ts";
 
 /** Row heights in pixels. In a log narrower than `NARROW`, each row has two lines of text. */
 const ROW = 30;
@@ -56,25 +56,25 @@ export function EventLog() {
   const [details, setDetails] = useState(chosen?.weight === "detail");
   const shownWhy = why === null ? null : rows.find(why);
   const [filter, setFilter] = useState(NO_FILTER);
-  const [filtered] = useState(() => new Filtered());
+  const [filtered] = useState(() => new FilterCache());
   // Filters also search the low-level events.
-  const every = details || isNarrow(filter) || shownWhy?.weight === "detail";
-  const list = filtered.of(every ? rows.all : rows.notable, filter);
+  const showsAll = details || isFiltering(filter) || shownWhy?.weight === "detail";
+  const list = filtered.of(showsAll ? rows.all : rows.notable, filter);
   const whyAt = shownWhy ? firstFrom(list, shownWhy.id) : -1;
   const openAt = whyAt >= 0 && list[whyAt] === shownWhy ? whyAt : -1;
   // Clear the filter if it would hide the event that the user clicked "Why?" on.
   useEffect(() => {
-    if (shownWhy && !passes(filter)(shownWhy)) setFilter(NO_FILTER);
+    if (shownWhy && !matchesFilter(filter)(shownWhy)) setFilter(NO_FILTER);
     // oxlint-disable-next-line react/exhaustive-deps
   }, [why]);
 
   const scroller = useRef<HTMLDivElement>(null);
-  const unfolded = useRef<HTMLDivElement>(null);
+  const expanded = useRef<HTMLDivElement>(null);
   const [view, setView] = useState({ top: 0, height: 400, width: 1_000 });
   const rowHeight = view.width < NARROW ? TALL_ROW : ROW;
   const [extra, setExtra] = useState(160);
   const layout: Layout = { count: list.length, row: rowHeight, open: openAt, extra };
-  const [first, last] = inSight(layout, view.top, view.height);
+  const [first, last] = visibleRange(layout, view.top, view.height);
 
   useLayoutEffect(() => {
     const element = scroller.current;
@@ -90,7 +90,7 @@ export function EventLog() {
     return () => measure.disconnect();
   }, []);
   useLayoutEffect(() => {
-    const height = unfolded.current?.offsetHeight;
+    const height = expanded.current?.offsetHeight;
     if (height !== undefined && height !== extra) setExtra(height);
   }, [extra, openAt, revision]);
   // Scroll to the row whose causal chain was just opened.
@@ -105,7 +105,7 @@ export function EventLog() {
   useEffect(() => {
     const element = scroller.current;
     if (!follow || !element) return;
-    const playhead = offsetOf(layout, firstFrom(list, now + 1));
+    const playhead = rowOffset(layout, firstFrom(list, now + 1));
     const low = element.scrollTop;
     if (playhead > low + element.clientHeight || playhead < low + rowHeight) {
       element.scrollTo({
@@ -119,7 +119,7 @@ export function EventLog() {
     const element = scroller.current;
     const at = chosen ? firstFrom(list, chosen.id) : -1;
     if (!element || at < 0 || list[at] !== chosen || why === selected) return;
-    const top = offsetOf(layout, at);
+    const top = rowOffset(layout, at);
     const low = element.scrollTop;
     if (top >= low && top + rowHeight <= low + element.clientHeight) return;
     setFollow(false);
@@ -154,7 +154,7 @@ export function EventLog() {
       >
         {list.length === 0 && (
           <p className={styles.none}>
-            {isNarrow(filter) && rows.all.length > 0
+            {isFiltering(filter) && rows.all.length > 0
               ? "No events match. Try a shorter search or clear the filters."
               : rows.all.length === 0
                 ? "Nothing has happened yet. Press Space to start."
@@ -163,11 +163,11 @@ export function EventLog() {
         )}
         <ol
           aria-label="Events"
-          style={{ height: totalOf(layout) + rowHeight }}
+          style={{ height: totalHeight(layout) + rowHeight }}
           className={styles.rows}
         >
           {list.slice(first, last).map((row, at) => (
-            <li key={row.id} style={{ top: offsetOf(layout, first + at) }}>
+            <li key={row.id} style={{ top: rowOffset(layout, first + at) }}>
               <EventRow
                 row={row}
                 height={rowHeight}
@@ -178,7 +178,7 @@ export function EventLog() {
                 onWhy={() => lab.page.setState({ why: row.id === why ? null : row.id })}
               />
               {first + at === openAt && (
-                <div ref={unfolded} className={styles.unfolded}>
+                <div ref={expanded} className={styles.expanded}>
                   <CauseChain event={row.id} />
                 </div>
               )}

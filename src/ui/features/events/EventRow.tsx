@@ -44,7 +44,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         <span className={styles.mark}>
           {row.tone && <Mark tone={row.tone} glyph={row.glyph} />}
         </span>
-        <span className={styles.sentence}>{row[wording] || row.label}</span>
+        <span className={styles.description}>{row[wording] || row.label}</span>
       </button>
       <button
         type="button"

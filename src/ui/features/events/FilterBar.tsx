@@ -1,7 +1,7 @@
 import { Search } from "lucide-react";
 import { usePage } from "../../components/lab-context.ts";
 import styles from "./Events.module.css";
-import { SORTS, type Filter, type Sort } from "./filter.ts";
+import { CATEGORIES, type Filter, type Category } from "./filter.ts";
 
 interface FilterBarProps {
   readonly filter: Filter;
@@ -25,10 +25,10 @@ export function FilterBar({ filter, onChange }: FilterBarProps) {
       </label>
       <select
         aria-label="Event type"
-        value={filter.sort}
-        onChange={(event) => onChange({ ...filter, sort: event.target.value as Sort })}
+        value={filter.category}
+        onChange={(event) => onChange({ ...filter, category: event.target.value as Category })}
       >
-        {SORTS.map(({ id, label }) => (
+        {CATEGORIES.map(({ id, label }) => (
           <option key={id} value={id}>
             {label}
           </option>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import { Filtered, NO_FILTER, passes, type Filter } from "./filter.ts";
+import { FilterCache, NO_FILTER, matchesFilter, type Filter } from "./filter.ts";
 
 let ids = 0;
 function row(changes: Partial<TraceRow>): TraceRow {
@@ -20,7 +20,7 @@ function row(changes: Partial<TraceRow>): TraceRow {
   };
 }
 
-const only = (changes: Partial<Filter>) => passes({ ...NO_FILTER, ...changes });
+const only = (changes: Partial<Filter>) => matchesFilter({ ...NO_FILTER, ...changes });
 
 describe("the event log filter", () => {
   test("matches words in any field, and message IDs exactly", () => {
@@ -34,22 +34,22 @@ describe("the event log filter", () => {
   test("matches a node as sender or receiver, and an event type", () => {
     expect(only({ node: "n2" })(row({}))).toBe(true);
     expect(only({ node: "n3" })(row({}))).toBe(false);
-    expect(only({ sort: "messages" })(row({ type: "drop" }))).toBe(true);
-    expect(only({ sort: "clients" })(row({ type: "drop" }))).toBe(false);
+    expect(only({ category: "messages" })(row({ type: "drop" }))).toBe(true);
+    expect(only({ category: "clients" })(row({ type: "drop" }))).toBe(false);
   });
 
   test("cached results stay correct when the list grows or forks, or the filter changes", () => {
-    const filtered = new Filtered();
+    const filtered = new FilterCache();
     const list = [row({}), row({ type: "timer" }), row({})];
-    const messages: Filter = { ...NO_FILTER, sort: "messages" };
-    const fresh = (filter: Filter) => list.filter(passes(filter));
+    const messages: Filter = { ...NO_FILTER, category: "messages" };
+    const fresh = (filter: Filter) => list.filter(matchesFilter(filter));
     expect(filtered.of(list, messages)).toEqual(fresh(messages));
     list.push(row({}), row({ type: "stateName" }));
     expect(filtered.of(list, messages)).toEqual(fresh(messages));
     list.length = 2;
     list.push(row({ type: "deliver" }), row({ type: "timer" }), row({}));
     expect(filtered.of(list, messages)).toEqual(fresh(messages));
-    const timers: Filter = { ...NO_FILTER, sort: "timers" };
+    const timers: Filter = { ...NO_FILTER, category: "timers" };
     expect(filtered.of(list, timers)).toEqual(fresh(timers));
     expect(filtered.of(list, NO_FILTER)).toBe(list);
   });

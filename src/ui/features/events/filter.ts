@@ -1,7 +1,7 @@
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 
 /** The event categories that the log can be filtered by. */
-export const SORTS = [
+export const CATEGORIES = [
   { id: "all", label: "All", kinds: null },
   {
     id: "messages",
@@ -23,7 +23,7 @@ export const SORTS = [
   readonly kinds: readonly TraceRow["type"][] | null;
 }[];
 
-export type Sort = (typeof SORTS)[number]["id"];
+export type Category = (typeof CATEGORIES)[number]["id"];
 
 /** The event log's filter settings. */
 export interface Filter {
@@ -31,19 +31,19 @@ export interface Filter {
   readonly text: string;
   /** Matches events whose node or peer is this node. Null matches all nodes. */
   readonly node: string | null;
-  readonly sort: Sort;
+  readonly category: Category;
 }
 
-export const NO_FILTER: Filter = { text: "", node: null, sort: "all" };
+export const NO_FILTER: Filter = { text: "", node: null, category: "all" };
 
-export function isNarrow(filter: Filter): boolean {
-  return filter.text.trim() !== "" || filter.node !== null || filter.sort !== "all";
+export function isFiltering(filter: Filter): boolean {
+  return filter.text.trim() !== "" || filter.node !== null || filter.category !== "all";
 }
 
 /** Returns a predicate that tests whether a row matches the filter. */
-export function passes(filter: Filter): (row: TraceRow) => boolean {
+export function matchesFilter(filter: Filter): (row: TraceRow) => boolean {
   const kinds: readonly TraceRow["type"][] | null =
-    SORTS.find((sort) => sort.id === filter.sort)?.kinds ?? null;
+    CATEGORIES.find((category) => category.id === filter.category)?.kinds ?? null;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   const { node } = filter;
   return (row) => {
@@ -61,7 +61,7 @@ export function passes(filter: Filter): (row: TraceRow) => boolean {
 /**
  * Caches the rows that match a filter. If the list has only grown since the last call, only the new rows are tested.
  */
-export class Filtered {
+export class FilterCache {
   private filter: Filter = NO_FILTER;
   private list: readonly TraceRow[] = [];
   private seen = 0;
@@ -69,7 +69,7 @@ export class Filtered {
   private found: TraceRow[] = [];
 
   of(list: readonly TraceRow[], filter: Filter): readonly TraceRow[] {
-    if (!isNarrow(filter)) return list;
+    if (!isFiltering(filter)) return list;
     const grown =
       this.list === list &&
       this.filter === filter &&
@@ -79,7 +79,7 @@ export class Filtered {
       this.found = [];
       this.seen = 0;
     }
-    const pass = passes(filter);
+    const pass = matchesFilter(filter);
     const more: TraceRow[] = [];
     for (let i = this.seen; i < list.length; i++) if (pass(list[i]!)) more.push(list[i]!);
     if (more.length > 0) this.found = [...this.found, ...more];

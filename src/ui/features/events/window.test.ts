@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { inSight, offsetOf, totalOf } from "./window.ts";
+import { visibleRange, rowOffset, totalHeight } from "./window.ts";
 
 describe("list virtualization", () => {
   test("renders every visible row, for any expanded row and scroll position", () => {
@@ -13,14 +13,14 @@ describe("list virtualization", () => {
           extra: fc.integer({ min: 0, max: 3_000 }),
         }),
         fc.double({ min: 0, max: 1, noNaN: true }),
-        (drawn, share) => {
+        (drawn, fraction) => {
           const layout = { ...drawn, open: Math.min(drawn.open, drawn.count - 1) };
-          const top = Math.max(0, totalOf(layout) - 300) * share;
-          const [first, last] = inSight(layout, top, 300);
+          const top = Math.max(0, totalHeight(layout) - 300) * fraction;
+          const [first, last] = visibleRange(layout, top, 300);
           const missed = Array.from({ length: layout.count }, (_, at) => at).filter(
             (at) =>
-              offsetOf(layout, at + 1) > top &&
-              offsetOf(layout, at) < top + 300 &&
+              rowOffset(layout, at + 1) > top &&
+              rowOffset(layout, at) < top + 300 &&
               (at < first || at >= last),
           );
           expect(missed).toEqual([]);

@@ -7,16 +7,20 @@ export interface Layout {
   readonly extra: number;
 }
 
-export function offsetOf(layout: Layout, at: number): number {
+export function rowOffset(layout: Layout, at: number): number {
   return at * layout.row + (layout.open >= 0 && at > layout.open ? layout.extra : 0);
 }
 
-export function totalOf(layout: Layout): number {
-  return offsetOf(layout, layout.count);
+export function totalHeight(layout: Layout): number {
+  return rowOffset(layout, layout.count);
 }
 
 /** Returns the half-open range of rows to render: the visible rows plus a few on each side. */
-export function inSight(layout: Layout, top: number, height: number): readonly [number, number] {
+export function visibleRange(
+  layout: Layout,
+  top: number,
+  height: number,
+): readonly [number, number] {
   const at = (y: number): number => {
     const plain = Math.floor(y / layout.row);
     if (layout.open < 0 || plain <= layout.open) return plain;

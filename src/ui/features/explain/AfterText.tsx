@@ -16,7 +16,7 @@ export function AfterText({ lesson }: { readonly lesson: string }) {
   return (
     <nav aria-label="What’s next" className={styles.after}>
       <h2>What’s next?</h2>
-      <div className={styles.acts}>
+      <div className={styles.actions}>
         <Button onClick={() => lab.panels.openPanel("challenges")}>Break it</Button>
       </div>
       {next && (

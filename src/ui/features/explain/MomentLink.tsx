@@ -3,16 +3,16 @@ import { linkToMoment } from "../../store/deep-link.ts";
 import type { Page } from "../../store/page.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 
-interface MomentLinkProps {
+interface DeepLinkProps {
   /** The deep link as written in the article, such as `seed 1; at 5s crash n3; until 9s`. */
-  readonly moment: string;
+  readonly target: string;
   /** Whether the run plays from the start instead of opening paused at the linked time. */
   readonly plays?: boolean;
   readonly children?: ReactNode;
 }
 
 /** Links to a run at a specific time. It's an ordinary link, so the user can copy it or open it in a new tab. */
-export function MomentLink({ moment, plays = false, children }: MomentLinkProps) {
+export function DeepLink({ target, plays = false, children }: DeepLinkProps) {
   const lab = useLab();
   const lesson = usePage(lessonAt) ?? "";
   const presets = usePage((page) =>
@@ -21,16 +21,16 @@ export function MomentLink({ moment, plays = false, children }: MomentLinkProps)
   const [href, setHref] = useState<string | null>(null);
   useEffect(() => {
     if (presets === null) return;
-    let gone = false;
-    linkToMoment(lesson, moment, presets).then(
-      (link) => !gone && setHref(link),
+    let canceled = false;
+    linkToMoment(lesson, target, presets).then(
+      (link) => !canceled && setHref(link),
       (error: unknown) =>
         lab.notifications.toast(error instanceof Error ? error.message : String(error), "wrong"),
     );
     return () => {
-      gone = true;
+      canceled = true;
     };
-  }, [lab, lesson, moment, presets]);
+  }, [lab, lesson, target, presets]);
   return href === null ? (
     <span>{children}</span>
   ) : (
@@ -38,21 +38,21 @@ export function MomentLink({ moment, plays = false, children }: MomentLinkProps)
   );
 }
 
-interface RecordedRunProps {
+interface CounterexampleLinkProps {
   readonly rule: string;
   readonly children?: ReactNode;
 }
 
 /** Links to the stored counterexample in which turning off `rule` violates an invariant. */
-export function RecordedRun({ rule, children }: RecordedRunProps) {
+export function CounterexampleLink({ rule, children }: CounterexampleLinkProps) {
   const record = usePage((page) =>
     page.manifest?.records.find((candidate) => candidate.rule === rule),
   );
   if (!record) return <span>{children}</span>;
   return (
-    <MomentLink moment={[...record.opens, ...record.actions].join("; ")} plays>
+    <DeepLink target={[...record.opens, ...record.actions].join("; ")} plays>
       {children}
-    </MomentLink>
+    </DeepLink>
   );
 }
 

@@ -6,8 +6,8 @@ import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./TermLink.module.css";
 
 /** How long the mouse must hover before the popover opens, and be away before it closes, in ms. */
-const REST = 120;
-const LEAVE = 180;
+const OPEN_DELAY = 120;
+const CLOSE_DELAY = 180;
 
 const FAILED = "The glossary couldn’t be loaded. Check your connection and reload the page.";
 const UNKNOWN = "This term isn’t in the glossary.";
@@ -38,18 +38,18 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
 
   useEffect(() => {
     if (!open || term !== null) return;
-    let gone = false;
+    let canceled = false;
     void glossary().then(
       (words) => {
-        if (gone) return;
+        if (canceled) return;
         const found = words.find(id);
         setTerm(found);
         setProblem(found ? null : UNKNOWN);
       },
-      () => !gone && setProblem(FAILED),
+      () => !canceled && setProblem(FAILED),
     );
     return () => {
-      gone = true;
+      canceled = true;
     };
   }, [open, term, id]);
 
@@ -88,9 +88,10 @@ export function TermLink({ id, children }: { readonly id: string; readonly child
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
     <span
       className={styles.around}
-      onPointerEnter={(event) => event.pointerType === "mouse" && soon(true, REST)}
+      onPointerEnter={(event) => event.pointerType === "mouse" && soon(true, OPEN_DELAY)}
       onPointerLeave={(event) => {
-        if (event.pointerType === "mouse" && leaves(document.activeElement)) soon(false, LEAVE);
+        if (event.pointerType === "mouse" && leaves(document.activeElement))
+          soon(false, CLOSE_DELAY);
       }}
       onKeyDown={(event) => {
         // The lesson must not move on while the user is in a definition.

@@ -2,7 +2,7 @@ import type { AnchorHTMLAttributes, ElementType, ReactNode, TableHTMLAttributes 
 import { linkToScene } from "../../store/routes.ts";
 import { usePage } from "../../components/lab-context.ts";
 import styles from "./Explain.module.css";
-import { lessonAt, MomentLink, RecordedRun } from "./MomentLink.tsx";
+import { lessonAt, DeepLink, CounterexampleLink } from "./MomentLink.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { TermLink } from "./TermLink.tsx";
 
@@ -14,10 +14,11 @@ function TextLink({ href = "", children, ...rest }: AnchorHTMLAttributes<HTMLAnc
   if (href.startsWith("term:")) {
     return <TermLink id={decode(href.slice("term:".length))}>{children}</TermLink>;
   }
-  const [, way, moment = ""] = /^(scene|open|without):(.*)$/s.exec(href) ?? [];
-  if (way === "scene") return <SceneLink at={moment}>{children}</SceneLink>;
-  if (way === "open") return <MomentLink moment={decode(moment)}>{children}</MomentLink>;
-  if (way === "without") return <RecordedRun rule={moment}>{children}</RecordedRun>;
+  const [, scheme, target = ""] = /^(scene|open|without):(.*)$/s.exec(href) ?? [];
+  if (scheme === "scene") return <SceneLink at={target}>{children}</SceneLink>;
+  if (scheme === "open") return <DeepLink target={decode(target)}>{children}</DeepLink>;
+  if (scheme === "without")
+    return <CounterexampleLink rule={target}>{children}</CounterexampleLink>;
   const outside = /^https?:/.test(href);
   return (
     <a href={href} {...rest} {...(outside ? { target: "_blank", rel: "noreferrer" } : {})}>

@@ -20,17 +20,17 @@ export function ExportMenu() {
     >
       {(close) => (
         <ul className={styles.exports}>
-          {EXPORTS.map((item) => (
-            <li key={item.id}>
+          {EXPORTS.map((format) => (
+            <li key={format.id}>
               <button
                 type="button"
                 onClick={() => {
                   close();
-                  exportNow(lab, item);
+                  exportNow(lab, format);
                 }}
               >
-                <strong>{item.label}</strong>
-                <span>{item.help}</span>
+                <strong>{format.label}</strong>
+                <span>{format.help}</span>
               </button>
             </li>
           ))}

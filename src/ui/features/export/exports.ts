@@ -45,9 +45,9 @@ export const EXPORTS: readonly Export[] = [
 ];
 
 /** Runs an export and reports the result in a toast. */
-export function exportNow(lab: Lab, what: Export): void {
-  what.run(lab).then(
-    () => lab.notifications.toast(`${what.label} saved.`),
+export function exportNow(lab: Lab, format: Export): void {
+  format.run(lab).then(
+    () => lab.notifications.toast(`${format.label} saved.`),
     (error: unknown) =>
       lab.notifications.toast(error instanceof Error ? error.message : String(error), "wrong"),
   );
@@ -65,6 +65,6 @@ async function saveTrace(lab: Lab, as: TraceFormat, extension: string): Promise<
 }
 
 async function saveSlide(lab: Lab, format: "png" | "svg"): Promise<void> {
-  const { slideOf } = await import("./slide.tsx");
-  save(nameOf(lab, format), await slideOf(lab, format));
+  const { renderSlide } = await import("./slide.tsx");
+  save(nameOf(lab, format), await renderSlide(lab, format));
 }

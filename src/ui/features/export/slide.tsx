@@ -15,10 +15,10 @@ import { wordingFor } from "../../../worker/messages/level.ts";
  *
  * @throws Error with a user-facing message if there is no canvas
  */
-export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
+export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob> {
   const { picture } = lab;
   if (!picture) throw new Error("There’s no canvas to export.");
-  const stage = await picture.svg();
+  const canvasSvg = await picture.svg();
   const { clientWidth: width, clientHeight: height } = picture.canvas;
   const legend = lab.page.getState().manifest?.legend ?? [];
   // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
@@ -31,7 +31,7 @@ export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
     root.render(
       <>
         <p>
-          {captionNow(lab)
+          {currentCaption(lab)
             .split(" ")
             .map((word, i) => (
               <span key={i}>{word}</span>
@@ -49,10 +49,10 @@ export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
     ),
   );
   const size = `width="${width}" height="${sheet.offsetHeight}"`;
-  const ground = `<rect ${size} fill="${getComputedStyle(sheet).backgroundColor}"/>`;
+  const background = `<rect ${size} fill="${getComputedStyle(sheet).backgroundColor}"/>`;
   const below = [...sheet.querySelectorAll("span, svg")].map(asSvg).join("");
   const file = svgFile(
-    `<svg xmlns="${SVG}" ${size} viewBox="0 0 ${width} ${sheet.offsetHeight}">${ground}${stage}${below}</svg>`,
+    `<svg xmlns="${SVG}" ${size} viewBox="0 0 ${width} ${sheet.offsetHeight}">${background}${canvasSvg}${below}</svg>`,
   );
   root.unmount();
   sheet.remove();
@@ -61,7 +61,7 @@ export async function slideOf(lab: Lab, format: "svg" | "png"): Promise<Blob> {
 
 const SVG = "http://www.w3.org/2000/svg";
 
-function captionNow(lab: Lab): string {
+function currentCaption(lab: Lab): string {
   const { place, captions, level, card, manifest } = lab.page.getState();
   if (place.type === "scenes") return readingOf(lab).caption;
   const run = lab.live.getState();

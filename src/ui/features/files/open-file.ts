@@ -3,17 +3,17 @@ import type { Lab } from "../../store/lab.ts";
 import { asSentence } from "../../store/rejection.ts";
 
 /** The file types that the file picker offers by default. */
-const KINDS = ".netsplit,.txt,.jsonl,.json,.log,.md,.html,.eml,text/plain";
+const ACCEPTED_TYPES = ".netsplit,.txt,.jsonl,.json,.log,.md,.html,.eml,text/plain";
 
 /** Opens the run in a file. If the file doesn't contain one, keeps the current run and shows an error toast. */
 export async function openFile(lab: Lab, file: File): Promise<void> {
   try {
     const { script, note } = await scriptIn(file);
-    const refusal = await lab.opening.open({ script });
-    if (refusal === null) {
+    const rejection = await lab.opening.open({ script });
+    if (rejection === null) {
       lab.notifications.toast(`Opened ${file.name}.`);
       if (note !== null) lab.page.setState({ notice: note });
-    } else lab.notifications.toast(`Couldn’t open ${file.name}. ${asSentence(refusal)}`, "wrong");
+    } else lab.notifications.toast(`Couldn’t open ${file.name}. ${asSentence(rejection)}`, "wrong");
   } catch (error) {
     const why = error instanceof FileError ? error.message : "Couldn’t read this file.";
     lab.notifications.toast(why, "wrong");
@@ -24,7 +24,7 @@ export async function openFile(lab: Lab, file: File): Promise<void> {
 export function chooseFile(lab: Lab): void {
   const field = document.createElement("input");
   field.type = "file";
-  field.accept = KINDS;
+  field.accept = ACCEPTED_TYPES;
   // Keep the input in the document while the picker is open. A detached input can be garbage collected before the
   // user picks a file.
   field.hidden = true;

@@ -8,25 +8,25 @@ import { useWording } from "../../components/lab-context.ts";
 import styles from "./GlossaryView.module.css";
 
 /** The searchable glossary page. If the route names a term, the page scrolls to it. */
-export function GlossaryView({ term: asked }: { readonly term: string | null }) {
+export function GlossaryView({ term: requestedId }: { readonly term: string | null }) {
   const [words, setWords] = useState<Glossary | null>(null);
   const [failed, setFailed] = useState(false);
-  const [wanted, setWanted] = useState("");
+  const [query, setQuery] = useState("");
   useEffect(() => {
-    let gone = false;
+    let canceled = false;
     glossary().then(
-      (fetched) => !gone && setWords(fetched),
-      () => !gone && setFailed(true),
+      (fetched) => !canceled && setWords(fetched),
+      () => !canceled && setFailed(true),
     );
     return () => {
-      gone = true;
+      canceled = true;
     };
   }, []);
-  const named = asked === null ? null : (words?.find(asked) ?? null);
-  const searching = wanted.trim() !== "";
+  const named = requestedId === null ? null : (words?.find(requestedId) ?? null);
+  const searching = query.trim() !== "";
   const shown = useMemo(
-    () => (words && searching ? words.search(wanted) : []),
-    [words, searching, wanted],
+    () => (words && searching ? words.search(query) : []),
+    [words, searching, query],
   );
   return (
     <main className={styles.glossary}>
@@ -37,14 +37,14 @@ export function GlossaryView({ term: asked }: { readonly term: string | null }) 
           <input
             type="search"
             placeholder="Search the glossary"
-            value={wanted}
-            onChange={(event) => setWanted(event.target.value)}
+            value={query}
+            onChange={(event) => setQuery(event.target.value)}
           />
         </label>
         {failed && <p role="alert">Couldn’t load the glossary. Reload the page to try again.</p>}
-        {words && asked !== null && !named && !searching && (
+        {words && requestedId !== null && !named && !searching && (
           <p role="alert">
-            {`“${asked.slice(0, 60)}” isn’t in the glossary. All terms are listed below.`}
+            {`“${requestedId.slice(0, 60)}” isn’t in the glossary. All terms are listed below.`}
           </p>
         )}
         <p role="status" className={styles.small}>
@@ -113,10 +113,10 @@ function Entry({ term, words, named }: EntryProps) {
         {related.length > 0 && (
           <>
             See{" "}
-            {related.map((other, i) => (
-              <span key={other.id}>
+            {related.map((relatedTerm, i) => (
+              <span key={relatedTerm.id}>
                 {i > 0 && ", "}
-                <a href={linkToTerm(other.id)}>{other.term}</a>
+                <a href={linkToTerm(relatedTerm.id)}>{relatedTerm.term}</a>
               </span>
             ))}
             .{" "}

@@ -24,20 +24,20 @@ export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
         <section key={chapter.title}>
           <h3>{chapter.title}</h3>
           <ul>
-            {chapter.lessons.map((card) => (
-              <li key={card.id}>
+            {chapter.lessons.map((lesson) => (
+              <li key={lesson.id}>
                 <a
-                  href={linkTo(card.id, null)}
-                  aria-current={card.id === open ? "page" : undefined}
+                  href={linkTo(lesson.id, null)}
+                  aria-current={lesson.id === open ? "page" : undefined}
                   onClick={onChoose}
                 >
                   <strong>
-                    {card.title}
-                    {card.id === open && <Check aria-hidden="true" />}
+                    {lesson.title}
+                    {lesson.id === open && <Check aria-hidden="true" />}
                   </strong>
-                  <span>{card.summary}</span>
-                  {card.realWorld.length > 0 && (
-                    <small>{`Used in: ${card.realWorld.slice(0, 4).join(", ")}`}</small>
+                  <span>{lesson.summary}</span>
+                  {lesson.realWorld.length > 0 && (
+                    <small>{`Used in: ${lesson.realWorld.slice(0, 4).join(", ")}`}</small>
                   )}
                 </a>
               </li>

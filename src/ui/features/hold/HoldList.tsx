@@ -19,15 +19,15 @@ const MAX_ROWS = 100;
 export function HoldList() {
   const lab = useLab();
   const run = usePage((page) => page.shown);
-  const cards = usePage((page) => page.manifest?.nodes) ?? [];
-  const [about, setAbout] = useState<string | null>(null);
+  const nodes = usePage((page) => page.manifest?.nodes) ?? [];
+  const [nodeFilter, setNodeFilter] = useState<string | null>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   const list = useRef<HTMLOListElement>(null);
   /** The index of the focused row, used to restore the focus after that row is removed. */
   const focused = useRef<number | null>(null);
   const heading = useId();
 
-  const all = deliverablesOf(run, about);
+  const all = deliverablesOf(run, nodeFilter);
   const rows = all.slice(0, MAX_ROWS);
   const current = Math.max(
     0,
@@ -48,26 +48,26 @@ export function HoldList() {
 
   useEffect(() => {
     const element = list.current;
-    const came = ({ target }: FocusEvent): void => {
+    const onFocusIn = ({ target }: FocusEvent): void => {
       const row = target instanceof Element ? target.closest("li") : null;
       focused.current = row && element ? [...element.children].indexOf(row) : 0;
     };
     // Forget the row only if the focus moved outside the list. When a row is removed, there is no related target.
-    const went = ({ relatedTarget }: FocusEvent): void => {
+    const onFocusOut = ({ relatedTarget }: FocusEvent): void => {
       if (relatedTarget instanceof Node && !element?.contains(relatedTarget))
         focused.current = null;
     };
-    element?.addEventListener("focusin", came);
-    element?.addEventListener("focusout", went);
+    element?.addEventListener("focusin", onFocusIn);
+    element?.addEventListener("focusout", onFocusOut);
     return () => {
-      element?.removeEventListener("focusin", came);
-      element?.removeEventListener("focusout", went);
+      element?.removeEventListener("focusin", onFocusIn);
+      element?.removeEventListener("focusout", onFocusOut);
     };
   }, []);
 
-  const act = (row: Deliverable, does: "deliver" | "drop" | "duplicate"): void => {
-    if (row.type === "message") void lab.interventions.tryTo(`${does} m${row.packet.id}`);
-    else if (does === "deliver")
+  const act = (row: Deliverable, action: "deliver" | "drop" | "duplicate"): void => {
+    if (row.type === "message") void lab.interventions.tryTo(`${action} m${row.packet.id}`);
+    else if (action === "deliver")
       void lab.interventions.tryTo(`fire ${row.node} ${row.timer.label}`);
   };
   const key = (event: KeyboardEvent, row: Deliverable, at: number): void => {
@@ -87,11 +87,11 @@ export function HoldList() {
         <span className={styles.count}>{all.length}</span>
         <select
           aria-label="Filter by node"
-          value={about ?? ""}
-          onChange={(event) => setAbout(event.target.value === "" ? null : event.target.value)}
+          value={nodeFilter ?? ""}
+          onChange={(event) => setNodeFilter(event.target.value === "" ? null : event.target.value)}
         >
           <option value="">All nodes</option>
-          {cards.map(({ id }) => (
+          {nodes.map(({ id }) => (
             <option key={id}>{id}</option>
           ))}
         </select>
@@ -112,7 +112,7 @@ export function HoldList() {
             time={run.time}
             stop={at === current}
             onFocus={() => setChosen(row.key)}
-            onAct={(does) => act(row, does)}
+            onAct={(action) => act(row, action)}
             onKey={(event) => key(event, row, at)}
           />
         ))}
@@ -129,7 +129,7 @@ interface RowProps {
   /** Whether this row is the list's tab stop. */
   readonly stop: boolean;
   readonly onFocus: () => void;
-  readonly onAct: (does: "deliver" | "drop" | "duplicate") => void;
+  readonly onAct: (action: "deliver" | "drop" | "duplicate") => void;
   readonly onKey: (event: KeyboardEvent) => void;
 }
 

@@ -4,20 +4,20 @@ import { linkTo } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
 import {
   BOX,
-  buildingOn,
+  allDependents,
   conceptMap,
-  leadingTo,
+  allPrerequisites,
   neighbor,
   type Arrow,
   type Direction,
-  type Spot,
+  type LessonBox,
 } from "./concept-map.ts";
 import styles from "./ConceptMap.module.css";
 import { ProgressMark } from "./ProgressMark.tsx";
-import { markOf } from "./marks.ts";
+import { progressMark } from "./marks.ts";
 
 interface ConceptMapProps {
-  readonly cards: readonly LessonMeta[];
+  readonly lessons: readonly LessonMeta[];
   readonly done: readonly Done[];
   /** The ID of the recommended next lesson. */
   readonly next: string | null;
@@ -27,22 +27,29 @@ interface ConceptMapProps {
  * Draws the lessons and their prerequisites as a graph. The map is a single tab stop, and the arrow keys move between
  * lessons.
  */
-export function ConceptMap({ cards, done, next }: ConceptMapProps) {
-  const map = useMemo(() => conceptMap(cards), [cards]);
+export function ConceptMap({ lessons, done, next }: ConceptMapProps) {
+  const map = useMemo(() => conceptMap(lessons), [lessons]);
   const frame = useRef<HTMLElement>(null);
-  const [stop, setStop] = useState(next ?? cards[0]?.id ?? "");
-  const [lit, setLit] = useState<string | null>(null);
+  const [stop, setStop] = useState(next ?? lessons[0]?.id ?? "");
+  const [highlighted, setHighlighted] = useState<string | null>(null);
   const path = useMemo(
-    () => (lit === null ? null : new Set([lit, ...leadingTo(map, lit), ...buildingOn(map, lit)])),
-    [map, lit],
+    () =>
+      highlighted === null
+        ? null
+        : new Set([
+            highlighted,
+            ...allPrerequisites(map, highlighted),
+            ...allDependents(map, highlighted),
+          ]),
+    [map, highlighted],
   );
-  const walk = (event: KeyboardEvent, from: Spot): void => {
+  const moveFocus = (event: KeyboardEvent, from: LessonBox): void => {
     if (!event.key.startsWith("Arrow")) return;
-    const to = neighbor(map, from.card.id, event.key as Direction);
+    const to = neighbor(map, from.lesson.id, event.key as Direction);
     event.preventDefault();
     if (!to) return;
-    setStop(to.card.id);
-    frame.current?.querySelector<HTMLElement>(`[data-lesson="${to.card.id}"]`)?.focus();
+    setStop(to.lesson.id);
+    frame.current?.querySelector<HTMLElement>(`[data-lesson="${to.lesson.id}"]`)?.focus();
   };
   const dim = (id: string): boolean => path !== null && !path.has(id);
   return (
@@ -56,48 +63,48 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
         <svg width={map.width} height={map.height} aria-hidden="true">
           {map.arrows.map((arrow) => (
             <path
-              key={`${arrow.from.card.id} ${arrow.to.card.id}`}
+              key={`${arrow.from.lesson.id} ${arrow.to.lesson.id}`}
               d={curve(arrow)}
               data-lit={
-                path !== null && path.has(arrow.from.card.id) && path.has(arrow.to.card.id)
+                path !== null && path.has(arrow.from.lesson.id) && path.has(arrow.to.lesson.id)
                   ? "yes"
                   : undefined
               }
-              data-dim={dim(arrow.from.card.id) || dim(arrow.to.card.id) ? "yes" : undefined}
+              data-dim={dim(arrow.from.lesson.id) || dim(arrow.to.lesson.id) ? "yes" : undefined}
             />
           ))}
         </svg>
-        {map.spots.map((spot) => {
-          const { card, x, y } = spot;
-          const mark = markOf(done, card.id);
+        {map.boxes.map((box) => {
+          const { lesson, x, y } = box;
+          const mark = progressMark(done, lesson.id);
           return (
             <a
-              key={card.id}
-              href={linkTo(card.id, null)}
-              data-lesson={card.id}
-              data-next={card.id === next ? "yes" : undefined}
-              data-dim={dim(card.id) ? "yes" : undefined}
-              tabIndex={card.id === stop ? 0 : -1}
-              title={card.summary}
+              key={lesson.id}
+              href={linkTo(lesson.id, null)}
+              data-lesson={lesson.id}
+              data-next={lesson.id === next ? "yes" : undefined}
+              data-dim={dim(lesson.id) ? "yes" : undefined}
+              tabIndex={lesson.id === stop ? 0 : -1}
+              title={lesson.summary}
               aria-label={[
-                `${card.title}.`,
-                ...afterWhat(card, cards),
-                card.summary,
-                `${mark.says}.`,
+                `${lesson.title}.`,
+                ...describePrerequisites(lesson, lessons),
+                lesson.summary,
+                `${mark.label}.`,
               ].join(" ")}
-              className={styles.spot}
+              className={styles.box}
               style={{ left: x, top: y, width: BOX.width, height: BOX.height }}
-              onKeyDown={(event) => walk(event, spot)}
+              onKeyDown={(event) => moveFocus(event, box)}
               onFocus={() => {
-                setStop(card.id);
-                setLit(card.id);
+                setStop(lesson.id);
+                setHighlighted(lesson.id);
               }}
-              onBlur={() => setLit(null)}
-              onPointerEnter={() => setLit(card.id)}
-              onPointerLeave={() => setLit(null)}
+              onBlur={() => setHighlighted(null)}
+              onPointerEnter={() => setHighlighted(lesson.id)}
+              onPointerLeave={() => setHighlighted(null)}
             >
               <ProgressMark mark={mark} />
-              <span>{card.title}</span>
+              <span>{lesson.title}</span>
             </a>
           );
         })}
@@ -107,9 +114,12 @@ export function ConceptMap({ cards, done, next }: ConceptMapProps) {
 }
 
 /** Lists a lesson's prerequisites for screen readers, which can't see the arrows. */
-function afterWhat(card: LessonMeta, cards: readonly LessonMeta[]): readonly string[] {
-  const before = card.prerequisites.flatMap(
-    (id) => cards.find((candidate) => candidate.id === id) ?? [],
+function describePrerequisites(
+  lesson: LessonMeta,
+  lessons: readonly LessonMeta[],
+): readonly string[] {
+  const before = lesson.prerequisites.flatMap(
+    (id) => lessons.find((candidate) => candidate.id === id) ?? [],
   );
   return before.length === 0
     ? []

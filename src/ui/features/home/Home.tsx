@@ -16,10 +16,10 @@ import { ProgressTools } from "./ProgressTools.tsx";
 const VIEWS = ["list", "map", "paths"] as const;
 type View = (typeof VIEWS)[number];
 
-const CARDS = byChapter(lessons);
+const SORTED_LESSONS = byChapter(lessons);
 
 /** Common goals, each with the learning path that fits it. */
-const WANTS = [
+const GOALS = [
   { path: "exam", label: "pass an exam in three weeks" },
   { path: "interview", label: "prepare for an interview" },
   { path: "lecture", label: "give a lecture" },
@@ -55,9 +55,9 @@ export function Home({ cluster }: HomeProps) {
         </div>
       </section>
       <div className={styles.page}>
-        <p className={styles.wants}>
+        <p className={styles.goals}>
           I want to…
-          {WANTS.map(({ path, label }) => (
+          {GOALS.map(({ path, label }) => (
             <button
               key={path}
               type="button"
@@ -89,17 +89,17 @@ export function Home({ cluster }: HomeProps) {
           </div>
           {view === "map" && (
             <>
-              <ConceptMap cards={CARDS} done={done} next={next?.id ?? null} />
+              <ConceptMap lessons={SORTED_LESSONS} done={done} next={next?.id ?? null} />
               <p className={styles.small}>
                 Arrows point from each lesson to the lessons that build on it. Use the arrow keys to
                 move around the map, and press Enter to open a lesson.
               </p>
             </>
           )}
-          {view === "list" && <LessonList cards={CARDS} done={done} />}
-          {view === "paths" && <Paths cards={lessons} done={done} first={path} />}
+          {view === "list" && <LessonList lessons={SORTED_LESSONS} done={done} />}
+          {view === "paths" && <Paths lessons={lessons} done={done} first={path} />}
         </section>
-        <section aria-label="Tools" className={styles.beside}>
+        <section aria-label="Tools" className={styles.toolLinks}>
           <a href={linkTo(GLOSSARY, null)}>
             <strong>Glossary</strong>
             <span>Definitions of the terms used in the lessons, from simple to expert.</span>

@@ -6,12 +6,12 @@ import { termsOfLessons } from "../../../lessons/catalog/term-uses.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
 import styles from "./Home.module.css";
-import { found } from "./find-lessons.ts";
-import { markOf } from "./marks.ts";
+import { findLessons } from "./find-lessons.ts";
+import { progressMark } from "./marks.ts";
 import { ProgressMark } from "./ProgressMark.tsx";
 
 interface LessonListProps {
-  readonly cards: readonly LessonMeta[];
+  readonly lessons: readonly LessonMeta[];
   readonly done: readonly Done[];
 }
 
@@ -23,16 +23,16 @@ function Picture({ lesson }: { readonly lesson: string }) {
 }
 
 /** Lists the lessons by chapter. The search box matches each lesson's metadata and glossary terms. */
-export function LessonList({ cards, done }: LessonListProps) {
+export function LessonList({ lessons, done }: LessonListProps) {
   const [words, setWords] = useState("");
   const [terms, setTerms] = useState<Glossary | null>(null);
   useEffect(() => {
-    let gone = false;
+    let canceled = false;
     void glossary().then((known) => {
-      if (!gone) setTerms(known);
+      if (!canceled) setTerms(known);
     });
     return () => {
-      gone = true;
+      canceled = true;
     };
   }, []);
   const named = (id: string): readonly string[] =>
@@ -40,8 +40,8 @@ export function LessonList({ cards, done }: LessonListProps) {
       const known = terms?.find(term);
       return known ? [known.term, ...(known.also ?? [])] : [];
     });
-  const shown = found(cards, words, named);
-  const chapters = [...new Set(shown.map(({ card }) => card.chapter))];
+  const shown = findLessons(lessons, words, named);
+  const chapters = [...new Set(shown.map(({ lesson }) => lesson.chapter))];
   return (
     <>
       <label className={styles.search}>
@@ -55,39 +55,39 @@ export function LessonList({ cards, done }: LessonListProps) {
       </label>
       <p role="status" className={styles.small}>
         {words.trim() === ""
-          ? `${cards.length} lessons.`
+          ? `${lessons.length} lessons.`
           : shown.length === 0
             ? "No lessons match. Try another search or check the glossary."
-            : `${shown.length} of ${cards.length} lessons.`}
+            : `${shown.length} of ${lessons.length} lessons.`}
       </p>
       {chapters.map((chapter) => (
         <section key={chapter} className={styles.chapter}>
           <h3>{chapter}</h3>
           <ul>
             {shown
-              .filter(({ card }) => card.chapter === chapter)
-              .map(({ card, because }) => {
-                const mark = markOf(done, card.id);
+              .filter(({ lesson }) => lesson.chapter === chapter)
+              .map(({ lesson, matchedTerms }) => {
+                const mark = progressMark(done, lesson.id);
                 return (
-                  <li key={card.id} className={styles.lesson}>
-                    <a href={linkTo(card.id, null)} tabIndex={-1} aria-hidden="true">
-                      <Picture lesson={card.id} />
+                  <li key={lesson.id} className={styles.lesson}>
+                    <a href={linkTo(lesson.id, null)} tabIndex={-1} aria-hidden="true">
+                      <Picture lesson={lesson.id} />
                     </a>
                     <div>
                       <ProgressMark mark={mark} />
                       <h4>
-                        <a href={linkTo(card.id, null)}>{card.title}</a>
+                        <a href={linkTo(lesson.id, null)}>{lesson.title}</a>
                       </h4>
-                      <span className="hidden">, {mark.says}</span>
-                      <p>{card.summary}</p>
+                      <span className="hidden">, {mark.label}</span>
+                      <p>{lesson.summary}</p>
                       <small>
-                        {card.realWorld.length > 0 &&
-                          `${`Used in: ${card.realWorld.join(", ")}.`} `}
-                        {because.length > 0 && `${`Covers: ${because.join(", ")}.`} `}
+                        {lesson.realWorld.length > 0 &&
+                          `${`Used in: ${lesson.realWorld.join(", ")}.`} `}
+                        {matchedTerms.length > 0 && `${`Covers: ${matchedTerms.join(", ")}.`} `}
                         <span aria-hidden="true">
-                          {mark.type !== "new" && `${`Progress: ${mark.says}.`} `}
+                          {mark.type !== "new" && `${`Progress: ${mark.label}.`} `}
                         </span>
-                        <a href={linkToSheet(card.id)}>Teaching notes</a>
+                        <a href={linkToSheet(lesson.id)}>Teaching notes</a>
                       </small>
                     </div>
                   </li>

@@ -5,28 +5,28 @@ import { plural } from "../../../sim/text/plural.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import type { Done } from "../../store/progress.ts";
 import styles from "./Home.module.css";
-import { markOf } from "./marks.ts";
+import { progressMark } from "./marks.ts";
 import { ProgressMark } from "./ProgressMark.tsx";
 
 interface PathsProps {
-  readonly cards: readonly LessonMeta[];
+  readonly lessons: readonly LessonMeta[];
   readonly done: readonly Done[];
   /** The ID of the path to list first. */
   readonly first: string | null;
 }
 
 /** Lists the learning paths, which are sequences of lessons for a course, a lecture, or self-study. */
-export function Paths({ cards, done, first }: PathsProps) {
+export function Paths({ lessons, done, first }: PathsProps) {
   const [paths, setPaths] = useState<readonly WalkablePath[]>([]);
   useEffect(() => {
-    let gone = false;
-    void pathsOf(cards).then((fetched) => {
-      if (!gone) setPaths(fetched);
+    let canceled = false;
+    void pathsOf(lessons).then((fetched) => {
+      if (!canceled) setPaths(fetched);
     });
     return () => {
-      gone = true;
+      canceled = true;
     };
-  }, [cards]);
+  }, [lessons]);
   return (
     <div className={styles.paths}>
       {paths
@@ -42,18 +42,18 @@ export function Paths({ cards, done, first }: PathsProps) {
                   <strong>{step.title}</strong>
                   <p>{step.text}</p>
                   <ul>
-                    {step.lessons.map((card) => {
-                      const mark = markOf(done, card.id);
+                    {step.lessons.map((lesson) => {
+                      const mark = progressMark(done, lesson.id);
                       return (
-                        <li key={card.id}>
+                        <li key={lesson.id}>
                           <ProgressMark mark={mark} />
                           <span>
-                            <a href={linkTo(card.id, null)}>{card.title}</a>
-                            <span className="hidden">, {mark.says}</span>
+                            <a href={linkTo(lesson.id, null)}>{lesson.title}</a>
+                            <span className="hidden">, {mark.label}</span>
                             {" · "}
-                            <a href={linkToSheet(card.id)}>
+                            <a href={linkToSheet(lesson.id)}>
                               Teaching notes
-                              <span className="hidden"> {`for ${card.title}`}</span>
+                              <span className="hidden"> {`for ${lesson.title}`}</span>
                             </a>
                           </span>
                         </li>

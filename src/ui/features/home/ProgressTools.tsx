@@ -6,7 +6,7 @@ import { save } from "../files/save.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./Home.module.css";
-import { challengesIn } from "./marks.ts";
+import { describeChallenges } from "./marks.ts";
 
 const FILE = "netsplit-progress.json";
 
@@ -14,8 +14,8 @@ const FILE = "netsplit-progress.json";
 export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
   const file = useRef<HTMLInputElement>(null);
   const [status, setStatus] = useState<string | null>(null);
-  const [asking, setAsking] = useState(false);
-  const take = async (chosen: File | undefined): Promise<void> => {
+  const [isConfirming, setIsConfirming] = useState(false);
+  const importFile = async (chosen: File | undefined): Promise<void> => {
     if (!chosen) return;
     try {
       const entries = readProgress(await chosen.text());
@@ -40,7 +40,7 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
       <p>
         {done.length === 0
           ? "Nothing yet. Your progress is saved in this browser only."
-          : `${sumUp(done)} Your progress is saved in this browser only.`}
+          : `${summarize(done)} Your progress is saved in this browser only.`}
       </p>
       <div className={styles.tools}>
         <Button
@@ -59,30 +59,30 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
           accept=".json,application/json"
           aria-label="Progress file"
           hidden
-          onChange={(event) => void take(event.target.files?.[0])}
+          onChange={(event) => void importFile(event.target.files?.[0])}
         />
-        <Button disabled={done.length === 0} onClick={() => setAsking(true)}>
+        <Button disabled={done.length === 0} onClick={() => setIsConfirming(true)}>
           Reset…
         </Button>
       </div>
       <p role="status" className={styles.small}>
         {status}
       </p>
-      {asking && (
-        <Dialog title="Reset your progress?" onClose={() => setAsking(false)}>
-          <div className={styles.ask}>
-            <p>{`${sumUp(done)} You can’t undo this, but you can import a file that you exported earlier.`}</p>
+      {isConfirming && (
+        <Dialog title="Reset your progress?" onClose={() => setIsConfirming(false)}>
+          <div className={styles.confirm}>
+            <p>{`${summarize(done)} You can’t undo this, but you can import a file that you exported earlier.`}</p>
             <div className={styles.tools}>
               <Button
                 onClick={() => {
                   progress.reset();
-                  setAsking(false);
+                  setIsConfirming(false);
                   setStatus("Your progress was reset.");
                 }}
               >
                 Reset
               </Button>
-              <Button look="act" data-first onClick={() => setAsking(false)}>
+              <Button look="act" data-first onClick={() => setIsConfirming(false)}>
                 Cancel
               </Button>
             </div>
@@ -93,11 +93,11 @@ export function ProgressTools({ done }: { readonly done: readonly Done[] }) {
   );
 }
 
-function sumUp(done: readonly Done[]): string {
+function summarize(done: readonly Done[]): string {
   const lessons = done.filter(({ what }) => what === "opened").length;
   const parts = [
     ...(lessons === 0 ? [] : [plural(lessons, "{n} lesson", "{n} lessons")]),
-    ...challengesIn(done),
+    ...describeChallenges(done),
   ];
   return `So far: ${parts.length === 0 ? "just getting started" : parts.join(", ")}.`;
 }

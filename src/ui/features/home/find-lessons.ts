@@ -1,10 +1,10 @@
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 
 /** A lesson that matches a search. */
-export interface Found {
-  readonly card: LessonMeta;
+export interface LessonMatch {
+  readonly lesson: LessonMeta;
   /** The glossary terms that matched. Empty if the lesson's metadata alone matched. */
-  readonly because: readonly string[];
+  readonly matchedTerms: readonly string[];
 }
 
 /**
@@ -12,20 +12,24 @@ export interface Found {
  *
  * @param terms returns the names of a lesson's glossary terms
  */
-export function found(
-  cards: readonly LessonMeta[],
+export function findLessons(
+  lessons: readonly LessonMeta[],
   words: string,
   terms: (lesson: string) => readonly string[],
-): readonly Found[] {
+): readonly LessonMatch[] {
   const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
-  return cards.flatMap((card) => {
-    const said = [card.id, card.title, card.chapter, card.summary, ...card.realWorld]
+  return lessons.flatMap((lesson) => {
+    const text = [lesson.id, lesson.title, lesson.chapter, lesson.summary, ...lesson.realWorld]
       .join(" ")
       .toLowerCase();
-    const rest = wanted.filter((word) => !said.includes(word));
-    const meant = terms(card.id);
-    const because = meant.filter((term) => rest.some((word) => term.toLowerCase().includes(word)));
-    const all = rest.every((word) => because.some((term) => term.toLowerCase().includes(word)));
-    return all ? [{ card, because: [...new Set(because)].slice(0, 4) }] : [];
+    const rest = wanted.filter((word) => !text.includes(word));
+    const lessonTerms = terms(lesson.id);
+    const matchedTerms = lessonTerms.filter((term) =>
+      rest.some((word) => term.toLowerCase().includes(word)),
+    );
+    const all = rest.every((word) =>
+      matchedTerms.some((term) => term.toLowerCase().includes(word)),
+    );
+    return all ? [{ lesson, matchedTerms: [...new Set(matchedTerms)].slice(0, 4) }] : [];
   });
 }

@@ -5,48 +5,48 @@ import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { pathsOf, walkable } from "../../../lessons/paths/paths.ts";
 import { paths } from "../../../lessons/paths/text.ts";
 import type { Done } from "../../store/progress.ts";
-import { found } from "./find-lessons.ts";
-import { markOf } from "./marks.ts";
+import { findLessons } from "./find-lessons.ts";
+import { progressMark } from "./marks.ts";
 import { lessonAfter, nextLesson } from "./next-lesson.ts";
 
-const card = (id: string, ...prerequisites: string[]): LessonMeta => ({
+const makeLesson = (id: string, ...prerequisites: string[]): LessonMeta => ({
   ...{ id, title: `About ${id}`, chapter: "One", summary: "Learn it.", realWorld: ["etcd"] },
   prerequisites,
 });
-const cards = [card("a"), card("b", "a"), card("c", "b")];
+const catalog = [makeLesson("a"), makeLesson("b", "a"), makeLesson("c", "b")];
 const opened = (id: string): Done => ({ lesson: id, what: "opened", id });
 const met = (lesson: string): Done => ({ lesson, what: "challenge", id: "x", stars: 2 });
 
 describe("the recommended next lesson", () => {
   it("is the first lesson, then one in progress, then one whose prerequisites were opened", () => {
-    expect(nextLesson(cards, [])?.id).toBe("a");
-    expect(nextLesson(cards, [opened("a")])?.id).toBe("a");
-    expect(nextLesson(cards, [opened("a"), met("a")])?.id).toBe("b");
-    expect(nextLesson(cards, [opened("c"), met("c")])?.id).toBe("a");
+    expect(nextLesson(catalog, [])?.id).toBe("a");
+    expect(nextLesson(catalog, [opened("a")])?.id).toBe("a");
+    expect(nextLesson(catalog, [opened("a"), met("a")])?.id).toBe("b");
+    expect(nextLesson(catalog, [opened("c"), met("c")])?.id).toBe("a");
     expect(nextLesson([], [])).toBeNull();
   });
 
   it("follows the map after a lesson that nothing builds on", () => {
-    const flat = [card("a"), card("b"), card("c")];
+    const flat = [makeLesson("a"), makeLesson("b"), makeLesson("c")];
     expect(flat.map(({ id }) => lessonAfter(flat, [], id)?.id)).toEqual(["b", "c", "a"]);
   });
 
   it("always exists if there are lessons, even when all are done", () => {
     expect(
       nextLesson(
-        cards,
-        cards.flatMap(({ id }) => [opened(id), met(id)]),
+        catalog,
+        catalog.flatMap(({ id }) => [opened(id), met(id)]),
       ),
     ).not.toBeNull();
-    for (const { id } of cards) expect(lessonAfter(cards, [], id)).not.toBeNull();
-    expect(lessonAfter(cards, [], "a")?.id).toBe("b");
-    expect(lessonAfter(cards, [opened("b")], "a")?.id).toBe("c");
+    for (const { id } of catalog) expect(lessonAfter(catalog, [], id)).not.toBeNull();
+    expect(lessonAfter(catalog, [], "a")?.id).toBe("b");
+    expect(lessonAfter(catalog, [opened("b")], "a")?.id).toBe("c");
     for (const { id } of lessons) expect(lessonAfter(lessons, [], id)).not.toBeNull();
   });
 });
 
 test("chapters are sorted in teaching order with unknown ones last, and lessons keep their order", () => {
-  const of = (id: string, chapter: string): LessonMeta => ({ ...card(id), chapter });
+  const of = (id: string, chapter: string): LessonMeta => ({ ...makeLesson(id), chapter });
   const mixed = [
     of("x", "Elsewhere"),
     of("c", "Consensus and commit"),
@@ -61,31 +61,33 @@ test("chapters are sorted in teaching order with unknown ones last, and lessons 
 });
 
 test("progress marks have text labels", () => {
-  expect(markOf([], "a")).toEqual({ type: "new", says: "Not started" });
-  expect(markOf([opened("a")], "a")).toEqual({ type: "begun", says: "opened" });
-  expect(markOf([opened("a"), met("a")], "a")).toEqual({
+  expect(progressMark([], "a")).toEqual({ type: "new", label: "Not started" });
+  expect(progressMark([opened("a")], "a")).toEqual({ type: "begun", label: "opened" });
+  expect(progressMark([opened("a"), met("a")], "a")).toEqual({
     type: "done",
-    says: "1 challenge, 2 stars",
+    label: "1 challenge, 2 stars",
   });
-  expect(markOf([met("b")], "a").type).toBe("new");
+  expect(progressMark([met("b")], "a").type).toBe("new");
   const scene: Done = { lesson: "a", what: "scene", id: "1" };
-  expect(markOf([scene], "a")).toEqual({ type: "begun", says: "1 scene" });
+  expect(progressMark([scene], "a")).toEqual({ type: "begun", label: "1 scene" });
   const all: Done = { lesson: "a", what: "lesson", id: "a" };
-  const turn: Done = { lesson: "a", what: "turn", id: "1" };
-  expect(markOf([scene, turn, all], "a")).toEqual({
+  const exercise: Done = { lesson: "a", what: "turn", id: "1" };
+  expect(progressMark([scene, exercise, all], "a")).toEqual({
     type: "done",
-    says: "finished, 1 exercise completed",
+    label: "finished, 1 exercise completed",
   });
 });
 
 test("search matches lesson metadata and glossary terms", () => {
   const terms = (id: string) => (id === "b" ? ["quorum", "lease"] : []);
-  expect(found(cards, "", terms)).toHaveLength(3);
-  expect(found(cards, "ETCD about", terms)).toHaveLength(3);
-  expect(found(cards, "about b", terms).map((other) => other.card.id)).toContain("b");
-  expect(found(cards, "lease", terms)).toEqual([{ card: cards[1], because: ["lease"] }]);
-  expect(found(cards, "lease etcd", terms)).toHaveLength(1);
-  expect(found(cards, "nonsense", terms)).toEqual([]);
+  expect(findLessons(catalog, "", terms)).toHaveLength(3);
+  expect(findLessons(catalog, "ETCD about", terms)).toHaveLength(3);
+  expect(findLessons(catalog, "about b", terms).map((match) => match.lesson.id)).toContain("b");
+  expect(findLessons(catalog, "lease", terms)).toEqual([
+    { lesson: catalog[1], matchedTerms: ["lease"] },
+  ]);
+  expect(findLessons(catalog, "lease etcd", terms)).toHaveLength(1);
+  expect(findLessons(catalog, "nonsense", terms)).toEqual([]);
 });
 
 describe("learning paths", () => {

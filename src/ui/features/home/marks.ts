@@ -5,34 +5,36 @@ import { doneIn, type Achievement, type Done } from "../../store/progress.ts";
 export interface Mark {
   readonly type: "new" | "begun" | "done";
   /** A text label, also used for screen readers. */
-  readonly says: string;
+  readonly label: string;
 }
 
 /**
  * Returns the user's progress in a lesson. It's "begun" once opened, and "done" once the user has seen every scene or
  * solved a challenge.
  */
-export function markOf(list: readonly Done[], lesson: string): Mark {
+export function progressMark(list: readonly Done[], lesson: string): Mark {
   const done = doneIn(list, lesson);
   const count = (what: Achievement): number =>
     done.filter((candidate) => candidate.what === what).length;
   const scenes = count("scene");
-  const turns = count("turn");
+  const exercises = count("turn");
   const finished = count("lesson") > 0;
   const parts = [
     ...(finished ? ["finished"] : scenes > 0 ? [plural(scenes, "{n} scene", "{n} scenes")] : []),
-    ...(turns > 0 ? [plural(turns, "{n} exercise completed", "{n} exercises completed")] : []),
-    ...challengesIn(done),
+    ...(exercises > 0
+      ? [plural(exercises, "{n} exercise completed", "{n} exercises completed")]
+      : []),
+    ...describeChallenges(done),
   ];
-  if (done.length === 0) return { type: "new", says: "Not started" };
+  if (done.length === 0) return { type: "new", label: "Not started" };
   return {
     type: finished || count("challenge") > 0 ? "done" : "begun",
-    says: parts.length === 0 ? "opened" : parts.join(", "),
+    label: parts.length === 0 ? "opened" : parts.join(", "),
   };
 }
 
 /** Describes the solved challenges and earned stars, such as `["2 challenges", "1 star"]`. Omits zero counts. */
-export function challengesIn(done: readonly Done[]): readonly string[] {
+export function describeChallenges(done: readonly Done[]): readonly string[] {
   const challenges = done.filter(({ what }) => what === "challenge");
   const stars = challenges.reduce((sum, challenge) => sum + (challenge.stars ?? 0), 0);
   return [

@@ -5,18 +5,18 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Inspect.module.css";
 
 /** Renders menu actions as a row of buttons. */
-export function Acts({
+export function Actions({
   name,
-  acts,
+  actions,
 }: {
   readonly name: string;
-  readonly acts: readonly MenuAction[];
+  readonly actions: readonly MenuAction[];
 }) {
   const lab = useLab();
-  if (acts.length === 0) return null;
+  if (actions.length === 0) return null;
   return (
     <div role="group" aria-label={name} className={styles.buttons}>
-      {acts.map(({ type, label, line, help }) => {
+      {actions.map(({ type, label, line, help }) => {
         const Icon = ACTION_ICONS[type];
         return (
           <Button key={line} small title={help} onClick={() => void lab.interventions.tryTo(line)}>

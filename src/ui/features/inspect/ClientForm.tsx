@@ -65,9 +65,9 @@ export function ClientForm({ clients, only = null, suggests = NOTHING }: ClientF
       <label>
         <span>Operation</span>
         <select value={operation.f} onChange={(event) => set({ f: event.target.value })}>
-          {operations.map((other) => (
-            <option key={other.f} value={other.f}>
-              {other.label}
+          {operations.map((option) => (
+            <option key={option.f} value={option.f}>
+              {option.label}
             </option>
           ))}
         </select>

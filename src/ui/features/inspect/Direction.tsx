@@ -9,15 +9,15 @@ import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 
 /** The latency slider is logarithmic, from 1 ms (10^0) to 10 s (10^4). */
-const TIMES = { min: 0, max: 4, step: 0.05 };
-const SHARES = { min: 0, max: 100, step: 1 };
+const LATENCY_RANGE = { min: 0, max: 4, step: 0.05 };
+const PERCENT_RANGE = { min: 0, max: 100, step: 1 };
 
 const toPower = (micros: number): number => Math.log10(Math.max(1_000, micros) / 1_000);
 /** Converts a slider position to simulated µs, rounded to two significant digits. */
 const fromPower = (power: number): number =>
   Math.round(Number((10 ** power).toPrecision(2)) * 1_000);
-const asShare = (value: number): string => `${value}%`;
-const share = (text: string): string => (text.endsWith("%") ? text : `${text}%`);
+const formatPercent = (value: number): string => `${value}%`;
+const withPercentSign = (text: string): string => (text.endsWith("%") ? text : `${text}%`);
 
 interface LatencyProps {
   readonly from: string;
@@ -28,20 +28,20 @@ interface LatencyProps {
 /** Sets the latency of one direction of a link. */
 export function Latency({ from, to, label }: LatencyProps) {
   const lab = useLab();
-  const is = usePage((page) =>
+  const condition = usePage((page) =>
     page.shown.network.conditions.find(
       (condition) => condition.from === from && condition.to === to,
     ),
   );
-  if (!is) return null;
-  const { delay } = is;
+  if (!condition) return null;
+  const { delay } = condition;
   return (
     <Amount
       label={label}
-      text={is.latency}
+      text={condition.latency}
       hint="40ms..60ms"
       onText={(text) => void lab.interventions.tryTo(`latency ${from}>${to} ${text}`)}
-      {...TIMES}
+      {...LATENCY_RANGE}
       value={toPower(delay.middle)}
       write={(power) => writeLatency({ ...delay, ...scaled(delay, fromPower(power)) })}
     />
@@ -59,11 +59,11 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
   const cut = isCut(run, from, to);
   const stalls = usePage((page) => page.manifest?.stalls === true);
   const held = isHeld(run, from, to);
-  const is = run.network.conditions.find(
+  const condition = run.network.conditions.find(
     (condition) => condition.from === from && condition.to === to,
   );
-  const latency = is?.delay ?? { middle: 0, jitter: 0, tail: false };
-  const reset = is ? resetLines(is) : null;
+  const latency = condition?.delay ?? { middle: 0, jitter: 0, tail: false };
+  const reset = condition ? resetLines(condition) : null;
   const act = (line: string): void => void lab.interventions.tryTo(line);
   return (
     <section className={styles.direction} data-changed={reset !== null}>
@@ -75,7 +75,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
         {held && <small> held</small>}
         {reset !== null && <small> modified</small>}
       </h3>
-      {is && (
+      {condition && (
         <div className={styles.amounts}>
           <Latency from={from} to={to} label="Latency" />
           <Amount
@@ -96,21 +96,21 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
           />
           <Amount
             label="Loss rate"
-            text={percent(is.loss)}
+            text={percent(condition.loss)}
             hint="5%"
-            onText={(text) => act(`loss ${link} ${share(text)}`)}
-            {...SHARES}
-            value={is.loss * 100}
-            write={asShare}
+            onText={(text) => act(`loss ${link} ${withPercentSign(text)}`)}
+            {...PERCENT_RANGE}
+            value={condition.loss * 100}
+            write={formatPercent}
           />
           <Amount
             label="Duplication rate"
-            text={percent(is.duplication)}
+            text={percent(condition.duplication)}
             hint="5%"
-            onText={(text) => act(`duplication ${link} ${share(text)}`)}
-            {...SHARES}
-            value={is.duplication * 100}
-            write={asShare}
+            onText={(text) => act(`duplication ${link} ${withPercentSign(text)}`)}
+            {...PERCENT_RANGE}
+            value={condition.duplication * 100}
+            write={formatPercent}
           />
           <Segmented
             name="Ordering"
@@ -119,7 +119,7 @@ export function Direction({ from, to }: { readonly from: string; readonly to: st
               { value: "any", label: "Unordered" },
               { value: "fifo", label: "FIFO" },
             ]}
-            value={is.order}
+            value={condition.order}
             onChange={(order) => act(`order ${link} ${order}`)}
           />
         </div>

@@ -5,7 +5,7 @@ import { useLab, usePage, useRun, useWording } from "../../components/lab-contex
 import { Button } from "../../components/Button.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { brief, seconds, written } from "../times.ts";
-import { Acts } from "./Actions.tsx";
+import { Actions } from "./Actions.tsx";
 import { Amount } from "./Amount.tsx";
 import styles from "./Inspect.module.css";
 
@@ -18,9 +18,9 @@ export function MessageInspector({ id }: { readonly id: number }) {
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
   // The canvas slows down a recording's messages, so show the message's events, which have the real times.
-  if (!packet || manifest?.recording) return <Gone id={id} />;
+  if (!packet || manifest?.recording) return <MessageHistory id={id} />;
   const { view, from, to, waits } = packet;
-  const far = Math.round(shareOf(packet, time) * 100);
+  const percent = Math.round(progressAt(packet, time) * 100);
   return (
     <>
       <header className={styles.head}>
@@ -52,7 +52,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         <div className={styles.amounts}>
           <Amount
             label="Progress"
-            text={`${far}%`}
+            text={`${percent}%`}
             hint="40%"
             onText={(text) =>
               void lab.interventions.tryTo(`move m${id} ${text.endsWith("%") ? text : `${text}%`}`)
@@ -60,14 +60,14 @@ export function MessageInspector({ id }: { readonly id: number }) {
             min={0}
             max={100}
             step={1}
-            value={far}
-            write={asShare}
+            value={percent}
+            write={formatPercent}
           />
         </div>
       )}
-      <Acts
+      <Actions
         name="Actions for this message"
-        acts={manifest ? actionsFor({ type: "message", id }, run, manifest) : []}
+        actions={manifest ? actionsFor({ type: "message", id }, run, manifest) : []}
       />
       {isInReach(packet) && (
         <div role="group" aria-label="Delay this message" className={styles.buttons}>
@@ -110,10 +110,10 @@ export function MessageInspector({ id }: { readonly id: number }) {
   );
 }
 
-const asShare = (value: number): string => `${value}%`;
+const formatPercent = (value: number): string => `${value}%`;
 
 /** Returns how far a message has traveled along its link, from 0 to 1. */
-function shareOf({ progress, since, arrives, waits }: PacketFrame, time: number): number {
+function progressAt({ progress, since, arrives, waits }: PacketFrame, time: number): number {
   if (waits !== null) return waits === "retransmission" ? 0 : 1;
   const span = arrives - since;
   const gone = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - since) / span));
@@ -121,21 +121,21 @@ function shareOf({ progress, since, arrives, waits }: PacketFrame, time: number)
 }
 
 /** Lists the events of a message that is no longer in flight. Clicking one jumps to it. */
-function Gone({ id }: { readonly id: number }) {
+function MessageHistory({ id }: { readonly id: number }) {
   const lab = useLab();
   const rows = usePage((page) => page.shown.rows);
   const wording = useWording();
-  const about: TraceRow[] = rows.all.filter((row) => row.message === id);
-  const last = about.at(-1);
+  const events: TraceRow[] = rows.all.filter((row) => row.message === id);
+  const last = events.at(-1);
   if (!last) return <p className={styles.quiet}>{`Message m${id} isn’t in flight right now.`}</p>;
   return (
     <>
       <header className={styles.head}>
-        <h2>{about[0]?.label}</h2>
+        <h2>{events[0]?.label}</h2>
         <span className={styles.badge}>m{id}</span>
       </header>
       <ol className={styles.story}>
-        {about.map((row) => (
+        {events.map((row) => (
           <li key={row.id}>
             <button type="button" onClick={() => void lab.transport.visit(row.id)}>
               <span className={styles.number}>{seconds(row.time)}</span>

@@ -12,13 +12,13 @@ const RATE = { min: 0.5, max: 1.5, step: 0.01 };
 const signed = (ms: number): string => `${ms >= 0 ? "+" : ""}${ms}ms`;
 const rated = (rate: number): string => String(Number(rate.toFixed(4)));
 
-interface DialProps {
+interface ClockControlProps {
   readonly node: NodeFrame;
   readonly label: string;
 }
 
 /** Sets a node's clock offset. */
-export function ClockOffset({ node, label }: DialProps) {
+export function ClockOffset({ node, label }: ClockControlProps) {
   const lab = useLab();
   const time = useRun((run) => run.time);
   const off = Math.round(clockOffset(node, time) / 1_000);
@@ -38,7 +38,7 @@ export function ClockOffset({ node, label }: DialProps) {
 }
 
 /** Sets a node's clock rate, where 1 is accurate. */
-export function ClockSpeed({ node, label }: DialProps) {
+export function ClockSpeed({ node, label }: ClockControlProps) {
   const lab = useLab();
   const rate = node.clock.rate / 1_000_000;
   return (

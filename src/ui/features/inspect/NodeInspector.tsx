@@ -1,7 +1,7 @@
 import { actionsFor } from "../../store/menu-actions.ts";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
-import { Acts } from "./Actions.tsx";
+import { Actions } from "./Actions.tsx";
 import { Cells } from "./Cells.tsx";
 import { ClientForm } from "./ClientForm.tsx";
 import { Fields } from "./Fields.tsx";
@@ -9,7 +9,7 @@ import styles from "./Inspect.module.css";
 import { LieForm } from "./LieForm.tsx";
 import { NodeClock } from "./NodeClock.tsx";
 import { NodeSpeed } from "./NodeSpeed.tsx";
-import { statusWord, traitorWord } from "./status.ts";
+import { statusLabel, byzantineLabel } from "./status.ts";
 import { Timers } from "./Timers.tsx";
 
 interface NodeInspectorProps {
@@ -21,7 +21,7 @@ interface NodeInspectorProps {
 /** Shows a node's role, its durable and volatile state, and the actions available for it. */
 export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
   const node = useRun((run) => run.nodes.get(id));
-  const kind = usePage((page) => page.manifest?.nodes.find((card) => card.id === id)?.kind);
+  const kind = usePage((page) => page.manifest?.nodes.find((info) => info.id === id)?.kind);
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
   if (!node || !manifest) return <p className={styles.quiet}>{`There is no ${id} in this run.`}</p>;
@@ -43,7 +43,7 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
           </span>
         )}
         <span className={styles.status} data-status={status}>
-          {statusWord(status)}
+          {statusLabel(status)}
         </span>
         {node.slow > 0 && (
           <span className={styles.status} data-status="paused">
@@ -52,16 +52,16 @@ export function NodeInspector({ id, acts = true }: NodeInspectorProps) {
         )}
         {node.traitor !== null && (
           <span className={styles.status} data-status="traitor">
-            {traitorWord(node.traitor, manifest)}
+            {byzantineLabel(node.traitor, manifest)}
           </span>
         )}
       </header>
       {view.caption !== undefined && <p className={styles.quiet}>{view.caption}</p>}
       {/* Timers and processing time have their own sections below. */}
       {acts && (
-        <Acts
+        <Actions
           name={`Actions for ${id}`}
-          acts={actionsFor({ type: "node", id }, run, manifest).filter(
+          actions={actionsFor({ type: "node", id }, run, manifest).filter(
             ({ type }) => type !== "fire" && type !== "slow",
           )}
         />

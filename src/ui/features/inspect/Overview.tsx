@@ -4,16 +4,16 @@ import { OfCrowd } from "../NodeSample.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { ClientForm } from "./ClientForm.tsx";
 import styles from "./Inspect.module.css";
-import { statusWord } from "./status.ts";
+import { statusLabel } from "./status.ts";
 
 /** Lists the nodes so that the user can pick one to inspect. */
 export function Overview() {
   const lab = useLab();
-  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
   const recording = useRecording();
-  const few = fewOf(cards, 100, null);
-  const clients = cards.filter((card) => card.kind === "client");
+  const sample = fewOf(nodeInfos, 100, null);
+  const clients = nodeInfos.filter((info) => info.kind === "client");
   return (
     <>
       <p className={styles.quiet}>
@@ -21,13 +21,13 @@ export function Overview() {
         choose “Inspect.”
       </p>
       <ul className={styles.nodes}>
-        {few.map((card) => {
-          const node = nodes.get(card.id);
+        {sample.map((info) => {
+          const node = nodes.get(info.id);
           return (
-            <li key={card.id}>
+            <li key={info.id}>
               <button
                 type="button"
-                onClick={() => lab.selection.select({ type: "node", id: card.id })}
+                onClick={() => lab.selection.select({ type: "node", id: info.id })}
               >
                 {node && (
                   <Mark
@@ -35,9 +35,9 @@ export function Overview() {
                     shape={node.view.shape}
                   />
                 )}
-                <strong>{card.id}</strong>
+                <strong>{info.id}</strong>
                 <span>
-                  {node && (node.status === "up" ? node.view.role : statusWord(node.status))}
+                  {node && (node.status === "up" ? node.view.role : statusLabel(node.status))}
                 </span>
                 <span className={styles.badge}>{node?.view.badge?.title}</span>
               </button>
@@ -45,11 +45,11 @@ export function Overview() {
           );
         })}
       </ul>
-      <OfCrowd shown={few.length} all={cards.length} />
+      <OfCrowd shown={sample.length} all={nodeInfos.length} />
       {clients.length > 0 && !recording && (
         <section>
           <h2 className={styles.title}>Send a request</h2>
-          <ClientForm clients={clients.map((card) => card.id)} />
+          <ClientForm clients={clients.map((info) => info.id)} />
         </section>
       )}
     </>

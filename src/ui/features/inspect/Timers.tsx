@@ -17,12 +17,12 @@ export function Timers({ node }: { readonly node: NodeFrame }) {
       <ul className={styles.timers}>
         {node.timers.map((timer) => {
           const left = Math.max(0, timer.due - time);
-          const share = left / Math.max(1, timer.due - timer.set);
+          const fraction = left / Math.max(1, timer.due - timer.set);
           const name = timerName(timer.label);
           return (
             <li key={`${timer.label} ${timer.due}`}>
               <span>{name}</span>
-              <meter min={0} max={1} value={share} aria-label={`Time left on ${name}`} />
+              <meter min={0} max={1} value={fraction} aria-label={`Time left on ${name}`} />
               <span className={styles.number}>{brief(Math.round(left / 1_000) * 1_000)}</span>
               <Button
                 look="plain"

@@ -2,12 +2,12 @@ import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 
 /** Returns the label for a node's status. */
-export function statusWord(status: NodeFrame["status"]): string {
+export function statusLabel(status: NodeFrame["status"]): string {
   return status === "up" ? "running" : status === "paused" ? "paused" : "crashed";
 }
 
 /** Returns the label for a Byzantine node, such as `traitor: says the opposite`. */
-export function traitorWord(
+export function byzantineLabel(
   as: string,
   { byzantineBehaviors }: Pick<Manifest, "byzantineBehaviors">,
 ): string {

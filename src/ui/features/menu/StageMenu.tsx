@@ -12,10 +12,10 @@ import styles from "./StageMenu.module.css";
 export function StageMenu() {
   const menu = usePage((page) => page.menu);
   // The key remounts the menu when its position or target changes, so that it takes the focus again.
-  return menu && <Open key={`${JSON.stringify(menu)}`} {...menu} />;
+  return menu && <OpenMenu key={`${JSON.stringify(menu)}`} {...menu} />;
 }
 
-function Open({ target, at }: Menu) {
+function OpenMenu({ target, at }: Menu) {
   const lab = useLab();
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
@@ -25,7 +25,7 @@ function Open({ target, at }: Menu) {
   // The tap that opens the menu ends with a click event, which must not activate the item that appears under the
   // finger.
   const pressed = useRef(false);
-  const acts = manifest ? actionsFor(target, run, manifest) : [];
+  const actions = manifest ? actionsFor(target, run, manifest) : [];
 
   useLayoutEffect(() => {
     const element = list.current;
@@ -40,14 +40,14 @@ function Open({ target, at }: Menu) {
     };
   }, [at]);
   useEffect(() => {
-    const away = (event: PointerEvent): void => {
+    const closeIfOutside = (event: PointerEvent): void => {
       if (!list.current?.contains(event.target as Node)) lab.selection.closeMenu();
     };
-    window.addEventListener("pointerdown", away, true);
-    return () => window.removeEventListener("pointerdown", away, true);
+    window.addEventListener("pointerdown", closeIfOutside, true);
+    return () => window.removeEventListener("pointerdown", closeIfOutside, true);
   }, [lab]);
 
-  const walk = (event: React.KeyboardEvent): void => {
+  const moveFocus = (event: React.KeyboardEvent): void => {
     const items = [...(list.current?.querySelectorAll<HTMLElement>("[role=menuitem]") ?? [])];
     const here = items.indexOf(document.activeElement as HTMLElement);
     const next = {
@@ -72,13 +72,13 @@ function Open({ target, at }: Menu) {
       tabIndex={-1}
       aria-label={nameOf(target)}
       className={styles.menu}
-      onKeyDown={walk}
+      onKeyDown={moveFocus}
       onPointerDown={() => (pressed.current = true)}
       onClickCapture={(event) => event.detail > 0 && !pressed.current && event.stopPropagation()}
       onContextMenu={(event) => event.preventDefault()}
     >
       <strong aria-hidden="true">{nameOf(target)}</strong>
-      {acts.map(({ type, label, line, help }) => {
+      {actions.map(({ type, label, line, help }) => {
         const Icon = ACTION_ICONS[type];
         return (
           <button

@@ -27,11 +27,11 @@ export async function keepForOffline(lab: Lab): Promise<void> {
   });
   // Check for updates explicitly, because some browsers wait hours. Skip the check if a version is already waiting,
   // because a check at that point can keep it from activating.
-  const look = (): void => {
+  const checkForUpdate = (): void => {
     if (!registration.waiting) registration.update().catch(() => undefined);
   };
-  if (!first) look();
+  if (!first) checkForUpdate();
   document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState === "visible") look();
+    if (document.visibilityState === "visible") checkForUpdate();
   });
 }

@@ -1,7 +1,7 @@
 import { OctagonAlert, TriangleAlert } from "lucide-react";
 import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import { accusedBy, brokenInvariant } from "./highlighted.ts";
+import { accusedBy, violatedInvariant } from "./highlighted.ts";
 import styles from "./OverStage.module.css";
 
 /**
@@ -14,11 +14,11 @@ export function AlarmBanner() {
   const run = usePage((page) => page.shown);
   const wording = useWording();
   const invariants = usePage((page) => page.manifest?.invariants) ?? [];
-  const alone = usePage((page) => page.embed !== null);
+  const isEmbedded = usePage((page) => page.embed !== null);
   if (!breakReason) return null;
-  const broken = brokenInvariant(run);
-  const title = invariants.find((invariant) => invariant.id === broken?.id)?.title;
-  const accused = accusedBy(run);
+  const violated = violatedInvariant(run);
+  const title = invariants.find((invariant) => invariant.id === violated?.id)?.title;
+  const involved = accusedBy(run);
   const violation = breakReason.type === "violation";
   const Icon = violation ? OctagonAlert : TriangleAlert;
   const head = violation
@@ -27,33 +27,33 @@ export function AlarmBanner() {
       : `Guarantee violated: ${title}.`
     : "A node’s program threw an error.";
   // The log text starts by naming the invariant. Strip that prefix, because the heading already shows it.
-  const sentence = breakReason[wording].startsWith(`${head} `)
+  const message = breakReason[wording].startsWith(`${head} `)
     ? breakReason[wording].slice(head.length + 1)
     : breakReason[wording];
   return (
     <section role="alert" aria-label="The run has stopped" className={styles.banner}>
       <Icon aria-hidden="true" />
       <p>
-        <strong>{head}</strong> {sentence}{" "}
-        {accused.length > 0 && (
-          <span className={styles.accused}>{`See ${accused.join(", ")}.`}</span>
+        <strong>{head}</strong> {message}{" "}
+        {involved.length > 0 && (
+          <span className={styles.involved}>{`See ${involved.join(", ")}.`}</span>
         )}
       </p>
       <div className={styles.buttons}>
-        {!alone && (
+        {!isEmbedded && (
           <Button
             look="act"
             small
             onClick={() =>
-              broken
-                ? lab.explanations.explainInvariant(broken.id)
+              violated
+                ? lab.explanations.explainInvariant(violated.id)
                 : lab.explanations.askWhy(breakReason.event)
             }
           >
             Why?
           </Button>
         )}
-        {!alone && broken?.id === "linearizable" && (
+        {!isEmbedded && violated?.id === "linearizable" && (
           <Button small onClick={() => lab.explanations.showProof("linearizable")}>
             Show evidence
           </Button>

@@ -16,7 +16,7 @@ export function LegendOf({ legend }: Pick<Manifest, "legend">) {
     <ul aria-label="Legend" className={styles.legend}>
       {[...roles, ...(roles.length > 0 ? [null] : []), ...messages].map((entry) =>
         entry === null ? (
-          <li key="between" aria-hidden="true" className={styles.between} />
+          <li key="between" aria-hidden="true" className={styles.separator} />
         ) : (
           <li key={entry.label}>
             <Mark {...entry} />

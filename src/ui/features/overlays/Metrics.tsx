@@ -3,7 +3,7 @@ import { usePage, useRun } from "../../components/lab-context.ts";
 import styles from "./OverStage.module.css";
 
 /** The number of metrics that fit in the corner without covering a node. */
-const IN_THE_CORNER = 3;
+const MAX_IN_CORNER = 3;
 
 /** Shows the metrics of the run on the canvas. */
 export function Readings() {
@@ -14,17 +14,17 @@ export function Readings() {
 export function ReadingsOf({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
   const large = usePage((page) => page.presenter);
   if (all.length === 0) return null;
-  const many = large || all.length > IN_THE_CORNER;
+  const many = large || all.length > MAX_IN_CORNER;
   // The row wraps, so save space by omitting metrics that have no value yet.
-  const metricValues = many ? all.filter((reading) => reading.value !== null) : all;
+  const metricValues = many ? all.filter((metric) => metric.value !== null) : all;
   return (
-    <dl aria-label="Metrics" className={many ? styles.line : styles.readings}>
-      {metricValues.map((reading) => (
-        <div key={reading.id}>
-          <dt>{reading.label}</dt>
-          <dd data-tone={reading.tone}>
-            {reading.value === null ? "–" : shortNumber(reading.value)}
-            {reading.value !== null && reading.unit !== "" && <span>{unitText(reading.unit)}</span>}
+    <dl aria-label="Metrics" className={many ? styles.line : styles.metrics}>
+      {metricValues.map((metric) => (
+        <div key={metric.id}>
+          <dt>{metric.label}</dt>
+          <dd data-tone={metric.tone}>
+            {metric.value === null ? "–" : shortNumber(metric.value)}
+            {metric.value !== null && metric.unit !== "" && <span>{unitText(metric.unit)}</span>}
           </dd>
         </div>
       ))}

@@ -5,7 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./OverStage.module.css";
 
 /** Returns how long a toast stays, in wall ms. Longer text stays longer. */
-const stay = (text: string): number => 4_000 + text.length * 60;
+const toastDuration = (text: string): number => 4_000 + text.length * 60;
 
 /** Shows temporary messages over the canvas, usually to explain why an action was rejected. */
 export function Toaster() {
@@ -13,7 +13,7 @@ export function Toaster() {
   const toast = usePage((page) => page.toast);
   useEffect(() => {
     if (!toast) return;
-    const timer = setTimeout(() => lab.page.setState({ toast: null }), stay(toast.text));
+    const timer = setTimeout(() => lab.page.setState({ toast: null }), toastDuration(toast.text));
     return () => clearTimeout(timer);
   }, [toast, lab]);
   return (

@@ -2,7 +2,7 @@ import type { VerdictFrame } from "../../../worker/messages/frame.ts";
 import type { Run } from "../../store/run.ts";
 
 /** Returns the verdict of the invariant whose violation stopped the run, or null if no violation stopped it. */
-export function brokenInvariant(run: Run): VerdictFrame | null {
+export function violatedInvariant(run: Run): VerdictFrame | null {
   const { breakReason } = run;
   if (breakReason?.type !== "violation") return null;
   const violated = run.verdicts.filter((verdict) => verdict.result.verdict === "violated");
@@ -17,9 +17,9 @@ export function brokenInvariant(run: Run): VerdictFrame | null {
 export function accusedBy(run: Run): readonly string[] {
   if (run.breakReason?.type === "error") {
     const node = run.rows.find(run.breakReason.event)?.node;
-    return node === null || node === undefined ? NOBODY : [node];
+    return node === null || node === undefined ? NO_NODES : [node];
   }
-  return brokenInvariant(run)?.result.nodes ?? NOBODY;
+  return violatedInvariant(run)?.result.nodes ?? NO_NODES;
 }
 
-const NOBODY: readonly string[] = [];
+const NO_NODES: readonly string[] = [];

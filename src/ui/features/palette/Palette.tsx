@@ -1,7 +1,13 @@
 import { Command } from "cmdk";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
-import { commandsOf, panelCommands, found, isLine, type PaletteCommand } from "./commands.ts";
+import {
+  availableCommands,
+  panelCommands,
+  findCommands,
+  isLine,
+  type PaletteCommand,
+} from "./commands.ts";
 import styles from "./Palette.module.css";
 
 /** The command palette. It searches all available commands and can also run any script line. */
@@ -13,8 +19,8 @@ export function Palette() {
   const selected = usePage((page) => page.selected);
   const settings = useRun((now) => now.settings);
   const close = (): void => lab.overlays.setOverlay(null);
-  const commands = found(
-    [...commandsOf(lab, manifest, run, settings, selected), ...panelCommands(lab)],
+  const commands = findCommands(
+    [...availableCommands(lab, manifest, run, settings, selected), ...panelCommands(lab)],
     words,
   );
   const groups = [...new Set(commands.map((command) => command.group))];

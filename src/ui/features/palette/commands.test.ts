@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Lab } from "../../store/lab.ts";
 import { emptyRun } from "../../store/run.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
-import { commandsOf, found, isLine, type PaletteCommand } from "./commands.ts";
+import { availableCommands, findCommands, isLine, type PaletteCommand } from "./commands.ts";
 
 const command = (label: string, ...keywords: string[]): PaletteCommand => ({
   id: label,
@@ -19,9 +19,14 @@ describe("the palette", () => {
       command("Writes: keep both"),
       command("Heal"),
     ];
-    expect(found(all, "both").map((other) => other.label)).toEqual(["Writes: keep both", "Split"]);
-    expect(found(all, "KEEP writes").map((other) => other.label)).toEqual(["Writes: keep both"]);
-    expect(found(all, "")).toEqual(all);
+    expect(findCommands(all, "both").map((match) => match.label)).toEqual([
+      "Writes: keep both",
+      "Split",
+    ]);
+    expect(findCommands(all, "KEEP writes").map((match) => match.label)).toEqual([
+      "Writes: keep both",
+    ]);
+    expect(findCommands(all, "")).toEqual(all);
   });
 
   test("finds run commands by their label or group", () => {
@@ -29,7 +34,9 @@ describe("the palette", () => {
     const lab = { page: { getState: () => page } } as unknown as Lab;
     const ids = (words: string): readonly string[] => {
       const run = emptyRun();
-      return found(commandsOf(lab, null, run, run.settings, null), words).map(({ id }) => id);
+      return findCommands(availableCommands(lab, null, run, run.settings, null), words).map(
+        ({ id }) => id,
+      );
     };
     expect(ids("heal all")).toEqual(["heal all"]);
     expect(ids("chaos")).toEqual(["trouble 1", "trouble 2", "trouble 3"]);

@@ -16,7 +16,7 @@ import { shareRun } from "../files/share.ts";
 import { install } from "../offline/install.ts";
 import { panelsFor } from "../panel-list.ts";
 import { viewsFor } from "../view-list.ts";
-import { levels } from "../controls/levels.ts";
+import { chaosLevels } from "../controls/levels.ts";
 
 /** A command in the palette. */
 export interface PaletteCommand {
@@ -30,7 +30,7 @@ export interface PaletteCommand {
 }
 
 /** Returns the commands that are available in the current state. */
-export function commandsOf(
+export function availableCommands(
   lab: Lab,
   manifest: Manifest | null,
   run: Run,
@@ -42,14 +42,14 @@ export function commandsOf(
     ...(manifest?.recording ? [] : runCommands(lab, manifest, run, settings, selected)),
     ...exportCommands(lab),
     ...pageCommands(lab),
-    ...lessons.map((card) => ({
-      id: `lesson ${card.id}`,
+    ...lessons.map((lesson) => ({
+      id: `lesson ${lesson.id}`,
       group: "Lessons",
-      label: card.title,
-      aside: card.chapter,
-      keywords: [card.summary, ...card.realWorld],
+      label: lesson.title,
+      aside: lesson.chapter,
+      keywords: [lesson.summary, ...lesson.realWorld],
       run: () => {
-        location.hash = linkTo(card.id, null);
+        location.hash = linkTo(lesson.id, null);
       },
     })),
   ];
@@ -72,7 +72,7 @@ function runCommands(
       keywords: [preset.help],
       run: () => void lab.interventions.preset(preset.id),
     })),
-    ...chosenCommands(lab, manifest, run, selected),
+    ...selectionCommands(lab, manifest, run, selected),
     ...nodeCommands(lab, manifest, run),
     {
       id: "heal all",
@@ -83,7 +83,7 @@ function runCommands(
       run: () => void lab.interventions.healAll(),
     },
     {
-      ...act(
+      ...scriptCommand(
         lab,
         "Faults",
         holdOrRelease(run),
@@ -91,9 +91,9 @@ function runCommands(
       ),
       aside: "G",
     },
-    ...wellCommand(lab, run),
-    ...splitCommands(lab, manifest, run, selected),
-    ...faultCommands(lab),
+    ...clearFaultsCommand(lab, run),
+    ...partitionCommands(lab, manifest, run, selected),
+    ...chaosCommands(lab),
     ...undoCommands(lab, run),
     {
       id: "partition by list",
@@ -104,8 +104,8 @@ function runCommands(
     },
     ...settingCommands(lab, manifest, settings),
     ...learnCommands(lab, manifest),
-    ...badRunCommands(lab, manifest),
-    ...besideCommands(lab, run),
+    ...counterexampleCommands(lab, manifest),
+    ...comparisonCommands(lab, run),
   ];
 }
 
@@ -145,7 +145,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
 }
 
 /** Returns the commands that search for a counterexample, including one for each rule. */
-function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
+function counterexampleCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
   if (!manifest) return [];
   return [
     {
@@ -168,7 +168,7 @@ function badRunCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCo
 }
 
 /** Returns the commands for comparing runs and managing branches. */
-function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
+function comparisonCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
   const compared = lab.page.getState().compared !== null;
   return [
     {
@@ -193,16 +193,16 @@ function besideCommands(lab: Lab, run: Run): readonly PaletteCommand[] {
 }
 
 function exportCommands(lab: Lab): readonly PaletteCommand[] {
-  return EXPORTS.map((item) => ({
-    id: `export ${item.id}`,
+  return EXPORTS.map((format) => ({
+    id: `export ${format.id}`,
     group: "Export",
-    label: `Save: ${item.label}`,
-    keywords: ["export download", item.help],
-    run: () => exportNow(lab, item),
+    label: `Save: ${format.label}`,
+    keywords: ["export download", format.help],
+    run: () => exportNow(lab, format),
   }));
 }
 
-function act(lab: Lab, group: string, line: string, label = line): PaletteCommand {
+function scriptCommand(lab: Lab, group: string, line: string, label = line): PaletteCommand {
   return {
     id: line,
     group,
@@ -214,7 +214,7 @@ function act(lab: Lab, group: string, line: string, label = line): PaletteComman
 }
 
 /** Returns the actions for the selected node, link, or message. */
-function chosenCommands(
+function selectionCommands(
   lab: Lab,
   manifest: Manifest | null,
   run: Run,
@@ -228,24 +228,24 @@ function chosenCommands(
     event: () => "",
   }[selected.type]();
   return actionsFor(selected, run, manifest).map(({ label, line, help }) => ({
-    ...act(lab, `Actions for ${name}`, line, label),
+    ...scriptCommand(lab, `Actions for ${name}`, line, label),
     keywords: [name, help ?? ""],
   }));
 }
 
-function wellCommand(lab: Lab, run: Run): readonly PaletteCommand[] {
+function clearFaultsCommand(lab: Lab, run: Run): readonly PaletteCommand[] {
   const lines = makeWell(run);
   if (lines === null) return [];
   return [
     {
-      ...act(lab, "Faults", lines, "Clear all faults"),
+      ...scriptCommand(lab, "Faults", lines, "Clear all faults"),
       aside: "",
       keywords: ["heal restart"],
     },
   ];
 }
 
-function splitCommands(
+function partitionCommands(
   lab: Lab,
   manifest: Manifest | null,
   run: Run,
@@ -262,9 +262,9 @@ function splitCommands(
   }));
 }
 
-function faultCommands(lab: Lab): readonly PaletteCommand[] {
+function chaosCommands(lab: Lab): readonly PaletteCommand[] {
   const now = lab.page.getState().chaosLevel;
-  return levels()
+  return chaosLevels()
     .filter(({ level }) => level !== now)
     .map(({ level, label }) => ({
       id: `trouble ${level}`,
@@ -299,7 +299,7 @@ function nodeCommands(lab: Lab, manifest: Manifest | null, run: Run): readonly P
   const chosen = selected?.type === "node" ? selected.id : null;
   return fewOf(manifest?.nodes ?? [], 20, chosen).flatMap(({ id }) => {
     const down = run.nodes.get(id)?.status === "crashed";
-    const command = act(lab, "Faults", down ? `restart ${id}` : `crash ${id}`);
+    const command = scriptCommand(lab, "Faults", down ? `restart ${id}` : `crash ${id}`);
     return [{ ...command, keywords: [down ? "Restart" : "Crash"] }];
   });
 }
@@ -313,13 +313,13 @@ function settingCommands(
     const on = settings.rules[rule.id] !== false;
     const line = `rule ${rule.id} ${on ? "off" : "on"}`;
     const label = on ? `Turn off ${rule.label}` : `Turn on ${rule.label}`;
-    return act(lab, "Protocol rules", line, label);
+    return scriptCommand(lab, "Protocol rules", line, label);
   });
   const parameters = (manifest?.parameters ?? []).flatMap((parameter) =>
     inDisplayOrder(parameter.values)
       .filter((value) => value.value !== settings.parameters[parameter.id])
       .map((value) =>
-        act(
+        scriptCommand(
           lab,
           "Settings",
           `set ${parameter.id} ${value.value}`,
@@ -423,16 +423,16 @@ export function isLine(words: string, manifest: Manifest | null): boolean {
 }
 
 /** Returns the commands that match every word. Commands whose label contains all the words come first. */
-export function found(
+export function findCommands(
   commands: readonly PaletteCommand[],
   words: string,
 ): readonly PaletteCommand[] {
   const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
-  const label = (each: PaletteCommand): string => each.label.toLowerCase();
-  const text = (each: PaletteCommand): string =>
-    [each.group, each.label, each.aside, ...each.keywords].join(" ").toLowerCase();
-  const rank = (each: PaletteCommand): number =>
-    wanted.every((word) => label(each).includes(word)) ? 0 : 1;
+  const label = (command: PaletteCommand): string => command.label.toLowerCase();
+  const text = (command: PaletteCommand): string =>
+    [command.group, command.label, command.aside, ...command.keywords].join(" ").toLowerCase();
+  const rank = (command: PaletteCommand): number =>
+    wanted.every((word) => label(command).includes(word)) ? 0 : 1;
   return commands
     .filter((command) => wanted.every((word) => text(command).includes(word)))
     .toSorted((a, b) => rank(a) - rank(b));

@@ -4,7 +4,7 @@ import { seconds } from "../times.ts";
 import styles from "./PlaybackBar.module.css";
 
 /** The minimum time between clock updates during playback, in wall ms. Nobody could read faster updates. */
-const PACE = 90;
+const UPDATE_INTERVAL = 90;
 
 /** Shows the playhead time. It updates the DOM directly to avoid a React render on every frame. */
 export function Clock({ decimals }: { readonly decimals: number }) {
@@ -14,7 +14,7 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     let written = 0;
     const follow = ({ time }: { readonly time: number }): void => {
       const now = performance.now();
-      if (lab.transport.playing && now - written < PACE) return;
+      if (lab.transport.playing && now - written < UPDATE_INTERVAL) return;
       written = now;
       write(time);
     };

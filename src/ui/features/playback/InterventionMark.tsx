@@ -64,8 +64,8 @@ export function InterventionMark({ group, left, isButton }: Props) {
   if (!first) return null;
   const Icon = ICONS[first.type] ?? Waves;
   const faults = group.actions.filter(({ type: verb }) => !NEUTRAL.has(verb));
-  const mends = faults.every(({ type: verb }) => MENDING.has(verb));
-  const tone = faults.length === 0 ? "neutral" : mends ? "repair" : "fault";
+  const isRepair = faults.every(({ type: verb }) => REPAIRS.has(verb));
+  const tone = faults.length === 0 ? "neutral" : isRepair ? "repair" : "fault";
   const texts = group.actions.map((action) => action.text);
   const last = group.actions.at(-1) ?? first;
   const face = more.length === 0 ? <Icon aria-hidden="true" /> : group.actions.length;
@@ -92,5 +92,5 @@ export function InterventionMark({ group, left, isButton }: Props) {
   );
 }
 
-const MENDING: ReadonlySet<string> = new Set(["heal", "restart", "resume", "release"]);
+const REPAIRS: ReadonlySet<string> = new Set(["heal", "restart", "resume", "release"]);
 const NEUTRAL: ReadonlySet<string> = new Set(["client", "fire", "set"]);

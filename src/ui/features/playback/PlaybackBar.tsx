@@ -6,10 +6,10 @@ import { BranchesButton } from "../branches/BranchesButton.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Select } from "../../components/Select.tsx";
 import { Clock } from "./Clock.tsx";
-import { TimeLine } from "./TimeLine.tsx";
+import { Timeline } from "./TimeLine.tsx";
 import styles from "./PlaybackBar.module.css";
 
-interface TransportProps {
+interface PlaybackBarProps {
   /** Adds stepping, branches, and a more precise clock. */
   readonly detailed?: boolean;
   /** More controls for the end of the bar. */
@@ -17,14 +17,14 @@ interface TransportProps {
 }
 
 /** The playback bar: play or pause, speed, and the timeline. */
-export function Transport({ detailed = true, children }: TransportProps) {
+export function Transport({ detailed = true, children }: PlaybackBarProps) {
   return (
-    <section data-part="transport" aria-label="Playback controls" className={styles.transport}>
+    <section data-part="transport" aria-label="Playback controls" className={styles.bar}>
       <div className={styles.playback} data-detailed={detailed}>
         <PlayButton />
         {detailed && <StepButtons />}
         <Speed />
-        <TimeLine detailed={detailed} />
+        <Timeline detailed={detailed} />
         {detailed && <BranchesButton />}
         <Clock decimals={detailed ? 3 : 1} />
       </div>

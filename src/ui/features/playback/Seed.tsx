@@ -52,8 +52,8 @@ export function Seed() {
  * Returns a random seed other than `current`. It uses real randomness, which is safe because it runs outside the
  * simulator.
  */
-function randomSeed(but: number): number {
+function randomSeed(current: number): number {
   const [drawn = 0] = crypto.getRandomValues(new Uint32Array(1));
   const seed = 1 + (drawn % 9_999);
-  return seed === but ? seed + 1 : seed;
+  return seed === current ? seed + 1 : seed;
 }

@@ -2,7 +2,13 @@ import { useEffect, useMemo, useRef, type KeyboardEvent, type PointerEvent } fro
 import { useLab, usePage, useRun, useRecording } from "../../components/lab-context.ts";
 import { seconds, spoken } from "../times.ts";
 import { InterventionMark } from "./InterventionMark.tsx";
-import { density, groupInterventions, leftBehind, spanOf, type LeftBehind } from "./span.ts";
+import {
+  density,
+  groupInterventions,
+  inactiveBranches,
+  timelineSpan,
+  type InactiveBranch,
+} from "./span.ts";
 import styles from "./TimeLine.module.css";
 
 const BINS = 150;
@@ -17,14 +23,14 @@ const KEYS: Readonly<Record<string, number>> = {
 };
 
 /** The playhead and the user's actions. When `detailed`, it also shows how busy the run was and its other branches. */
-export function TimeLine({ detailed }: { readonly detailed: boolean }) {
+export function Timeline({ detailed }: { readonly detailed: boolean }) {
   const lab = useLab();
   const branches = useRun((run) => run.branches);
   const end = useRun((run) => run.end);
   const revision = useRun((run) => run.revision);
   const time = useRun((run) => run.time);
   const rows = usePage((page) => page.shown.rows);
-  const span = useRecording()?.duration || spanOf(time, branches, end);
+  const span = useRecording()?.duration || timelineSpan(time, branches, end);
   const bars = useMemo(
     () => (revision < 0 || !detailed ? [] : density(rows.all, span, BINS)),
     [rows, revision, span, detailed],
@@ -35,17 +41,17 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
   useEffect(() => {
     // Use only transforms, because the playhead moves 60 times per second and must not trigger layout.
     let placed = -1;
-    const least = 0.25 / innerWidth;
-    const place = (run: { readonly time: number }): void => {
+    const minMove = 0.25 / innerWidth;
+    const moveHead = (run: { readonly time: number }): void => {
       const now = Math.min(1, run.time / span);
       // Skip moves that are too small to see, because each one still costs a repaint.
-      if (lab.transport.playing && Math.abs(now - placed) < least) return;
+      if (lab.transport.playing && Math.abs(now - placed) < minMove) return;
       placed = now;
       if (head.current) head.current.style.transform = `translateX(${now * 100}%)`;
       if (played.current) played.current.style.transform = `scaleX(${now})`;
     };
-    place(lab.live.getState());
-    return lab.live.subscribe(place);
+    moveHead(lab.live.getState());
+    return lab.live.subscribe(moveHead);
   }, [lab, span]);
 
   const interventions = branches.find((branch) => branch.current)?.interventions ?? [];
@@ -76,8 +82,8 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
       {groupInterventions(interventions, span).map((group) => (
         <InterventionMark key={group.at} group={group} left={left(group.at)} isButton={detailed} />
       ))}
-      <ul className={styles.lanes} aria-label="Other branches">
-        {(detailed ? leftBehind(branches) : []).map((branch) => (
+      <ul className={styles.branches} aria-label="Other branches">
+        {(detailed ? inactiveBranches(branches) : []).map((branch) => (
           <Branch key={branch.id} branch={branch} span={span} />
         ))}
       </ul>
@@ -86,7 +92,7 @@ export function TimeLine({ detailed }: { readonly detailed: boolean }) {
 }
 
 /** Draws an inactive branch as a dashed line from its fork point, with its label wherever there is room. */
-function Branch({ branch, span }: { readonly branch: LeftBehind; readonly span: number }) {
+function Branch({ branch, span }: { readonly branch: InactiveBranch; readonly span: number }) {
   const lab = useLab();
   const from = (branch.from / span) * 100;
   const end = Math.min(100, (branch.end / span) * 100);
@@ -113,7 +119,9 @@ function Branch({ branch, span }: { readonly branch: LeftBehind; readonly span: 
 
 function Bars({ bars }: { readonly bars: readonly number[] }) {
   const path = bars
-    .map((share, at) => (share > 0 ? `M${at + 0.5} 20v-${(2 + share * 17).toFixed(1)}` : ""))
+    .map((fraction, at) =>
+      fraction > 0 ? `M${at + 0.5} 20v-${(2 + fraction * 17).toFixed(1)}` : "",
+    )
     .join("");
   return <path d={path} className={styles.bars} />;
 }
@@ -124,7 +132,7 @@ function Bars({ bars }: { readonly bars: readonly number[] }) {
  */
 function useSlider(span: number) {
   const lab = useLab();
-  const moment = (event: PointerEvent<HTMLElement>): number => {
+  const pointerTime = (event: PointerEvent<HTMLElement>): number => {
     const box = event.currentTarget.getBoundingClientRect();
     return Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)) * span;
   };
@@ -135,11 +143,11 @@ function useSlider(span: number) {
       event.currentTarget.setPointerCapture(event.pointerId);
       wasPlaying.current = lab.transport.playing;
       lab.transport.pause();
-      void lab.transport.seek(moment(event));
+      void lab.transport.seek(pointerTime(event));
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
       if (event.currentTarget.hasPointerCapture(event.pointerId))
-        void lab.transport.seek(moment(event));
+        void lab.transport.seek(pointerTime(event));
     },
     onPointerUp() {
       if (wasPlaying.current) lab.transport.play();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { BranchFrame } from "../../../worker/messages/frame.ts";
-import { groupInterventions, leftBehind, spanOf } from "./span.ts";
+import { groupInterventions, inactiveBranches, timelineSpan } from "./span.ts";
 
 const SECOND = 1_000_000;
 const branch = (changes: Partial<BranchFrame> & Pick<BranchFrame, "id">): BranchFrame => ({
@@ -16,9 +16,9 @@ const branch = (changes: Partial<BranchFrame> & Pick<BranchFrame, "id">): Branch
 
 describe("the timeline", () => {
   test("grows in fixed steps before the playhead reaches its end", () => {
-    expect(spanOf(0, [], 0)).toBe(5 * SECOND);
-    expect(spanOf(4.9 * SECOND, [], 0)).toBe(10 * SECOND);
-    expect(spanOf(1 * SECOND, [branch({ id: 0, end: 25 * SECOND })], 0)).toBe(30 * SECOND);
+    expect(timelineSpan(0, [], 0)).toBe(5 * SECOND);
+    expect(timelineSpan(4.9 * SECOND, [], 0)).toBe(10 * SECOND);
+    expect(timelineSpan(1 * SECOND, [branch({ id: 0, end: 25 * SECOND })], 0)).toBe(30 * SECOND);
   });
 
   test("draws an inactive branch from where the current branch forked off", () => {
@@ -27,7 +27,7 @@ describe("the timeline", () => {
       branch({ id: 1, parent: 0, from: 4, end: 6, label: "before you heal" }),
       branch({ id: 2, parent: 1, from: 5, end: 7, current: true }),
     ];
-    expect(leftBehind(branches)).toEqual([
+    expect(inactiveBranches(branches)).toEqual([
       { id: 1, from: 5, end: 6, label: "before you heal" },
       { id: 0, from: 4, end: 9, label: "before you crash n1" },
     ]);

@@ -4,7 +4,7 @@ import type { BranchFrame, TraceRow } from "../../../worker/messages/frame.ts";
 const SPANS = [5, 10, 20, 30, 60, 120, 300, 600, 1_800, 3_600].map((value) => value * 1_000_000);
 
 /** Returns the length of the timeline, in simulated µs. */
-export function spanOf(time: number, branches: readonly BranchFrame[], end: number): number {
+export function timelineSpan(time: number, branches: readonly BranchFrame[], end: number): number {
   const reached = Math.max(time, end, ...branches.map((branch) => branch.end));
   return SPANS.find((span) => reached <= span * 0.96) ?? reached * 1.2;
 }
@@ -19,8 +19,8 @@ export function density(rows: readonly TraceRow[], span: number, bins: number): 
     const bin = Math.min(bins - 1, Math.floor((row.time / span) * bins));
     counts[bin]! += 1;
   }
-  const most = Math.max(1, ...counts);
-  return counts.map((count) => Math.sqrt(count / most));
+  const maxCount = Math.max(1, ...counts);
+  return counts.map((count) => Math.sqrt(count / maxCount));
 }
 
 type Action = BranchFrame["interventions"][number];
@@ -32,7 +32,7 @@ export interface InterventionGroup {
 }
 
 /** Marks that are closer than this fraction of the timeline would overlap. */
-const TOO_NEAR = 0.022;
+const MIN_MARK_GAP = 0.022;
 
 /** Groups time-ordered interventions whose marks would overlap. */
 export function groupInterventions(
@@ -42,14 +42,14 @@ export function groupInterventions(
   const groups: { at: number; actions: Action[] }[] = [];
   for (const action of actions) {
     const last = groups.at(-1);
-    if (last && action.at - last.at < span * TOO_NEAR) last.actions.push(action);
+    if (last && action.at - last.at < span * MIN_MARK_GAP) last.actions.push(action);
     else groups.push({ at: action.at, actions: [action] });
   }
   return groups;
 }
 
 /** An inactive branch, as drawn on the timeline. */
-export interface LeftBehind {
+export interface InactiveBranch {
   readonly id: number;
   /** The time at which it diverges from the current branch, in simulated µs. */
   readonly from: number;
@@ -59,7 +59,7 @@ export interface LeftBehind {
 }
 
 /** Returns every branch except the current one, newest first. */
-export function leftBehind(branches: readonly BranchFrame[]): readonly LeftBehind[] {
+export function inactiveBranches(branches: readonly BranchFrame[]): readonly InactiveBranch[] {
   const byId = new Map(branches.map((branch) => [branch.id, branch]));
   const forks = new Map<number, BranchFrame>();
   let branch = branches.find((candidate) => candidate.current);

@@ -4,7 +4,7 @@ import { usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { OnRealSystem } from "./OnRealSystem.tsx";
 import styles from "./Recording.module.css";
-import { systemOf, timesOf } from "./words.ts";
+import { systemOf, describeTiming } from "./words.ts";
 
 /** Describes a recording: what was recorded, what was expected and observed, and how the simulation differs. */
 export function About({ recording }: { readonly recording: RecordingFacts }) {
@@ -37,10 +37,10 @@ export function About({ recording }: { readonly recording: RecordingFacts }) {
         )}
         <Section
           heading="How it was captured"
-          paragraphs={[capture, thinned, timesOf(recording)]}
+          paragraphs={[capture, thinned, describeTiming(recording)]}
         />
       </article>
-      {lesson !== null && <OnRealSystem lesson={lesson} but={title} />}
+      {lesson !== null && <OnRealSystem lesson={lesson} except={title} />}
     </ScrollRegion>
   );
 }

@@ -6,14 +6,14 @@ import styles from "./Recording.module.css";
 interface OnRealSystemProps {
   readonly lesson: string;
   /** The title of the open recording, which is omitted from the list. */
-  readonly but?: string;
+  readonly except?: string;
 }
 
 /** Links to a lesson's real-world recordings. Renders nothing if it has none. */
-export function OnRealSystem({ lesson, but }: OnRealSystemProps) {
-  const recordings = recordingsOf(lesson).filter(({ title }) => title !== but);
+export function OnRealSystem({ lesson, except }: OnRealSystemProps) {
+  const recordings = recordingsOf(lesson).filter(({ title }) => title !== except);
   if (recordings.length === 0) return null;
-  const heading = but === undefined ? "Real-world recordings" : "Other recordings";
+  const heading = except === undefined ? "Real-world recordings" : "Other recordings";
   return (
     <nav aria-label={heading} className={styles.list}>
       <p>{heading}</p>

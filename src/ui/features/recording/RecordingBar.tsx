@@ -13,13 +13,13 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
   const lab = useLab();
   const compared = usePage((page) => page.compared !== null);
   const card = usePage((page) => page.card);
-  const twinned = recording.differences !== null;
+  const hasCounterpart = recording.differences !== null;
   return (
     <div role="group" aria-label="Controls" className={styles.bar}>
       <p>
         <strong>{recording.title}</strong> You can’t change or search a recording.
       </p>
-      {twinned && (
+      {hasCounterpart && (
         <>
           <Button
             small
@@ -34,7 +34,7 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
           </Button>
         </>
       )}
-      {!twinned && card && <a href={linkToLaboratory(card.id)}>Open in the lab</a>}
+      {!hasCounterpart && card && <a href={linkToLaboratory(card.id)}>Open in the lab</a>}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import type { RecordingFacts } from "../../../worker/messages/manifest.ts";
 import styles from "./RecordingTag.module.css";
-import { isStretched, roughly, systemOf } from "./words.ts";
+import { isStretched, formatDuration, systemOf } from "./words.ts";
 
 /** Labels the canvas as a recording. It appears in every layout. */
 export function RecordingTag({ recording }: { readonly recording: RecordingFacts }) {
@@ -8,7 +8,7 @@ export function RecordingTag({ recording }: { readonly recording: RecordingFacts
     <p role="note" className={styles.tag}>
       <strong>{`A recording, not a simulation: ${systemOf(recording)}.`}</strong>{" "}
       <span>
-        {isStretched(recording) && `Messages are slowed to ${roughly(recording.stretch)}.`}
+        {isStretched(recording) && `Messages are slowed to ${formatDuration(recording.stretch)}.`}
         {!recording.timed && "Times show only the order of events."}
       </span>
     </p>

@@ -6,7 +6,7 @@ export function systemOf({ product, release }: RecordingFacts): string {
 }
 
 /** Formats a duration in µs to at most three significant digits: `35 µs`, `100 ms`, `1.6 s`. */
-export function roughly(span: number): string {
+export function formatDuration(span: number): string {
   if (span < 1_000) return `${span}\u00a0µs`;
   const [size, unit] = span < 1_000_000 ? [span / 1_000, "ms"] : [span / 1_000_000, "s"];
   return `${Number(size.toPrecision(3))}\u00a0${unit}`;
@@ -18,10 +18,10 @@ export function isStretched({ timed, usual }: RecordingFacts): boolean {
 }
 
 /** Explains how the displayed times differ from the recorded ones. Returns an empty string if they don't. */
-export function timesOf(recording: RecordingFacts): string {
+export function describeTiming(recording: RecordingFacts): string {
   const { timed, usual, stretch } = recording;
   if (!timed)
     return "The source has no timestamps, so the times on this page show only the order of events.";
   if (!isStretched(recording)) return "";
-  return `A fast message took about ${roughly(usual!)}. The canvas shows it for ${roughly(stretch)}, so a response may leave while its request still appears to be in flight. The event log and diagrams use the recorded times.`;
+  return `A fast message took about ${formatDuration(usual!)}. The canvas shows it for ${formatDuration(stretch)}, so a response may leave while its request still appears to be in flight. The event log and diagrams use the recorded times.`;
 }

@@ -20,9 +20,9 @@ interface ReferenceProps {
  * sources.
  */
 export function Reference({ lesson, section }: ReferenceProps) {
-  const card = lessonOf(lesson);
+  const meta = lessonOf(lesson);
   const [text] = useState(() => referenceOf(lesson)?.() ?? null);
-  if (!card || !text)
+  if (!meta || !text)
     return (
       <main className={styles.reference}>
         <article className={styles.page}>
@@ -34,7 +34,7 @@ export function Reference({ lesson, section }: ReferenceProps) {
         </article>
       </main>
     );
-  const ways = (
+  const links = (
     <>
       <a href={linkTo(lesson, null)}>Open lesson</a>
       <a href={linkToLaboratory(lesson)}>Open lab</a>
@@ -45,8 +45,8 @@ export function Reference({ lesson, section }: ReferenceProps) {
       <article className={styles.page}>
         <header>
           <p className={styles.kind}>Deep dive</p>
-          <h1>{card.title}</h1>
-          <nav aria-label="About this lesson">{ways}</nav>
+          <h1>{meta.title}</h1>
+          <nav aria-label="About this lesson">{links}</nav>
         </header>
         <OnRealSystem lesson={lesson} />
         <Part fallback={<p>Loading…</p>}>
@@ -54,7 +54,7 @@ export function Reference({ lesson, section }: ReferenceProps) {
         </Part>
 
         <footer>
-          {ways}
+          {links}
           <a href="#/">All lessons</a>
         </footer>
       </article>

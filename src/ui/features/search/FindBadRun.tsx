@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
 import { usePage } from "../../components/lab-context.ts";
-import { FoundRun } from "./FoundRun.tsx";
+import { CounterexampleView } from "./FoundRun.tsx";
 import styles from "./Search.module.css";
 import { SearchForm } from "./SearchForm.tsx";
 import { SearchProgress } from "./SearchProgress.tsx";
@@ -37,7 +37,7 @@ export function FindBadRun() {
         </details>
       )}
       <SearchProgress searching={searching} />
-      {found && <FoundRun found={found} searching={searching} />}
+      {found && <CounterexampleView found={found} searching={searching} />}
     </ScrollRegion>
   );
 }

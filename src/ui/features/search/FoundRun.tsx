@@ -15,13 +15,13 @@ import styles from "./Search.module.css";
 import { Why } from "../why/Why.tsx";
 import { useSearch } from "./use-search.ts";
 
-interface FoundRunProps {
+interface CounterexampleViewProps {
   readonly found: Told;
   readonly searching: Searching;
 }
 
 /** Describes a counterexample step by step, with buttons to replay it, copy its link, or save its script. */
-export function FoundRun({ found, searching }: FoundRunProps) {
+export function CounterexampleView({ found, searching }: CounterexampleViewProps) {
   const lab = useLab();
   const search = useSearch();
   const wording = useWording();
@@ -83,9 +83,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
           </Button>
         )}
         <Button
-          onClick={() =>
-            void copyLink(lesson ?? "cap", script).then((sentence) => setStatus(sentence))
-          }
+          onClick={() => void copyLink(lesson ?? "cap", script).then((text) => setStatus(text))}
         >
           <Link aria-hidden="true" />
           Copy link
@@ -115,7 +113,7 @@ export function FoundRun({ found, searching }: FoundRunProps) {
           <Step
             key={step.event}
             step={step}
-            sentence={step[wording]}
+            text={step[wording]}
             current={i === now}
             onShow={() => {
               lab.panels.showStage();
@@ -130,18 +128,18 @@ export function FoundRun({ found, searching }: FoundRunProps) {
 
 interface StepProps {
   readonly step: StoryStep;
-  readonly sentence: string;
+  readonly text: string;
   readonly current: boolean;
   readonly onShow: () => void;
 }
 
-function Step({ step, sentence, current, onShow }: StepProps) {
+function Step({ step, text, current, onShow }: StepProps) {
   return (
     <li data-kind={step.type}>
       <button type="button" aria-current={current ? "step" : undefined} onClick={onShow}>
         <time>{seconds(step.at, 2)}</time>
         <span>
-          {sentence}
+          {text}
           {step.line !== undefined && <code>{step.line}</code>}
           {step.source !== undefined && <small>{step.source}</small>}
         </span>

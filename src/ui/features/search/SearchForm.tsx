@@ -11,14 +11,14 @@ import { readNumbers, type Draft } from "./numbers.ts";
 import styles from "./Search.module.css";
 import { useSearch } from "./use-search.ts";
 
-interface MethodCard {
+interface MethodInfo {
   readonly label: string;
   /** The label as it appears in the middle of a sentence. */
   readonly word: string;
   readonly help: string;
 }
 
-const methods = (): Readonly<Record<Method, MethodCard>> => ({
+const methods = (): Readonly<Record<Method, MethodInfo>> => ({
   both: {
     label: "Auto",
     word: "auto",
@@ -40,10 +40,10 @@ const methods = (): Readonly<Record<Method, MethodCard>> => ({
 export function SearchForm({ searching }: { readonly searching: Searching }) {
   const search = useSearch();
   const time = useRun((run) => run.time);
-  const traitors = usePage((page) => (page.manifest?.byzantineBehaviors.length ?? 0) > 0);
+  const hasByzantineFaults = usePage((page) => (page.manifest?.byzantineBehaviors.length ?? 0) > 0);
   const { choices, phase } = searching;
   const [draft, setDraft] = useState<Draft>({});
-  const [wrong, setWrong] = useState<string | null>(null);
+  const [inputError, setInputError] = useState<string | null>(null);
   const problem = useId();
   const busy = phase === "searching" || phase === "stopping";
   if (!choices) {
@@ -56,7 +56,7 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const read = readNumbers(choices, draft);
-    setWrong(typeof read === "string" ? read : null);
+    setInputError(typeof read === "string" ? read : null);
     if (typeof read === "string") return;
     setDraft({});
     search.choose(read);
@@ -68,14 +68,14 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
       <input
         inputMode="numeric"
         autoComplete="off"
-        aria-describedby={wrong === null ? undefined : problem}
+        aria-describedby={inputError === null ? undefined : problem}
         value={draft[key] ?? String(value)}
         onChange={(event) => setDraft({ ...draft, [key]: event.target.value })}
       />
     </label>
   );
-  const refusal = wrong ?? searching.refusal;
-  const known = methods();
+  const error = inputError ?? searching.refusal;
+  const methodInfo = methods();
   return (
     <form className={styles.form} onSubmit={submit}>
       <fieldset disabled={busy}>
@@ -94,7 +94,7 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
             <span>Allowed faults</span> <small>{describeFaultBudget(choices.allowance)}</small>
           </summary>
           <div role="group" aria-label="Maximum" className={styles.numbers}>
-            {FAULT_BUDGETS.filter(({ key }) => traitors || key !== "betrayals").map(
+            {FAULT_BUDGETS.filter(({ key }) => hasByzantineFaults || key !== "betrayals").map(
               ({ key, label, help }) =>
                 field(key, label, choices.allowance[key as keyof FaultBudget], help),
             )}
@@ -104,29 +104,29 @@ export function SearchForm({ searching }: { readonly searching: Searching }) {
           <summary>
             <span>Strategy</span>{" "}
             <small>
-              {`${known[choices.method].word}, ${choices.seconds} s, seed ${choices.seed}`}
+              {`${methodInfo[choices.method].word}, ${choices.seconds} s, seed ${choices.seed}`}
             </small>
           </summary>
           <Segmented
             wide
             name="Strategy"
-            choices={(Object.keys(known) as Method[]).map((value) => ({
+            choices={(Object.keys(methodInfo) as Method[]).map((value) => ({
               value,
-              label: known[value].label,
+              label: methodInfo[value].label,
             }))}
             value={choices.method}
             onChange={(method) => search.choose({ method })}
           />
-          <p className={styles.quiet}>{known[choices.method].help}</p>
+          <p className={styles.quiet}>{methodInfo[choices.method].help}</p>
           <div className={styles.numbers}>
             {field("seconds", "Time limit", choices.seconds, "How long to search, in seconds")}
             {field("seed", "Seed", choices.seed, "A different seed tries different runs")}
           </div>
         </details>
       </fieldset>
-      {refusal !== null && (
-        <p role="alert" id={problem} className={styles.refusal}>
-          {refusal}
+      {error !== null && (
+        <p role="alert" id={problem} className={styles.error}>
+          {error}
         </p>
       )}
       <div className={styles.buttons}>

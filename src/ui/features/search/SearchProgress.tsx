@@ -5,10 +5,10 @@ import { describeFaultBudget } from "./fault-budgets.ts";
 import styles from "./Search.module.css";
 
 /** The minimum time between progress announcements for screen readers, in wall ms. */
-const POLITE = 10_000;
+const ANNOUNCE_INTERVAL = 10_000;
 
 /** Returns the status text for a search phase. */
-function doing(phase: NonNullable<Searching["progress"]>["phase"]): string {
+function phaseLabel(phase: NonNullable<Searching["progress"]>["phase"]): string {
   return {
     walks: "Trying random runs…",
     exhaustive: "Trying every order…",
@@ -22,13 +22,13 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
   const explored = progress?.explored ?? null;
   const busy = phase === "searching" || phase === "stopping";
   const wall = took / 1_000;
-  const sentence = endOf(searching);
+  const outcome = describeOutcome(searching);
   return (
     <>
       {busy && choices && (
         <section aria-label="Progress" className={styles.progress}>
           <p>
-            {phase === "stopping" ? "Stopping…" : doing(progress?.phase ?? "walks")}{" "}
+            {phase === "stopping" ? "Stopping…" : phaseLabel(progress?.phase ?? "walks")}{" "}
             <small>
               {[
                 plural(workers, "{n} worker", "{n} workers"),
@@ -63,13 +63,13 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
         </section>
       )}
       {losses.map((loss) => (
-        <p key={loss} role="alert" className={styles.refusal}>
+        <p key={loss} role="alert" className={styles.error}>
           {loss}
         </p>
       ))}
       {phase === "over" && (found === null || shortening) && (
         <section aria-label="Search statistics" className={styles.nothing}>
-          <h3>{sentence}</h3>
+          <h3>{outcome}</h3>
           {explored && choices && (
             <p>
               {plural(
@@ -95,7 +95,7 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
           busy
             ? `Searching: ${numeral(explored?.runs ?? 0)} runs, ${numeral(explored?.states ?? 0)} states.`
             : phase === "over"
-              ? sentence
+              ? outcome
               : ""
         }
         now={!busy}
@@ -104,7 +104,7 @@ export function SearchProgress({ searching }: { readonly searching: Searching })
   );
 }
 
-function endOf({ found, stopped, shortening, took, choices }: Searching): string {
+function describeOutcome({ found, stopped, shortening, took, choices }: Searching): string {
   if (found !== null && !shortening) return `Found a run that violates “${found.title}.”`;
   if (stopped)
     return shortening
@@ -130,7 +130,7 @@ function Announcer({ text, now }: { readonly text: string; readonly now: boolean
   const [status, setStatus] = useState("");
   const last = useRef(Number.NEGATIVE_INFINITY);
   useEffect(() => {
-    const wait = now ? 0 : Math.max(0, last.current + POLITE - performance.now());
+    const wait = now ? 0 : Math.max(0, last.current + ANNOUNCE_INTERVAL - performance.now());
     const timer = setTimeout(() => {
       last.current = performance.now();
       setStatus(text);

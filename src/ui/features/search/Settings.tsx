@@ -45,14 +45,14 @@ export function Settings() {
       )}
       <div role="group" aria-label="Rules to turn off" className={styles.rules}>
         {manifest.rules.map((rule) => {
-          const kept = settings.rules[rule.id] !== false;
+          const isOn = settings.rules[rule.id] !== false;
           return (
             <Button
               key={rule.id}
               small
-              pressed={!kept}
-              title={kept ? "Turn off" : "Turn on"}
-              onClick={() => void lab.interventions.tryTo(`rule ${rule.id} ${kept ? "off" : "on"}`)}
+              pressed={!isOn}
+              title={isOn ? "Turn off" : "Turn on"}
+              onClick={() => void lab.interventions.tryTo(`rule ${rule.id} ${isOn ? "off" : "on"}`)}
             >
               {rule.label}
             </Button>

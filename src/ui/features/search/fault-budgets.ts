@@ -2,7 +2,7 @@
 import { plural } from "../../../sim/text/plural.ts";
 import type { FaultBudget } from "../../../worker/messages/searching.ts";
 
-export interface FaultBudgetCard {
+export interface FaultBudgetInfo {
   readonly key: keyof FaultBudget;
   readonly label: string;
   readonly help: string;
@@ -10,7 +10,7 @@ export interface FaultBudgetCard {
   readonly text: (count: number) => string;
 }
 
-export const FAULT_BUDGETS: readonly FaultBudgetCard[] = [
+export const FAULT_BUDGETS: readonly FaultBudgetInfo[] = [
   {
     key: "crashes",
     label: "Crashes",
@@ -80,9 +80,9 @@ export const FAULT_BUDGETS: readonly FaultBudgetCard[] = [
 ];
 
 /** Describes a fault budget, such as `at most 3 crashes, 2 cuts, and 1 partition`. Omits faults whose limit is 0. */
-export function describeFaultBudget(allowance: FaultBudget): string {
-  const parts = FAULT_BUDGETS.filter(({ key }) => allowance[key] > 0).map(({ key, text }) =>
-    text(allowance[key]),
+export function describeFaultBudget(budget: FaultBudget): string {
+  const parts = FAULT_BUDGETS.filter(({ key }) => budget[key] > 0).map(({ key, text }) =>
+    text(budget[key]),
   );
   const last = parts.pop();
   if (last === undefined) return "no faults or extra requests";

@@ -39,8 +39,8 @@ describe("the search form's number fields", () => {
     [{ seed: "-1" }, "Seed: “-1” isn’t valid"],
     [{ seed: "seven" }, "Seed: “seven” isn’t valid"],
     [{ seed: "12345678901234567890123" }, "“12345678901234567890…” isn’t valid"],
-  ])("%j is rejected with a message that names the field", (draft, sentence) => {
-    expect(readNumbers(CHOICES, draft)).toContain(sentence);
+  ])("%j is rejected with a message that names the field", (draft, message) => {
+    expect(readNumbers(CHOICES, draft)).toContain(message);
   });
 });
 

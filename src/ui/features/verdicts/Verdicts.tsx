@@ -75,7 +75,7 @@ function Verdict({ invariant, verdict }: VerdictProps) {
             : "The system doesn’t guarantee this with the current settings."}
         </p>
       )}
-      {result[wording] !== undefined && <p className={styles.finding}>{result[wording]}</p>}
+      {result[wording] !== undefined && <p className={styles.result}>{result[wording]}</p>}
       {events.length > 0 && (
         <div role="group" aria-label="Evidence" className={styles.evidence}>
           {events.map((event) => {

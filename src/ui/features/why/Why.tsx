@@ -19,7 +19,7 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
   const wording = useWording();
   const [main, ...others] = causes;
   const watch = async ({ script }: TellableCause): Promise<void> => {
-    const from = Math.max(0, (facts[0]?.at ?? 0) - BEFORE);
+    const from = Math.max(0, (facts[0]?.at ?? 0) - LEAD_IN);
     if (await lab.opening.open({ script, from: "start" })) return;
     onDone?.();
     await lab.transport.seek(from);
@@ -59,12 +59,12 @@ export function Why({ explanation: { causes, facts }, onShow, onDone }: WhyProps
 }
 
 /** How long before the first fact the replay starts, in simulated µs. */
-const BEFORE = 1_000_000;
+const LEAD_IN = 1_000_000;
 
 /** Renders `Why` once the explanation has been computed, and suspends until then. */
-export function AskedWhy({
-  asked,
+export function AsyncWhy({
+  pending,
   ...rest
-}: Omit<WhyProps, "explanation"> & { readonly asked: Promise<Explanation> }) {
-  return <Why explanation={use(asked)} {...rest} />;
+}: Omit<WhyProps, "explanation"> & { readonly pending: Promise<Explanation> }) {
+  return <Why explanation={use(pending)} {...rest} />;
 }

@@ -61,7 +61,7 @@ export function Check() {
         <CheckResult
           key={checked}
           checking={checking}
-          onFollow={(reading) => check.follow(reading)}
+          onFollow={(options) => check.follow(options)}
           onLine={(line) => {
             if (field.current) showLine(field.current, line);
           }}
@@ -74,7 +74,7 @@ export function Check() {
 /** Selects a line of the text area and scrolls it into view. `line` is 1-based. */
 function showLine(field: HTMLTextAreaElement, line: number): void {
   const lines = field.value.split("\n");
-  const start = lines.slice(0, line - 1).reduce((sum, other) => sum + other.length + 1, 0);
+  const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
   field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
   field.scrollTop = (field.scrollHeight / lines.length) * (line - 3);
 }

@@ -12,12 +12,12 @@ import { save } from "../../files/save.ts";
 import { useWording } from "../../../components/lab-context.ts";
 import { Button } from "../../../components/Button.tsx";
 import { Answer } from "../Answer.tsx";
-import { chosenOf, proofOf, SIGN } from "../answers.ts";
+import { selectedResult, proofOf, ANSWER_ICONS } from "../answers.ts";
 import { Evidence } from "../Witness.tsx";
 import { Lattice } from "../Lattice.tsx";
 import { OperationBars } from "../OperationBars.tsx";
-import { Tried } from "../Tried.tsx";
-import { consistencyName, lineOf } from "../words.ts";
+import { TriedOrders } from "../Tried.tsx";
+import { consistencyName, sourceLine } from "../words.ts";
 import styles from "./Check.module.css";
 import { Cycle } from "./Cycle.tsx";
 
@@ -26,10 +26,10 @@ interface CheckResultProps {
   /** Scrolls to a 1-based line of the input. */
   readonly onLine: (line: number) => void;
   /** Runs the check again with the suggested parse options. */
-  readonly onFollow: (reading: ParseOptions) => void;
+  readonly onFollow: (options: ParseOptions) => void;
 }
 
-const HEAD = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
+const HEADINGS = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
 
 /**
  * Shows the verdict with its evidence (a summary, the source lines, and a bar chart), followed by the results for all
@@ -38,7 +38,7 @@ const HEAD = { yes: "Yes", no: "No", unknown: "Unknown" } as const;
 export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
   const wording = useWording();
   const { result, lattice } = checking;
-  const [asked, ask] = useState<Consistency | null>(null);
+  const [selected, setSelected] = useState<Consistency | null>(null);
   const [shown, setShown] = useState<number | null>(null);
   if (!result) {
     return (
@@ -51,27 +51,27 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
     );
   }
   const { verdict, excerpt, quotes, suggestion, report, took } = result;
-  const chosen = chosenOf(lattice ?? [], asked ?? verdict.consistency);
-  const pictured =
-    asked === null || !chosen ? verdict : (proofOf(lattice ?? [], chosen) ?? chosen.verdict);
-  const Sign = SIGN[verdict.answer];
+  const chosen = selectedResult(lattice ?? [], selected ?? verdict.consistency);
+  const chartVerdict =
+    selected === null || !chosen ? verdict : (proofOf(lattice ?? [], chosen) ?? chosen.verdict);
+  const Icon = ANSWER_ICONS[verdict.answer];
   const name = consistencyName(verdict.consistency);
   const show = (op: HistoryOperation): void => {
     setShown(op.id);
-    if (lineOf(op) > 0) onLine(lineOf(op));
+    if (sourceLine(op) > 0) onLine(sourceLine(op));
   };
   return (
     <section aria-label="Result" className={styles.result}>
       <div role="status">
         <h2 data-answer={verdict.answer}>
-          <Sign aria-hidden="true" />
-          {HEAD[verdict.answer]}
+          <Icon aria-hidden="true" />
+          {HEADINGS[verdict.answer]}
           <span>
             {verdict.answer === "no" ? `not ${name}` : name}
             {verdict.anomaly !== undefined && ` (${verdict.anomaly})`}
           </span>
         </h2>
-        <p className={styles.sentence}>
+        <p className={styles.summary}>
           {verdict[wording] === ""
             ? verdict.witness
               ? "The order numbered on the bars explains every response."
@@ -94,14 +94,14 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
         <>
           <Evidence verdict={verdict} operations={excerpt.operations} onShow={show} />
           <Lines quotes={quotes} />
-          <Tried verdict={verdict} operations={excerpt.operations} />
+          <TriedOrders verdict={verdict} operations={excerpt.operations} />
         </>
       )}
       <div className={styles.bars} role="group" aria-label="Operations as bars">
         <OperationBars
           operations={excerpt.operations}
           faults={excerpt.faults}
-          verdict={pictured}
+          verdict={chartVerdict}
           until={null}
           shown={shown}
           onShow={show}
@@ -124,9 +124,14 @@ export function CheckResult({ checking, onLine, onFollow }: CheckResultProps) {
       {lattice && chosen && lattice.length > 1 && (
         <>
           <h2>All models</h2>
-          <Lattice lattice={lattice} chosen={chosen.consistency} running={false} onChoose={ask} />
+          <Lattice
+            lattice={lattice}
+            chosen={chosen.consistency}
+            running={false}
+            onChoose={setSelected}
+          />
           <Answer
-            of={chosen}
+            result={chosen}
             lattice={lattice}
             operations={excerpt.operations}
             running={false}

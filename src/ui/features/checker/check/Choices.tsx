@@ -15,7 +15,7 @@ export function Choices({ check, checking }: ChoicesProps) {
   const { understood, reading, question, busy, progress, text } = checking;
   if (text.trim() === "") return null;
   const model = reading.model ?? understood?.model;
-  const judging = busy === "judging" || busy === "comparing";
+  const isChecking = busy === "judging" || busy === "comparing";
   return (
     <div className={styles.choices}>
       {understood && (
@@ -29,7 +29,7 @@ export function Choices({ check, checking }: ChoicesProps) {
             <span>Data type</span>
             <select
               value={model}
-              disabled={judging}
+              disabled={isChecking}
               onChange={(event) => check.choose({ model: event.target.value })}
             >
               {understood.models.map(({ id, title }) => (
@@ -46,7 +46,7 @@ export function Choices({ check, checking }: ChoicesProps) {
               placeholder="none; or 0, or {x 1, y 2}"
               spellCheck={false}
               autoCapitalize="off"
-              disabled={judging}
+              disabled={isChecking}
               onChange={(event) => check.choose({ initial: event.target.value })}
             />
           </label>
@@ -55,7 +55,7 @@ export function Choices({ check, checking }: ChoicesProps) {
               <span>A failed CAS</span>
               <select
                 value={reading.failedCas ?? "no-effect"}
-                disabled={judging}
+                disabled={isChecking}
                 onChange={({ target }) =>
                   check.choose({
                     failedCas: target.value === "mismatch" ? "mismatch" : "no-effect",
@@ -71,12 +71,12 @@ export function Choices({ check, checking }: ChoicesProps) {
             <span>Consistency model</span>
             <select
               value={question ?? understood.questions[0]}
-              disabled={judging}
+              disabled={isChecking}
               onChange={(event) => check.chooseQuestion(event.target.value as Consistency)}
             >
-              {understood.questions.map((other) => (
-                <option key={other} value={other}>
-                  {consistencyName(other)}
+              {understood.questions.map((consistency) => (
+                <option key={consistency} value={consistency}>
+                  {consistencyName(consistency)}
                 </option>
               ))}
             </select>
@@ -91,7 +91,7 @@ export function Choices({ check, checking }: ChoicesProps) {
         >
           Check
         </Button>
-        {judging && <Button onClick={() => check.stop()}>Stop</Button>}
+        {isChecking && <Button onClick={() => check.stop()}>Stop</Button>}
         <p role="status" className={styles.quiet}>
           {busy === "reading" && "Reading…"}
           {busy === "judging" &&

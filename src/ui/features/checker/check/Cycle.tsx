@@ -1,5 +1,5 @@
 import type { HistoryOperation, Verdict } from "../../../../worker/messages/checking.ts";
-import { nameOf, operationText } from "../words.ts";
+import { processName, operationText } from "../words.ts";
 import styles from "./Cycle.module.css";
 
 interface CycleProps {
@@ -19,7 +19,7 @@ export function Cycle({ cycle, operations }: CycleProps) {
         return (
           <li key={`${from} ${to}`}>
             <div className={styles.transaction}>
-              <strong>{`T${from}`}</strong> {op && nameOf(op.process)}{" "}
+              <strong>{`T${from}`}</strong> {op && processName(op.process)}{" "}
               <code>{op && operationText(op)}</code>
             </div>
             <div className={styles.arrow}>

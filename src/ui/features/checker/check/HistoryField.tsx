@@ -13,7 +13,7 @@ interface HistoryFieldProps {
 }
 
 /** The file types that the file picker offers by default. */
-const KINDS = ".edn,.log,.txt,.json,.jsonl,.ndjson,.csv,.gz,text/plain,application/json";
+const ACCEPTED_TYPES = ".edn,.log,.txt,.json,.jsonl,.ndjson,.csv,.gz,text/plain,application/json";
 
 /** The input for a history: a text area, a button that opens a file, and examples. */
 export function HistoryField({ check, checking, field }: HistoryFieldProps) {
@@ -22,7 +22,7 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
   const choose = (): void => {
     const input = document.createElement("input");
     input.type = "file";
-    input.accept = KINDS;
+    input.accept = ACCEPTED_TYPES;
     input.addEventListener("change", () => {
       const file = input.files?.[0];
       if (file) void check.open(file);
@@ -68,7 +68,7 @@ export function HistoryField({ check, checking, field }: HistoryFieldProps) {
         </p>
       )}
       {refusal !== null && (
-        <p role="alert" id="history-refusal" className={styles.refusal}>
+        <p role="alert" id="history-refusal" className={styles.error}>
           {refusal.line > 0 && <strong>{`Line ${refusal.line}:`} </strong>}
           {refusal.sentence}
           {remedy && (

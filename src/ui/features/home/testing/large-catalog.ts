@@ -15,14 +15,14 @@ const CHAPTERS: readonly (readonly [title: string, lessons: number])[] = [
 const WORDS = ["Clocks", "Quorums", "Leases", "Snapshots", "Rings", "Votes", "Queues", "Gossip"];
 
 export function seventy(): readonly LessonMeta[] {
-  const cards: LessonMeta[] = [];
+  const lessons: LessonMeta[] = [];
   for (const [c, [chapter, count]] of CHAPTERS.entries()) {
     for (let i = 0; i < count; i++) {
       // The first four lessons of a chapter have no prerequisite within it, and the rest have one. Some lessons also
       // depend on one from the second chapter.
       const own = i < 4 ? [] : [`c${c}-l${i - (i % 2 === 0 ? 4 : 3)}`];
       const other = c > 1 && i % 4 === 1 ? [`c1-l${i % 6}`] : [];
-      cards.push({
+      lessons.push({
         id: `c${c}-l${i}`,
         title: `${WORDS[(c + i) % WORDS.length]}: a lesson with a long name, number ${i + 1}`,
         chapter,
@@ -32,5 +32,5 @@ export function seventy(): readonly LessonMeta[] {
       });
     }
   }
-  return cards;
+  return lessons;
 }
