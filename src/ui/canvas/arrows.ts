@@ -1,4 +1,4 @@
-/** Arrows between nodes that stay: who told whom. */
+/** Draws the persistent arrows between nodes that show who informed whom. */
 import type { Arrow } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
@@ -14,7 +14,7 @@ export function drawArrows(
 ): void {
   const isIn = ({ from, to }: Arrow): boolean => isWayLit(light, from, to);
   const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
-  // Two opposite arrows run side by side, or they would look like one with two heads.
+  // Offset two opposite arrows, or they would look like one arrow with two heads.
   const draw = (arrow: Arrow, colors: Palette): void =>
     drawArrow(
       ctx,
@@ -27,7 +27,7 @@ export function drawArrows(
   for (const arrow of arrows) if (isIn(arrow)) draw(arrow, palette);
 }
 
-/** From edge to edge, with its head at the second, and `aside` pixels to its left. */
+/** Draws an arrow from the edge of `from` to the edge of `to`, shifted `aside` pixels to its left. */
 function drawArrow(
   ctx: DrawContext,
   palette: Palette,

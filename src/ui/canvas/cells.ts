@@ -1,4 +1,4 @@
-/** The row of cells under a node: a log, a store's contents. */
+/** Draws the row of cells under a node, such as its log entries or stored values. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import { hatch, shortened, type DrawContext } from "./draw-context.ts";
 import { termColor, type Palette } from "./colors.ts";
@@ -7,9 +7,9 @@ import type { Spot } from "./layout.ts";
 
 type Cell = NodeFrame["view"]["cells"][number];
 
-/** The most cells that hang under a node; of more, the last are shown. */
+/** The maximum number of cells under a node. If there are more, the last ones are shown. */
 const CELLS = 8;
-/** A smaller node has no room for any, in pixels of its radius. */
+/** The minimum radius, in pixels, at which a node has room for cells. */
 export const LEAST_WITH_CELLS = 11;
 
 interface PlacedCell extends Box {
@@ -17,7 +17,7 @@ interface PlacedCell extends Box {
   readonly text: string;
 }
 
-/** The cells that have room under a node, in a row; their font is set. */
+/** Lays out the cells that fit under a node in one row. Also sets their font on `ctx`. */
 export function placeCells(
   ctx: DrawContext,
   palette: Palette,
@@ -40,7 +40,7 @@ export function placeCells(
     }
     return { shown, total };
   };
-  // With their values, if all of them have room.
+  // Include the cells' values only if every cell still fits.
   const whole = cells.some(({ value }) => value !== undefined)
     ? fit(({ text, value = "" }) => `${text} ${value}`.trim(), spot.r * 4.4)
     : null;
@@ -58,7 +58,7 @@ export function placeCells(
   });
 }
 
-/** Draws the row of cells and returns how much room it took. */
+/** Draws the row of cells and returns how far it extends below the node's ring, in pixels. */
 export function drawCells(
   ctx: DrawContext,
   palette: Palette,
@@ -100,7 +100,7 @@ function drawCell(
   const color = termColor(palette, cell.epoch);
   ctx.beginPath();
   ctx.roundRect(box.x, box.y, box.width, box.height, round);
-  // Settled: solid. At risk: an outline over a hatched ground. On the disk of a node that is down: faint.
+  // Settled cells are solid, unsettled cells are outlined and hatched, and a crashed node's cells are faint.
   ctx.fillStyle = cell.settled && !down ? color.fill : color.faint;
   ctx.fill();
   if (!cell.settled) {
@@ -127,7 +127,7 @@ function drawCell(
     ctx.strokeStyle = palette.broken;
     ctx.lineWidth = 2;
     ctx.stroke();
-    // A corner folded over, so that colour does not say it alone.
+    // Add a folded corner so that color isn't the only sign of a conflict.
     const fold = box.height * 0.42;
     ctx.beginPath();
     ctx.moveTo(box.x + box.width + 1.5 - fold, box.y - 1.5);

@@ -1,4 +1,4 @@
-/** The look's tokens as colours that a canvas can paint with. */
+/** Resolves the theme's CSS tokens to colors that a canvas can use. */
 import { interpolateRgb, rgb } from "d3";
 import type { PacketFrame, NodeFrame } from "../../worker/messages/frame.ts";
 
@@ -15,18 +15,18 @@ export interface Palette {
   readonly ink3: string;
   readonly act: string;
   readonly broken: string;
-  /** The band of a partition. */
+  /** The color of the band along a partition boundary. */
   readonly brokenSoft: string;
   readonly unknown: string;
   readonly unknownSoft: string;
-  /** Outlines and messages. */
+  /** The colors of node outlines and messages. */
   readonly tone: Readonly<Record<Tone, string>>;
-  /** Bodies. */
+  /** The fill colors of node bodies. */
   readonly body: Readonly<Record<Tone, string>>;
   readonly hairline: string;
   readonly dot: string;
   readonly terms: readonly TermColor[];
-  /** A cell that belongs to no epoch. */
+  /** The color of a cell that belongs to no epoch. */
   readonly neutral: TermColor;
   readonly text: string;
   readonly mono: string;
@@ -34,11 +34,11 @@ export interface Palette {
 
 export interface TermColor {
   readonly fill: string;
-  /** What can be read on it. */
+  /** A text color that is readable on `fill`. */
   readonly ink: string;
-  /** The same, faint, under an entry at risk. */
+  /** A pale version of `fill`, for the background of an unsettled entry. */
   readonly faint: string;
-  /** Its outline. */
+  /** The outline color. */
   readonly edge: string;
 }
 
@@ -53,8 +53,8 @@ const TONES: Readonly<Record<Tone, string>> = {
 };
 
 /**
- * Reads the tokens once for a theme. A custom property holds its source text (`light-dark(…)`), so each passes through
- * the `color` of a probe, which the browser resolves.
+ * Reads the color tokens for a theme. A custom property holds only its source text (`light-dark(…)`), so each token
+ * is assigned to the `color` of a probe element, which makes the browser resolve it.
  */
 export function readPalette(element: HTMLElement, dark: boolean): Palette {
   const probe = document.createElement("span");
@@ -114,13 +114,13 @@ function family(element: HTMLElement, token: string, otherwise: string): string 
   return getComputedStyle(element).getPropertyValue(token).trim() || otherwise;
 }
 
-/** The colour of a term, epoch or view. */
+/** Returns the color of a term, epoch, or view number. */
 export function termColor(palette: Palette, epoch: number | undefined): TermColor {
   if (epoch === undefined) return palette.neutral;
   return palette.terms[(((epoch - 1) % 8) + 8) % 8] ?? palette.neutral;
 }
 
-/** The ink with the highest contrast on a ground, by WCAG's formula. */
+/** Returns the color in `inks` that has the highest WCAG contrast ratio against the background. */
 export function clearest(ground: string, inks: readonly string[]): string {
   const under = luminance(ground);
   let best = inks[0] ?? "#000";

@@ -1,4 +1,4 @@
-/** A node among so many that each is only a disc: what it is shows by colour and by being full or hollow. */
+/** Draws a node of a large cluster as a small shape without text. Its color and fill show its state. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import { circle, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
@@ -38,7 +38,7 @@ export function drawMember(
   if (hollow || frame.status === "paused") ctx.stroke();
 }
 
-/** What a disc that is pointed at is: `n417, infected`. */
+/** Returns the hover label for a node of a large cluster, such as `n417, infected`. */
 export function memberName(frame: NodeFrame): string {
   const role = roleOf(frame);
   return role === "" ? frame.id : `${frame.id}, ${role}`;

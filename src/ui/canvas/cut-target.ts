@@ -1,4 +1,4 @@
-/** Which part of a link a knife is over: near an end one direction, in the middle both. Pure. */
+/** Decides what the cut tool targets: one direction near either end of a link, or both directions in the middle. */
 import type { Point } from "./geometry.ts";
 import { nearestOn, type LinkPath } from "./link-paths.ts";
 
@@ -8,10 +8,13 @@ export interface CutTarget {
   readonly way: "both" | "there" | "back";
 }
 
-/** A link shorter than this, in pixels, has no room for three places to aim at. */
+/** A link shorter than this, in pixels, is too short to divide into three target zones. */
 const SHORT = 72;
 
-/** @param oneWay the nearer end even in the middle, as with Shift. */
+/**
+ * Returns the direction or directions of a link that a cut at this point would affect.
+ * @param oneWay Picks the direction from the nearer end even in the middle of the link, as when Shift is down.
+ */
 export function aimAt(path: LinkPath, at: Point, oneWay: boolean): CutTarget {
   const { pair } = path;
   if (!pair.there || !pair.back) return { path, way: pair.there ? "there" : "back" };

@@ -1,8 +1,8 @@
-/** Whether two scenes look different: what has not changed is not drawn. */
+/** Compares scenes so that the canvas can skip redrawing when nothing has changed. */
 import { sameTarget } from "./hits.ts";
 import type { Scene } from "./scene.ts";
 
-/** Whether anything but the time makes two scenes look different. */
+/** Returns whether two scenes would look different for any reason other than their time. */
 export function differs(a: Scene, b: Scene): boolean {
   return (
     a.manifest !== b.manifest ||

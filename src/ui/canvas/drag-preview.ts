@@ -1,4 +1,4 @@
-/** What a hand is about to do, drawn before it is done: a message where it would go, a knife where it would cut. */
+/** Draws previews of the user's next intervention: where a dragged message would go, and where a link would be cut. */
 import type { CutTarget } from "./cut-target.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
@@ -7,7 +7,7 @@ import { drawMessages, glyphSize, type Mark } from "./messages.ts";
 import type { Point } from "./geometry.ts";
 import { headingOn, pointOn } from "./link-paths.ts";
 
-/** A message in the hand, and what would become of it. */
+/** A message being dragged, and what releasing it would do. */
 export interface Grab {
   readonly dragState: DragState;
   readonly intent: Intent;
@@ -64,7 +64,7 @@ export function drawGrab(
   ctx.stroke();
 }
 
-/** The place where a hand doubles what it holds. */
+/** Draws the “×2” drop target that duplicates the dragged message. */
 function drawTwice(ctx: DrawContext, palette: Palette, { twice }: DragState, lit: boolean): void {
   const size = lit ? TWICE * 1.15 : TWICE;
   const box = { x: twice.x - size, y: twice.y - size, width: size * 2, height: size * 2 };
@@ -76,7 +76,7 @@ function drawTwice(ctx: DrawContext, palette: Palette, { twice }: DragState, lit
   });
 }
 
-/** Where along the link the picture of a cut stands. */
+/** Returns where along the link the cut preview is drawn, from 0 to 1. */
 function placeOf(way: CutTarget["way"]): number {
   return { both: 0.5, there: 0.3, back: 0.7 }[way];
 }
@@ -85,7 +85,7 @@ export function aimPoint({ path, way }: CutTarget): Point {
   return pointOn(path, placeOf(way));
 }
 
-/** Where a knife would cut: across the middle both ways, near an end the direction that sets out there. */
+/** Draws the cut preview: a bar across the middle for both directions, or an arrow near the sender for one direction. */
 export function drawAim(
   ctx: DrawContext,
   palette: Palette,
@@ -134,7 +134,7 @@ export function drawAim(
   ctx.lineCap = "butt";
 }
 
-/** What the knife would do, in a few words. */
+/** Returns a short label for the cut preview, such as `cut n1→n2`. */
 export function aimText({ path: { pair }, way }: CutTarget, verb: string): string {
   if (way === "both") return `${verb} link`;
   const direction = way === "there" ? `${pair.a}→${pair.b}` : `${pair.b}→${pair.a}`;

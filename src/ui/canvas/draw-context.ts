@@ -1,10 +1,10 @@
-/** Small strokes that several parts of the picture are made of. */
+/** Drawing primitives that the canvas modules share. */
 import type { Box } from "./geometry.ts";
 import type { Palette } from "./colors.ts";
 
 export type DrawContext = CanvasRenderingContext2D;
 
-/** Adds a polygon with its first corner at an angle to the path. */
+/** Adds a regular polygon to the current path. `first` is the angle of its first corner, in radians. */
 export function polygon(
   ctx: DrawContext,
   x: number,
@@ -23,13 +23,13 @@ export function polygon(
   ctx.closePath();
 }
 
-/** Adds a full circle to the path as a contour of its own. */
+/** Adds a full circle to the current path as a separate subpath. */
 export function circle(ctx: DrawContext, x: number, y: number, r: number): void {
   ctx.moveTo(x + r, y);
   ctx.arc(x, y, r, 0, 2 * Math.PI);
 }
 
-/** Diagonal lines over a box, for what is down or at risk; the caller has clipped to the shape. */
+/** Fills a box with diagonal lines, which mark something as crashed or unsettled. The caller must clip to the shape. */
 export function hatch(ctx: DrawContext, box: Box, gap: number, color: string, width: number): void {
   ctx.beginPath();
   for (let at = box.x - box.height; at < box.x + box.width; at += gap) {
@@ -41,7 +41,7 @@ export function hatch(ctx: DrawContext, box: Box, gap: number, color: string, wi
   ctx.stroke();
 }
 
-/** A text shortened to a width. */
+/** Truncates text with an ellipsis so that it fits in `width` pixels. */
 export function shortened(ctx: DrawContext, text: string, width: number): string {
   if (ctx.measureText(text).width <= width) return text;
   let low = 0;
@@ -54,7 +54,7 @@ export function shortened(ctx: DrawContext, text: string, width: number): string
   return low === 0 ? "" : `${text.slice(0, low)}…`;
 }
 
-/** A word on a small plate, as names of messages and the word on a partition are set. Returns its box. */
+/** Draws text in a small rounded box, as used for message names and the partition label. */
 export function drawLabel(
   ctx: DrawContext,
   palette: Palette,

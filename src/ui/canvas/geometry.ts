@@ -1,11 +1,11 @@
-/** The plane geometry that the stage's gestures and lines share. Pure; y grows downwards as on the screen. */
+/** Plane geometry for the canvas's gestures and links. As on the screen, y increases downward. */
 
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** A rectangle from its upper left corner. */
+/** A rectangle whose `x` and `y` are its upper left corner. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -26,17 +26,20 @@ export function distanceToSegment(p: Point, a: Point, b: Point): number {
   return Math.hypot(p.x - a.x - t * dx, p.y - a.y - t * dy);
 }
 
-/** Positive when c lies clockwise of the direction from a to b, as seen on the screen. */
+/** Returns a positive number if `c` is clockwise from the ray from `a` to `b`, as seen on the screen. */
 function turn(a: Point, b: Point, c: Point): number {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
 
-/** Whether two segments cross. One that only touches with its end counts on one side, so that a chain is crossed once. */
+/**
+ * Returns whether two segments cross. An endpoint that only touches the other segment counts as being on one side of
+ * it, so crossing a polyline at a vertex counts once.
+ */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {
   return turn(a, b, c) >= 0 !== turn(a, b, d) >= 0 && turn(c, d, a) >= 0 !== turn(c, d, b) >= 0;
 }
 
-/** How many times a segment crosses a chain of points. */
+/** Returns how many times the segment from `a` to `b` crosses a polyline. */
 export function crossings(a: Point, b: Point, chain: readonly Point[]): number {
   let count = 0;
   for (let i = 1; i < chain.length; i++) {
@@ -47,7 +50,10 @@ export function crossings(a: Point, b: Point, chain: readonly Point[]): number {
   return count;
 }
 
-/** Even-odd rule, so that a stroke that crosses itself still has two sides. */
+/**
+ * Returns whether a point is inside a polygon. Uses the even-odd rule, so a self-intersecting stroke still has two
+ * sides.
+ */
 export function insidePolygon(p: Point, polygon: readonly Point[]): boolean {
   let inside = false;
   for (let i = 0, j = polygon.length - 1; i < polygon.length; j = i++) {

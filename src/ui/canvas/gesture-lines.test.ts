@@ -42,8 +42,8 @@ const across = [
 const there = { from: "n1", to: "n3" };
 const back = { from: "n3", to: "n1" };
 
-describe("a hand on a link", () => {
-  it("cuts what is whole or half cut, and heals what is cut", () => {
+describe("clicking a link", () => {
+  it("cuts a working or half-cut link, and heals a cut link", () => {
     for (const [cut, action] of [
       [[], "cut n1-n3"],
       [[there], "cut n1-n3"],
@@ -56,7 +56,7 @@ describe("a hand on a link", () => {
     }
   });
 
-  it("cuts one direction from the end that it is nearer to", () => {
+  it("targets the direction that starts at the nearer end", () => {
     const plan = planOf([there]);
     const path = plan.paths.get("n1-n3")!;
     const state = plan.states.get("n1-n3");
@@ -64,7 +64,7 @@ describe("a hand on a link", () => {
     expect(cutOrHeal(aimAt(path, path.from, false), state)).toBe("heal n1>n3");
   });
 
-  it("takes the outer thirds for one way and the middle for both, unless Shift says one way", () => {
+  it("targets one direction in the outer thirds and both in the middle, unless Shift is down", () => {
     const plan = planOf([]);
     const path = plan.paths.get("n1-n3")!;
     const way = (t: number, oneWay = false): string => aimAt(path, pointOn(path, t), oneWay).way;
@@ -73,17 +73,17 @@ describe("a hand on a link", () => {
   });
 });
 
-it("a knife spares what is cut already", () => {
+it("a cut stroke skips links that are already cut", () => {
   const plan = planOf([there, back]);
   expect(underKnife(down, plan).map((one) => one.pair.key)).toEqual(["n1-n4", "n2-n3", "n2-n4"]);
 });
 
-describe("a partition by hand", () => {
-  it("is written as a script writes it", () => {
+describe("drawing a partition", () => {
+  it("produces a script line", () => {
     expect(partitionBy(down, planOf([]), box, null)).toBe("partition n1 n2 | n3 n4");
   });
 
-  it("divides the groups that there are, when asked to", () => {
+  it("subdivides the existing groups on request", () => {
     const groups = [
       ["n1", "n2"],
       ["n3", "n4"],
@@ -91,7 +91,7 @@ describe("a partition by hand", () => {
     expect(partitionBy(across, planOf([]), box, groups)).toBe("partition n1 | n2 | n3 | n4");
   });
 
-  it("is none when the stroke leaves every node on one side", () => {
+  it("does nothing if every node is on the same side of the stroke", () => {
     const edge = [
       { x: 5, y: 10 },
       { x: 5, y: 400 },

@@ -1,4 +1,4 @@
-/** What a hand on the stage asks for, in the words of a script. Pure. */
+/** Translates gestures on the canvas into script lines. */
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { CutTarget } from "./cut-target.ts";
 import type { Box, Point } from "./geometry.ts";
@@ -6,7 +6,7 @@ import { isCut, MANY_LINKS, nameOf, type LinkPath, type PairState } from "./link
 import type { Plan } from "./plan.ts";
 import { crossedBy, splitBy } from "./stroke.ts";
 
-/** Cuts or stalls what a knife aims at, a link or one direction of it, or heals it when it is cut. */
+/** Returns the script line that cuts or stalls the targeted link or direction, or heals it if it's already cut. */
 export function cutOrHeal(
   { path, way }: CutTarget,
   state: PairState | undefined,
@@ -20,7 +20,7 @@ export function cutOrHeal(
   return `${dead ? "heal" : cut} ${there ? `${pair.a}>${pair.b}` : `${pair.b}>${pair.a}`}`;
 }
 
-/** The whole links that a knife's stroke crosses; of very many only those that can be seen. */
+/** Returns the links that a cut stroke crosses, except those already cut. With many links, only visible ones count. */
 export function underKnife(stroke: readonly Point[], plan: Plan): LinkPath[] {
   const { listed } = plan.paths;
   const all = listed.length === 0 || listed.length > MANY_LINKS ? plan.shown : listed;
@@ -28,8 +28,8 @@ export function underKnife(stroke: readonly Point[], plan: Plan): LinkPath[] {
 }
 
 /**
- * The partition that a stroke draws; null when every node is on one side of it. With `within`, the groups of a
- * partition in force are divided by the stroke instead of being drawn anew.
+ * Returns the script line for the partition that a stroke draws, or null if every node is on the same side. With
+ * `within`, the stroke subdivides the groups of the current partition instead of replacing them.
  */
 export function partitionBy(
   stroke: readonly Point[],

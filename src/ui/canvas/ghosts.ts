@@ -1,16 +1,16 @@
-/** Lost messages on their way out of the picture. */
+/** Animates dropped messages as they fade out. */
 import { isWayLit } from "./highlight.ts";
 import type { Plan } from "./plan.ts";
 import { pathBetween } from "./plan.ts";
 import { fadeStep, onLane, type Ghost } from "./messages.ts";
 import type { DroppedMessage, Scene } from "./scene.ts";
 
-/** How long a lost message is seen dying, in ms of wall time. */
+/** How long a dropped message takes to fade out, in wall ms. */
 const DYING = 900;
-/** While paused a loss stays in sight so long, in simulated µs. */
+/** While the run is paused, messages dropped within this many simulated µs stay visible. */
 const RECENT = 150_000;
 
-/** Remembers when each loss was first seen: dying takes wall time, however slowly the run goes. */
+/** Remembers when each drop was first seen, because the fade runs in wall time regardless of the playback speed. */
 export class DropAnimations {
   private readonly seen = new Map<DroppedMessage, number>();
 
@@ -21,14 +21,14 @@ export class DropAnimations {
     for (const one of this.seen.keys()) if (!still.has(one)) this.seen.delete(one);
   }
 
-  /** Those that are still to be seen. */
+  /** Returns the dropped messages that are still visible. */
   ghosts(scene: Scene, plan: Plan, now: number): Ghost[] {
     const ghosts: Ghost[] = [];
     for (const [dropped, seen] of this.seen) {
       const age = scene.time - dropped.time;
       const stays = !scene.playing && age >= 0 && (dropped.reason === null || age <= RECENT);
       const faded = stays ? 0 : (now - seen) / DYING;
-      // A loss of the future, after a jump back, has not happened yet.
+      // After a rewind, a negative age means that the drop hasn't happened yet.
       if (faded >= 1 || age < 0) continue;
       const { from, to } = dropped.packet;
       if (dropped.reason === null && !isWayLit(scene.light, from, to)) continue;
@@ -48,7 +48,7 @@ function ghostOf(
   const { packet, reason } = dropped;
   const path = pathBetween(plan, packet.from, packet.to);
   if (!path) return null;
-  // Not quite at the ends, where the node would hide it.
+  // Stay away from the ends of the link, where a node would hide the message.
   const at = Math.min(0.97, Math.max(0.03, dropped.at));
   const place = onLane(path, packet.from, at, plan.layout.r * 0.1);
   return {
@@ -72,7 +72,7 @@ function ghostOf(
   };
 }
 
-/** Equal when ghosts are drawn alike: they fade in few steps. */
+/** Returns a string that changes only when the ghosts need to be redrawn. They fade in a few discrete steps. */
 export function fingerprintOf(ghosts: readonly Ghost[]): string {
   return ghosts.map((ghost) => `${ghost.mark.id}:${fadeStep(ghost)}`).join(" ");
 }

@@ -19,7 +19,7 @@ const layout = layOut(manifest.nodes, 1000, 400, false);
 const path = pathsOf(pairsOf(manifest), layout).get("n1-n2")!;
 const usual = { latency: "100ms", loss: 0, duplication: 0, order: "any" } as const;
 
-/** Half-way, of a whole that takes 100 ms. */
+/** Returns a message with a latency of 100 ms. The tests pick it up halfway through its trip. */
 function packet(more: Partial<PacketFrame> = {}): PacketFrame {
   return {
     id: 17,
@@ -37,7 +37,7 @@ function packet(more: Partial<PacketFrame> = {}): PacketFrame {
   };
 }
 
-/** The hand takes it half-way and drags it to a share of the link, and so far off it. */
+/** Picks up the message at the link's midpoint and drags it to the fraction `to`, `off` pixels away from the link. */
 function dragged(
   to: number,
   off = 0,
@@ -63,42 +63,42 @@ function dragged(
   });
 }
 
-describe("a message in the hand", () => {
-  it("comes sooner when it is dragged on and later when it is dragged back", () => {
+describe("a dragged message", () => {
+  it("arrives sooner when dragged forward and later when dragged back", () => {
     expect(dragged(0.8)).toMatchObject({ action: "move m17 80%", label: "30 ms sooner" });
     expect(dragged(0.2)).toMatchObject({ action: "move m17 20%", label: "30 ms later" });
     expect(dragged(0.5)).toMatchObject({ does: "nothing", action: null });
   });
 
-  it("is delivered at the far end, lost off its way, doubled with a key", () => {
+  it("is delivered at the far end, dropped away from its link, and duplicated with a modifier key", () => {
     expect(dragged(1)).toMatchObject({ action: "deliver m17", label: "deliver, 50 ms sooner" });
     expect(dragged(0.6, 30)).toMatchObject({ does: "move" });
     expect(dragged(0.7, 120)).toMatchObject({ action: "drop m17", label: "drop" });
     expect(dragged(0.6, 0, { copy: true })).toMatchObject({ action: "duplicate m17" });
   });
 
-  it("is doubled where the stage says ×2, off its way", () => {
+  it("is duplicated on the ×2 target beside its link", () => {
     const dragState = dragStateOf(packet(), path, pointOn(path, 0.5), 50_000, layout);
     expect(dragged(0.5, dragState.twice.y - pointOn(path, 0.5).y)).toMatchObject({
       does: "duplicate",
     });
   });
 
-  it("says whom it overtakes, and who overtakes it", () => {
+  it("names the message that it overtakes or falls behind", () => {
     const ahead = packet({ id: 16, arrives: 80_000 });
     expect(dragged(0.8, 0, { others: [ahead] }).label).toBe("30 ms sooner, before m16");
     const behind = packet({ id: 18, arrives: 120_000 });
     expect(dragged(0.2, 0, { others: [behind] }).label).toBe("30 ms later, after m18");
   });
 
-  it("overtakes nobody on a link that keeps order", () => {
+  it("can't overtake on a FIFO link", () => {
     const ahead = packet({ id: 16, arrives: 100_000 });
     expect(dragged(0.8, 0, { others: [ahead], order: "fifo" }).label).toBe(
       "no sooner: this link keeps order",
     );
   });
 
-  it("goes on its way again when it waited", () => {
+  it("goes back in flight if it was waiting", () => {
     const waits = { waits: "hand", since: 40_000, progress: 1 } as const;
     const dragState = dragStateOf(packet(waits), path, pointOn(path, 0.98), 50_000, layout);
     const intent = intentOf(dragState, pointOn(path, 0.38), false, {

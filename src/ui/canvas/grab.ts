@@ -1,27 +1,27 @@
-/** A hand that has taken hold of a message: where it would put it, and what that would do. Pure. */
+/** Computes where a dragged message would land and which intervention that would be. */
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import { distance, type Point } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import { onLane, progressAt } from "./messages.ts";
 import { nearestOn, type LinkPath } from "./link-paths.ts";
 
-/** A message in the hand. */
+/** The state of a message that the user is dragging. */
 export interface DragState {
   readonly packet: PacketFrame;
   readonly path: LinkPath;
-  /** How far along its link it was when it was taken, 0 to 1, and where. */
+  /** How far along its link the message was when the drag began, from 0 to 1. `place` is the same point in pixels. */
   readonly progress: number;
   readonly place: Point;
-  /** Where the hand took hold. */
+  /** The pointer's position when the drag began. */
   readonly from: Point;
-  /** Where a hand doubles it. */
+  /** The center of the drop target that duplicates the message. */
   readonly twice: Point;
 }
 
-/** What would happen if the hand let go now. */
+/** What would happen if the user released the message now. */
 export interface Intent {
   readonly does: "nothing" | "move" | "deliver" | "drop" | "duplicate";
-  /** As scripts write it; null where nothing would change. */
+  /** The script line, or null if nothing would change. */
   readonly action: string | null;
   readonly label: string;
   /** Where the message would be. */
@@ -29,12 +29,12 @@ export interface Intent {
   readonly heading: Point;
 }
 
-/** Farther from its link than this, in pixels, a message is taken away. */
+/** A message released farther than this from its link, in pixels, is dropped. */
 const OFF = 40;
-/** The size of the place where a hand doubles a message. */
+/** The radius of the drop target that duplicates a message, in pixels. */
 export const TWICE = 17;
 const NEAR_TWICE = 24;
-/** A share of the way that is not worth a line in the script. */
+/** A move shorter than this fraction of the link is ignored. */
 const STILL = 0.008;
 
 export function dragStateOf(
@@ -49,7 +49,10 @@ export function dragStateOf(
   return { packet, path, progress, place, from, twice: twicePlace(place, path, layout) };
 }
 
-/** @param copy the hand holds the key that doubles. */
+/**
+ * Returns what releasing the dragged message at this point would do.
+ * @param copy Whether the duplicate key is down.
+ */
 export function intentOf(
   dragState: DragState,
   at: Point,
@@ -88,7 +91,7 @@ export function intentOf(
         : ["deliver", said(around.time - packet.arrives)].join(", ");
     return { does: "deliver", action: `deliver m${id}`, label, at: place, heading };
   }
-  // Scripts write a share with whole percents: finer than a hand can drag.
+  // Scripts use whole percentages, which is more precise than a user can drag.
   const share = Math.round(to * 100) / 100;
   if (Math.abs(share - dragState.progress) < STILL)
     return { does: "nothing", action: null, label: packet.view.label, at: place, heading };
@@ -96,7 +99,7 @@ export function intentOf(
   return { does: "move", action, label: moved(dragState, share, around), at: place, heading };
 }
 
-/** What moving a message to a share of its way means for when it arrives, and whom it overtakes. */
+/** Describes how moving a message to a fraction of its link changes its arrival time and its order among other messages. */
 function moved(
   { packet, progress }: DragState,
   share: number,
@@ -137,7 +140,7 @@ function moved(
   return [said(by), ...passes].join(", ");
 }
 
-/** `22 ms sooner`, `1.2 s later`. */
+/** Formats a change in arrival time, given in simulated µs: `22 ms sooner`, `1.2 s later`. */
 function said(by: number): string {
   const much = duration(Math.abs(by));
   return by < 0 ? `${much} sooner` : `${much} later`;
@@ -157,7 +160,7 @@ function clamp(share: number): number {
   return Math.max(0, Math.min(1, share));
 }
 
-/** Beside the link, on the side with more room, and on the stage. */
+/** Positions the duplicate target beside the link, on the side that is farther from nodes and the canvas's edges. */
 function twicePlace(place: Point, path: LinkPath, layout: Layout): Point {
   const { heading } = onLane(path, path.pair.a, nearestOn(path, place).t, 0);
   const away = OFF + TWICE + 12;

@@ -1,6 +1,7 @@
 /**
- * A real button for everything on the canvas, for keyboard, screen readers and tests. The stage is one stop of the Tab key.
- * Arrow keys go on from there, among nodes by where they stand; with Shift, up and down switch between nodes, links and messages.
+ * Overlays a real button on each item on the canvas, for keyboards, screen readers, and tests. The canvas is a single
+ * tab stop. The arrow keys move between nodes by position, and Shift with up or down switches between nodes, links,
+ * and messages.
  */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
@@ -24,25 +25,25 @@ import styles from "./stage.module.css";
 export interface Handle {
   readonly target: Target;
   readonly name: string;
-  /** For tests: `data-node`, `data-link`, `data-message`. */
+  /** The value of the `data-node`, `data-link`, or `data-message` attribute, which tests use. */
   readonly mark: string;
   readonly at: Point;
   readonly width: number;
   readonly height: number;
-  /** Radians. */
+  /** The rotation, in radians. */
   readonly angle: number;
   readonly pressed: boolean;
   /** What activating it does, if that's more than selecting it: `crash n1`. */
   readonly action?: string | null;
 }
 
-/** More pairs than this have handles only when they belong to the selected node. */
+/** With more links than this, only the selected link and the selected node's links get handles. */
 const MANY_PAIRS = 60;
 const MANY_MESSAGES = 40;
-/** The least size of a target for a finger, by WCAG 2.2. */
+/** The minimum size of a touch target in WCAG 2.2, in pixels. */
 const LEAST = 24;
 
-/** All handles of a scene, nodes first. */
+/** Returns all the handles for a scene, with the nodes first. */
 export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Handle[] {
   const handles: Handle[] = [];
   for (const frame of plan.layout.crowd ? neighbors(scene, plan) : scene.nodes.values()) {
@@ -65,7 +66,7 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
   const focus = scene.selected?.type === "node" ? scene.selected.id : null;
   const { listed } = plan.paths;
   const few = listed.length <= MANY_PAIRS;
-  // In a crowd none is listed: those that say something have their handles, and the one that is chosen.
+  // A large cluster doesn't list its links, so only the visible links and the selected link get handles.
   const links =
     listed.length > 0 ? listed : [...new Set([...plan.shown, ...(chosen ? [chosen] : [])])];
   for (const path of links.slice(0, Math.max(listed.length, MANY_PAIRS))) {
@@ -101,10 +102,13 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
   return handles;
 }
 
-/** How far around the node that one is at the nodes of a crowd have handles, in pixels: arrows always find a next one. */
+/** In a large cluster, nodes within this many pixels of the current node get handles, so the arrow keys always find one. */
 const NEAR = 70;
 
-/** A thousand buttons would cost more than the picture: of a crowd those have one that stand around where one is. */
+/**
+ * Returns the nodes near the current node of a large cluster. A thousand buttons would cost more than the drawing
+ * itself.
+ */
 function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
   const at = [scene.pointed, scene.selected].find((target) => target?.type === "node");
   const [first] = layout.spots.keys();
@@ -114,7 +118,7 @@ function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
   return [...scene.nodes.values()].filter(({ id }) => ids.has(id));
 }
 
-/** A place on a link where no message's handle lies over it, as near to the link's own as there is. */
+/** Returns a position on a link, from 0 to 1, that is close to its anchor and isn't covered by a message's handle. */
 function clearOf(path: LinkPath, marks: readonly Mark[]): number {
   const near = marks.filter((mark) => distanceToPath(mark, path) < LEAST);
   const free = (t: number): boolean =>
@@ -126,7 +130,7 @@ function clearOf(path: LinkPath, marks: readonly Mark[]): number {
   );
 }
 
-/** `Message m7, Vote 3, from n1 to n2, waiting for its receiver`. */
+/** Returns a message's accessible name, such as `Message m7, Vote 3, from n1 to n2, waiting for its receiver`. */
 function messageName({ id, label, from, to, waits }: Mark): string {
   const name = `Message m${id}, ${label}, from ${from} to ${to}`;
   if (waits === null) return name;
@@ -136,7 +140,7 @@ function messageName({ id, label, from, to, waits }: Mark): string {
   ].join(", ");
 }
 
-/** `Node n1, leader, term 3`; `Node n5, down`. */
+/** Returns a node's accessible name, such as `Node n1, leader, term 3` or `Node n5, down`. */
 export function nodeName(frame: NodeFrame): string {
   const parts = [`Node ${frame.id}`, roleOf(frame)];
   if (frame.status === "crashed") return parts.join(", ");
@@ -147,17 +151,17 @@ export function nodeName(frame: NodeFrame): string {
   return parts.filter((part) => part !== "").join(", ");
 }
 
-/** So many cells or nodes are read out. */
+/** The maximum number of cells or nodes that an accessible name lists. */
 const NAMED = 4;
 
-/** `holds x Oslo`, and what stands under the node. */
+/** Describes a node's cells (`holds x Oslo`) and its caption for screen readers. */
 function holdings({ view: { cells, caption } }: NodeFrame): readonly string[] {
   const last = cells.slice(-NAMED).map(({ text, value = "" }) => `${text} ${value}`.trim());
   const holds = `holds ${cells.length > NAMED ? "at the end " : ""}${last.join("; ")}`;
   return [...(cells.length > 0 ? [holds] : []), ...(caption ? [caption] : [])];
 }
 
-/** `on side 1 of the partition with n2 c1`. */
+/** Describes a node's partition group, such as `on side 1 of the partition with n2 c1`. */
 function sideOf(id: string, { partition }: Scene["network"]): readonly string[] {
   const side = partition?.findIndex((group) => group.includes(id)) ?? -1;
   if (side < 0) return [];
@@ -166,7 +170,7 @@ function sideOf(id: string, { partition }: Scene["network"]): readonly string[] 
   return [`on side ${side + 1} of the partition ${company === "" ? "alone" : `with ${company}`}`];
 }
 
-/** `Link n1 to n2`; `Link n1 to n2, cut`; `Link n1 to n2, cut from n1 to n2 only`. */
+/** Returns a link's accessible name, such as `Link n1 to n2` or `Link n1 to n2, cut from n1 to n2 only`. */
 export function linkName({ pair }: LinkPath, state: PairState | undefined): string {
   const name = `Link ${pair.a} to ${pair.b}`;
   if (!state) return name;
@@ -182,13 +186,13 @@ export function linkName({ pair }: LinkPath, state: PairState | undefined): stri
   return parts.join(", ");
 }
 
-/** What a handle does when keyboard or screen reader use it. */
+/** The callbacks for when a keyboard or a screen reader uses a handle. */
 export interface HandleUses {
   focus(target: Target | null): void;
   activate(target: Target, shift: boolean): void;
-  /** A key that the handles themselves have no use for; answers whether it meant something. */
+  /** Receives a key press before it's used for arrow navigation. Returns whether the key was handled. */
   key(target: Target, event: KeyboardEvent): boolean;
-  /** A menu is asked for, at a place in client coordinates. */
+  /** Opens the context menu at a point in client coordinates. */
   menu(target: Target, at: Point): void;
 }
 
@@ -197,13 +201,13 @@ interface Shown {
   handle: Handle;
 }
 
-/** The buttons themselves, changed only where they differ. */
+/** Manages the button elements, and updates only the attributes that have changed. */
 export class Handles {
   readonly layer = document.createElement("div");
   private readonly shown = new Map<string, Shown>();
-  /** Of each sort, the handle that had the focus last. */
+  /** The most recently focused handle of each target type. */
   private readonly stops = new Map<Target["type"], string>();
-  /** The last button of each sort, in the order of {@link ORDER}: a further one goes behind it. */
+  /** The last button of each target type, keyed by {@link ORDER}. A new button is inserted after it. */
   private readonly last = new Map<number, HTMLElement>();
   /** The one button that Tab reaches. */
   private tabStop: HTMLElement | undefined;
@@ -212,7 +216,8 @@ export class Handles {
   constructor(private readonly uses: HandleUses) {
     this.layer.className = styles["handles"] ?? "";
     this.layer.addEventListener("click", (event) => {
-      // Clicks of a pointer are gestures, which know better what lies under it; these come from keys and readers.
+      // Pointer clicks are handled as gestures, which hit-test more precisely. Only handle keyboards and screen
+      // readers here.
       if (event.detail !== 0) return;
       const found = this.of(event.target);
       if (found) this.uses.activate(found.handle.target, event.shiftKey);
@@ -224,7 +229,7 @@ export class Handles {
       if (found.button.matches(":focus-visible")) this.uses.focus(found.handle.target);
     });
     this.layer.addEventListener("focusout", () => {
-      // A button that is taken away under the focus says so too: the next one is about to have it.
+      // Removing the focused button also fires this event, but then another button is about to get the focus.
       if (!this.removing) this.uses.focus(null);
     });
     this.layer.addEventListener("keydown", (event) => this.key(event));
@@ -254,7 +259,8 @@ export class Handles {
       if (!this.stops.has(handle.target.type)) this.stops.set(handle.target.type, keyOf(handle));
     const first = this.shown.get(this.stops.get("node") ?? "");
     if (first && !this.tabStop?.parentNode) this.stop(first);
-    // A message that lands under the keyboard's focus must not throw it back to the top of the page.
+    // If the focused message is delivered, move the focus to another handle so that it doesn't jump to the top of the
+    // page.
     if (lost !== undefined) {
       const next = this.stops.get(lost) ?? this.stops.get("node");
       const heir = next === undefined ? undefined : this.shown.get(next);
@@ -275,7 +281,7 @@ export class Handles {
     button.setAttribute("aria-label", handle.name);
     describe(button, handle);
     this.shown.set(key, { button, handle });
-    // Nodes are read before links and messages, whenever they appear; links lie under nodes all the same.
+    // Keep nodes before links and messages in reading order. The z-index still puts links below nodes.
     const order = ORDER[handle.target.type];
     button.style.zIndex = String(DEPTH[handle.target.type]);
     let before: HTMLElement | undefined;
@@ -331,7 +337,7 @@ export class Handles {
     const sort = here.handle.target.type;
     const same = [...this.shown.values()].filter(({ handle }) => handle.target.type === sort);
     const next = sort === "node" ? inDirection(here, same, heading) : inOrder(here, same, heading);
-    // The page has uses for the arrows too; here they move among handles.
+    // The page also has arrow key shortcuts, but here the arrows move between handles.
     event.preventDefault();
     event.stopPropagation();
     next?.button.focus();

@@ -1,23 +1,23 @@
-/** What a lesson's scene lights: nodes, and ways with what is on them. All else is drawn faint. */
+/** Tracks which nodes and link directions a lesson's scene highlights. Everything else is dimmed. */
 import { interpolateRgb } from "d3";
 import type { Palette } from "./colors.ts";
 
 export interface Lit {
   readonly nodes: ReadonlySet<string>;
-  /** As `n1>n2`. */
+  /** The highlighted directions, written as `n1>n2`. */
   readonly ways: ReadonlySet<string>;
-  /** A way is lit by its name alone, not with both of its ends. */
+  /** If true, a direction is highlighted only when it's listed, and not just because both of its nodes are. */
   readonly only: boolean;
 }
 
-/** How much of a colour is gone. */
+/** How far a dimmed color is blended into the background, from 0 to 1. */
 const FAINT = 0.74;
 
 export function isLit(light: Lit | null, node: string): boolean {
   return light === null || light.nodes.has(node);
 }
 
-/** A way is lit by its name, or with both of its ends. */
+/** Returns whether a direction is highlighted, either because it's listed or because both of its nodes are. */
 export function isWayLit(light: Lit | null, from: string, to: string): boolean {
   return (
     light === null ||
@@ -32,7 +32,7 @@ export function isPairLit(light: Lit | null, a: string, b: string): boolean {
 
 const made = new WeakMap<Palette, Palette>();
 
-/** The same colours, nearly lost in the ground. */
+/** Returns a dimmed copy of the palette, with every color blended into the background. */
 export function faint(palette: Palette): Palette {
   const known = made.get(palette);
   if (known) return known;

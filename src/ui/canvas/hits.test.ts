@@ -18,8 +18,8 @@ const layout = layOut(manifest.nodes, 1000, 400, false);
 const paths = pathsOf(pairsOf(manifest), layout).listed;
 const n1 = layout.spots.get("n1")!;
 
-describe("what lies under the pointer", () => {
-  it("is the nearest message in reach", () => {
+describe("hit testing", () => {
+  it("finds the nearest message within reach", () => {
     const hitPoints = [
       { id: 1, x: 100, y: 100 },
       { id: 2, x: 108, y: 100 },
@@ -28,12 +28,12 @@ describe("what lies under the pointer", () => {
     expect(nearestHitPoint({ x: 130, y: 100 }, hitPoints, 10)).toBeUndefined();
   });
 
-  it("is a node anywhere in its body, whatever flies over it", () => {
+  it("prefers a node's body to a message on top of it", () => {
     const hitPoints = [{ id: 1, x: n1.x + 4, y: n1.y }];
     expect(hit(n1, { layout, hitPoints, paths }, MOUSE)).toEqual({ type: "node", id: "n1" });
   });
 
-  it("is a message before the link that it travels", () => {
+  it("prefers a message to the link that it's on", () => {
     const middle = pointOn(paths[0]!, 0.5);
     const hitPoints = [{ id: 7, x: middle.x + 5, y: middle.y }];
     expect(hit(middle, { layout, hitPoints, paths }, MOUSE)).toEqual({ type: "message", id: 7 });
@@ -44,12 +44,12 @@ describe("what lies under the pointer", () => {
     });
   });
 
-  it("is nothing in the open", () => {
+  it("finds nothing on empty canvas", () => {
     expect(hit({ x: 500, y: 20 }, { layout, hitPoints: [], paths }, MOUSE)).toBeNull();
   });
 });
 
-it("compares targets by what they name", () => {
+it("compares targets by type and ID", () => {
   expect(sameTarget({ type: "node", id: "n1" }, { type: "node", id: "n1" })).toBe(true);
   expect(sameTarget({ type: "message", id: 1 }, { type: "event", id: 1 })).toBe(false);
   expect(sameTarget({ type: "link", from: "a", to: "b" }, null)).toBe(false);

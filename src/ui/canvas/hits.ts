@@ -1,4 +1,4 @@
-/** What lies under the pointer. */
+/** Hit testing: finds the node, message, or link under the pointer. */
 import { quadtree } from "d3";
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
@@ -6,12 +6,12 @@ import type { Layout, Spot } from "./layout.ts";
 import { distanceToPath, type LinkPath } from "./link-paths.ts";
 import type { Target } from "./scene.ts";
 
-/** Something small that can be pointed at by its middle: a message, alive or dying. */
+/** The center of a message that is in flight or fading out. */
 export interface HitPoint extends Point {
   readonly id: number;
 }
 
-/** A finger is thicker than a mouse. */
+/** Hit-test tolerances, in pixels. A finger needs more than a mouse. */
 export interface Reach {
   readonly hitPoint: number;
   readonly node: number;
@@ -21,7 +21,7 @@ export interface Reach {
 export const MOUSE: Reach = { hitPoint: 11, node: 3, link: 8 };
 export const FINGER: Reach = { hitPoint: 20, node: 10, link: 17 };
 
-/** The message nearest to a point, no farther than the reach. */
+/** Returns the message nearest to a point, if one is within `reach` pixels. */
 export function nearestHitPoint(
   p: Point,
   hitPoints: readonly HitPoint[],
@@ -34,7 +34,7 @@ export function nearestHitPoint(
   ).find(p.x, p.y, reach);
 }
 
-/** The node whose body, ring included, is nearest to a point. */
+/** Returns the node nearest to a point, if its ring is within `reach` pixels. */
 export function nearestNode(p: Point, layout: Layout, reach: number): Spot | undefined {
   let best: Spot | undefined;
   let least = reach;
@@ -59,7 +59,7 @@ export function nearestPath(
   return best;
 }
 
-/** A node's inside first, then messages, then the rim of nodes, then links. */
+/** Returns the target at a point. A node's interior has priority, followed by messages, a node's edge, and links. */
 export function hit(
   p: Point,
   things: {

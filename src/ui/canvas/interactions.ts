@@ -1,4 +1,4 @@
-/** What a hand does on the stage, with each tool: cuts, partitions, and messages that are taken and moved. */
+/** Implements the canvas tools: cutting links, drawing partitions, and dragging messages. */
 import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
 import { aimAt, sameAim, type CutTarget } from "./cut-target.ts";
 import { cutOrHeal, partitionBy, underKnife } from "./gesture-lines.ts";
@@ -11,7 +11,7 @@ import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
 import type { Scene, StageHandlers, Target } from "./scene.ts";
 import { extensions } from "./stroke.ts";
 
-/** The stage as hands need it. */
+/** What the tools need from the canvas. */
 export interface Held {
   readonly root: HTMLElement;
   readonly handlers: StageHandlers;
@@ -21,17 +21,17 @@ export interface Held {
   /** What lies at this point, messages included unless `skipMessages` is set. */
   under(at: Point, touch: boolean, skipMessages?: boolean): Target | null;
   point(target: Target | null): void;
-  /** A sentence at the stage's edge; an empty one takes it away. */
+  /** Shows a hint at the edge of the canvas. An empty string clears it. */
   hint(text: string): void;
-  /** The hand has moved: the picture changes although the scene does not. */
+  /** Redraws after the pointer has changed a preview, even though the scene is the same. */
   redraw(): void;
-  /** The picture may be a frame behind: the hand takes what is there now. */
+  /** Updates the message positions before a hit test, because the drawing may be a frame behind. */
   catchUp(): void;
 }
 
-/** How far a key moves a message, as a share of its way. */
+/** How far one key press moves a message, as a fraction of its link. */
 const NUDGE = 0.1;
-/** A knife that crosses more links than this was meant as a partition. */
+/** A cut stroke that crosses more links than this was probably meant as a partition. */
 const KNIFE = 60;
 
 /** With more nodes than this, a stroke may start on a node. */
@@ -51,18 +51,18 @@ export class Hands {
   private aim: CutTarget | null = null;
   /** Lets the run continue after a held message is released. */
   private resume: (() => void) | null = null;
-  /** Where the last key put a message, in per cent of its way, and how the message was then. */
+  /** The message that the last key press moved, as it was before the move, and its destination in percent of the link. */
   private nudged: { readonly packet: PacketFrame; readonly to: number } | null = null;
 
   constructor(private readonly stage: Held) {}
 
-  /** What of the hand is to be seen. */
+  /** The previews to draw for the current gesture. */
   get shown(): Pick<Moment, "stroke" | "grab" | "aim"> {
     const { stroke, dragState, intent, aim } = this;
     return { stroke, aim, grab: dragState && intent ? { dragState, intent } : null };
   }
 
-  /** Another scene: what the hand held may be gone. */
+  /** Handles a new scene. Cancels the drag if its message has changed or is gone. */
   update(scene: Scene, before: Scene | null): void {
     if (before?.tool !== scene.tool) this.aim = null;
     if (this.dragState && scene.packets.get(this.dragState.packet.id) !== this.dragState.packet)
@@ -170,7 +170,7 @@ export class Hands {
       );
     }
     this.intent = this.intended(dragState, at, copy, plan, scene);
-    // Tests read here what the hand would do: on the canvas it is only a picture.
+    // Expose the pending intervention for tests, which can't read it from the canvas.
     this.stage.root.dataset["hand"] = this.intent.action ?? "";
     this.stage.redraw();
   }
@@ -186,7 +186,7 @@ export class Hands {
     this.resume = null;
   }
 
-  /** The keys of a message's handle: what a hand can do to it, without dragging. Whether the key means anything. */
+  /** Handles the keyboard alternatives to dragging a message. Returns whether the key was handled. */
   messageKey(target: Target, event: KeyboardEvent): boolean {
     const { scene } = this.stage;
     const packet = target.type === "message" ? scene?.packets.get(target.id) : undefined;
@@ -194,7 +194,7 @@ export class Hands {
     const name = `m${packet.id}`;
     const by = event.shiftKey ? { ArrowLeft: -NUDGE, ArrowRight: NUDGE }[event.key] : undefined;
     if (by !== undefined) {
-      // A key pressed again before the first press shows goes on from where that one leads.
+      // If the previous key press hasn't taken effect yet, continue from its destination.
       const { nudged } = this;
       const from =
         nudged?.packet === packet ? nudged.to : progressAt(packet, scene.time, null) * 100;
@@ -249,7 +249,7 @@ export class Hands {
     });
   }
 
-  /** What the line would do if the hand stopped here. */
+  /** Returns a preview of what the stroke would do if the user ended it here. */
   private previewed(points: readonly Point[], plan: Plan, scene: Scene): Stroke | null {
     if (scene.tool === "point") return null;
     return scene.tool === "cut"

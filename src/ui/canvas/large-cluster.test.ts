@@ -1,4 +1,4 @@
-/** A thousand nodes on the stage: everyone is linked with everyone, and nothing is listed that a million ways would need. */
+/** Tests a canvas with 1,000 fully connected nodes, whose million link directions must never be listed. */
 import { describe, expect, it } from "vitest";
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
@@ -26,7 +26,7 @@ const quiet: NetworkFrame = {
 const scene = (network: NetworkFrame, more: object = {}): Scene =>
   ({ manifest, network, presenter: false, selected: null, ...more }) as unknown as Scene;
 
-describe("a crowd", () => {
+describe("a large cluster", () => {
   it.each([
     [1_010, 450],
     [360, 420],
@@ -40,7 +40,7 @@ describe("a crowd", () => {
     expect(gaps.reduce((least, gap) => Math.min(least, gap))).toBeGreaterThan(0);
   });
 
-  it("is asked who stands near a place without looking at everyone", () => {
+  it("finds the nodes near a point without scanning every node", () => {
     const layout = layOut(nodes, 1_010, 450, false);
     const here = layout.spots.get("n500")!;
     const near = around(layout, here, 40).map(({ id }) => id);
@@ -51,7 +51,7 @@ describe("a crowd", () => {
     expect(reach(here, true).width).toBeLessThan(reach(here).width / 3);
   });
 
-  it("has a way between any two, made when it is asked for, the first node first", () => {
+  it("creates the path between any two nodes on demand, keyed with the earlier node first", () => {
     const { paths, shown, states } = new Planner().of(scene(quiet), 1_010, 450);
     expect(paths.listed).toEqual([]);
     expect(shown).toEqual([]);
@@ -62,7 +62,7 @@ describe("a crowd", () => {
     expect(paths.get("n2-n900")).toBe(paths.get("n2-n900"));
   });
 
-  it("has handles around the node that one is at, so that arrows find the next one", () => {
+  it("has handles around the current node, so that the arrow keys find the next one", () => {
     const plan = new Planner().of(scene(quiet), 1_010, 450);
     const frames = new Map(nodes.map(({ id }) => [id, { id, view: { cells: [], role: "" } }]));
     const at = (id: string | null) => {
@@ -74,7 +74,7 @@ describe("a crowd", () => {
     expect(at("n500").length).toBeLessThan(80);
   });
 
-  it("shows the links that hands have touched", () => {
+  it("shows only the links that the user has changed", () => {
     const planner = new Planner();
     planner.of(scene(quiet), 1_010, 450);
     const cut = { ...quiet, cut: [{ from: "n900", to: "n2" }] };

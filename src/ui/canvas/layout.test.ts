@@ -59,11 +59,11 @@ describe("the layout", () => {
       }
     });
 
-  it("stays legible on a telephone", () => {
+  it("stays legible on a phone", () => {
     expect(layOut(around, 360, 420, false).r).toBeGreaterThan(19);
   });
 
-  it("keeps clear of what lies over its edges", () => {
+  it("keeps nodes clear of the insets", () => {
     const { spots } = layOut(around, 1010, 450, false, { top: 60, bottom: 40 });
     for (const spot of spots.values()) {
       expect(spot.y - spot.ring).toBeGreaterThanOrEqual(60);
@@ -71,16 +71,16 @@ describe("the layout", () => {
     }
   });
 
-  it("makes a presenter's nodes larger where there is room", () => {
+  it("enlarges nodes in presenter mode if there is room", () => {
     const plain = layOut(around, 1280, 720, false);
     expect(layOut(around, 1280, 720, true).r).toBeGreaterThan(plain.r);
-    // As large a part of a wall as of a small projector's picture.
+    // Nodes take up the same fraction of a very large screen as of a small projector.
     expect(layOut(around, 3816, 1640, true).r).toBeGreaterThan(120);
   });
 });
 
 describe("links", () => {
-  it("swing around a node that stands in the way", () => {
+  it("curve around a node that is in the way", () => {
     const manifest = row();
     const layout = layOut(manifest.nodes, 1000, 400, false);
     const path = pathsOf(pairsOf(manifest), layout).get("n1-n3")!;
@@ -89,7 +89,7 @@ describe("links", () => {
     expect(distanceToPath(middle, path)).toBeGreaterThan(middle.ring);
   });
 
-  it("say which directions are cut", () => {
+  it("have names that say which directions are cut", () => {
     const manifest = row();
     const pairs = pairsOf(manifest);
     const paths = pathsOf(pairs, layOut(manifest.nodes, 1000, 400, false));
@@ -109,7 +109,7 @@ describe("links", () => {
     expect(name({ holdAll: true })).toBe("Link n1 to n2, held");
   });
 
-  it("mark what hands have changed", () => {
+  it("show the conditions that the user has changed", () => {
     const manifest = row();
     const pairs = pairsOf(manifest);
     const delay = { middle: 50_000, jitter: 10_000, tail: false };
@@ -125,13 +125,13 @@ describe("links", () => {
     ]);
   });
 
-  it("of one direction only are named by it", () => {
+  it("are named by their direction if they are one-way", () => {
     const manifest = { ...row(), links: [{ from: "n2", to: "n1" }] };
     expect(pairsOf(manifest).map(nameOf)).toEqual(["n2>n1"]);
   });
 });
 
-describe("what is repainted with a node", () => {
+describe("a node's repaint area", () => {
   it.each([6, 11, 14, 30, 110])("takes in a remark over it, at radius %d", (r) => {
     for (const client of [true, false]) {
       const spot = { id: "c1", x: 200, y: 200, r, ring: r * 1.08, client };

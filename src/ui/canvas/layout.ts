@@ -1,13 +1,13 @@
 /**
- * Where the nodes stand and how large they are. A lesson gives places as fractions of the stage; the free space decides
- * the size, so that names can be read from a lecture hall's last row and still fit on a telephone.
+ * Positions and sizes the nodes. A lesson gives positions as fractions of the canvas, and the free space determines
+ * the size, so that names are readable from the back of a lecture hall and still fit on a phone.
  */
 import { quadtree, type Quadtree } from "d3";
 import { isLargeCluster, type Manifest } from "../../worker/messages/manifest.ts";
 import type { Box, Point } from "./geometry.ts";
 import type { Insets } from "./scene.ts";
 
-/** One node's place on the stage, in CSS pixels before zooming. */
+/** A node's position and size on the canvas, in CSS pixels before zooming. */
 export interface Spot extends Point {
   readonly id: string;
   /** The body's radius. */
@@ -21,9 +21,9 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly insets: Insets;
-  /** The radius of a server's body: every other size on the stage follows from it. */
+  /** The radius of a server's body. Every other size on the canvas is derived from it. */
   readonly r: number;
-  /** So many nodes that each is a plain disc. */
+  /** Whether this is a large cluster, whose nodes are drawn as plain dots. */
   readonly crowd: boolean;
   readonly spots: ReadonlyMap<string, Spot>;
 }
@@ -31,7 +31,7 @@ export interface Layout {
 const RING = 1.22;
 const CLIENT = 0.66;
 const SMALLEST = 7;
-/** The nodes of a crowd are discs without words. */
+/** The minimum radius in a large cluster, whose nodes have no text. */
 const SMALLEST_DISC = 2.5;
 const NO_INSETS: Insets = { top: 0, bottom: 0 };
 
@@ -41,7 +41,7 @@ interface Area {
   readonly insets: Insets;
 }
 
-/** Lays the nodes out on a stage of the given size. */
+/** Lays out the nodes on a canvas of the given size, in CSS pixels. */
 export function layOut(
   cards: Manifest["nodes"],
   width: number,
@@ -53,7 +53,7 @@ export function layOut(
   const wish = Math.max(16, Math.min(width * 0.03 + 16, height * 0.09)) * (presenter ? 1.5 : 1);
   const area = { width, height, insets };
   const fill = !exact && (presenter || width < 560);
-  // Margins grow with the size and leave less room between nodes: the largest size that still fits is searched for.
+  // Margins grow with the radius and leave less room between nodes, so binary search for the largest radius that fits.
   const crowd = isLargeCluster(cards);
   const smallest = crowd ? SMALLEST_DISC : SMALLEST;
   let low = smallest;
@@ -73,7 +73,7 @@ export function layOut(
     const own = client ? r * CLIENT : r;
     spots.set(card.id, {
       id: card.id,
-      // A crowd's rows would look uneven if each place were rounded.
+      // Rounding would make the rows of a large cluster look uneven.
       x: crowd ? place.x : Math.round(place.x),
       y: crowd ? place.y : Math.round(place.y),
       r: own,
@@ -84,7 +84,7 @@ export function layOut(
   return { width, height, insets, r, crowd, spots };
 }
 
-/** The largest radius at which no two nodes, with what hangs under them, come too close. */
+/** Returns the largest radius at which no two nodes, including their cells and captions, are too close together. */
 function roomFor(cards: Manifest["nodes"], places: readonly Point[], crowd: boolean): number {
   let room = Infinity;
   if (crowd) return apart(places) / 2.6;
@@ -96,7 +96,7 @@ function roomFor(cards: Manifest["nodes"], places: readonly Point[], crowd: bool
       const upper = a.y <= b.y ? cards[i] : cards[j];
       const clients = Number(cards[i]?.kind === "client") + Number(cards[j]?.kind === "client");
       const wide = [3, 2.5, 2][clients] ?? 3;
-      // Cells and a caption hang under the upper of the two.
+      // The upper node's cells and caption need room below it.
       const high = upper?.kind === "client" ? 2.6 - 0.4 * clients : 3.8 - 0.6 * clients;
       room = Math.min(room, Math.max(Math.abs(a.x - b.x) / wide, Math.abs(a.y - b.y) / high));
     }
@@ -104,7 +104,7 @@ function roomFor(cards: Manifest["nodes"], places: readonly Point[], crowd: bool
   return room;
 }
 
-/** How near the two nearest of many places are. */
+/** Returns the distance between the closest pair of points. */
 function apart(places: readonly Point[]): number {
   const tree = quadtree<Point>(
     [],
@@ -126,7 +126,7 @@ function placed(
   r: number,
   fill: boolean,
 ): Point[] {
-  // A wide stage that is filled has room for the captions of its outermost nodes.
+  // When the nodes fill a wide canvas, leave room for the captions of the outermost ones.
   const roomy = fill && width >= 560;
   const side = Math.max(roomy ? 56 : 0, r * RING + Math.max(8, r * 0.35));
   const top = insets.top + r * RING + Math.max(10, r * 0.5);
@@ -146,7 +146,7 @@ function placed(
   return cards.map((_, i) => ({ x: xs[i] ?? 0, y: ys[i] ?? 0 }));
 }
 
-/** Keeps values between the bounds without changing their order or proportions; `fill` stretches them to both bounds. */
+/** Fits values within the bounds, preserving their order and proportions. `fill` stretches them to reach both bounds. */
 function fit(values: readonly number[], low: number, high: number, fill: boolean): number[] {
   if (high <= low) return values.map(() => (low + high) / 2);
   const least = Math.min(...values);
@@ -157,10 +157,10 @@ function fit(values: readonly number[], low: number, high: number, fill: boolean
   return values.map((value) => from + ((value - least) / (most - least)) * (to - from));
 }
 
-/** The places of a crowd as a tree, made once for a layout. */
+/** Caches a quadtree of node positions for each layout. */
 const trees = new WeakMap<Layout, Quadtree<Spot>>();
 
-/** The nodes within a square around a place. */
+/** Returns the nodes within `half` pixels of a point, both horizontally and vertically. */
 export function around(layout: Layout, { x, y }: Point, half: number): Spot[] {
   let tree = trees.get(layout);
   if (!tree) {
@@ -184,7 +184,7 @@ export function around(layout: Layout, { x, y }: Point, half: number): Spot[] {
   return found;
 }
 
-/** How far over a node's ring the plate with an onlooker's remark begins, and how high it is. */
+/** Returns the height of a node's annotation label and its gap above the node's ring, in pixels. */
 export function remarkPlate({ r, client }: Spot): {
   readonly gap: number;
   readonly height: number;
@@ -192,7 +192,7 @@ export function remarkPlate({ r, client }: Spot): {
   return { gap: 3, height: 1.6 * Math.max(10.5, r * (client ? 0.42 : 0.28)) };
 }
 
-/** All that may be drawn for a node, so that a change of it repaints no more than this. */
+/** Returns the bounding box of everything drawn for a node, which is the area to repaint when the node changes. */
 export function reach(spot: Spot, crowd = false): Box {
   if (crowd) {
     const all = spot.ring + 6;
@@ -200,20 +200,20 @@ export function reach(spot: Spot, crowd = false): Box {
   }
   const half = Math.max(spot.r * 2.9, 74);
   const annotation = remarkPlate(spot);
-  // A pixel more, for the plate's edge.
+  // Add one pixel for the label's border.
   const top = spot.ring + Math.max(spot.r * 0.6 + 10, annotation.gap + annotation.height + 1);
   const bottom = spot.ring + Math.max(spot.r * 1.35, 40);
   return { x: spot.x - half, y: spot.y - top, width: half * 2, height: top + bottom };
 }
 
-/** What hangs on a node, as far as it takes room. */
+/** The decorations that take up space around a node. */
 export interface Decorations {
   readonly cells: number;
   readonly caption: boolean;
   readonly isLeader: boolean;
 }
 
-/** Where names of messages should not be put: the node, its crown, its cells and its caption. */
+/** Returns the box that message labels should avoid: the node, its crown, its cells, and its caption. */
 export function solid(spot: Spot, dress: Decorations): Box {
   const { r, ring } = spot;
   const wide = Math.max(

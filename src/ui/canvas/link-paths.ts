@@ -1,25 +1,22 @@
-/** Pairs of linked nodes, the way between them on the stage, and what state each direction is in. */
+/** Computes the pairs of linked nodes, the path between each pair on the canvas, and the state of each direction. */
 import type { Conditions, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { distance, distanceToSegment, type Point } from "./geometry.ts";
 import type { Layout, Spot } from "./layout.ts";
 
-/** Two nodes with a link, a before b in the lesson's order. */
+/** Two linked nodes. `a` comes before `b` in the lesson's node order. */
 export interface Pair {
-  /** `n1-n2`: its name in scripts and on its handle. */
+  /** The link's name in scripts and on its handle, such as `n1-n2`. */
   readonly key: string;
   readonly a: string;
   readonly b: string;
-  /** Which directions exist. */
+  /** Which directions exist: `there` is from `a` to `b`, and `back` is from `b` to `a`. */
   readonly there: boolean;
   readonly back: boolean;
   readonly client: boolean;
 }
 
-/**
- * The way between two nodes: a quadratic curve from the edge of a to the edge of b. It is straight unless a third node
- * stands in the way.
- */
+/** A quadratic curve from the edge of node `a` to the edge of node `b`. It's straight unless a third node is in the way. */
 export interface LinkPath {
   readonly pair: Pair;
   readonly from: Point;
@@ -27,31 +24,31 @@ export interface LinkPath {
   readonly to: Point;
   readonly bent: boolean;
   readonly length: number;
-  /** Where its mark and its handle are, 0 to 1: away from other links. */
+  /** Where the link's icon and handle go, from 0 to 1. It's chosen to be away from other links. */
   readonly anchor: number;
 }
 
 export interface PairState {
   readonly cutThere: boolean;
   readonly cutBack: boolean;
-  /** What is cut of it is stalled. */
+  /** Whether the cut directions are stalled, so that they delay messages instead of dropping them. */
   readonly stalled: boolean;
   readonly heldThere: boolean;
   readonly heldBack: boolean;
-  /** The partition stands between the two. */
+  /** Whether the two nodes are in different groups of the partition. */
   readonly parted: boolean;
-  /** What hands have changed of its conditions, in a few words: `500ms, loses 20 %`; null when nothing. */
+  /** A summary of the conditions that the user has changed, such as `500ms, 20% loss`, or null if there are none. */
   readonly altered: string | null;
 }
 
-/** The ways of all links, by the pair's key. */
+/** The paths of all links, by pair key. */
 export interface LinkPaths {
   get(key: string): LinkPath | undefined;
-  /** All of them; none in a crowd, whose ways are made when they are asked for. */
+  /** Every path. This is empty for a large cluster, whose paths are created on demand. */
   readonly listed: readonly LinkPath[];
 }
 
-/** Beyond this many links only those that say something are drawn. */
+/** With more links than this, only cut or changed links and the selected node's links are drawn. */
 export const MANY_LINKS = 150;
 
 interface Ends {
@@ -59,7 +56,7 @@ interface Ends {
   readonly to: string;
 }
 
-/** The directions of a crowd that hands have touched, with their ways back. */
+/** Returns both directions of every link in a large cluster that the user has cut, held, or changed. */
 export function touchedIn({ cut, held, conditions }: NetworkFrame): Ends[] {
   return [...cut, ...held, ...conditions].flatMap(({ from, to }) => [
     { from, to },
@@ -67,7 +64,10 @@ export function touchedIn({ cut, held, conditions }: NetworkFrame): Ends[] {
   ]);
 }
 
-/** @param touched in a crowd, whose links are not listed: those that something is to be said of. */
+/**
+ * Groups the manifest's link directions into pairs of nodes.
+ * @param touched The directions to use for a large cluster, whose manifest doesn't list its links.
+ */
 export function pairsOf(manifest: Manifest, touched: readonly Ends[] = []): Pair[] {
   const links = manifest.links === "all" ? touched : manifest.links;
   const order = new Map(manifest.nodes.map((node, i) => [node.id, i]));
@@ -92,17 +92,17 @@ export function pairsOf(manifest: Manifest, touched: readonly Ends[] = []): Pair
   return [...pairs.values()];
 }
 
-/** Ways for all pairs. Only stages with few links are looked through for nodes in the way. */
+/** Returns the paths for all pairs. Paths curve around other nodes only if there are few links. */
 export function pathsOf(pairs: readonly Pair[], layout: Layout): LinkPaths {
   const paths = spread(pairs, layout);
   const byKey = new Map(paths.map((one) => [one.pair.key, one]));
   return { get: (key) => byKey.get(key), listed: paths };
 }
 
-/** How many ways of a crowd are remembered. */
+/** The maximum number of cached paths for a large cluster. */
 const REMEMBERED = 20_000;
 
-/** The ways of a crowd, where everyone is linked with everyone, the lesson's first node before the second. */
+/** Returns on-demand paths for a fully connected large cluster. Keys must name the two nodes in the lesson's order. */
 export function crowdPaths(layout: Layout): LinkPaths {
   const made = new Map<string, LinkPath>();
   const order = new Map([...layout.spots.keys()].map((id, i) => [id, i]));
@@ -164,11 +164,12 @@ function towards(from: Point, to: Point, by: number): Point {
   };
 }
 
-/** How far a link has to swing out so as not to run through a third node. */
+/** Returns how far a link must curve, in pixels, to avoid passing through a third node. */
 function bend(a: Spot, b: Spot, spots: readonly Spot[]): number {
   const size = Math.max(a.ring, b.ring);
   const length = Math.max(1, distance(a, b));
-  // Upwards first: cells hang below. Longer links swing out farther, so that they do not share a way.
+  // Try curving up first, because cells are below nodes. Longer links curve farther so that they don't overlap
+  // shorter ones.
   const up = b.x >= a.x ? -1 : 1;
   for (const by of [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8]) {
     const bulge = up * by * (size + length * 0.035);
@@ -200,13 +201,13 @@ function curve(a: Point, over: Point, b: Point, t: number): Point {
   };
 }
 
-/** Chooses the stretch of a link that lies farthest from other links and nodes. */
+/** Returns the path with its anchor at the point that is farthest from other links and nodes. */
 function anchored(one: LinkPath, all: readonly LinkPath[], spots: readonly Spot[]): LinkPath {
   let best = 0.5;
   let most = -1;
   for (const t of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74]) {
     const here = pointOn(one, t);
-    // The middle is where one looks first: another place must be clearly freer.
+    // Users look at the middle first, so another position must have clearly more room to win.
     let room = 26 - Math.abs(t - 0.5) * 12;
     for (const other of all) {
       if (other !== one) room = Math.min(room, distanceToPath(here, other));
@@ -220,12 +221,12 @@ function anchored(one: LinkPath, all: readonly LinkPath[], spots: readonly Spot[
   return { ...one, anchor: best };
 }
 
-/** A point of the way, 0 at the edge of a, 1 at the edge of b. */
+/** Returns the point at `t` on a path, where 0 is the edge of node `a` and 1 is the edge of node `b`. */
 export function pointOn(path: LinkPath, t: number): Point {
   return curve(path.from, path.over, path.to, t);
 }
 
-/** The direction of the way from a to b at t, as a vector of length 1. */
+/** Returns the path's direction at `t` as a unit vector that points from `a` toward `b`. */
 export function headingOn(path: LinkPath, t: number): Point {
   const { from, over, to } = path;
   const x = (1 - t) * (over.x - from.x) + t * (to.x - over.x);
@@ -234,7 +235,7 @@ export function headingOn(path: LinkPath, t: number): Point {
   return { x: x / length, y: y / length };
 }
 
-/** The way as a chain of points. */
+/** Approximates a path as a polyline. */
 export function chainOf(path: LinkPath): Point[] {
   if (!path.bent) return [path.from, path.to];
   return Array.from({ length: 11 }, (_, i) => pointOn(path, i / 10));
@@ -252,7 +253,10 @@ export function distanceToPath(p: Point, path: LinkPath): number {
   return least;
 }
 
-/** The place on the way that is nearest to a point: how far along, 0 at a and 1 at b, and how far away in pixels. */
+/**
+ * Finds the point on a path nearest to `p`. Returns its position `t`, from 0 at `a` to 1 at `b`, and its distance in
+ * pixels.
+ */
 export function nearestOn(path: LinkPath, p: Point): { readonly t: number; readonly away: number } {
   const chain = chainOf(path);
   let best = { t: 0, away: Infinity };
@@ -271,7 +275,7 @@ export function nearestOn(path: LinkPath, p: Point): { readonly t: number; reado
   return best;
 }
 
-/** The state of every pair; pairs without an entry are whole and ordinary. */
+/** Returns the state of each pair, by key. Pairs that aren't cut, held, or changed have no entry. */
 export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<string, PairState> {
   const cut = new Set(network.cut.map((one) => `${one.from}>${one.to}`));
   const stalled = new Set(network.stalls?.directions.map((one) => `${one.from}>${one.to}`));
@@ -305,7 +309,7 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
   return states;
 }
 
-/** What a direction has become, without what it was already. */
+/** Describes the conditions of a direction that differ from the lesson's defaults. */
 function changes(is: Conditions, usual: Conditions): string {
   const parts: string[] = [];
   if (is.latency !== usual.latency) parts.push(is.latency.replace("..", "–"));
@@ -329,13 +333,13 @@ function together(
   return one === undefined ? named(back, other) : `${named(there, one)}; ${named(back, other)}`;
 }
 
-/** Whether nothing passes between the two in any direction that exists. */
+/** Returns whether every existing direction between the two nodes is cut. */
 export function isCut(pair: Pair, state: PairState | undefined): boolean {
   if (!state) return false;
   return (!pair.there || state.cutThere) && (!pair.back || state.cutBack);
 }
 
-/** How a script names the whole pair, or its only direction. */
+/** Returns a link's name in scripts: `n1-n2`, or `n1>n2` if it has only one direction. */
 export function nameOf(pair: Pair): string {
   if (pair.there && pair.back) return pair.key;
   return pair.there ? `${pair.a}>${pair.b}` : `${pair.b}>${pair.a}`;

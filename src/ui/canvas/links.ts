@@ -1,11 +1,11 @@
-/** Links: hairlines while they are whole, and unmistakable when they are not. */
+/** Draws links. Working links are hairlines, and faulty links stand out. */
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
 import type { Box, Point } from "./geometry.ts";
 import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "./link-paths.ts";
 
-/** Draws the links of the ground: batched by look, one path a look. */
+/** Draws the links, batching those with the same style into one canvas path. */
 export function drawLinks(
   ctx: DrawContext,
   palette: Palette,
@@ -76,14 +76,14 @@ function stroke(
   ctx.setLineDash([]);
 }
 
-/** Adds a link's way to the path. */
+/** Adds a link's curve to the current path. */
 export function trace(ctx: DrawContext, path: LinkPath): void {
   ctx.moveTo(path.from.x, path.from.y);
   if (path.bent) ctx.quadraticCurveTo(path.over.x, path.over.y, path.to.x, path.to.y);
   else ctx.lineTo(path.to.x, path.to.y);
 }
 
-/** An arrow at the receiver of a link that leads one way only. */
+/** Draws an arrowhead at the receiving end of a one-way link. */
 function drawDirection(ctx: DrawContext, palette: Palette, r: number, path: LinkPath): void {
   const { pair } = path;
   if (pair.there === pair.back) return;
@@ -92,7 +92,7 @@ function drawDirection(ctx: DrawContext, palette: Palette, r: number, path: Link
   arrow(ctx, tip, heading(path, 1, pair.there), Math.max(8, r * 0.24), color, true);
 }
 
-/** A point beside the way: to the right of who travels in the given direction. */
+/** Returns a point `by` pixels to the right of the path, as seen in the direction of travel. */
 function beside(path: LinkPath, t: number, there: boolean, by: number): Point {
   const p = pointOn(path, t);
   const h = headingOn(path, t);
@@ -100,7 +100,7 @@ function beside(path: LinkPath, t: number, there: boolean, by: number): Point {
   return { x: p.x - h.y * side, y: p.y + h.x * side };
 }
 
-/** One direction lives, the other ends at a bar: each gets its own lane with an arrow. */
+/** Draws a link that is cut in one direction. Each direction gets its own lane and arrow, and the cut one ends at a bar. */
 function drawHalf(
   ctx: DrawContext,
   palette: Palette,
@@ -114,7 +114,7 @@ function drawHalf(
   for (const there of [true, false]) {
     if (there ? !path.pair.there : !path.pair.back) continue;
     const cut = there ? state.cutThere : state.cutBack;
-    // Along the direction of travel: 0 at the sender.
+    // `t` runs in the direction of travel, from 0 at the sender.
     const at = (t: number): Point => beside(path, there ? t : 1 - t, there, lane);
     const sketch = (from: number, to: number): void => {
       ctx.beginPath();
@@ -187,7 +187,7 @@ function arrow(
   }
 }
 
-/** Scissors on a plate that interrupts the link. */
+/** Draws a scissors icon on a cut link. */
 function scissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
   const size = Math.max(7, Math.min(14, r * 0.24));
   ctx.save();
@@ -215,7 +215,7 @@ function scissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Po
   ctx.restore();
 }
 
-/** An hourglass on a plate that interrupts the link: what is sent waits. */
+/** Draws an hourglass icon on a stalled link, where messages wait. */
 function hourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: Point): void {
   const size = Math.max(7, Math.min(14, r * 0.24));
   ctx.beginPath();
@@ -237,7 +237,7 @@ function hourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: Poin
   ctx.stroke();
 }
 
-/** A held direction ends at a gate before its receiver: two bars, or one where there are many. */
+/** Draws a gate in front of the receiver of each held direction: two bars, or one if `sparing` is set. */
 function drawGates(
   ctx: DrawContext,
   palette: Palette,
@@ -264,7 +264,7 @@ function drawGates(
   }
 }
 
-/** Where the words beside a changed link stand. */
+/** Returns the box and font for the label of a changed link. */
 export function alteredPlate(
   ctx: DrawContext,
   palette: Palette,
@@ -281,10 +281,10 @@ export function alteredPlate(
   return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
 }
 
-/** When more links are changed than this, their words would cover the stage: a mark on each has to do. */
+/** With more changed links than this, their labels would cover the canvas, so each link gets only an icon. */
 export const FEW_ALTERED = 6;
 
-/** A small wave where hands have changed latency, loss or order, and what they made of it. */
+/** Draws a wave icon on a link whose latency, loss, or ordering the user has changed, with an optional label. */
 function drawAltered(
   ctx: DrawContext,
   palette: Palette,
@@ -324,7 +324,7 @@ function drawAltered(
   ctx.stroke();
 }
 
-/** What to say of a link that is pointed at: its latency, and whatever is not usual. */
+/** Returns the hover text for a link: its latency, plus any loss, duplication, or FIFO ordering. */
 export function conditionsText(network: NetworkFrame, from: string, to: string): string | null {
   const describe = (one: NetworkFrame["conditions"][number] | undefined): string | null => {
     if (!one) return null;

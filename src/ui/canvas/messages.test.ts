@@ -37,8 +37,8 @@ const paths = pathsOf(pairsOf(manifest), layout);
 const marks = (...packets: PacketFrame[]): ReturnType<typeof marksOf> =>
   marksOf(packets, paths, 3_000, layout.r, 8, null);
 
-describe("a message's place", () => {
-  it("moves evenly from where it was to its receiver", () => {
+describe("a message's position", () => {
+  it("moves toward the receiver at a constant speed", () => {
     expect(progressAt(packet(), 1_000, null)).toBeCloseTo(0.2);
     expect(progressAt(packet(), 3_000, null)).toBeCloseTo(0.6);
     expect(progressAt(packet(), 5_000, null)).toBe(1);
@@ -50,19 +50,19 @@ describe("a message's place", () => {
     expect(progressAt(packet({ since: 5_000 }), 5_000, null)).toBe(1);
   });
 
-  it("advances in steps where motion is reduced", () => {
+  it("advances in steps when motion is reduced", () => {
     expect(progressAt(packet(), 3_000, 5)).toBeCloseTo(0.6);
     expect(progressAt(packet(), 2_900, 5)).toBeCloseTo(0.4);
   });
 
-  it("keeps the two directions of a link apart, each to its right", () => {
+  it("is to the right of the link, which keeps the two directions apart", () => {
     const [there, back] = marks(packet(), packet({ id: 2, from: "n2", to: "n1" }));
     expect(there!.dx).toBeCloseTo(1);
     expect(back!.dx).toBeCloseTo(-1);
     expect(there!.y).toBeGreaterThan(back!.y);
   });
 
-  it("queues up before a receiver who does not take it", () => {
+  it("is in a queue in front of the receiver while the message waits", () => {
     const waits = [1, 2, 3].map((id) => packet({ id, waits: "hand" }));
     const places = marks(...waits).map((mark) => mark.x);
     expect(places[0]).toBeGreaterThan(places[1]!);
@@ -70,7 +70,7 @@ describe("a message's place", () => {
     expect(places[0]).toBeLessThan(layout.spots.get("n2")!.x);
   });
 
-  it("is nowhere when there is no such link", () => {
+  it("is missing if the link doesn't exist", () => {
     expect(marks(packet({ to: "n9" }))).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** Messages on their way: where each one is, and how many are drawn in few strokes. */
+/** Positions in-flight messages and draws them in batches. */
 import type { PacketFrame } from "../../worker/messages/frame.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Glyph, Palette, Tone } from "./colors.ts";
@@ -6,7 +6,7 @@ import { boxesOverlap, type Box, type Point } from "./geometry.ts";
 import { headingOn, pointOn, type LinkPath, type LinkPaths } from "./link-paths.ts";
 import { isStalled, placesAtSenders } from "./stalled.ts";
 
-/** A message's place on the stage. */
+/** A message's position and appearance on the canvas. */
 export interface Mark extends Point {
   readonly id: number;
   readonly from: string;
@@ -14,20 +14,20 @@ export interface Mark extends Point {
   readonly glyph: Glyph;
   readonly tone: Tone;
   readonly label: string;
-  /** Its direction, a vector of length 1. */
+  /** The direction of travel, as a unit vector. */
   readonly dx: number;
   readonly dy: number;
-  /** How far it has come, in pixels: the trail is not longer. */
+  /** The distance traveled so far, in pixels, which limits the length of the trail. */
   readonly come: number;
   readonly waits: PacketFrame["waits"];
-  /** One of so many on its lane that they are drawn small and without names. */
+  /** Set if the lane is so busy that its messages are drawn small and without labels. */
   readonly inFlood?: true;
 }
 
-/** More messages than this leave no trails. */
+/** With more messages than this, trails aren't drawn. */
 export const MANY_MESSAGES = 150;
 
-/** How far along its link a message is, 0 to 1. With `steps` it advances in so many jumps. */
+/** Returns how far along its link a message is, from 0 to 1. With `steps`, it advances in that many jumps. */
 export function progressAt(packet: PacketFrame, time: number, steps: number | null): number {
   if (isStalled(packet)) return 0;
   const span = packet.arrives - packet.since;
@@ -36,7 +36,10 @@ export function progressAt(packet: PacketFrame, time: number, steps: number | nu
   return steps === null || progress >= 1 ? progress : Math.floor(progress * steps) / steps;
 }
 
-/** A point on the lane of a direction: to the right of what travels it, so that two directions keep apart. */
+/**
+ * Returns a point and heading on a direction's lane. Lanes are offset to the right, which keeps the two directions
+ * apart.
+ */
 export function onLane(
   path: LinkPath,
   from: string,
@@ -52,16 +55,16 @@ export function onLane(
 }
 
 export function glyphSize(r: number, count: number): number {
-  // Among discs a message is a speck.
+  // Messages between very small nodes are just dots.
   if (r < 9) return HIT_POINT;
   const size = Math.max(4.5, Math.min(Math.max(15, r * 0.14), r * 0.19));
   return count > 400 ? Math.max(3, size * 0.6) : size;
 }
 
-/** The size of a message among the discs of a crowd. */
+/** The size of a message in a large cluster or on a very busy lane, in pixels. */
 const HIT_POINT = 3.4;
 
-/** Which way each message goes, looked up once for as long as the layout stays. */
+/** Caches each message's path for as long as the layout stays the same. */
 const found = new WeakMap<
   PacketFrame,
   { readonly among: unknown; readonly path: LinkPath | undefined }
@@ -75,12 +78,12 @@ function pathOf(packet: PacketFrame, paths: LinkPaths): LinkPath | undefined {
   return path;
 }
 
-/** The room that a message takes in a queue, ring included, in sizes of its glyph. */
+/** The space that a queued message takes, including its ring, as a multiple of the glyph size. */
 const QUEUED = 3.7;
-/** Among more waiting messages than this nobody looks whether two links' queues touch. */
+/** With more waiting messages than this, the check for overlapping queues is skipped. */
 const MANY_WAITING = 80;
 
-/** The messages that wait, the first to come first. */
+/** Returns the messages that are waiting at their receivers, in order of arrival. */
 function inQueue(packets: readonly PacketFrame[]): PacketFrame[] {
   return packets
     .filter((packet) => packet.waits !== null && !isStalled(packet))
@@ -88,8 +91,8 @@ function inQueue(packets: readonly PacketFrame[]): PacketFrame[] {
 }
 
 /**
- * Where messages that wait stand: the first to come is nearest to its receiver, each further one behind it, in further
- * rows beside the link when there is no more room on it. Queues of links that meet at a receiver keep clear of each other.
+ * Positions waiting messages in queues. The first to arrive is nearest to its receiver, and the rest line up behind
+ * it, in extra rows beside the link if needed. The queues of links that meet at one receiver avoid each other.
  */
 function queuesOf(
   packets: readonly PacketFrame[],
@@ -109,7 +112,7 @@ function queuesOf(
     if (!path) continue;
     const direction = `${packet.from}>${packet.to}`;
     const { heading } = onLane(path, packet.from, 1, lane);
-    // Who comes from below stops short of what hangs under the receiver.
+    // A message that arrives from below stops short of the receiver's cells and caption.
     const first = size * 2 + (heading.y < -0.4 ? (r * 0.62) / -heading.y : 0);
     const inRow = Math.max(1, Math.floor((path.length * 0.9 - first) / step) + 1);
     for (let at = next.get(direction) ?? 0; ; at++) {
@@ -132,7 +135,10 @@ function queuesOf(
   return places;
 }
 
-/** Places every message; those that wait queue up before their receiver, or before their sender. */
+/**
+ * Positions every message at a time in simulated µs. Waiting messages queue at their receiver, or at their sender if
+ * stalled.
+ */
 export function marksOf(
   packets: Iterable<PacketFrame>,
   paths: LinkPaths,
@@ -172,7 +178,7 @@ export function marksOf(
   return size > HIT_POINT && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
 }
 
-/** So many messages that travel on one lane would cover each other at full size. */
+/** This many messages in flight on one lane would cover each other at full size. */
 const FLOOD = 8;
 
 function withFloods(marks: readonly Mark[]): Mark[] {
@@ -185,7 +191,7 @@ function withFloods(marks: readonly Mark[]): Mark[] {
   );
 }
 
-/** Draws all messages in one fill for each kind and tone. */
+/** Draws all messages, with one fill for each combination of glyph and tone. */
 export function drawMessages(
   ctx: DrawContext,
   palette: Palette,
@@ -228,7 +234,7 @@ function paint(
   }
 }
 
-/** A small circle's corners. */
+/** The corners of an octagon that stands in for a small circle. */
 const OCTAGON = Array.from(
   { length: 8 },
   (_, i) =>
@@ -236,8 +242,8 @@ const OCTAGON = Array.from(
 );
 
 /**
- * Adds a message's glyph to the path, turned the way it goes. Filled shapes stay open, which a fill does not mind: closing a
- * contour costs the browser more the longer the path already is.
+ * Adds a message's glyph to the current path, rotated to its direction of travel. Filled shapes are left open,
+ * because `fill` doesn't need them closed and `closePath` gets slower as the path grows.
  */
 export function glyph(
   ctx: DrawContext,
@@ -300,7 +306,7 @@ export function glyph(
   }
 }
 
-/** A trail thins out behind the glyph. A few flat steps look like a gradient and are batched by tone. */
+/** Draws a tapering trail behind each glyph. A few flat segments look like a gradient and can be batched by tone. */
 function drawTrails(
   ctx: DrawContext,
   palette: Palette,
@@ -343,7 +349,7 @@ function drawTrails(
   ctx.globalAlpha = 1;
 }
 
-/** Rings around messages that wait: whole for a hand, broken for a paused node. */
+/** Draws rings around waiting messages: solid if they wait for the user, and dashed if they wait for a paused node. */
 function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], size: number): void {
   for (const waits of ["hand", "node"] as const) {
     ctx.beginPath();
@@ -362,24 +368,24 @@ function drawWaits(ctx: DrawContext, palette: Palette, marks: readonly Mark[], s
   }
 }
 
-/** A message that died, and how much of its dying is over, 0 to 1. */
+/** A dropped message that is fading out. `faded` goes from 0 to 1. */
 export interface Ghost {
   readonly mark: Mark;
   readonly faded: number;
-  /** It goes away by itself; else it stays while the run is paused. */
+  /** Whether it's fading now. If not, it stays visible while the run is paused. */
   readonly fading: boolean;
-  /** Null: its label says it. */
+  /** Why the message was dropped, or null if its label already says why. */
   readonly reason: string | null;
 }
 
-/** Few steps of fading, so that a thousand losses are still a handful of strokes. */
+/** The number of opacity levels. It's small so that a thousand drops still take only a few strokes. */
 const FADES = 6;
 
 export function fadeStep(ghost: Ghost): number {
   return Math.min(FADES - 1, Math.floor(ghost.faded * FADES));
 }
 
-/** Lost messages: the glyph, and a cross where it went no further. */
+/** Draws each dropped message as its glyph plus a cross where it stopped. */
 export function drawGhosts(
   ctx: DrawContext,
   palette: Palette,
@@ -437,18 +443,18 @@ function drawTrailsAt(
   ctx.globalAlpha = alpha;
 }
 
-/** A word beside a point of the picture. */
+/** A text label next to a point on the canvas. */
 export interface Tag extends Point {
   readonly text: string;
-  /** It speaks of a row of messages around this point: it stands over or under the row if it can. */
+  /** Set if the label describes a queue centered on this point. It then goes directly above or below, if possible. */
   readonly centered?: true;
-  /** Said instead where the text has no room. */
+  /** A fallback for when `text` doesn't fit. */
   readonly shorter?: string;
-  /** Pointed at or selected: it is shown even where it covers something. */
+  /** Whether to show the label even if it covers something, because its target is hovered or selected. */
   readonly must: boolean;
 }
 
-/** Sets names beside messages; a name that would lie on something else is left out. */
+/** Draws labels next to messages. A label that would overlap something else is skipped, unless it's required. */
 export function drawTags(
   ctx: DrawContext,
   palette: Palette,

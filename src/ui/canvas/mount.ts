@@ -1,6 +1,7 @@
 /**
- * The stage: a canvas that shows a scene and a layer of real buttons over it. `mountStage(element, handlers, taps)` puts it
- * into an element, `update(scene)` shows a scene, `destroy()` takes it away. It draws only when something changed.
+ * The canvas that shows a scene, with a layer of real buttons on top. `mountCanvas(element, handlers, taps)` adds it
+ * to an element, `update(scene)` shows a scene, and `destroy()` removes it. It redraws only when something has
+ * changed.
  */
 import type { Box, Point } from "./geometry.ts";
 import { listen, type Gestures } from "./gestures.ts";
@@ -16,9 +17,9 @@ import styles from "./stage.module.css";
 import { Tooltip, type Anchor } from "./tooltip.ts";
 import type { Zooming } from "./zooming.ts";
 
-/** Handles follow a running scene at this distance, in ms. */
+/** The minimum interval between handle updates during playback, in wall ms. */
 const HANDLES = 130;
-/** So long a hint is to be read, in ms. */
+/** How long a hint stays visible, in wall ms. */
 const HINT = 4_000;
 
 const KEYS =
@@ -26,11 +27,14 @@ const KEYS =
 
 const UP: Point = { x: 0, y: -1 };
 
-/** The smallest letters that the stage draws, in px, and what the last row of a hall can read, as a share of the screen's height. */
+/**
+ * The smallest font size on the canvas, in px. `LEGIBLE` is the smallest size that is readable from the back of a
+ * lecture hall, as a fraction of the screen's height.
+ */
 const SMALLEST_TYPE = 10;
 const LEGIBLE = 0.025;
 
-/** Puts a stage into an element, which it fills. */
+/** Mounts a canvas that fills the element. */
 export function mountStage(element: HTMLElement, handlers: StageHandlers, taps: Taps): Stage {
   return new MountedStage(element, handlers, taps);
 }
@@ -42,7 +46,7 @@ class MountedStage implements Stage, Held {
   private readonly hands = new Hands(this);
   private readonly painter: Painter;
   private readonly note = document.createElement("div");
-  /** What the sign under the pointer means. */
+  /** The tooltip that explains the badge or cell under the pointer. */
   private readonly meaning = document.createElement("div");
   private readonly tooltip: Tooltip;
   private readonly resetView = document.createElement("button");
@@ -55,7 +59,7 @@ class MountedStage implements Stage, Held {
   private width = 0;
   private height = 0;
   private zoom: Zoom = { k: 1, x: 0, y: 0 };
-  /** A projected stage is laid out so many times smaller, and drawn so many times larger. It is a part of `zoom`. */
+  /** A projected canvas is laid out smaller by this factor and then scaled up by it. `zoom` includes this factor. */
   private magnified = 1;
   private zooming: Zooming | null = null;
   private handlesAt = -Infinity;
@@ -133,7 +137,7 @@ class MountedStage implements Stage, Held {
     this.listenToZoom();
     this.observer = new ResizeObserver(() => this.resize());
     this.observer.observe(root);
-    // Words are measured and drawn with the page's fonts, which may arrive after the first picture.
+    // Text is measured and drawn with the page's fonts, which may load after the first frame.
     document.fonts.addEventListener("loadingdone", () => this.painter.repaint(), {
       signal: this.stop.signal,
     });
@@ -178,7 +182,7 @@ class MountedStage implements Stage, Held {
     this.root.remove();
   }
 
-  // For hands
+  // InteractionHost
 
   box(): Box {
     return { x: 0, y: 0, width: this.width / this.magnified, height: this.height / this.magnified };
@@ -205,7 +209,7 @@ class MountedStage implements Stage, Held {
 
   private click(at: Point, touch: boolean, shift: boolean): void {
     if (this.stop.signal.aborted) return;
-    // A finger cannot point: it presses on what it asks about.
+    // Touch screens have no hover, so tapping a badge or a cell explains it instead.
     const onNode = this.under(at, false, true)?.type === "node";
     if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
       this.hands.click(at, touch, shift);
@@ -235,7 +239,7 @@ class MountedStage implements Stage, Held {
     return { x: x * zoom.k + zoom.x, y: y * zoom.k + zoom.y };
   }
 
-  /** Says what the sign at a place means; answers whether there is one. */
+  /** Shows the tooltip for the badge or cell at a point. Returns whether there is one. */
   private explain(at: Point | null): boolean {
     const { meaning, width, zoom } = this;
     const explains = this.scene?.tool === "point" || this.scene?.tool === "direct";
@@ -323,7 +327,7 @@ class MountedStage implements Stage, Held {
     this.painter.zoomTo(this.zoom);
   }
 
-  /** At once while paused; while running only every now and then, since every change costs a layout. */
+  /** Updates the handles immediately while paused. During playback it's throttled, because every update forces a layout. */
   private tellHandles(): void {
     const { scene } = this;
     if (!scene || !this.plan) return;
@@ -338,7 +342,7 @@ class MountedStage implements Stage, Held {
     clearTimeout(this.handlesDue);
     this.handlesDue = undefined;
     this.handlesAt = performance.now();
-    // The picture may be a frame behind: handles of messages stand where the next one shows them.
+    // The drawing may be a frame behind, so put the message handles where the next frame will show the messages.
     const marks = scene.playing ? [] : this.painter.marksAt(scene.time);
     this.handles.update(
       handlesOf(scene, this.plan, marks).map((handle) => ({

@@ -1,4 +1,4 @@
-/** A node at rest: body, name, role, badge, cells and caption. What moves on it (the timer) is drawn in `rings.ts`. */
+/** Draws the static parts of a node: body, name, role, badge, cells, and caption. `rings.ts` draws the animated timer. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import { circle, hatch, drawLabel, polygon, shortened, type DrawContext } from "./draw-context.ts";
 import { drawCells, LEAST_WITH_CELLS } from "./cells.ts";
@@ -13,10 +13,10 @@ export function toneOf(frame: NodeFrame): Tone {
   return frame.traitor === null ? frame.view.tone : "traitor";
 }
 
-/** What a node is called on the stage, whatever state it is in. */
+/** Returns the role to show for a node, which is `down` if it has crashed and `traitor` if it's Byzantine. */
 export function roleOf(frame: NodeFrame): string {
   if (frame.status === "crashed") return "down";
-  // Whatever a traitor's program decides binds nobody.
+  // The role that a Byzantine node's own protocol reports is meaningless.
   return frame.traitor === null ? frame.view.role : "traitor";
 }
 
@@ -46,7 +46,7 @@ export function drawNode(
   ctx.fillStyle = palette.body[tone];
   ctx.fill();
   if (down) {
-    // The path is begun anew inside: a brush that writes SVG clips only what was drawn since it was saved.
+    // Start the path again after `save`, because the SVG context clips only to what was drawn since then.
     ctx.save();
     ctx.beginPath();
     outline(ctx, x, y, r, view.shape, spot.client);
@@ -85,7 +85,7 @@ export function drawNode(
   if (frame.annotation !== null && r >= 11) drawAnnotation(ctx, palette, spot, frame.annotation);
 }
 
-/** An onlooker's word on a node's last answer, on a plate over its shoulder. */
+/** Draws an observer's comment on a node's last response, as a label above the node. */
 function drawAnnotation(ctx: DrawContext, palette: Palette, spot: Spot, word: string): void {
   const { gap, height } = remarkPlate(spot);
   const size = height / 1.6;
@@ -101,7 +101,7 @@ function drawAnnotation(ctx: DrawContext, palette: Palette, spot: Spot, word: st
   });
 }
 
-/** Adds a role's outline to the path. */
+/** Adds the outline of a node's shape to the current path. */
 export function outline(
   ctx: DrawContext,
   x: number,
@@ -137,7 +137,7 @@ function drawWords(ctx: DrawContext, palette: Palette, spot: Spot, frame: NodeFr
   const { x, y, r } = spot;
   const down = frame.status === "crashed";
   const role = roleOf(frame);
-  // A client is known by its shape and colour; its role would only repeat it.
+  // A client's shape and color already identify it, so omit its role.
   const speaks = r >= 19 && role !== "" && !(spot.client && !down);
   ctx.textAlign = "center";
   ctx.textBaseline = "alphabetic";
@@ -152,7 +152,7 @@ function drawWords(ctx: DrawContext, palette: Palette, spot: Spot, frame: NodeFr
   ctx.fillText(shortened(ctx, role, room * 1.04), x, y + wish * 0.1 + size * 1.22);
 }
 
-/** Sets the font as large as wished, or as fits the width. */
+/** Sets the font to the preferred size, or smaller if the text wouldn't fit the width. Returns the size. */
 function fitted(
   ctx: DrawContext,
   palette: Palette,
@@ -193,12 +193,12 @@ export function badgeRadius(spot: Spot): number {
   return Math.max(7.5, spot.r * 0.285);
 }
 
-/** Where a badge stands; its font is set. */
+/** Returns the bounding box of a node's badge. Also sets the badge's font on `ctx`. */
 export function badgeBox(ctx: DrawContext, palette: Palette, spot: Spot, text: string): Box {
   const high = badgeRadius(spot);
   ctx.font = `700 ${Math.max(10, high * 1.14)}px ${palette.text}`;
   const half = Math.max(high, ctx.measureText(text).width / 2 + high * 0.45);
-  // A long one grows away from the node, but no further than the stage's margin beside its outermost nodes.
+  // A long badge grows away from the node, but not past the margin that the layout leaves beside the outermost nodes.
   const reach = spot.ring + Math.max(11, spot.r * 0.3);
   const x = spot.x + Math.min(spot.ring * 0.72 + (half - high), reach - half);
   const y = spot.y - spot.ring * 0.72;
@@ -252,7 +252,7 @@ function drawPause(ctx: DrawContext, palette: Palette, spot: Spot): void {
   ctx.fillRect(x + r * 0.12, y - r * 0.46, r * 0.28, r * 0.92);
 }
 
-/** A slow node: an hourglass at its lower right. */
+/** Draws an hourglass at the lower right of a slow node. */
 function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const r = Math.max(7.5, spot.r * 0.29);
   const x = spot.x + spot.ring * 0.72;
@@ -275,7 +275,7 @@ function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
   ctx.lineJoin = "round";
   ctx.lineWidth = Math.max(1.2, r * 0.14);
   ctx.stroke();
-  // Sand, so that it reads as an hourglass and not as a cross.
+  // Add sand so that the icon looks like an hourglass and not a cross.
   ctx.beginPath();
   ctx.moveTo(x - wide, y + high);
   ctx.lineTo(x, y + high * 0.2);
@@ -285,7 +285,7 @@ function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
   ctx.fill();
 }
 
-/** A traitor's horns, so that colour does not say it alone. */
+/** Draws horns on a Byzantine node, so that color isn't the only cue. */
 function drawHorns(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const { x, r, ring } = spot;
   const foot = spot.y - ring * 0.92;
@@ -316,7 +316,7 @@ function drawAccusation(ctx: DrawContext, palette: Palette, spot: Spot): void {
   ctx.stroke();
 }
 
-/** The mark says without colour what the accusing ring says. */
+/** Draws an exclamation mark on a node involved in a violation, so that the ring's color isn't the only cue. */
 function drawMark(ctx: DrawContext, palette: Palette, spot: Spot): void {
   const r = spot.ring + Math.max(4, spot.r * 0.12);
   const mark = Math.max(7.5, spot.r * 0.27);
@@ -347,7 +347,7 @@ function drawCaption(
   ctx.textBaseline = "top";
   const top = spot.y + spot.ring + (under > 0 ? under + size * 0.35 : Math.max(5, spot.r * 0.17));
   const text = shortened(ctx, caption, Math.max(spot.r * 4.6, 112));
-  // Links run behind captions: a rim in the ground's colour keeps the letters clear of them.
+  // Links pass behind captions, so outline the text in the background color to keep it readable.
   ctx.strokeStyle = palette.surface;
   ctx.lineWidth = 4;
   ctx.lineJoin = "round";

@@ -1,4 +1,4 @@
-/** Groups of nodes outlined on the stage: who has confirmed a write, who has answered a read. */
+/** Draws outlines around groups of nodes, such as those that acknowledged a write or answered a read. */
 import { polygonHull } from "d3";
 import type { Outline } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
@@ -6,7 +6,7 @@ import type { Palette } from "./colors.ts";
 import { boxesOverlap, type Box } from "./geometry.ts";
 import { solid, type Layout, type Spot } from "./layout.ts";
 
-/** How far an outline keeps from a node's centre, in radii: what hangs under the node is inside. */
+/** The distance from a node's center to an outline, in node radii. It's large enough to enclose the cells and caption. */
 const AROUND = 2.05;
 const LOWER = 0.36;
 const CORNERS = 40;
@@ -39,7 +39,7 @@ export function drawOutlines(
   for (const { x, y, width, height, outline } of namesOf(ctx, palette, layout, outlines)) {
     ctx.textAlign = "center";
     ctx.textBaseline = "bottom";
-    // Where another outline passes behind the words, they stay readable.
+    // Outline the text in the background color so that it's readable where another outline passes behind it.
     ctx.strokeStyle = palette.surface;
     ctx.lineWidth = height * 0.3;
     ctx.strokeText(outline.label, x + width / 2, y + height);
@@ -56,14 +56,14 @@ interface Name extends Box {
   readonly outline: Outline;
 }
 
-/** Where the outlines' names stand; their font is set. */
+/** Returns the positions of the outlines' labels. Also sets their font on `ctx`. */
 export function namesOf(
   ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   outlines: readonly Outline[],
 ): readonly Name[] {
-  // Setting a font makes the browser work out styles, and this is asked at every frame.
+  // Return early, because this runs on every frame and setting a font forces a style recalculation.
   if (outlines.length === 0) return [];
   ctx.font = `650 ${sizeOf(layout)}px ${palette.text}`;
   const names: Name[] = [];
@@ -80,11 +80,11 @@ export function namesOf(
   return names;
 }
 
-/** A name keeps clear of nodes, not of all that hangs under them. */
+/** A label avoids the nodes themselves, but may overlap their decorations. */
 const BARE = { cells: 0, caption: false, isLeader: false };
 
 const sizeOf = ({ r }: Layout): number => Math.max(12, r * 0.36);
-/** A further outline around the same nodes stands outside the one before. */
+/** Each outline is a little larger than the previous one, so outlines around the same nodes don't coincide. */
 const grownBy = (place: number): number => 1 + place * 0.07;
 
 function hull(spots: readonly Spot[], grown: number): readonly (readonly [number, number])[] {
@@ -98,14 +98,14 @@ function hull(spots: readonly Spot[], grown: number): readonly (readonly [number
   return polygonHull(points) ?? points;
 }
 
-/** The node beside which the label stands: one that is in no other group, if there is one. */
+/** Returns the node to put an outline's label next to, preferring one that is in no other group. */
 function ownSpot(spots: readonly Spot[], own: Outline, all: readonly Outline[]): Spot {
   const shared = (id: string): boolean =>
     all.some((other) => other !== own && other.nodes.includes(id));
   return spots.find(({ id }) => !shared(id)) ?? spots[own.tone === "write" ? 0 : spots.length - 1]!;
 }
 
-/** A name stands over its outline, where it comes nearest to its node and lies on nothing else. */
+/** Positions a label above its outline, as close to its node as possible without covering anything. */
 function besideEdge(
   edge: readonly (readonly [number, number])[],
   spot: Spot,
@@ -129,7 +129,7 @@ function besideEdge(
   return places.reduce((a, b) => (b.cost < a.cost ? b : a)).box;
 }
 
-/** The uppermost point of an outline between two verticals. */
+/** Returns the y-coordinate of an outline's highest point between `left` and `right`. */
 function topWithin(
   edge: readonly (readonly [number, number])[],
   left: number,

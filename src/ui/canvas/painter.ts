@@ -1,4 +1,7 @@
-/** Draws the stage, and only when something has changed: what moves carries time on a little between two frames of the run. */
+/**
+ * Runs the canvas's draw loop. It draws only when something has changed, and extrapolates time between updates of the
+ * run.
+ */
 import { timer, type Timer } from "d3";
 import { readPalette, type Palette } from "./colors.ts";
 import { differs } from "./differs.ts";
@@ -13,13 +16,16 @@ import type { Scene } from "./scene.ts";
 import { Sharpness } from "./pixel-ratio.ts";
 import { signAt, type Sign } from "./signs.ts";
 
-/** Between two updates of a running scene time is carried on, but no further than this, in ms of wall time. */
+/** The maximum extrapolation past the last update of a playing scene, in wall ms. */
 const AHEAD = 60;
-/** With reduced motion the picture advances in steps. */
+/** With reduced motion, a message crosses its link in `messages` steps, and frames are at least `pause` wall ms apart. */
 const STEPS = { messages: 6, pause: 200 };
-/** So many nodes turn at once in a crowd that not each can be pointed out. */
+/** The maximum number of simultaneous pulses. In a large cluster, too many nodes change at once to animate them all. */
 const MAX_PULSES = 60;
-/** A picture that was drawn coarsely is drawn sharp so long after it has stopped, in ms: the press that stopped it is answered first. */
+/**
+ * The delay before a low-resolution canvas is redrawn at full resolution after it stops, in wall ms. It lets the page
+ * respond to the click that paused the run first.
+ */
 const SHARPENS = 250;
 
 export class Painter {
@@ -42,26 +48,29 @@ export class Painter {
   private ghosts: Ghost[] = [];
   private pulses: Pulse[] = [];
   private readonly sharpness = new Sharpness();
-  /** When the picture last moved, in wall ms. */
+  /** When the canvas last animated, in wall ms. */
   private movedAt = -Infinity;
   private sharpenDue: ReturnType<typeof setTimeout> | undefined;
   private readonly deaths = new DropAnimations();
   /** What the last drawn frame shows. */
   private shown: Moment | null = null;
 
-  /** @param hand what of a hand is to be seen now. @param waits whether this frame of the display belongs to something else. */
+  /**
+   * @param previews Returns the previews for the user's current gesture.
+   * @param waits Returns whether to skip this animation frame because other work has priority.
+   */
   constructor(
     private readonly root: HTMLElement,
     private readonly hand: () => Pick<Moment, "stroke" | "grab" | "aim">,
     private readonly waits: () => boolean,
   ) {}
 
-  /** The messages, dying ones too, where the last drawn frame has them. */
+  /** The positions of the messages in the last drawn frame, including those that are fading out. */
   get hitPoints(): readonly Mark[] {
     return [...this.marks, ...this.ghosts.map((one) => one.mark)];
   }
 
-  /** Takes in the next scene. Answers whether it looks otherwise than the one before. */
+  /** Accepts the next scene. Returns whether it looks different from the previous one. */
   update(scene: Scene): boolean {
     const before = this.scene;
     this.scene = scene;
@@ -75,7 +84,7 @@ export class Painter {
     return changed;
   }
 
-  /** Where everything stands, on a stage of this size. */
+  /** Sets the plan to draw and the size of the canvas, in CSS pixels. */
   lay(plan: Plan, width: number, height: number): void {
     this.plan = plan;
     this.width = width;
@@ -83,18 +92,18 @@ export class Painter {
     if (this.dirty || this.moves()) this.wake();
   }
 
-  /** At once: a canvas that has changed its size is empty until it is drawn. */
+  /** Draws synchronously. A resized canvas is blank until it's drawn again. */
   drawNow(): void {
     this.draw(performance.now());
   }
 
-  /** Draws again although the scene is the same. */
+  /** Schedules a redraw even though the scene hasn't changed. */
   redraw(): void {
     this.dirty = true;
     this.wake();
   }
 
-  /** Draws everything again, as when a font arrives. */
+  /** Discards the cached layers and redraws everything, for example after a font loads. */
   repaint(): void {
     this.picture.forget();
     this.redraw();
@@ -105,13 +114,13 @@ export class Painter {
     this.redraw();
   }
 
-  /** Messages stand where they are now, also where the picture is a frame behind. */
+  /** Brings the message positions up to date, even if the drawing is a frame behind. */
   catchUp(): void {
     const { scene, plan } = this;
     if (this.dirty && scene && plan) this.marks = this.marksAt(scene.time);
   }
 
-  /** Where messages stand at a time. */
+  /** Returns the message positions at a time in simulated µs. */
   marksAt(time: number): Mark[] {
     const { scene, plan } = this;
     if (!scene || !plan) return [];
@@ -121,7 +130,7 @@ export class Painter {
     return marksOf(scene.packets.values(), paths, time, layout.r, size, steps);
   }
 
-  /** The small sign at a place: a cell, a badge. */
+  /** Returns the badge or cell at a point, or null if there is none. */
   signAt(at: Point): Sign | null {
     const { scene, plan, palette } = this;
     if (!scene || !plan || !palette) return null;
@@ -142,7 +151,7 @@ export class Painter {
 
   private noticeTurns(before: Scene, scene: Scene): void {
     const step = scene.time - before.time;
-    // A jump to another moment is not a turn of events.
+    // Don't pulse for changes that come from jumping to another time.
     if (scene.reducedMotion || step <= 0 || step > 2_000_000 || before.nodes === scene.nodes)
       return;
     for (const [id, frame] of scene.nodes) {
@@ -153,7 +162,7 @@ export class Painter {
     }
   }
 
-  /** The simulated time to show: the scene's, carried on a little while it runs, never backwards. */
+  /** Returns the time to draw, in simulated µs. During playback, it's extrapolated slightly without ever going backward. */
   private timeAt(now: number, scene: Scene): number {
     if (!scene.playing) return scene.time;
     const most = AHEAD * 1_000 * scene.speed;
@@ -161,14 +170,14 @@ export class Painter {
     return this.drawnTime > time && this.drawnTime - time <= most ? this.drawnTime : time;
   }
 
-  /** Whether time alone changes the picture. */
+  /** Returns whether the passage of time alone changes the drawing. */
   private moves(): boolean {
     const { scene } = this;
     if (!scene) return false;
     for (const packet of scene.packets.values()) if (packet.waits === null) return true;
-    // The time to a retransmission is counted down.
+    // A stalled link shows a countdown to its next retransmission.
     if (scene.network.stalls?.stuck.length) return true;
-    // A crowd's timers have no rings.
+    // Large clusters don't draw timer rings.
     if (this.plan?.layout.crowd) return false;
     for (const frame of scene.nodes.values()) {
       const ring = ringOf(frame);
@@ -198,7 +207,8 @@ export class Painter {
     const pixels = this.canvas.width;
     if (this.dirty || (changed && !early)) this.draw(now);
     const more =
-      // Chromium copies a resized canvas once more in the next frame. Let that be now, and not the frame that answers the next tap.
+      // Chromium copies a resized canvas once more in the next frame. Request that frame now so that it doesn't delay
+      // the next tap.
       this.canvas.width !== pixels ||
       (scene.playing && moving) ||
       this.pulses.length > 0 ||

@@ -23,7 +23,10 @@ const picture = byIds({
   n5: [0.587, 0.79],
 });
 
-/** Every pair of nodes: an odd number of crossings between two groups, an even number within one. */
+/**
+ * Checks that the boundary is crossed an odd number of times between groups, and an even number of times within a
+ * group.
+ */
 function expectParted(groups: readonly (readonly string[])[], layout: Layout): void {
   const lines = faultLines(groups, layout);
   const group = new Map(groups.flatMap((ids, i) => ids.map((id) => [id, i] as const)));
@@ -35,8 +38,8 @@ function expectParted(groups: readonly (readonly string[])[], layout: Layout): v
   expect(wrong).toEqual([]);
 }
 
-describe("the fault line", () => {
-  it("puts each group of the picture on its side", () => {
+describe("the partition boundary", () => {
+  it("puts each group on its own side", () => {
     expectParted(
       [
         ["n1", "n2"],
@@ -46,7 +49,7 @@ describe("the fault line", () => {
     );
   });
 
-  it("runs from border to border", () => {
+  it("runs from one edge of the canvas to the other", () => {
     const lines = faultLines(
       [
         ["n1", "n2"],
@@ -60,7 +63,7 @@ describe("the fault line", () => {
     expect(Math.max(line![0]!.y, line!.at(-1)!.y)).toBeGreaterThanOrEqual(450);
   });
 
-  it("parts groups that do not lie together", () => {
+  it("separates groups that aren't contiguous", () => {
     expectParted(
       [
         ["n1", "n4"],
@@ -84,7 +87,7 @@ describe("the fault line", () => {
           expect(Math.hypot(p.x - spot.x, p.y - spot.y)).toBeGreaterThan(spot.r);
   });
 
-  it("separates three groups, each from each", () => {
+  it("separates each of three groups from the other two", () => {
     const layout = layOut(picture, 1010, 450, false);
     const groups = [["n1", "n2"], ["n3", "n4"], ["n5"]];
     const lines = faultLines(groups, layout);
@@ -100,7 +103,7 @@ describe("the fault line", () => {
     expect(faultLines([["n1"], []], layOut(picture, 1010, 450, false))).toEqual([]);
   });
 
-  it("parts any two groups in any layout", () => {
+  it("separates any two groups in any layout", () => {
     const place = fc.tuple(fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 5 }));
     const places = fc.uniqueArray(place, {
       minLength: 2,

@@ -1,7 +1,7 @@
 /**
- * The line between the groups of a partition. Each group pulls on the plane with a soft distance to its nearest node;
- * the line runs where two groups pull alike. That keeps it smooth, clear of every node, and right for any layout: a
- * group that is not in one piece gets its islands.
+ * Computes the boundary between the groups of a partition. Each group defines a field, the soft minimum of the
+ * distances to its nodes, and the boundary runs where two fields are equal. That keeps it smooth, clear of every
+ * node, and correct for any layout. A group that isn't contiguous gets islands.
  */
 import type { Box, Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
@@ -11,14 +11,14 @@ interface Sample extends Point {
   readonly group: number;
 }
 
-/** The lines that part the groups, as chains of points; they run on to the border or close. */
+/** Returns the boundaries between the groups as polylines. Each one either reaches the edge of the canvas or is closed. */
 export function faultLines(groups: readonly (readonly string[])[], layout: Layout): Point[][] {
   const samples = samplesOf(groups, layout);
   const present = new Set(samples.map((sample) => sample.group));
   if (present.size < 2) return [];
   const field = fieldOf(samples, groups.length, layout);
-  // With three groups a border between the second and third must stop where the first begins, so each group in turn is
-  // parted only from those after it, where those before it do not own the ground.
+  // With three groups, the boundary between the second and third must stop at the first group's region. So each group
+  // is separated only from later groups, and only outside the regions of earlier groups.
   const lines: Point[][] = [];
   for (let group = 0; group < groups.length - 1; group++) {
     if (present.has(group)) lines.push(...chained(segments(field, group)));
@@ -34,7 +34,7 @@ function samplesOf(groups: readonly (readonly string[])[], layout: Layout): Samp
       const spot = layout.spots.get(id);
       if (!spot) continue;
       centers.push({ x: spot.x, y: spot.y, group });
-      // What hangs under a node belongs to it: the line goes around its cells too.
+      // Add a sample below the node so that the boundary also goes around its cells.
       if (!spot.client && !layout.crowd)
         below.push({ x: spot.x, y: spot.y + spot.ring * 1.35, group });
     }
@@ -63,7 +63,7 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
   }
   const area = layout.width * layout.height;
   const step = Math.max(3, Math.min(12, nearest / 6, Math.max(5, Math.sqrt(area / 9_000))));
-  // Softer is smoother; too soft and a crowd would push the line across a lone node beside it.
+  // A softer minimum gives a smoother line. If it's too soft, a big group pushes the line past a lone node next to it.
   const soft = Math.min(
     Math.min(layout.width, layout.height) * 0.09,
     (nearest * 0.55) / Math.log(samples.length + 2),
@@ -78,7 +78,7 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
       const y = origin.y + row * step;
       const at = row * columns + column;
       for (const pull of pulls) pull[at] = Infinity;
-      // log-sum-exp about the smallest distance, so that far corners do not underflow.
+      // Compute log-sum-exp relative to the smaller distance, so that far corners don't underflow.
       for (const { x: sx, y: sy, group } of samples) {
         const pull = pulls[group];
         if (!pull) continue;
@@ -95,7 +95,7 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
 
 type Segment = readonly [Point, Point];
 
-/** Marching squares along the border between a group and those after it. */
+/** Uses marching squares to find the boundary segments between a group and all later groups. */
 function segments(field: Field, group: number): Segment[] {
   const { columns, rows, pulls } = field;
   const own = pulls[group];
@@ -111,7 +111,7 @@ function segments(field: Field, group: number): Segment[] {
       if (i > group) later = Math.min(later, here);
     });
     const mine = own[at] ?? Infinity;
-    // Zero would make a line through a grid point ambiguous.
+    // Avoid an exact zero, which would make a line through a grid point ambiguous.
     value[at] = mine - later || 1e-9;
     foreign[at] = earlier < Math.min(mine, later) ? 1 : 0;
   }
@@ -128,7 +128,7 @@ function segments(field: Field, group: number): Segment[] {
         const va = value[a] ?? 0;
         const vb = value[b] ?? 0;
         if (va < 0 === vb < 0) continue;
-        // The same edge must give the same point from both its cells, or chains would break.
+        // Both cells that share an edge must compute exactly the same point on it, or the segments won't join.
         const [low, high, vl, vh] = a < b ? [a, b, va, vb] : [b, a, vb, va];
         crossed.push(mix(gridPoint(field, low), gridPoint(field, high), vl / (vl - vh)));
       }
@@ -152,7 +152,7 @@ function mix(a: Point, b: Point, t: number): Point {
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t };
 }
 
-/** Joins segments that share an end into chains. */
+/** Joins segments that share an endpoint into polylines. */
 function chained(parts: readonly Segment[]): Point[][] {
   const name = (p: Point): string => `${p.x.toFixed(3)},${p.y.toFixed(3)}`;
   const ends = new Map<string, number[]>();
@@ -182,7 +182,7 @@ function chained(parts: readonly Segment[]): Point[][] {
   return lines;
 }
 
-/** Takes the grid's small waves out; ends stay where they are. */
+/** Smooths out the ripples that the grid leaves in a polyline. The endpoints don't move. */
 function smoothed(line: readonly Point[]): Point[] {
   let points = [...line];
   for (let round = 0; round < 4; round++) {
@@ -196,7 +196,7 @@ function smoothed(line: readonly Point[]): Point[] {
   return points;
 }
 
-/** The place on the lines with the most room for a word, inside the stage and not too near its border. */
+/** Returns the point on the boundary with the most room for a label, away from the edges of the canvas. */
 export function roomiest(lines: readonly (readonly Point[])[], layout: Layout): Point | null {
   const { top, bottom } = layout.insets;
   const height = layout.height - top - bottom;
@@ -215,7 +215,7 @@ export function roomiest(lines: readonly (readonly Point[])[], layout: Layout): 
       if (p.y < inner.y || p.y > inner.y + inner.height) continue;
       let room = layout.r * 3;
       for (const spot of spots) room = Math.min(room, distance(p, spot) - spot.ring);
-      // Among places with room enough, the lower middle: where the picture has it.
+      // Among points with enough room, prefer those just below the middle of the canvas.
       const score = room - Math.abs(p.y / layout.height - 0.58) * layout.r * 1.5;
       if (score > most) [best, most] = [p, score];
     }

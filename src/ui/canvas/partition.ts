@@ -1,4 +1,4 @@
-/** The fault line of a partition: a soft band, a dashed middle, and the word. */
+/** Draws a partition's boundary as a soft band with a dashed center line and a label. */
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import { drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
@@ -12,7 +12,7 @@ export interface Fault {
   readonly word: Point | null;
 }
 
-/** The fault lines of the partition in force; computed once for a partition and a layout. */
+/** Returns the boundary of a partition, or null if there is none. The planner caches it for each partition and layout. */
 export function faultOf(partition: NetworkFrame["partition"], layout: Layout): Fault | null {
   if (!partition) return null;
   const lines = faultLines(partition, layout);
@@ -62,7 +62,7 @@ function trace(ctx: DrawContext, points: readonly Point[]): void {
   const last = points.at(-1);
   if (!first || !last) return;
   const loop = points.length > 4 && distance(first, last) < 1;
-  // Every third point is enough for a spline; the ends must stay.
+  // Every third point is enough for a spline, as long as both endpoints are kept.
   const kept = points.filter((_, i) => i % 3 === 0 || i === points.length - 1);
   if (loop) kept.pop();
   spline(ctx, kept, loop);

@@ -1,21 +1,21 @@
-/** No screen needs more canvas pixels for a CSS pixel than these. */
+/** The maximum number of canvas pixels per CSS pixel. */
 const SHARPEST = 3;
-/** What a slow device draws with while the picture moves. Nobody sees the difference in motion, and it takes a third of the work. */
+/** The pixel ratio that a slow device uses while animating. It looks the same in motion and takes a third of the work. */
 const COARSE = 1.5;
-/** A device is slow when most of so many frames in a row have come later than `LATE` wall ms after the one before. */
+/** A device is slow if most of this many consecutive frames each take longer than `LATE` wall ms. */
 const CHECKED = 12;
 const LATE = 25;
-/** A longer gap is a rest, not a slow frame. */
+/** A longer gap between frames, in wall ms, counts as idle time and not as a slow frame. */
 const REST = 500;
 
-/** How many canvas pixels to draw for a CSS pixel: all that the screen has, but fewer in motion once the device has proved slow. */
+/** Chooses the canvas's pixel ratio. It uses the screen's ratio, but lowers it during animation on a slow device. */
 export class Sharpness {
   private slow = false;
   private last = -Infinity;
   private frames = 0;
   private late = 0;
 
-  /** Counts a frame of a moving picture, drawn at `now` in wall ms. */
+  /** Records an animation frame that was drawn at `now`, in wall ms. */
   count(now: number): void {
     const gap = now - this.last;
     this.last = now;
@@ -26,7 +26,7 @@ export class Sharpness {
     this.frames = this.late = 0;
   }
 
-  /** @param screen the screen's own ratio. */
+  /** Returns the pixel ratio to draw with, given the screen's own ratio. */
   scale(screen: number, moving: boolean): number {
     return Math.min(screen, this.slow && moving ? COARSE : SHARPEST);
   }

@@ -1,4 +1,4 @@
-/** What a scene means on a stage of a given size: everything that is computed once and drawn many times. */
+/** The geometry of a scene on a canvas of a given size, which is computed once and drawn many times. */
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
@@ -19,12 +19,12 @@ import type { Scene, Target } from "./scene.ts";
 
 export interface Plan {
   readonly layout: Layout;
-  /** The links; in a crowd those that hands have touched. */
+  /** The links. For a large cluster, only those that the user has changed. */
   readonly pairs: readonly Pair[];
   readonly paths: LinkPaths;
   readonly states: ReadonlyMap<string, PairState>;
   readonly fault: Fault | null;
-  /** The links that are drawn and can be pointed at. */
+  /** The links that are drawn and hit-tested. */
   readonly shown: readonly LinkPath[];
 }
 
@@ -39,7 +39,7 @@ interface Kept {
   readonly focus: string | null;
 }
 
-/** Plans scenes one after the other, and computes again only what rests on something that has changed. */
+/** Computes the plan for each new scene, reusing every part whose inputs haven't changed. */
 export class Planner {
   private kept: Kept | null = null;
   private plan: Plan | null = null;
@@ -88,7 +88,7 @@ export class Planner {
   }
 }
 
-/** All links while they are few; else those that say something and those of the selected node. */
+/** Returns the links to draw. If there are many, returns only the cut or changed ones and those of the selected node. */
 function shownOf(
   all: readonly LinkPath[],
   states: ReadonlyMap<string, PairState>,
@@ -99,13 +99,13 @@ function shownOf(
     if (pair.a === focus || pair.b === focus) return true;
     const state = states.get(pair.key);
     if (!state) return false;
-    // The fault line says of thousands of links what each would say.
+    // Skip links that the partition cuts. There can be thousands, and the boundary already shows that they're cut.
     const single = (state.cutThere || state.cutBack) && !(state.parted && isCut(pair, state));
     return single || state.altered !== null;
   });
 }
 
-/** The course of a link, whichever way it is named. */
+/** Returns the path of a link target, whichever order it names the nodes in. */
 export function pathOfTarget(plan: Plan, target: Target | null): LinkPath | undefined {
   if (target?.type !== "link") return undefined;
   return pathBetween(plan, target.from, target.to);

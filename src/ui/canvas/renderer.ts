@@ -1,6 +1,7 @@
 /**
- * The picture in three layers. The backdrop (dots, links, fault line) and the ground (backdrop and nodes at rest) are
- * kept off screen; a drawn frame copies the ground and adds what moves. A node that changes repaints its own patch only.
+ * Renders the canvas in three layers. The backdrop (dots, links, and partition boundary) and the ground (the backdrop
+ * plus the static parts of nodes) are cached offscreen. Each frame copies the ground and adds whatever moves. When a
+ * node changes, only its own area is repainted.
  */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
@@ -33,24 +34,24 @@ import { drawHalo, drawPulses, drawRings, type Pulse } from "./rings.ts";
 import type { Scene, Target } from "./scene.ts";
 import { isStalled, queueTags } from "./stalled.ts";
 
-/** How the stage is zoomed. */
+/** The canvas's zoom transform: a scale `k` and a translation in CSS pixels. */
 export interface Zoom {
   readonly k: number;
   readonly x: number;
   readonly y: number;
 }
 
-/** A line that a hand is drawing. */
+/** A line that the user is drawing. */
 export interface Stroke {
   readonly tool: "cut" | "partition";
   readonly points: readonly Point[];
   /** The links it would cut. */
   readonly cuts: readonly LinkPath[];
-  /** How it would go on to the border. */
+  /** The segments that extend the stroke to the edges of the canvas. */
   readonly onwards: readonly (readonly [Point, Point])[];
 }
 
-/** Everything of one moment that lies over the ground. */
+/** Everything needed to draw one frame. */
 export interface Moment {
   readonly scene: Scene;
   readonly plan: Plan;
@@ -62,11 +63,14 @@ export interface Moment {
   readonly ghosts: readonly Ghost[];
   readonly pulses: readonly Pulse[];
   readonly stroke: Stroke | null;
-  /** A message in the hand. */
+  /** The message being dragged. */
   readonly grab: Grab | null;
-  /** What the knife is over. */
+  /** The link or direction under the cut tool. */
   readonly aim: CutTarget | null;
-  /** With reduced motion: rings and messages advance in so many steps. */
+  /**
+   * With reduced motion, the number of steps in which messages advance. Otherwise null, and timer rings are also
+   * smooth.
+   */
   readonly steps: number | null;
 }
 
@@ -110,7 +114,7 @@ export class Picture {
     this.stale = true;
   }
 
-  /** Forgets what was drawn, as when a font arrives. */
+  /** Invalidates the cached layers, for example after a font loads. */
   forget(): void {
     this.stale = true;
   }
@@ -123,11 +127,11 @@ export class Picture {
     this.toWorld(screen);
     drawMoment(screen, moment);
     this.draws += 1;
-    // Tests count these: a stage on which nothing changes must not draw.
+    // Tests read this count to check that an idle canvas doesn't redraw.
     this.canvas.dataset["draws"] = String(this.draws);
   }
 
-  /** Paints all of a moment with another brush, one unit a CSS pixel, as for a picture to take away. */
+  /** Paints a whole frame into another context, at one unit per CSS pixel. This is used for SVG export. */
   paintWith(drawContext: DrawContext, moment: Moment): void {
     const { zoom } = this;
     const toWorld = (): void => drawContext.setTransform(zoom.k, 0, 0, zoom.k, zoom.x, zoom.y);
@@ -222,7 +226,7 @@ export class Picture {
     drawNodeOf(this.ground.ctx, frame, moment);
   }
 
-  /** Repaints one node's patch of the ground: the backdrop's piece, then every node that reaches into it. */
+  /** Repaints one node's area of the ground layer: first the backdrop, and then every node that overlaps the area. */
   private repaint(id: string, moment: Moment): void {
     const { crowd, spots } = moment.plan.layout;
     const own = spots.get(id);
@@ -258,13 +262,13 @@ export class Picture {
   }
 }
 
-/** The nodes of a crowd that may reach into one's patch. */
+/** Returns the nodes of a large cluster that might overlap a node's repaint area. */
 function near(own: Spot, { plan, scene }: Moment): NodeFrame[] {
   const within = (own.ring + 6) * 2;
   return around(plan.layout, own, within).flatMap(({ id }) => scene.nodes.get(id) ?? []);
 }
 
-/** Whether two frames of a node paint the same at rest: timers and clocks tick without a repaint. */
+/** Returns whether two frames of a node have the same static appearance. Timers and clocks change without a repaint. */
 function looksSame(a: NodeFrame, b: NodeFrame): boolean {
   if (a.status !== b.status || a.annotation !== b.annotation) return false;
   if (a.slow > 0 !== b.slow > 0 || a.traitor !== b.traitor) return false;
@@ -355,7 +359,7 @@ function drawTimers(ctx: DrawContext, { scene, plan, palette, time, steps }: Mom
     drawRings(ctx, colors, plan.layout, own, time, steps === null ? null : 12, playing);
 }
 
-/** What names of messages should not cover. */
+/** Returns the boxes that message labels should not cover. */
 function takenBy(ctx: DrawContext, moment: Moment, size: number): Box[] {
   const { scene, plan, marks, ghosts, grab, palette } = moment;
   const taken: Box[] = [];
@@ -415,7 +419,7 @@ function drawLitLink(
   ctx.globalAlpha = 1;
 }
 
-/** Where links are too many to draw them all, a node that is pointed at shows its own. */
+/** Draws the hovered node's links when there are too many links to draw them all. */
 function drawHiddenLinks(ctx: DrawContext, { plan, palette }: Moment, id: string): void {
   if (plan.paths.listed.length <= MANY_LINKS) return;
   ctx.beginPath();
@@ -440,7 +444,10 @@ function drawLitNode(
   ctx.stroke();
 }
 
-/** Names of messages when there is time to read them, and of whatever is pointed at or selected. */
+/**
+ * Returns the labels to draw. Hovered and selected items always get one, and messages do when playback is slow or
+ * paused.
+ */
 function tagsOf({ scene, plan, marks, ghosts, grab, aim, time }: Moment): Tag[] {
   if (grab) return [{ ...grab.intent.at, text: grab.intent.label, must: true }];
   if (aim) {
@@ -485,7 +492,7 @@ function tagsOf({ scene, plan, marks, ghosts, grab, aim, time }: Moment): Tag[] 
   return tags;
 }
 
-/** Why a message was lost, in a word or two. */
+/** A short label for each reason that a message can be dropped. */
 const DEATHS: Readonly<Record<string, string>> = {
   lost: "lost",
   cut: "link cut",

@@ -1,4 +1,4 @@
-/** Timer rings and the pulse of a node whose role or term changed: all that moves on a node. */
+/** Draws a node's animations: its timer ring, and the pulse when its role or term changes. */
 import { easeCubicOut } from "d3";
 import type { NodeFrame, TimerFrame } from "../../worker/messages/frame.ts";
 import { circle, type DrawContext } from "./draw-context.ts";
@@ -6,13 +6,13 @@ import type { Palette, Tone } from "./colors.ts";
 import type { Layout, Spot } from "./layout.ts";
 import { badgeRadius, toneOf } from "./nodes.ts";
 
-/** The timer that a node's ring shows, when it runs. */
+/** Returns the timer that a node's ring shows, or null if it isn't running. */
 export function ringOf(frame: NodeFrame): TimerFrame | null {
   if (frame.status === "crashed" || frame.view.ring === undefined) return null;
   return frame.timers.find((timer) => timer.label === frame.view.ring) ?? null;
 }
 
-/** What is left of a timer, 1 to 0. `whole`: of how much, in µs. */
+/** Returns the fraction of a timer that remains, from 1 to 0. `whole` is the duration of a full ring, in simulated µs. */
 export function left(timer: TimerFrame, time: number, whole = timer.due - timer.set): number {
   const span = Math.max(whole, timer.due - timer.set);
   return span <= 0 ? 0 : Math.max(0, Math.min(1, (timer.due - time) / span));
@@ -24,14 +24,14 @@ interface Arc {
   readonly to: number;
 }
 
-/** Where the badge sits, clockwise from the top. */
+/** The badge's angle, in radians clockwise from the top. */
 const BADGE = Math.PI / 4;
 
 function badgeGap(spot: Spot): number {
   return (badgeRadius(spot) + spot.r * 0.1) / spot.ring;
 }
 
-/** Adds a piece of a ring to the path; angles are counted clockwise from the top. */
+/** Adds an arc of a node's ring to the current path. Angles are in radians, clockwise from the top. */
 function arc(ctx: DrawContext, { x, y, ring }: Spot, from: number, to: number): void {
   if (to <= from) return;
   ctx.moveTo(x + ring * Math.sin(from), y - ring * Math.cos(from));
@@ -55,10 +55,11 @@ export function drawRings(
     let share = left(timer, time, frame.view.ringSpan);
     if (steps !== null) share = Math.ceil(share * steps) / steps;
     if (share <= 0.004) continue;
-    // Just set: thicker for a moment, so that a restart is seen although the ring only becomes full again.
+    // Briefly thicken a timer that was just set. Otherwise a restart is easy to miss, because the ring only fills up
+    // again.
     const fresh = playing && steps === null ? Math.max(0, 1 - (1 - share) / 0.09) : 0;
     const key = `${toneOf(frame)} ${frame.status === "paused" ? "paused" : ""} ${Math.round(fresh * 3)}`;
-    // The badge lies on the ring, so the ring runs from one side of it to the other: its end is never hidden.
+    // The badge covers part of the ring, so run the ring from one side of the badge to the other to keep its end visible.
     const gap = badgeGap(spot);
     const from = frame.view.badge ? BADGE + gap : 0;
     const whole = 2 * Math.PI - (frame.view.badge ? 2 * gap : 0);
@@ -86,7 +87,7 @@ export function drawRings(
   ctx.lineCap = "butt";
 }
 
-/** A thin ring around a node that is pointed at or selected, open where badges lie. */
+/** Starts a path for the thin ring around a hovered or selected node, with gaps for its badges. The caller strokes it. */
 export function drawHalo(ctx: DrawContext, spot: Spot, frame: NodeFrame | undefined): void {
   const ring = spot.ring + Math.max(4, spot.r * 0.11);
   const around = { ...spot, ring };
@@ -98,7 +99,7 @@ export function drawHalo(ctx: DrawContext, spot: Spot, frame: NodeFrame | undefi
   arc(ctx, around, 2 * Math.PI - BADGE + leftward, 2 * Math.PI + BADGE - right);
 }
 
-/** A node that has just become something else. */
+/** The animation for a node whose status, role, or term has just changed. */
 export interface Pulse {
   readonly node: string;
   readonly tone: Tone;
@@ -129,7 +130,7 @@ export function drawPulses(
   }
 }
 
-/** Whether the change is one that a pulse should tell: another role or another term. */
+/** Returns whether a node's status, role, or term has changed, which calls for a pulse. */
 export function shouldPulse(before: NodeFrame, after: NodeFrame): boolean {
   return (
     before.status !== after.status ||

@@ -4,7 +4,7 @@ import type { Arrow, Outline } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
 import type { Lit } from "./highlight.ts";
 
-/** What can be pointed at and chosen, on the stage or in any other view. */
+/** Something that the user can hover over or select, on the canvas or in any other view. */
 export type Target =
   | { readonly type: "node"; readonly id: string }
   | { readonly type: "link"; readonly from: string; readonly to: string }
@@ -17,15 +17,15 @@ export type Target =
  */
 export type Tool = "direct" | "point" | "cut" | "partition";
 
-/** A message that was lost, shown dying where it was lost for a short wall time. */
+/** A dropped message, which briefly fades out at the point where it was lost. */
 export interface DroppedMessage {
   readonly packet: Pick<PacketFrame, "id" | "from" | "to"> & {
     readonly view: Pick<PacketFrame["view"], "glyph" | "tone" | "label">;
   };
-  /** Null: it stays in sight, and its label says why it was lost. */
+  /** Why the message was dropped. If null, the message stays visible and its label gives the reason. */
   readonly reason: string | null;
   readonly at: number;
-  /** Simulated time of the loss. */
+  /** When the message was dropped, in simulated µs. */
   readonly time: number;
 }
 
@@ -34,7 +34,7 @@ export interface Insets {
   readonly bottom: number;
 }
 
-/** Everything that the stage draws, as it is now. Immutable parts may be compared by reference. */
+/** The current state of everything that the canvas draws. Immutable parts can be compared by reference. */
 export interface Scene {
   readonly manifest: Manifest;
   /** Simulated µs. */
@@ -46,37 +46,37 @@ export interface Scene {
   readonly caption: Caption | null;
   readonly selected: Target | null;
   readonly pointed: Target | null;
-  /** Nodes that a violation names. */
+  /** The nodes involved in a violation. */
   readonly highlighted: readonly string[];
   readonly tool: Tool;
   /** The canvas sits in someone else's page, which one finger must still be able to scroll. */
   readonly embedded?: boolean;
-  /** A partition's line divides the groups that there are instead of being the only one. */
+  /** Whether a partition stroke subdivides the existing groups instead of replacing them. */
   readonly divide: boolean;
-  /** The knife and a partition's line stall links instead of cutting them. */
+  /** Whether cuts and partitions stall links instead of cutting them. */
   readonly overTcp?: boolean;
-  /** Simulated seconds a wall second; message names show when slow or paused. */
+  /** Simulated seconds per wall second. Message labels appear when playback is slow or paused. */
   readonly speed: number;
   readonly playing: boolean;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
-  /** Everything half as large again, for a lecture hall. */
+  /** Whether to draw everything 50% larger, for a lecture hall. */
   readonly presenter: boolean;
-  /** On the wall of a lecture hall: the smallest letters grow with the screen, whatever the size of the nodes. */
+  /** Whether the canvas is projected. If so, the smallest text scales with the screen, regardless of the node size. */
   readonly projected?: boolean;
-  /** What a lesson's scene lights, while all else is faint; null for everything. */
+  /** What the lesson's scene highlights while the rest is dimmed, or null to dim nothing. */
   readonly light: Lit | null;
   /** The nodes whose timers are drawn as rings. */
   readonly rings: "all" | readonly string[];
   readonly outlines: readonly Outline[];
   readonly arrows: readonly Arrow[];
-  /** The places are chosen for this very stage: they are not stretched over it. */
+  /** Whether the node positions were chosen for this canvas, so that they must not be stretched to fill it. */
   readonly exact?: boolean;
-  /** What lies over the stage's upper and lower edge (readings, legend), in CSS pixels: nodes keep clear of it. */
+  /** The height of the overlays (metrics, legend) at the top and bottom edges, in CSS pixels. Nodes stay clear of them. */
   readonly insets?: Insets;
 }
 
-/** What a hand on the stage asks for. Actions are written as in scripts: `cut n1>n2`. */
+/** The callbacks for user input on the canvas. Interventions are passed as script lines, such as `cut n1>n2`. */
 export interface StageHandlers {
   act(text: string): void;
   select(target: Target | null): void;
@@ -87,23 +87,23 @@ export interface StageHandlers {
   inspect?(target: Target): void;
   /** Stops the run while the user holds a message. Returns a function to call when the message is released. */
   hold(): () => void;
-  /** A menu of what can be done is asked for, at a place in client coordinates. */
+  /** Opens the target's context menu at a point in client coordinates. */
   menu(target: Target, at: Point): void;
 }
 
 export interface Stage {
-  /** Where it is drawn, for pictures and clips to take away. */
+  /** The canvas element, for exporting images and video clips. */
   readonly canvas: HTMLCanvasElement;
   update(scene: Scene): void;
-  /** The present picture as a standalone SVG document. */
+  /** Returns the current frame as a standalone SVG document. */
   svg(): Promise<string>;
   destroy(): void;
 }
 
-/** How the stage lets the picture that answers a tap come first. */
+/** Lets the canvas give priority to the frame that shows feedback for a tap. */
 export interface Taps {
-  /** Whether a tap waits for its picture: nothing else is drawn then. */
+  /** Whether a tap's feedback has yet to be painted. Nothing else is drawn until then. */
   readonly answering: boolean;
-  /** Does something at once, or when the tap has its picture. */
+  /** Calls `act` immediately, or after the pending tap feedback has been painted. */
   after(act: () => void): void;
 }

@@ -1,4 +1,4 @@
-/** The small signs at a node, its badge and its cells: what the one under the pointer means. */
+/** Finds the badge or cell under the pointer, along with its explanation. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import { LEAST_WITH_CELLS, placeCells } from "./cells.ts";
@@ -11,7 +11,7 @@ export interface Sign extends Box {
   readonly means: string;
 }
 
-/** So far beside a sign it is still meant, in pixels. */
+/** The hit-test margin around a badge or cell, in pixels. */
 const BESIDE = 2;
 
 export function signAt(

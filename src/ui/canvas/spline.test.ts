@@ -6,7 +6,7 @@ import { spline } from "./spline.ts";
 
 type Stroke = readonly [string, ...number[]];
 
-/** Writes down what is drawn. */
+/** Records the drawing calls. */
 class Pen {
   readonly strokes: Stroke[] = [];
   moveTo(...to: number[]): void {
@@ -47,7 +47,7 @@ test.each([false, true])("draws what d3’s basis curve draws; a loop: %s", (loo
   );
 });
 
-test("nothing to draw is no error, one point is a dot", () => {
+test("draws nothing for no points, and a dot for one point", () => {
   const pen = new Pen();
   spline(pen, [], false);
   expect(pen.strokes).toEqual([]);

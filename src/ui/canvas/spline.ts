@@ -1,14 +1,18 @@
 /**
- * The uniform cubic B-spline through a row of control points (de Boor 1978): smooth, and never outside their hull. Written out,
- * because a library's would bring all of its other curves into the first load.
+ * A uniform cubic B-spline (de Boor 1978), which is smooth and stays inside the convex hull of its control points.
+ * It's implemented here because importing a library's version would add all of its other curves to the initial
+ * bundle.
  */
 import type { DrawContext } from "./draw-context.ts";
 import type { Point } from "./geometry.ts";
 
-/** As much of a brush as a curve needs. */
+/** The subset of a drawing context that a curve needs. */
 type Pen = Pick<DrawContext, "moveTo" | "lineTo" | "bezierCurveTo">;
 
-/** Adds the curve to the path: from the first point to the last, or with `loop` round and round again. */
+/**
+ * Adds the curve to the current path. It runs from the first point to the last, or forms a closed curve if `loop` is
+ * set.
+ */
 export function spline(pen: Pen, points: readonly Point[], loop: boolean): void {
   const { length } = points;
   const at = (i: number): Point => points[loop ? i % length : Math.min(i, length - 1)]!;
@@ -43,7 +47,7 @@ export function spline(pen: Pen, points: readonly Point[], loop: boolean): void 
   if (!loop) pen.lineTo(at(length - 1).x, at(length - 1).y);
 }
 
-/** Where two pieces of the curve meet. */
+/** Returns the point where two segments of the curve meet. */
 function knot(a: Point, b: Point, c: Point): Point {
   return { x: (a.x + 4 * b.x + c.x) / 6, y: (a.y + 4 * b.y + c.y) / 6 };
 }

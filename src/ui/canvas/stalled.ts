@@ -1,17 +1,17 @@
-/** Messages that wait at their sender on a stalled link: where they stand, and what is said of them. Pure. */
+/** Positions and labels the messages that are waiting at their sender on a stalled link. */
 import { plural } from "../../sim/text/plural.ts";
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Mark, Tag } from "./messages.ts";
 
-/** The oldest stands so far along its link, short of the sign in the middle. */
+/** The position of the oldest waiting message, as a fraction of its link. It's just short of the icon in the middle. */
 const FRONT = 0.36;
-/** The room that each takes, in sizes of its glyph. */
+/** The space that each message takes, as a multiple of the glyph size. */
 const ROOM = 2.3;
 
 /**
- * How far along its link each waiting message stands, 0 to 1: the oldest in front, the others behind it. Those for which there
- * is no room before their sender are left out.
- * @param lengthOf of a message's link, in pixels.
+ * Returns how far along its link each stalled message is drawn, from 0 to 1. The oldest is in front, and messages
+ * that don't fit behind it are omitted.
+ * @param lengthOf Returns the length of a message's link, in pixels.
  */
 export function placesAtSenders(
   packets: readonly PacketFrame[],
@@ -35,7 +35,7 @@ export function isStalled({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === "retransmission";
 }
 
-/** One tag for each queue, at its middle: `n1: 3 wait, retry in 0.8 s`. @param time simulated µs. */
+/** Returns a label for the middle of each queue, such as `n1: 3 wait, retry in 0.8 s`. `time` is in simulated µs. */
 export function queueTags(
   marks: readonly Mark[],
   packets: Iterable<PacketFrame>,

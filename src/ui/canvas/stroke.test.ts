@@ -20,8 +20,8 @@ function ring(x: number, y: number, r: number): Point[] {
   }));
 }
 
-describe("a partition drawn by hand", () => {
-  it("parts left from right", () => {
+describe("a partition stroke", () => {
+  it("separates left from right", () => {
     const down = [
       { x: 450, y: 0 },
       { x: 470, y: 400 },
@@ -36,7 +36,7 @@ describe("a partition drawn by hand", () => {
     ]);
   });
 
-  it("carries a short stroke on to the border", () => {
+  it("is extended to the edges if it's short", () => {
     const stroke = [
       { x: 300, y: 200 },
       { x: 420, y: 200 },
@@ -59,14 +59,14 @@ describe("a partition drawn by hand", () => {
     expect(splitBy(stroke, nodes, box)).toEqual([["n1", "n2", "n3"], ["n4"]]);
   });
 
-  it("takes a closed stroke for a lasso", () => {
+  it("is treated as a lasso if it's closed", () => {
     const around = ring(200, 100, 60);
     expect(isLasso(around)).toBe(true);
     expect(splitBy(around, nodes, box)).toEqual([["n1"], ["n2", "n3", "n4"]]);
     expect(extensions(around, box)).toEqual([]);
   });
 
-  it("means nothing when all nodes are on one side", () => {
+  it("does nothing if all nodes are on one side", () => {
     const stroke = [
       { x: 10, y: 0 },
       { x: 20, y: 400 },
@@ -76,7 +76,7 @@ describe("a partition drawn by hand", () => {
   });
 });
 
-describe("a knife", () => {
+describe("a cut stroke", () => {
   const manifest = {
     nodes: [
       { id: "n1", kind: "server", place: { x: 0.2, y: 0.25 } },
@@ -98,7 +98,7 @@ describe("a knife", () => {
     expect(crossedBy(stroke, paths).map((one) => one.pair.key)).toEqual(["n1-n3", "n2-n3"]);
   });
 
-  it("misses when it passes beside", () => {
+  it("cuts nothing if it misses every link", () => {
     expect(
       crossedBy(
         [

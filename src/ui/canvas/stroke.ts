@@ -1,8 +1,8 @@
-/** What a line drawn by hand means: a knife across links, or a partition of the nodes. Pure. */
+/** Interprets a line that the user has drawn, either as a cut across links or as a partition of the nodes. */
 import { crossings, distance, insidePolygon, lengthOf, type Box, type Point } from "./geometry.ts";
 import { chainOf, type LinkPath } from "./link-paths.ts";
 
-/** The links that a knife's stroke crosses. */
+/** Returns the links that a stroke crosses. */
 export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): LinkPath[] {
   const crossed: LinkPath[] = [];
   for (const path of paths) {
@@ -19,7 +19,7 @@ export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): 
   return crossed;
 }
 
-/** Whether a stroke comes back to where it began: a lasso. */
+/** Returns whether a stroke is a lasso, meaning that it ends near where it began. */
 export function isLasso(stroke: readonly Point[]): boolean {
   const first = stroke[0];
   const last = stroke.at(-1);
@@ -29,8 +29,9 @@ export function isLasso(stroke: readonly Point[]): boolean {
 }
 
 /**
- * The nodes on either side of a stroke, each side in the given order, the side of the first node first. Null when a
- * side is empty. An open stroke goes on straight to the border of the stage; a closed one parts inside from outside.
+ * Returns the nodes on each side of a stroke, or null if one side is empty. Nodes keep their order, and the first
+ * node's side comes first. An open stroke is extended to the edges of the canvas, and a closed one separates inside
+ * from outside.
  */
 export function splitBy(
   stroke: readonly Point[],
@@ -56,7 +57,7 @@ function sides(
   return within[0] === nodes[0]?.id ? [within, without] : [without, within];
 }
 
-/** How an open stroke would go on to the border at both its ends; nothing for a lasso. */
+/** Returns the segments that extend both ends of an open stroke to the edges of the box. A lasso has none. */
 export function extensions(stroke: readonly Point[], box: Box): [Point, Point][] {
   const first = stroke[0];
   const last = stroke.at(-1);
@@ -67,7 +68,10 @@ export function extensions(stroke: readonly Point[], box: Box): [Point, Point][]
   ];
 }
 
-/** The area on one side of an open stroke: the stroke, on to the border, and back along the border. */
+/**
+ * Returns the polygon on one side of an open stroke, by extending the stroke to the box's edges and following them
+ * back.
+ */
 function closed(stroke: readonly Point[], box: Box): Point[] | null {
   const first = stroke[0];
   const last = stroke.at(-1);
@@ -91,9 +95,9 @@ function closed(stroke: readonly Point[], box: Box): Point[] | null {
   return [start, ...stroke, end, ...passed];
 }
 
-/** Where the stroke, carried on beyond its first point, meets the border. */
+/** Returns where the stroke meets the edge of the box when it's extended backward from its first point. */
 function onwards(stroke: readonly Point[], from: Point, box: Box): Point {
-  // The hand trembles when it sets down: the direction is taken over the first stretch.
+  // The pointer jitters at the start of a stroke, so measure the direction over a longer distance.
   const stretch = Math.max(1, Math.min(40, lengthOf(stroke) / 3));
   const behind = stroke.find((p) => distance(p, from) >= stretch) ?? stroke.at(-1) ?? from;
   let dx = from.x - behind.x;
@@ -108,7 +112,7 @@ function onwards(stroke: readonly Point[], from: Point, box: Box): Point {
   return { x: from.x + dx * by, y: from.y + dy * by };
 }
 
-/** How far along the border, clockwise from the upper left corner, the nearest point of it lies. */
+/** Returns the distance along the box's perimeter, clockwise from the upper left corner, to the point nearest to `p`. */
 function around(p: Point, box: Box): number {
   const x = Math.max(0, Math.min(box.width, p.x - box.x));
   const y = Math.max(0, Math.min(box.height, p.y - box.y));

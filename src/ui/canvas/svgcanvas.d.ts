@@ -1,4 +1,4 @@
-/** The package has no types of its own: a canvas context that writes SVG. */
+/** Types for `svgcanvas`, which ships without any. It provides a canvas context that writes SVG. */
 declare module "svgcanvas" {
   export const Context: new (
     width: number,

@@ -1,13 +1,13 @@
-/** The time axis under the nodes' lines, and the playhead across them. */
+/** Draws the time axis below the timelines, and the playhead across them. */
 import type { DrawContext } from "../draw-context.ts";
 import { ticks } from "d3";
 import { xOf } from "./layout.ts";
 import type { View } from "./view.ts";
 
-/** Room that a time needs on the axis, in pixels. */
+/** The space that each axis label needs, in pixels. */
 const APART = 84;
 
-/** `3.4 s`, with as many digits as tell neighbours apart; under a second in milliseconds. */
+/** Formats a time in simulated µs, such as `3.4 s`, with enough precision to tell apart ticks that are `step` apart. */
 export function axisTime(time: number, step: number): string {
   if (step < 1_000) return `${Math.round(time)} µs`;
   if (step < 10_000 && time < 1_000_000) return `${Math.round(time / 1_000)} ms`;
@@ -45,7 +45,7 @@ export function drawAxis(ctx: DrawContext, view: View): void {
   }
 }
 
-/** What lies beyond the playhead is faded, whatever it is. */
+/** Dims everything to the right of the playhead. */
 export function drawVeil(ctx: DrawContext, view: View): void {
   const { layout, stretch, palette, scene } = view;
   const x = Math.max(layout.left, xOf(layout, stretch, scene.time));

@@ -1,4 +1,4 @@
-/** Each node's line as bands of the states that it was in. */
+/** Draws each node's timeline as bands that show the states it was in. */
 import type { DrawContext } from "../draw-context.ts";
 import { interpolateRgb } from "d3";
 import { FUTURE, PAST } from "../../../worker/messages/happened-before.ts";
@@ -7,9 +7,9 @@ import { firstFrom, type Band, type Track } from "./trace-index.ts";
 import { timeAt, xOf, type Layout } from "./layout.ts";
 import type { View } from "./view.ts";
 
-/** Bands narrower than this many pixels are drawn as one. */
+/** Bands narrower than this many pixels are merged. */
 const NARROW = 0.75;
-/** Lines nearer to each other than this have no room for names between them. */
+/** Timelines closer together than this, in pixels, have no room for labels between them. */
 export const NAMED_PITCH = 23;
 
 interface Bar {
@@ -25,7 +25,7 @@ export interface BandLabel {
   readonly y: number;
 }
 
-/** Draws the bands in sight; answers how many, and the names that there is room for. */
+/** Draws the visible bands. Returns their count and the labels that fit. */
 export function drawBands(ctx: DrawContext, view: View): { count: number; labels: BandLabel[] } {
   const { traceIndex, layout, palette, cone } = view;
   const groups = new Map<string, Bar[]>();
@@ -49,7 +49,7 @@ export function drawBands(ctx: DrawContext, view: View): { count: number; labels
       if (group) group.push({ x, y, width });
       else groups.set(key, [{ x, y, width }]);
       count++;
-      // A client's line is named by its operations instead.
+      // A client's timeline is labeled with its operations instead.
       const text = band.status === "crashed" ? "down" : track.spans.length > 0 ? "" : band.name;
       if (width < 24 || text === "" || layout.pitch < NAMED_PITCH || x < worded) continue;
       const wide = ctx.measureText(text).width;
@@ -72,12 +72,12 @@ export function labelFont(palette: Palette): string {
   return `550 11px ${palette.text}`;
 }
 
-/** Where a name stands over a node's line. */
+/** Returns the y-coordinate of a label above the timeline at `y`. */
 export function labelY(layout: Layout, y: number): number {
   return y - layout.band / 2 - 6;
 }
 
-/** Names stand over the lines of messages, with a rim of the ground around them. */
+/** Draws labels on top of the message lines, outlined in the background color. */
 export function drawLabels(ctx: DrawContext, palette: Palette, labels: readonly BandLabel[]): void {
   ctx.font = labelFont(palette);
   ctx.textAlign = "left";
@@ -129,7 +129,7 @@ function drawBars(
   const color = status === "crashed" ? palette.tone.crashed : palette.tone[tone];
   ctx.beginPath();
   for (const { x, y, width } of bars) {
-    // A hair's breadth between two states, where there is room for it.
+    // Leave a one-pixel gap between states if there is room.
     const wide = width > 3 ? width - 1 : width;
     ctx.roundRect(x, y - thick / 2, wide, thick, wide > thick ? thick / 2 : 0);
   }
@@ -156,7 +156,7 @@ function drawBars(
 
 const SHADES: Readonly<Record<Band["status"], number>> = { up: 0.62, paused: 0.16, crashed: 0.2 };
 
-/** How far the selected event's past and future reach on each line: whole up to here, broken from there. */
+/** Marks the selected event's causal past on each timeline with a solid line, and its causal future with a dashed line. */
 function drawReach(ctx: DrawContext, view: View): void {
   const { traceIndex, layout, stretch, cone, palette, scene } = view;
   if (!cone) return;

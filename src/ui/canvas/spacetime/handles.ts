@@ -1,6 +1,6 @@
 /**
- * Real elements for what is on the canvas: a button for each node beside its line, the playhead as a slider, and one event
- * at a time as a button, from which the arrow keys go on to the next.
+ * Provides accessible elements for the diagram: a button next to each node's timeline, a slider for the playhead, and
+ * a button for one event at a time, from which the arrow keys move to other events.
  */
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { Target } from "../scene.ts";
@@ -9,9 +9,9 @@ import styles from "./spacetime.module.css";
 import type { Step } from "./walk.ts";
 import { nameOf } from "./walk.ts";
 
-/** What keyboard and screen reader ask for. */
+/** The callbacks for keyboard and screen reader input. */
 export interface HandleUses {
-  /** Where the keyboard enters. */
+  /** Returns the event at which keyboard navigation starts. */
   entry(): TraceRow | null;
   step(from: number, step: Step): TraceRow | null;
   focus(row: TraceRow): void;
@@ -49,7 +49,7 @@ export class Handles {
   readonly names = document.createElement("div");
   readonly playhead = document.createElement("div");
   readonly events = document.createElement("div");
-  /** Two buttons take turns: a screen reader says a name when the focus moves, not when a name changes. */
+  /** Two buttons alternate, because a screen reader announces a name when the focus moves but not when the name changes. */
   readonly #pair = [document.createElement("button"), document.createElement("button")] as const;
   #turn = 0;
   #row: TraceRow | null = null;
@@ -91,7 +91,7 @@ export class Handles {
     this.#current.setAttribute("aria-label", "Events, navigate with the arrow keys");
   }
 
-  /** The event that the keyboard stands on; null while it stands elsewhere. */
+  /** The event that has the keyboard focus, or null if the focus is elsewhere. */
   get focused(): TraceRow | null {
     return document.activeElement === this.#current ? this.#row : null;
   }
@@ -100,7 +100,7 @@ export class Handles {
     return this.#pair[this.#turn % 2 === 0 ? 0 : 1];
   }
 
-  /** Names of the nodes beside their lines. */
+  /** Creates a button with each node's name, next to its timeline. */
   nodes(ids: readonly string[]): void {
     this.names.replaceChildren(
       ...ids.map((id) => {
@@ -142,7 +142,7 @@ export class Handles {
     }
   }
 
-  /** Where the playhead stands; null when it is out of sight. */
+  /** Updates the playhead slider. `x` is null if the playhead is out of view. */
   time(x: number | null, layout: Layout, time: number, end: number): void {
     const { playhead } = this;
     playhead.style.transform = `translate(${((x ?? layout.left) - 12).toFixed(1)}px, ${layout.bottom - 8}px)`;
@@ -154,7 +154,7 @@ export class Handles {
     playhead.setAttribute("aria-valuetext", said);
   }
 
-  /** Puts the event's button where its event is drawn. */
+  /** Moves the event button to where its event is drawn. */
   put(at: { readonly x: number; readonly y: number } | null): void {
     if (!at) return;
     this.#current.style.transform = `translate(${(at.x - 12).toFixed(1)}px, ${(at.y - 12).toFixed(1)}px)`;
@@ -199,12 +199,12 @@ export class Handles {
     if (step) this.#go(this.uses.step(this.#row.id, step));
     else if (event.key === "w") this.uses.why(this.#row.id);
     else return;
-    // The page has uses for these keys too; here they belong to the diagram.
+    // The page also has shortcuts for these keys, but here they belong to the diagram.
     event.preventDefault();
     event.stopPropagation();
   }
 
-  /** Keys that mean the same wherever in the diagram the focus is. */
+  /** Handles the keys that work wherever the focus is in the diagram. */
   readonly keys = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const { key } = event;

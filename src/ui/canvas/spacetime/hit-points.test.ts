@@ -42,22 +42,22 @@ const view = viewOf([
 const under = (x: number, y: number) => hit({ x, y }, view, MOUSE);
 const [n1, n2, n3] = view.layout.tracks as [number, number, number];
 
-describe("what stands at a place", () => {
-  test("is every event where it is drawn", () => {
+describe("hit testing", () => {
+  test("finds every event where it's drawn", () => {
     for (const other of view.traceIndex.rows) {
       const spot = spotOf(other, view)!;
       expect(under(spot.x, spot.y)).toEqual({ type: "event", id: other.id });
     }
   });
 
-  test("is a message along its line, a lost one only as far as it came", () => {
+  test("finds a message along its line, and a dropped message only as far as it got", () => {
     const at = (time: number): number => xOf(view.layout, view.stretch, time * SECOND);
     expect(under(at(2), (n1 + n3) / 2)).toEqual({ type: "message", id: 1 });
     expect(under(at(5.5), n1 + (n2 - n1) / 4)).toEqual({ type: "message", id: 2 });
     expect(under(at(6.5), n1 + (n2 - n1) * 0.75)).toBeNull();
   });
 
-  test("is a node along its band, and nothing between the lines", () => {
+  test("finds a node along its band, and nothing between timelines", () => {
     const x = xOf(view.layout, view.stretch, 9 * SECOND);
     expect(under(x, n2)).toEqual({ type: "node", id: "n2" });
     expect(under(x, (n2 + n3) / 2)).toBeNull();
@@ -65,7 +65,7 @@ describe("what stands at a place", () => {
   });
 });
 
-test("a place and its moment belong to each other", () => {
+test("converting a time to an x-coordinate and back gives the same time", () => {
   const { layout, stretch } = view;
   expect(timeAt(layout, stretch, xOf(layout, stretch, 1_234_567))).toBeCloseTo(1_234_567, 3);
 });

@@ -1,4 +1,4 @@
-/** Where a thing stands in the diagram, and what stands at a place. Pure. */
+/** Maps events to positions in the diagram, and positions back to events, messages, and nodes. */
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import { distance, distanceToSegment, type Point } from "../geometry.ts";
 import type { Target } from "../scene.ts";
@@ -8,7 +8,7 @@ import { endsOf } from "./lines.ts";
 import { handsInSight } from "./marks.ts";
 import type { View } from "./view.ts";
 
-/** How near a hand has to come, in pixels. */
+/** Hit-test tolerances, in pixels. */
 export interface Reach {
   readonly event: number;
   readonly line: number;
@@ -16,7 +16,7 @@ export interface Reach {
 export const MOUSE: Reach = { event: 7, line: 5 };
 export const FINGER: Reach = { event: 16, line: 12 };
 
-/** Where an event stands: on its node's line, at a message's end, or on the line of hands. */
+/** Returns an event's position: on its node's timeline, at one end of a message, or in the row of interventions. */
 export function spotOf(row: TraceRow, view: View): Point | null {
   const { traceIndex, layout, stretch } = view;
   const x = xOf(layout, stretch, row.time);
@@ -34,7 +34,7 @@ export function spotOf(row: TraceRow, view: View): Point | null {
   return y === undefined ? null : { x, y };
 }
 
-/** The event at a place, or else the message whose line passes there, or else the node whose band does. */
+/** Returns the target at a point. Events have priority, followed by message lines and then node bands. */
 export function hit(at: Point, view: View, reach: Reach): Target | null {
   const { layout, traceIndex } = view;
   if (at.x < layout.left - reach.event || at.x > layout.right + reach.event) return null;
@@ -56,7 +56,10 @@ function trackAt(at: Point, { layout }: View, within: number): number {
   return layout.tracks.findIndex((y) => Math.abs(y - at.y) <= within);
 }
 
-/** The nearest event: arrivals before what they set off, since one sees their glyphs. */
+/**
+ * Returns the ID of the nearest event. Deliveries win over the events that they trigger, because their glyphs are
+ * visible.
+ */
 function eventAt(at: Point, view: View, reach: number): number | null {
   const { traceIndex, layout, stretch } = view;
   const track = trackAt(at, view, Math.min(layout.pitch / 2, Math.max(reach, layout.band / 2 + 2)));
@@ -87,7 +90,7 @@ function eventAt(at: Point, view: View, reach: number): number | null {
   return (best as TraceRow | null)?.id ?? null;
 }
 
-/** Of events at one moment the one that is seen is meant, in pixels of preference. */
+/** A hit-test bonus for each event type, in pixels, so that the most visible of several simultaneous events wins. */
 const LOUD: Readonly<Partial<Record<TraceRow["type"], number>>> = {
   deliver: 2,
   drop: 2,

@@ -1,4 +1,4 @@
-/** What hands do, as marks small enough for a line of them: strokes on a field from -1 to 1. */
+/** Small icons for interventions, defined as polylines with coordinates from -1 to 1. */
 import type { DrawContext } from "../draw-context.ts";
 
 type Stroke = readonly (readonly [x: number, y: number])[];
@@ -147,7 +147,7 @@ export function mends(verb: string): boolean {
   return MENDING.has(verb);
 }
 
-/** Strokes the mark of a verb of scripts. */
+/** Draws the icon for a script verb, centered on (`x`, `y`) with radius `r`. */
 export function drawIcon(ctx: DrawContext, verb: string, x: number, y: number, r: number): void {
   ctx.beginPath();
   for (const stroke of ICONS[verb] ?? OTHER) {

@@ -1,14 +1,14 @@
-/** What hands do on the diagram: drag to pan or to move the playhead, pinch and wheel to zoom, tap to select. */
+/** Handles pointer input on the diagram: drag to pan or move the playhead, pinch or scroll to zoom, and click to select. */
 import type { Point } from "../geometry.ts";
 
-/** What the diagram makes of it. Places are in its own pixels. */
+/** The callbacks for pointer input. Positions are in the diagram's pixels. */
 export interface HandUses {
   /** Whether a drag that begins here moves the playhead. */
   seeks(at: Point, touch: boolean): boolean;
   seek(x: number): void;
-  /** The playhead is let go. */
+  /** Called when the user releases the playhead. */
   rest(): void;
-  /** By so many pixels to the right. */
+  /** Pans the content to the right by this many pixels. */
   pan(by: number): void;
   zoom(factor: number, x: number): void;
   hover(at: Point | null): void;
@@ -16,14 +16,14 @@ export interface HandUses {
   open(at: Point): void;
 }
 
-/** A hand that moved less than this, in pixels, clicked. */
+/** A press that moves less than this, in pixels, is a click. */
 const SLACK = 4;
 
 interface Finger extends Point {
   readonly began: Point;
 }
 
-/** Listens until `stop` ends it. */
+/** Listens for pointer and wheel input until `stop` is aborted. */
 export function listen(element: HTMLElement, uses: HandUses, stop: AbortSignal): void {
   const fingers = new Map<number, Finger>();
   let doing: "nothing" | "press" | "pan" | "seek" | "pinch" = "nothing";
@@ -76,7 +76,7 @@ export function listen(element: HTMLElement, uses: HandUses, stop: AbortSignal):
     if (doing === "press" && event.type === "pointerup")
       uses.click(place(event), event.pointerType !== "mouse");
     if (doing === "seek") uses.rest();
-    // One finger of a pinch that stays goes on as a drag.
+    // If one finger of a pinch stays down, it continues as a drag.
     doing = fingers.size === 1 && doing === "pinch" ? "pan" : "nothing";
   };
   on("pointerup", up);
@@ -90,7 +90,7 @@ export function listen(element: HTMLElement, uses: HandUses, stop: AbortSignal):
     const by = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
     const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
     if (sideways) uses.pan(-(event.deltaX || event.deltaY) * by);
-    // A pinch comes as many small turns of the wheel, a notch of a real wheel as one great one.
+    // A touchpad pinch arrives as many small wheel events, and a notch of a mouse wheel as one large event.
     else
       uses.zoom(
         Math.exp(event.deltaY * by * (Math.abs(event.deltaY) < 30 ? 0.01 : 0.002)),
@@ -99,7 +99,7 @@ export function listen(element: HTMLElement, uses: HandUses, stop: AbortSignal):
   });
 }
 
-/** How far apart two fingers are along time, and their middle. */
+/** Returns the distance between two fingers and the x-coordinate of their midpoint. */
 function span(fingers: ReadonlyMap<number, Finger>): { length: number; middle: number } | null {
   const [one, other] = fingers.values();
   if (!one || !other) return null;

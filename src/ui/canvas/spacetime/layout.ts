@@ -1,21 +1,21 @@
-/** Where everything of the diagram stands, in CSS pixels. Pure. */
+/** Computes the layout of the space-time diagram, in CSS pixels. */
 import type { TimeRange } from "./time-range.ts";
 
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  /** The plot: what moves with time. */
+  /** The left and right edges of the area that scrolls with time. */
   readonly left: number;
   readonly right: number;
-  /** The line of hands and judges. */
+  /** The y-coordinate of the row of interventions and verdicts. */
   readonly handsY: number;
-  /** Upper and lower edge of the nodes' lines. */
+  /** The top and bottom edges of the area that holds the timelines. */
   readonly top: number;
   readonly bottom: number;
-  /** The middle of each node's line, in the manifest's order, and how far they lie apart. */
+  /** The y-coordinate of each node's timeline, in manifest order. `pitch` is the distance between timelines. */
   readonly tracks: readonly number[];
   readonly pitch: number;
-  /** How thick a band of state is. */
+  /** The thickness of a state band. */
   readonly band: number;
 }
 
@@ -24,7 +24,7 @@ const HANDS = 22;
 const LEAST_PITCH = 15;
 const MAX_PITCH = 56;
 
-/** How high the diagram has to be for so many lines to be told apart. */
+/** Returns the minimum height, in pixels, at which this many timelines can be told apart. */
 export function leastHeight(nodes: number): number {
   return HANDS + AXIS + nodes * LEAST_PITCH;
 }
@@ -34,7 +34,7 @@ export function layOut(ids: readonly string[], width: number, height: number): L
   const top = HANDS;
   const bottom = height - AXIS;
   const pitch = Math.min(MAX_PITCH, (bottom - top) / (Math.max(1, ids.length) + 0.2));
-  // Few nodes in much room stand together in the middle rather than far apart.
+  // If there is spare room, center the timelines instead of spreading them out.
   const first = top + (bottom - top - pitch * ids.length) / 2 + pitch * 0.5;
   return {
     width,
@@ -50,7 +50,7 @@ export function layOut(ids: readonly string[], width: number, height: number): L
   };
 }
 
-/** Where a moment stands. */
+/** Returns the x-coordinate of a time in simulated µs. */
 export function xOf(layout: Layout, stretch: TimeRange, time: number): number {
   return layout.left + ((time - stretch.from) / stretch.span) * (layout.right - layout.left);
 }

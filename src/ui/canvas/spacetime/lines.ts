@@ -1,6 +1,6 @@
 /**
- * Messages as slanted lines from where they were sent to where they arrived or were lost. Where lines lie closer than the
- * eye can part them, neighbours become one ribbon, so that a whole run costs no more strokes than there are pixels.
+ * Draws each message as a slanted line from its send event to its delivery or drop. Lines that are too close to tell
+ * apart are merged into ribbons, so drawing a whole run takes no more strokes than there are pixels.
  */
 import { circle, type DrawContext } from "../draw-context.ts";
 import { CONCURRENT, FUTURE, ITSELF, PAST } from "../../../worker/messages/happened-before.ts";
@@ -10,11 +10,11 @@ import type { Line } from "./trace-index.ts";
 import { xOf } from "./layout.ts";
 import type { Side, View } from "./view.ts";
 
-/** More lines than this are drawn as ribbons. */
+/** With more lines than this, they are drawn as ribbons. */
 const MANY = 900;
-/** More than this have no glyphs of their own. */
+/** With more lines than this, glyphs aren't drawn. */
 const GLYPHS = 450;
-/** Fewer than this say their names. */
+/** With up to this many lines, they are labeled. */
 const NAMED = 36;
 /** Lines whose ends are nearer than this, in pixels, become one ribbon. */
 const NEAR = 2;
@@ -26,15 +26,18 @@ export interface Ends {
   readonly y1: number;
 }
 
-/** Where a message's line begins and ends on the screen. One on its way ends at the playhead. */
+/**
+ * Returns the endpoints of a message's line, in pixels. The line of a message that is still in flight ends at the
+ * playhead.
+ */
 export function endsOf(line: Line, { layout, stretch, scene }: View): Ends {
   const from = layout.tracks[line.from]!;
   const to = layout.tracks[line.to]!;
   const now = Math.max(scene.time, scene.end);
-  // A copy made on the way begins where its original was.
+  // A duplicate made in flight starts where the original was at that time.
   const began = line.of ? shareAt(line.of, line.sent, now) : 0;
   const end = line.end ?? now;
-  // What waits for a hand lies beside its receiver's line.
+  // A message that waits for the user is drawn just beside its receiver's timeline.
   const beside = Math.sign(from - to) * (layout.band / 2 + 3);
   const left = departureOf(line);
   if (left === null) {
@@ -50,17 +53,17 @@ export function endsOf(line: Line, { layout, stretch, scene }: View): Ends {
   };
 }
 
-/** When it set out for the last time; null while a stall keeps it at its sender. */
+/** Returns when a message last left its sender, or null while it's stalled there. */
 function departureOf({ stalls, sent }: Line): number | null {
   return stalls.length % 2 === 1 ? null : (stalls.at(-1)?.time ?? sent);
 }
 
-/** Where its end is, also when it waited before. */
+/** Returns the x-coordinate at which a message's line ends, including any time that it spent waiting. */
 function endX(line: Line, { layout, stretch, scene }: View): number {
   return xOf(layout, stretch, line.end ?? Math.max(scene.time, scene.end));
 }
 
-/** How far a message had come at a time, 0 to 1. */
+/** Returns how far a message had traveled at a given time, from 0 to 1. */
 function shareAt(line: Line, time: number, now: number): number {
   const left = departureOf(line);
   if (left === null || time < left) return 0;
@@ -72,7 +75,7 @@ function shareAt(line: Line, time: number, now: number): number {
   return arrives <= left ? 1 : Math.min(1, (time - left) / (arrives - left));
 }
 
-/** How a line stands to the selected event. */
+/** Returns whether a message is in the selected event's causal past, its causal future, or neither. */
 export function sideOf(line: Line, { cone }: View): Side {
   if (!cone) return "none";
   const { sides } = cone;
@@ -82,26 +85,26 @@ export function sideOf(line: Line, { cone }: View): Side {
   return start === FUTURE || start === ITSELF ? "future" : "aside";
 }
 
-/** A line in sight, where it stands on the screen. */
+/** A visible message line and its endpoints on the screen. */
 export interface Drawn extends Ends {
   readonly line: Line;
   readonly side: Side;
 }
 
-/** Every line in sight. */
+/** Returns every message line in the visible time range. */
 export function linesInSight(view: View): Drawn[] {
   const { traceIndex, stretch, layout } = view;
   const all: Drawn[] = [];
   for (const line of traceIndex.between(stretch.from, stretch.from + stretch.span)) {
     const { x0, y0, x1, y1 } = endsOf(line, view);
     if (x1 < layout.left && x0 < layout.left && line.held === null) continue;
-    // One plain object each: there may be as many as a long run has messages, sixty times a second.
+    // Allocate just one plain object per line, because this can run for every message of a long run, 60 times per second.
     all.push({ line, side: sideOf(line, view), x0, y0, x1, y1 });
   }
   return all;
 }
 
-/** Whether there are so many that they are drawn as ribbons. */
+/** Returns whether there are enough lines to draw them as ribbons. */
 export function areMany(all: readonly Drawn[]): boolean {
   return all.length > MANY;
 }
@@ -164,7 +167,10 @@ interface Ribbon {
   readonly y1: number;
 }
 
-/** Neighbours on the same way become one area, whose corners all run the same way round: areas that overlap add up. */
+/**
+ * Merges adjacent lines with the same sender and receiver into polygons. They all have the same winding, so overlaps
+ * stay filled.
+ */
 function drawRibbons(ctx: DrawContext, { palette, layout }: View, drawn: readonly Drawn[]): void {
   ctx.globalAlpha *= 0.4;
   for (const [tone, same] of byTone(drawn)) {
@@ -247,7 +253,7 @@ function drawGlyphs(ctx: DrawContext, view: View, drawn: readonly Drawn[], size:
   }
 }
 
-/** A message that waits for a hand lies beside its receiver's line, with a ring where it came to wait. */
+/** Draws each held message as a dashed line beside its receiver's timeline, with a ring where it began to wait. */
 function drawHeld(ctx: DrawContext, view: View, held: readonly Drawn[]): void {
   const { palette } = view;
   ctx.strokeStyle = palette.act;
@@ -268,7 +274,7 @@ function drawHeld(ctx: DrawContext, view: View, held: readonly Drawn[]): void {
   }
 }
 
-/** A message that a stall keeps lies beside its sender's line, from a dot where it was sent until it sets out. */
+/** Draws each stalled message as a line beside its sender's timeline, from a dot at the send event until it leaves. */
 function drawStalled(ctx: DrawContext, view: View, all: readonly Drawn[]): void {
   const { palette, layout, stretch } = view;
   const kept = all.filter(({ line }) => line.stalls.length > 0);
@@ -291,7 +297,7 @@ function drawStalled(ctx: DrawContext, view: View, all: readonly Drawn[]): void 
   }
 }
 
-/** A cross where a message went no further. Crosses upon crosses are one. */
+/** Draws a cross where each message was dropped. If there are many, overlapping crosses are drawn once. */
 function drawCrosses(ctx: DrawContext, view: View, lost: readonly Drawn[]): void {
   const { palette } = view;
   const taken = new Set<number>();
@@ -318,13 +324,13 @@ function drawCrosses(ctx: DrawContext, view: View, lost: readonly Drawn[]): void
   }
 }
 
-/** Names of messages where they arrive, as far as they do not run into the next arrival. */
+/** Labels messages where they arrive, skipping any label that would overlap the previous one. */
 function nameLines(
   ctx: DrawContext,
   { layout, palette, scene }: View,
   drawn: readonly Drawn[],
 ): void {
-  // There the brackets of a trace's spans stand, which have the same names.
+  // A recorded trace already has span brackets with the same labels in that position.
   if (scene.manifest.recording?.model === "none") return;
   ctx.font = `400 10.5px ${palette.mono}`;
   ctx.textAlign = "left";

@@ -1,4 +1,4 @@
-/** What happened on the nodes besides messages, and above them what hands did and judges saw. */
+/** Draws the events other than messages on the timelines, and the interventions and verdicts above them. */
 import type { DrawContext } from "../draw-context.ts";
 import { CONCURRENT } from "../../../worker/messages/happened-before.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
@@ -8,14 +8,14 @@ import { drawIcon, mends } from "./icons.ts";
 import { timeAt, xOf } from "./layout.ts";
 import type { View } from "./view.ts";
 
-/** Marks of one sort nearer than this on a line are drawn as one, in pixels. */
+/** Timer marks closer together than this on a timeline, in pixels, are drawn as one. */
 const NEAR = 2.5;
-/** No name is shorter than this, in pixels. */
+/** The minimum width of a label, in pixels. */
 const LEAST_NAME = 20;
-/** More timers than this are a crowd. */
+/** With more timer marks than this, they are drawn faintly. */
 const CROWD = 90;
 
-/** Timers that rang, turns of the story, crashes and the rest, on each node's line. */
+/** Draws fired timers, key log events, crashes, and errors on each node's timeline. */
 export function drawMarks(ctx: DrawContext, view: View): void {
   const { traceIndex, layout, stretch, palette, cone } = view;
   const to = stretch.from + stretch.span;
@@ -66,7 +66,7 @@ export function drawMarks(ctx: DrawContext, view: View): void {
   ctx.stroke();
 }
 
-/** A pin for each timer that rang; a crowd of them steps back behind what they set off. */
+/** Draws a pin for each timer that fired. If there are many, they are faded so that the events they trigger stand out. */
 function drawTimers(
   ctx: DrawContext,
   { palette }: View,
@@ -95,8 +95,8 @@ function drawTimers(
 }
 
 /**
- * Operations of clients as brackets from call to return: broken when nobody knows the outcome, red when refused. Answers
- * their names, as far as there is room.
+ * Draws each client operation as a bracket from call to return: dashed if the outcome is unknown, and red if it
+ * failed. Returns the labels that fit.
  */
 export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
   const { traceIndex, layout, stretch, palette, scene, cone } = view;
@@ -109,7 +109,7 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
     const y = layout.tracks[i]! + layout.band / 2 + 4;
     const begins = (k: number): number => traceIndex.rows[spans[k]!.place]!.time;
     const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= stretch.from;
-    // A recording's spans may lie inside each other.
+    // A recording's spans can be nested, so binary search doesn't work for them.
     const first = scene.manifest.recording ? 0 : firstFrom(spans.length, isSeen);
     let worded = -Infinity;
     let last = -Infinity;
@@ -121,7 +121,7 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
       last = x1;
       brackets.push({ x0, x1, y, outcome: span.outcome });
       const next = k + 1 < spans.length ? xOf(layout, stretch, begins(k + 1)) : Infinity;
-      // What is still open ends at the playhead, and so does its name.
+      // A pending operation ends at the playhead, and its label must too.
       const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
       if (layout.pitch < NAMED_PITCH || room - x0 < LEAST_NAME) continue;
       const row = traceIndex.rows[span.endPlace < 0 ? span.place : span.endPlace]!;
@@ -138,11 +138,11 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
   return scene.manifest.recording ? [...labels, ...logLines(ctx, view)] : labels;
 }
 
-/** What the nodes of a recording log, each line as far as there is room before the next thing that has a name. */
+/** Returns labels for a recording's log lines, each truncated to fit before the next mark. */
 function logLines(ctx: DrawContext, { traceIndex, layout, stretch }: View): BandLabel[] {
   if (layout.pitch < NAMED_PITCH) return [];
   return traceIndex.tracks.flatMap(({ marks, bands, spans }, i) => {
-    // There the line has its names already.
+    // A timeline with bands or spans already has labels.
     if (bands.length + spans.length > 0) return [];
     const places = marks.map((place) => xOf(layout, stretch, traceIndex.rows[place]!.time));
     return places.flatMap((x, k) => {
@@ -178,7 +178,7 @@ function drawBrackets(ctx: DrawContext, { palette }: View, brackets: readonly Br
       ctx.moveTo(x0, y - 3);
       ctx.lineTo(x0, y + 3);
       ctx.lineTo(x1, y + 3);
-      // Without an end while nothing has come back.
+      // Leave the bracket open while the operation is pending.
       if (how !== null) ctx.lineTo(x1, y - 3);
     }
     ctx.strokeStyle = color;
@@ -188,7 +188,7 @@ function drawBrackets(ctx: DrawContext, { palette }: View, brackets: readonly Br
   }
 }
 
-/** A mark on the line of hands: what was done there, or how many things. */
+/** A mark in the row of interventions. It represents one event, or several that are close together. */
 export interface HandMark {
   readonly x: number;
   readonly rows: readonly TraceRow[];
@@ -196,7 +196,7 @@ export interface HandMark {
 
 const APART = 17;
 
-/** What hands did and judges saw in sight, gathered where it lies too close to tell apart. */
+/** Returns marks for the visible interventions and verdicts, grouping those that are too close to tell apart. */
 export function handsInSight(view: View): HandMark[] {
   const { traceIndex, layout, stretch } = view;
   const to = timeAt(layout, stretch, layout.right);

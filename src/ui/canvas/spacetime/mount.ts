@@ -1,6 +1,6 @@
 /**
- * The space–time diagram of a run (Lamport 1978): `mountSpacetime(element, handlers)` puts it into an element, `update(scene)`
- * shows a scene, `destroy()` takes it away. It draws only when something changed.
+ * The space-time diagram of a run (Lamport 1978). `mountSpacetime(element, handlers)` adds it to an element,
+ * `update(scene)` shows a scene, and `destroy()` removes it. It redraws only when something has changed.
  */
 import { readPalette, type Palette } from "../colors.ts";
 import type { Point } from "../geometry.ts";
@@ -26,12 +26,12 @@ import {
 import type { Spacetime, SpacetimeHandlers, SpacetimeScene, View } from "./view.ts";
 import { lastBefore, walk } from "./walk.ts";
 
-/** How much of the run is in sight to begin with: this much wall time at the lesson's own pace, in s. */
+/** The length of the initial time range, in wall seconds at the lesson's default speed. */
 const SIGHT = 14;
-/** The cone's counts and the handles follow a running scene at this distance, in wall ms. */
+/** The minimum interval between updates of the handles and the causal counts during playback, in wall ms. */
 const PACE = 200;
 
-/** Puts a diagram into an element, which it fills. */
+/** Mounts a diagram that fills the element. */
 export function mountSpacetime(element: HTMLElement, handlers: SpacetimeHandlers): Spacetime {
   return new MountedSpacetime(element, handlers);
 }
@@ -71,7 +71,7 @@ class MountedSpacetime implements Spacetime {
     this.#listen();
     this.#observer = new ResizeObserver(() => this.#resize());
     this.#observer.observe(this.#root);
-    // Words are measured and drawn with the page's fonts, which may arrive after the first picture.
+    // Text is measured and drawn with the page's fonts, which may load after the first frame.
     document.fonts.addEventListener("loadingdone", () => this.#wake(), {
       signal: this.#stop.signal,
     });
@@ -135,21 +135,21 @@ class MountedSpacetime implements Spacetime {
     return drawContext.getSerializedSvg();
   }
 
-  // What is shown
+  // View state
 
   #begin(scene: SpacetimeScene): void {
     this.#traceIndex = new TraceIndex(scene.manifest);
     this.#cone = null;
     this.setFollow(true);
     const { pace, recording } = scene.manifest;
-    // A short recording is seen whole, with the playhead at its end.
+    // Show a short recording in full, with room for the playhead at its end.
     const span = Math.min(SIGHT * pace * 1_000_000, (recording?.duration || Infinity) * 1.25);
     this.#stretch = following({ from: 0, span }, scene.time);
     this.#handles.nodes(scene.manifest.nodes.map((node) => node.id));
     this.#layout = null;
   }
 
-  /** Takes new rows in; says whether there were any. */
+  /** Indexes any new trace rows. Returns whether the rows changed. */
   #take(scene: SpacetimeScene): boolean {
     const traceIndex = this.#traceIndex;
     if (!traceIndex) return false;
@@ -157,7 +157,7 @@ class MountedSpacetime implements Spacetime {
     const last = traceIndex.rows.at(-1);
     const grown = traceIndex.follow(scene.rows, scene.revision);
     traceIndex.expect(scene.packets.values());
-    // A cone outlives rows that were added, not those that were replaced.
+    // The causal cone stays valid when rows are appended, but not when they are replaced.
     if (grown && (traceIndex.rows.length < length || traceIndex.rows[length - 1] !== last))
       this.#cone = null;
     return grown;
@@ -199,7 +199,7 @@ class MountedSpacetime implements Spacetime {
 
   #resize(): void {
     this.#layout = null;
-    // At once: a canvas that has changed its size is empty until it is drawn.
+    // Draw synchronously, because a resized canvas is blank until it's drawn again.
     this.#draw();
   }
 
@@ -213,7 +213,7 @@ class MountedSpacetime implements Spacetime {
     this.#show(zoomed(this.#stretch, factor, about));
   }
 
-  // Hands
+  // Input
 
   #listen(): void {
     const view = (): View | null => this.#shown();
@@ -226,7 +226,8 @@ class MountedSpacetime implements Spacetime {
           const { layout, stretch, scene } = shown;
           const reach = touch ? 14 : 5;
           const head = Math.abs(xOf(layout, stretch, scene.time) - at.x) <= reach;
-          // A finger on the line itself may be after what lies under it; on the axis it is not.
+          // A touch on the playhead's line may be aimed at an event under it, so touches seek only above or below the
+          // timelines.
           return at.y > layout.bottom - 2 || (head && (!touch || at.y < layout.top));
         },
         seek: (x) => {
@@ -341,7 +342,7 @@ class MountedSpacetime implements Spacetime {
     this.#tell(view);
   }
 
-  /** Tells the handles and anyone who listens: at once while paused, every now and then while it runs. */
+  /** Updates the handles and notifies the listeners: immediately while paused, and throttled during playback. */
   #tell(view: View): void {
     const { scene, layout, stretch, traceIndex } = view;
     const now = performance.now();

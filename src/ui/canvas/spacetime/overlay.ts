@@ -1,4 +1,4 @@
-/** What is pointed at or selected, over everything else. */
+/** Draws the hover and selection highlights on top of the diagram. */
 import { drawLabel, type DrawContext } from "../draw-context.ts";
 import { glyph } from "../messages.ts";
 import type { Target } from "../scene.ts";
@@ -68,7 +68,7 @@ function lightLink(ctx: DrawContext, view: View, { from, to }: Target & { type: 
   ctx.stroke();
 }
 
-/** Answers where a word on it has room. */
+/** Highlights a message's line, and returns a position for its label. */
 function lightLine(
   ctx: DrawContext,
   view: View,
@@ -134,7 +134,7 @@ function lightEvent(ctx: DrawContext, view: View, id: number, selected: boolean)
     );
 }
 
-/** Which side is which, in words, at the top of the selected event. */
+/** Draws the “Happened before” and “Happened after” labels on either side of the selected event. */
 function nameSides(ctx: DrawContext, { layout, palette }: View, x: number): void {
   if (x < layout.left || x > layout.right) return;
   ctx.font = `600 11px ${palette.text}`;
@@ -154,7 +154,7 @@ function nameSides(ctx: DrawContext, { layout, palette }: View, x: number): void
   ctx.lineJoin = "miter";
 }
 
-/** A word on a plate above a point, kept within the diagram. */
+/** Draws a label above a point, keeping it inside the diagram. */
 function plateAbove(
   ctx: DrawContext,
   { layout, palette }: View,

@@ -1,4 +1,4 @@
-/** The diagram's picture, layer upon layer, with whatever ctx. */
+/** Paints the layers of the space-time diagram into any drawing context. */
 import type { DrawContext } from "../draw-context.ts";
 import { drawAxis, drawPlayhead, drawVeil } from "./axis.ts";
 import { drawBands, drawLabels } from "./bands.ts";
@@ -7,7 +7,7 @@ import { drawHands, drawMarks, drawSpans } from "./marks.ts";
 import { drawOverlay } from "./overlay.ts";
 import type { View } from "./view.ts";
 
-/** How much is in sight. */
+/** The number of visible items of each kind. */
 export interface Counts {
   readonly bands: number;
   readonly messages: number;
@@ -25,7 +25,7 @@ export function paint(ctx: DrawContext, view: View): Counts {
   drawHands(ctx, view);
   const inSight = linesInSight(view);
   const many = areMany(inSight);
-  // In a whole long run the states are the story: its messages stand behind them.
+  // When zoomed out on a long run, the states matter most, so draw the messages behind them.
   if (many) drawLines(ctx, view, inSight);
   const { count: bands, labels } = drawBands(ctx, view);
   if (!many) drawLines(ctx, view, inSight);
@@ -44,7 +44,7 @@ export function paint(ctx: DrawContext, view: View): Counts {
   return { bands, messages: inSight.length, lost, held };
 }
 
-/** The same for a picture that stands alone: with its ground, and the nodes' names, which the page writes beside its canvas. */
+/** Paints the diagram for export. Adds the background and the node names, which are HTML elements on the page. */
 export function paintAlone(ctx: DrawContext, view: View): void {
   const { layout, palette, traceIndex } = view;
   ctx.fillStyle = palette.surface;

@@ -7,8 +7,8 @@ const stretch = fc.record({
   span: fc.integer({ min: 2_000, max: 1e8 }),
 });
 
-describe("a stretch of time", () => {
-  test("zooms about a moment, which stays where it is", () => {
+describe("a time range", () => {
+  test("keeps the zoom's center in place", () => {
     fc.assert(
       fc.property(
         stretch,
@@ -40,21 +40,21 @@ describe("a stretch of time", () => {
     );
   });
 
-  test("follows the playhead only as far as it must", () => {
+  test("moves only as far as needed to follow the playhead", () => {
     const before = { from: 1_000, span: 1_000 };
     expect(following(before, 1_500)).toBe(before);
     expect(following(before, 2_500).from).toBeCloseTo(1_680);
     expect(following(before, 500)).toEqual({ from: 200, span: 1_000 });
   });
 
-  test("comes to a moment that is out of sight, and stays for one that is not", () => {
+  test("moves to show a time only if it's out of view", () => {
     const before = { from: 1_000, span: 1_000 };
     expect(showing(before, 1_500)).toBe(before);
     expect(showing(before, 5_000)).toEqual({ from: 4_500, span: 1_000 });
     expect(showing(before, 10).from).toBe(0);
   });
 
-  test("of the whole run has its end inside", () => {
+  test("includes the end when it covers the whole run", () => {
     expect(whole(10_000_000).span).toBeGreaterThan(10_000_000);
     expect(whole(0).span).toBeGreaterThan(0);
   });

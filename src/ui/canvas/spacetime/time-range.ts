@@ -1,23 +1,23 @@
-/** The stretch of simulated time that the diagram shows, and how hands move it. Pure. */
+/** Pans and zooms the range of simulated time that the diagram shows. */
 
-/** Simulated µs: where it begins and how long it is. */
+/** A start time and a length, in simulated µs. */
 export interface TimeRange {
   readonly from: number;
   readonly span: number;
 }
 
-/** From a millisecond across the whole width to a little more than everything. */
+/** The zoom limits, in simulated µs: from one millisecond across the full width to slightly more than the whole run. */
 const SHORTEST = 1_000;
 const LEAST_WHOLE = 5_000_000;
-/** Where the playhead stands while the diagram follows it, as a share of the width. */
+/** The playhead's position while the diagram follows it, as a fraction of the width. */
 const NEAR_RIGHT = 0.82;
 
-/** Everything from the beginning to `end`. */
+/** Returns a range that covers the run from the start to `end`. */
 export function whole(end: number): TimeRange {
   return { from: 0, span: Math.max(end * 1.02, 1_000_000) };
 }
 
-/** Kept within what there is to see: it begins at 0 or later and does not leave the end behind it. */
+/** Clamps a range to the zoom limits, and so that it starts no earlier than 0 and no later than the end of the run. */
 export function bounded(stretch: TimeRange, end: number): TimeRange {
   const span = Math.min(
     Math.max(stretch.span, SHORTEST),
@@ -27,7 +27,7 @@ export function bounded(stretch: TimeRange, end: number): TimeRange {
   return { from: Math.min(Math.max(0, stretch.from), latest), span };
 }
 
-/** Longer (factor above 1) or shorter, with one moment staying in its place. */
+/** Scales a range by `factor`, keeping the time `about` in place. A factor above 1 zooms out. */
 export function zoomed(stretch: TimeRange, factor: number, about: number): TimeRange {
   const share = (about - stretch.from) / stretch.span;
   const span = Math.max(stretch.span * factor, SHORTEST);
@@ -38,7 +38,7 @@ export function panned(stretch: TimeRange, by: number): TimeRange {
   return { from: stretch.from + by, span: stretch.span };
 }
 
-/** Moved only as far as it takes to keep the playhead in sight, and near the right edge when time has carried it there. */
+/** Shifts a range only as far as needed to keep the playhead in view. During playback, it stays near the right edge. */
 export function following(stretch: TimeRange, time: number): TimeRange {
   const share = (time - stretch.from) / stretch.span;
   if (share > NEAR_RIGHT) return { ...stretch, from: time - NEAR_RIGHT * stretch.span };
@@ -46,7 +46,7 @@ export function following(stretch: TimeRange, time: number): TimeRange {
   return stretch;
 }
 
-/** Moved so that a moment is well inside, if it is not. */
+/** Centers a range on a time, unless that time is already comfortably in view. */
 export function showing(stretch: TimeRange, time: number): TimeRange {
   const share = (time - stretch.from) / stretch.span;
   return share >= 0.04 && share <= 0.96

@@ -34,7 +34,7 @@ const row = (id: number, kind: TraceRow["type"], more: Partial<TraceRow> = {}): 
   ...more,
 });
 
-/** Runs in which everything happens that a chronicle tells apart, with messages on their way for long and short. */
+/** Generates runs with every kind of row that the index distinguishes, and with both short and long message delays. */
 const runs: fc.Arbitrary<TraceRow[]> = fc
   .array(
     fc.record({
@@ -87,13 +87,13 @@ function told(rows: readonly TraceRow[]): TraceIndex {
   return traceIndex;
 }
 
-/** All that it knows, as plain data. */
+/** Returns the index's contents as plain data. */
 function plain({ rows, tracks, lines, hands, verdicts, order }: TraceIndex) {
   return { rows, tracks, lines, hands, verdicts, length: order.length };
 }
 
-describe("a chronicle", () => {
-  test("that follows a run through forks knows what one knows that begins anew", () => {
+describe("a trace index", () => {
+  test("matches a fresh index after following a run through a fork", () => {
     fc.assert(
       fc.property(runs, runs, fc.nat(), fc.nat(), (first, second, cut, step) => {
         const traceIndex = new TraceIndex(MANIFEST);
@@ -103,7 +103,7 @@ describe("a chronicle", () => {
           rows.push(...first.slice(at, at + 1 + (step % 7)));
           traceIndex.follow(rows, ++revision);
         }
-        // The other future is the beginning of this one, told anew from somewhere on, and then rows of its own.
+        // The new branch is a prefix of the first run, followed by different rows.
         rows.length = first.length === 0 ? 0 : cut % first.length;
         const from = rows.at(-1);
         rows.push(
@@ -142,7 +142,7 @@ describe("a chronicle", () => {
     );
   });
 
-  test("begins anew where the oldest rows are gone, and still knows the state that came before", () => {
+  test("starts over when the oldest rows are discarded, and recovers the earlier state", () => {
     const rows = [
       row(1, "stateName", { stateName: { from: "", to: "up.idle" } }),
       row(2, "timer"),
@@ -156,7 +156,7 @@ describe("a chronicle", () => {
     ]);
   });
 
-  test("of regions side by side the first gives the colour, and all give the name", () => {
+  test("takes the color from the first parallel region and the name from all of them", () => {
     const rows = [
       row(1, "stateName", { stateName: { from: "", to: "up.idle+hints.none" } }),
       row(2, "stateName", {
@@ -169,14 +169,14 @@ describe("a chronicle", () => {
     ]);
   });
 
-  test("says whether anything is new", () => {
+  test("reports whether anything changed", () => {
     const rows = [row(1, "timer")];
     const traceIndex = new TraceIndex(MANIFEST);
     expect(traceIndex.follow(rows, 1)).toBe(true);
     expect(traceIndex.follow(rows, 1)).toBe(false);
   });
 
-  test("pairs calls and returns, and tells how they came out", () => {
+  test("pairs calls with returns, and records their outcomes", () => {
     const on = { node: "c1" };
     const { tracks } = told([
       row(1, "call", on),
@@ -190,7 +190,7 @@ describe("a chronicle", () => {
     expect(tracks[2]!.spans.map(({ outcome }) => outcome)).toEqual(["ok", "unknown", "fail", null]);
   });
 
-  test("a crashed node is down until it restarts, a paused one keeps its state", () => {
+  test("shows a crashed node as down until it restarts, and keeps a paused node's state", () => {
     const { tracks } = told([
       row(1, "stateName", { stateName: { from: "", to: "up.leader" } }),
       row(2, "pause"),

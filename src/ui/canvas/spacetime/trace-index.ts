@@ -1,21 +1,20 @@
 /**
- * The rows of a run, sorted by what the diagram draws of them: bands of state and events for each node, messages as
- * lines, what hands and judges did. It follows the rows as they grow or are left behind by a fork, and never begins anew for
- * a frame.
+ * Indexes a run's trace rows for the diagram: state bands and events for each node, a line for each message, and the
+ * interventions and verdicts. The index is updated incrementally as rows are appended or discarded by a fork.
  */
 import type { PacketFrame, TraceRow } from "../../../worker/messages/frame.ts";
 import { HappenedBefore, processOf } from "../../../worker/messages/happened-before.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import type { Glyph, Tone } from "../colors.ts";
 
-/** A node in one state, from `time` until the next band. */
+/** A period that a node spent in one state, from `time` until the next band. */
 export interface Band {
   readonly place: number;
   /** Simulated µs. */
   readonly time: number;
   readonly status: "up" | "paused" | "crashed";
   readonly stateName: string;
-  /** The state's own name, without those around it. */
+  /** The state's own name, without its parent states. */
   readonly name: string;
   readonly tone: Tone;
 }
@@ -23,66 +22,66 @@ export interface Band {
 /** A client's operation from its call to its return. */
 export interface Span {
   readonly place: number;
-  /** Its `call` event. */
+  /** The ID of its `call` event. */
   readonly call: number;
-  /** Null while it is open. */
+  /** When it returned, in simulated µs, or null while it's pending. */
   end: number | null;
   endPlace: number;
   outcome: "ok" | "fail" | "unknown" | null;
 }
 
-/** A node's line. */
+/** A node's timeline. */
 export interface Track {
   readonly id: string;
   readonly kind: string;
   readonly bands: Band[];
-  /** Places of its events. */
+  /** The row indexes of the node's events. */
   readonly events: number[];
-  /** Places of those that have a mark of their own. */
+  /** The row indexes of the events that are drawn with their own mark. */
   readonly marks: number[];
   readonly spans: Span[];
 }
 
 const NEVER: Line["stalls"] = [];
 
-/** A message from its sending to its end. */
+/** A message, from its send event to its delivery or drop. */
 export interface Line {
   readonly id: number;
-  /** Indices of tracks. */
+  /** The track indexes of the sender and the receiver. */
   readonly from: number;
   readonly to: number;
   readonly label: string;
   readonly tone: Tone;
   readonly glyph: Glyph;
-  /** Place and simulated time of its sending, or of its being copied. */
+  /** The row index of the send or duplicate event. `sent` is its time, in simulated µs. */
   readonly place: number;
   readonly sent: number;
-  /** The message that it is a copy of, when it was copied on the way. */
+  /** The original message, if this one was duplicated in flight. */
   readonly of: Line | null;
-  /** When a stall kept it at its sender, and when it set out again, in turns. */
+  /** Alternating entries for when the message stalled at its sender and when it was resent. */
   stalls: readonly { readonly place: number; readonly time: number }[];
-  /** When it came to wait for a hand. */
+  /** When the message began to wait for the user to deliver it, in simulated µs. */
   held: number | null;
   heldPlace: number;
-  /** Place and time of its delivery or loss; null while it is on its way. */
+  /** When the message was delivered or dropped, in simulated µs, or null while it's in flight. */
   end: number | null;
   endPlace: number;
-  /** How far it came, 0 to 1. */
+  /** How far the message got, from 0 to 1. */
   share: number;
   lost: boolean;
-  /** When it was last said to arrive, while it is on its way. */
+  /** The latest expected arrival time while the message is in flight, in simulated µs. */
   arrives: number | null;
 }
 
 const NOWHERE = -1;
-/** Lines that last longer than this are kept apart, so that the others are found by where they begin. In simulated µs. */
+/** Lines that last longer than this, in simulated µs, are stored separately so that the rest can be found by start time. */
 const LONG = 1_500_000;
 
 export class TraceIndex {
   readonly rows: TraceRow[] = [];
   readonly tracks: readonly Track[];
   readonly lines: Line[] = [];
-  /** Places of what hands did, and of verdicts. */
+  /** The row indexes of the interventions, and of the verdicts. */
   readonly hands: number[] = [];
   readonly verdicts: number[] = [];
   readonly order: HappenedBefore = new HappenedBefore();
@@ -107,7 +106,7 @@ export class TraceIndex {
     );
   }
 
-  /** Goes along with the rows; says whether anything changed. Rows that stay are the very same objects. */
+  /** Syncs the index with `rows`, and returns whether anything changed. Unchanged rows must keep their object identity. */
   follow(rows: readonly TraceRow[], revision: number): boolean {
     if (rows === this.#source && revision === this.#revision) return false;
     this.#source = rows;
@@ -118,7 +117,7 @@ export class TraceIndex {
     return true;
   }
 
-  /** Learns from messages on their way where their lines lead. */
+  /** Records the expected arrival times of the messages in flight. */
   expect(packets: Iterable<PacketFrame>): void {
     for (const { id, arrives } of packets) {
       const line = this.#open.get(id);
@@ -134,7 +133,7 @@ export class TraceIndex {
     return this.#messages.get(message);
   }
 
-  /** Every line that may be seen between two times, in no particular order. */
+  /** Yields every line that may be visible between two times, in no particular order. */
   *between(from: number, to: number): Generator<Line> {
     const { lines } = this;
     for (let i = firstFrom(lines.length, (at) => lines[at]!.sent >= from - LONG); ; i++) {
@@ -147,7 +146,7 @@ export class TraceIndex {
     for (const line of this.#open.values()) if (line.sent < from - LONG) yield line;
   }
 
-  /** How many rows at the beginning are the ones already known. */
+  /** Returns how many leading rows are already indexed. */
   #shared(rows: readonly TraceRow[]): number {
     const most = Math.min(rows.length, this.rows.length);
     if (most === 0 || rows[0] !== this.rows[0]) return 0;
@@ -229,7 +228,7 @@ export class TraceIndex {
       default:
         break;
     }
-    // What happens to a message on its way belongs to its line, not to its sender's.
+    // Events that happen to a message in flight belong to the message's line, not to the sender's timeline.
     if (track && (processOf(row) !== null || row.type === "retransmit")) track.events.push(place);
     if (track && (MARKED.has(row.type) || (row.type === "log" && row.weight === "turn")))
       track.marks.push(place);
@@ -274,7 +273,7 @@ export class TraceIndex {
     const { time } = row;
     if (row.type === "stateName") {
       const { from, to } = row.stateName ?? { from: "", to: "" };
-      // The rows before it are gone, but not what they led to.
+      // The earlier rows have been discarded, but this transition tells us which state they led to.
       if (!last && from !== "") bands.push(this.#band(track, place, 0, "up", from));
       bands.push(this.#band(track, place, time, last?.status === "paused" ? "paused" : "up", to));
     } else {
@@ -302,7 +301,7 @@ export class TraceIndex {
     };
   }
 
-  /** A state's colour family, or else that of the state around it; of regions side by side, the first one's. */
+  /** Returns a state's tone, or that of its nearest ancestor with one. For parallel regions, the first with a tone wins. */
   #toneOf(kind: string, stateName: string): Tone {
     const tones = this.#tones.get(kind);
     for (const region of stateName.split("+")) {
@@ -323,7 +322,10 @@ const MARKED: ReadonlySet<TraceRow["type"]> = new Set([
   ...(["timer", "crash", "restart", "pause", "resume", "error", "remark"] as const),
 ]);
 
-/** A recording's answer names its call; other clients finish what they began first. */
+/**
+ * Closes the span that a return belongs to. A recording's return names its call, and other clients finish in call
+ * order.
+ */
 function answer(track: Track, row: TraceRow, place: number): void {
   const span =
     track.spans.findLast((candidate) => candidate.call === row.cause && candidate.end === null) ??
@@ -345,12 +347,12 @@ function nameOf(stateName: string): string {
     .join("+");
 }
 
-/** Removes the end of a list, from the first that is beyond. */
+/** Truncates a list at the first item for which `beyond` is true. */
 function cut<T>(list: T[], beyond: (item: T) => boolean): void {
   list.length = firstFrom(list.length, (at) => beyond(list[at]!));
 }
 
-/** The first index for which the condition holds, given that it holds for all later ones. */
+/** Binary searches for the first index at which the condition is true. It must also be true at all later indexes. */
 export function firstFrom(length: number, holds: (at: number) => boolean): number {
   let low = 0;
   let high = length;

@@ -7,10 +7,10 @@ import type { TraceIndex } from "./trace-index.ts";
 import type { Layout } from "./layout.ts";
 import type { TimeRange } from "./time-range.ts";
 
-/** Everything that the diagram shows, as it is now. Immutable parts may be compared by reference. */
+/** The current state of everything that the diagram shows. Immutable parts can be compared by reference. */
 export interface SpacetimeScene {
   readonly manifest: Manifest;
-  /** Every row of the lane, also those beyond the playhead. May grow in place: `revision` tells. */
+  /** Every row of the branch, including those after the playhead. The array may grow in place, which changes `revision`. */
   readonly rows: readonly TraceRow[];
   readonly revision: number;
   /** The playhead and the end of what has been played, in simulated µs. */
@@ -25,7 +25,7 @@ export interface SpacetimeScene {
   readonly dark: boolean;
 }
 
-/** How many events are before and after the selected one, and how many are neither. */
+/** How many events happened before the selected event, happened after it, or are concurrent with it. */
 export interface ConeCounts {
   readonly event: number;
   readonly past: number;
@@ -33,36 +33,36 @@ export interface ConeCounts {
   readonly concurrent: number;
 }
 
-/** What a hand on the diagram asks for. */
+/** The callbacks for user input on the diagram. */
 export interface SpacetimeHandlers {
   select(target: Target | null): void;
   point(target: Target | null): void;
-  /** Goes to a time, in simulated µs, with the playhead in the hand until `rest`. */
+  /** Seeks to a time in simulated µs. The user is dragging the playhead until `rest` is called. */
   seek(time: number): void;
   rest(): void;
-  /** Goes to just after an event. */
+  /** Seeks to just after an event. */
   visit(event: number): void;
-  /** Asks for an event's chain of causes. */
+  /** Requests an event's causal chain. */
   why(event: number): void;
-  /** The selected event's cone is another, or there is none any more. */
+  /** Called when the selected event's causal counts change, or with null when no event is selected. */
   cone(counts: ConeCounts | null): void;
-  /** Whether the diagram keeps the playhead in sight. */
+  /** Called when the diagram starts or stops following the playhead. */
   follows(on: boolean): void;
 }
 
 export interface Spacetime {
   update(scene: SpacetimeScene): void;
   destroy(): void;
-  /** Shows more time (factor above 1) or less. */
+  /** Zooms out if `factor` is above 1, and in if it's below 1. */
   zoomBy(factor: number): void;
-  /** Shows everything from the beginning. */
+  /** Zooms to fit the whole run. */
   fit(): void;
   setFollow(on: boolean): void;
-  /** The stretch in sight as an SVG document of its own. */
+  /** Returns the visible time range as a standalone SVG document. */
   svg(): Promise<string>;
 }
 
-/** What is drawn from. */
+/** The inputs for drawing the diagram. */
 export interface View {
   readonly scene: SpacetimeScene;
   readonly traceIndex: TraceIndex;
@@ -72,5 +72,8 @@ export interface View {
   readonly cone: Cone | null;
 }
 
-/** How something stands to the selected event: `none` while none is selected. */
+/**
+ * An item's causal relation to the selected event. `aside` means concurrent, and `none` means that no event is
+ * selected.
+ */
 export type Side = "none" | "past" | "future" | "aside";

@@ -28,32 +28,32 @@ traceIndex.follow(
   1,
 );
 
-describe("walking by keyboard", () => {
+describe("keyboard navigation", () => {
   const go = (from: number, step: Step): number | null => walk(traceIndex, from, step)?.id ?? null;
 
-  test("goes along a node's line and stops at its ends", () => {
+  test("moves along a node's timeline and stops at its ends", () => {
     expect([go(1, "on"), go(3, "on"), go(6, "on")]).toEqual([3, 6, null]);
     expect([go(6, "back"), go(1, "back")]).toEqual([3, null]);
     expect([go(3, "first"), go(3, "last")]).toEqual([1, 6]);
   });
 
-  test("goes to the nearest event of the next node that has any", () => {
+  test("moves to the nearest event of the next node that has any", () => {
     expect([go(1, "down"), go(3, "down"), go(6, "down")]).toEqual([2, 5, 5]);
     expect([go(5, "up"), go(1, "up")]).toEqual([3, null]);
   });
 
-  test("finds its way back from what happened on no node", () => {
+  test("returns to a timeline from an event that has no node", () => {
     expect(go(4, "back")).toBe(3);
     expect(go(4, "on")).toBe(6);
   });
 
-  test("enters at the playhead", () => {
+  test("starts at the playhead", () => {
     expect(lastBefore(traceIndex, 4)?.id).toBe(3);
     expect(lastBefore(traceIndex, 99)?.id).toBe(6);
     expect(lastBefore(traceIndex, 0)).toBeNull();
   });
 
-  test("every event has a name that says who, what and when", () => {
+  test("names every event with its node, action, and time", () => {
     const names = traceIndex.rows.map(nameOf);
     expect(names[2]).toBe("n1, sends ping to n3, at 0.000 s");
     expect(names[4]).toBe("n3, gets ping from n1, at 0.000 s");

@@ -1,15 +1,15 @@
-/** The way from event to event by keyboard, and how each is called. Pure. */
+/** Implements keyboard navigation between events, and gives each event an accessible name. */
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import { firstFrom, type TraceIndex } from "./trace-index.ts";
 
 export type Step = "back" | "on" | "up" | "down" | "first" | "last";
 
-/** The event to go to from here; null where there is none. */
+/** Returns the event that a step from event `from` leads to, or null if there is none. */
 export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow | null {
   const { rows, tracks, order } = traceIndex;
   const here = rows[order.placeOf(from)];
   if (!here) return lastBefore(traceIndex, Infinity);
-  // What happened on a link or above the nodes is left towards the node that it is about.
+  // From an event that has no node, continue on the timeline of the node that caused it.
   const track = traceIndex.trackOf(here.node ?? rows[order.placeOf(here.cause)]?.node ?? null);
   const at = track < 0 ? 0 : track;
   const events = tracks[at]?.events ?? [];
@@ -39,7 +39,7 @@ export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow
   }
 }
 
-/** The last event on a node at or before an event's id. */
+/** Returns the last event on any node's timeline whose ID is at most `id`. */
 export function lastBefore(traceIndex: TraceIndex, id: number): TraceRow | null {
   const { rows } = traceIndex;
   for (let place = firstFrom(rows.length, (k) => rows[k]!.id > id) - 1; place >= 0; place--)
@@ -65,7 +65,7 @@ function nearestTo(
   return rowAt(traceIndex, events, later <= earlier ? after : before);
 }
 
-/** `n2, sends RequestVote 4 to n3, at 3.410 s`. */
+/** Returns an event's accessible name, such as `n2, sends RequestVote 4 to n3, at 3.410 s`. */
 export function nameOf(row: TraceRow): string {
   const time = `at ${(row.time / 1_000_000).toFixed(3)} s`;
   return [row.node === null ? row.label : describeEvent(row, row.node), time].join(", ");

@@ -1,10 +1,10 @@
-/** Mermaid, fetched with the first diagram, in the page's colours. */
+/** Renders Mermaid diagrams in the page's colors. This module loads when the first diagram is needed. */
 import mermaid from "mermaid";
 
 let count = 0;
 let last: Promise<unknown> = Promise.resolve();
 
-/** Draws a diagram's text as SVG, one after the other: mermaid has one set of colours at a time. */
+/** Renders Mermaid text as SVG. Calls are queued, because Mermaid has only one global theme. */
 export function draw(text: string, dark: boolean): Promise<string> {
   count += 1;
   const id = `diagram-${count}`;
@@ -63,7 +63,7 @@ function settings(dark: boolean): Parameters<typeof mermaid.initialize>[0] {
   };
 }
 
-/** A token as the colour that it is just now: `light-dark()` is resolved by an element that wears it. */
+/** Resolves a CSS token to its current color. A probe element is needed to make the browser evaluate `light-dark()`. */
 function color(name: string): string {
   const probe = document.createElement("span");
   probe.style.color = `var(${name})`;

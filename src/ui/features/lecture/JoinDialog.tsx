@@ -4,10 +4,10 @@ import styles from "./Lecture.module.css";
 import { addressOf, QrCode } from "./QrCode.tsx";
 import { useLink } from "./use-link.ts";
 
-/** Nobody types a longer address from a wall, in characters. */
+/** The longest URL to show as text, in characters. Nobody would type a longer one from a projector screen. */
 const TYPED = 80;
 
-/** What is on the screen as a QR code, as large as the wall allows. */
+/** Shows a link to the current view as a QR code that is as large as the screen allows. */
 export function JoinDialog() {
   const lab = useLab();
   const { hash, error } = useLink("class");

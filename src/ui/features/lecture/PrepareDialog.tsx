@@ -13,7 +13,7 @@ import styles from "./Lecture.module.css";
 import { addressOf } from "./QrCode.tsx";
 import { useLink } from "./use-link.ts";
 
-/** A lecturer's own caption for this stop, and the link that opens the presentation as it stands. */
+/** Lets a lecturer write a caption for this step and copy a link to the presentation in its current state. */
 export function PrepareDialog() {
   const lab = useLab();
   const reading = readingOf(lab);

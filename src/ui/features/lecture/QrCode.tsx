@@ -1,15 +1,15 @@
 import { useMemo } from "react";
 import { encode } from "uqr";
 
-/** The most bytes that a QR code holds: version 40, least error correction (ISO/IEC 18004). */
+/** The maximum number of bytes in a QR code: version 40 with the lowest error correction (ISO/IEC 18004). */
 const CAPACITY = 2_953;
 
-/** The whole address of a hash of this page. */
+/** Returns the full URL of this page with the given hash. */
 export function addressOf(hash: string): string {
   return location.href.replace(/#.*$/, "") + hash;
 }
 
-/** A place of this page as a QR code. It is black on white in every theme, as cameras expect. */
+/** Shows a link within this app as a QR code. It's black on white in every theme, which is what cameras expect. */
 export function QrCode({ hash, label }: { readonly hash: string; readonly label: string }) {
   const code = useMemo(() => {
     const address = addressOf(hash);

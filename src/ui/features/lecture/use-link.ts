@@ -3,7 +3,7 @@ import { linkToScreen } from "../../store/lecture.ts";
 import { readingOf } from "../../store/lesson-player.ts";
 import { useLab } from "../../components/lab-context.ts";
 
-/** The hash of what is on the screen, or why there is none; both null while it is made. */
+/** Returns the URL hash for the current view, or an error message. Both are null until the first link is ready. */
 export function useLink(audience: "lecturer" | "class") {
   const lab = useLab();
   const [link, setLink] = useState<Record<"hash" | "error", string | null>>({

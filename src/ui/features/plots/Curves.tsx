@@ -22,7 +22,7 @@ interface KeyProps {
   readonly pointed: number | null;
 }
 
-/** Which line is which, and what each says where one points. */
+/** The legend, which names each series and shows its value under the pointer. */
 function Key({ plot, pointed }: KeyProps) {
   return (
     <ul className={styles.key}>

@@ -3,7 +3,7 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Captioned } from "../scenes/figures/Figures.tsx";
 import styles from "./Dashboard.module.css";
 
-/** The figures that a lesson needs in its laboratory, side by side. */
+/** Shows the figures of a lesson's lab dashboard side by side. */
 export function Dashboard() {
   const names = usePage((page) => page.manifest?.dashboard);
   const figures = useRun((run) => run.figures);

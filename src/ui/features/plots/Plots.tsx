@@ -5,7 +5,7 @@ import { Curves } from "./Curves.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Plots.module.css";
 
-/** What the run's meters have measured, as curves beside what was published. */
+/** Shows the run's metrics as charts, alongside any published results. */
 export function Plots() {
   const plots = usePlots();
   if (!plots) return null;
@@ -19,7 +19,7 @@ export function Plots() {
   );
 }
 
-/** Asked for again whenever the run has gone on; null before the first answer. */
+/** Returns the run's plots, fetching them again whenever the run advances. Returns null until the first response. */
 export function usePlots(): readonly Plot[] | null {
   const lab = useLab();
   const number = useRun((run) => run.number);

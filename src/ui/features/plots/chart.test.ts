@@ -20,7 +20,7 @@ const plot = (...all: Series[]): Plot => ({
   series: all,
 });
 
-test("whatever is measured stands between the axes", () => {
+test("every data point is drawn inside the plot area", () => {
   const point = fc.tuple(
     fc.integer({ min: -50, max: 5_000 }),
     fc.double({ min: 0, max: 1e6, noNaN: true }),
@@ -46,7 +46,7 @@ test("whatever is measured stands between the axes", () => {
   );
 });
 
-test("an axis of names says each of them at its place", () => {
+test("a categorical axis shows each name at its position", () => {
   const names = ["n1", "n2", "n3"];
   const bars = series("bars", [0, 3], [1, 5], [2, 1]);
   const chart = chartOf({ ...plot(bars), x: { label: "server", unit: "", names } }, AREA);
@@ -57,7 +57,7 @@ test("an axis of names says each of them at its place", () => {
   expect(first!.y + first!.height).toBeCloseTo(AREA.bottom);
 });
 
-test("what lies beyond an axis that ends is drawn at its end", () => {
+test("a value beyond the end of a bounded axis is drawn at that end", () => {
   const chart = chartOf(
     {
       ...plot(series("points", [0, 120])),
@@ -68,7 +68,7 @@ test("what lies beyond an axis that ends is drawn at its end", () => {
   expect(chart.series[0]!.points[0]!.y).toBe(AREA.top);
 });
 
-test("steps hold their value until the next one, lines say only what was measured", () => {
+test("a step series holds its value until the next point, but a line has values only at its points", () => {
   const points: [number, number][] = [
     [1, 10],
     [3, 30],
@@ -79,7 +79,7 @@ test("steps hold their value until the next one, lines say only what was measure
   expect(valueAt(series("steps", ...points), 0)).toBeNull();
 });
 
-test("numbers have as many digits as one can use", () => {
+test("numbers are rounded to a useful precision", () => {
   expect([0, 0.00004, 0.2046, 5.678, 12.34, 1234.5].map(formatNumber)).toEqual([
     "0",
     "4.0e-5",

@@ -1,4 +1,4 @@
-/** Where everything in the picture of a plot stands, in the units of its view box. Pure. */
+/** Computes the layout of a plot's chart, in view box units. */
 import { curveLinear, curveStepAfter, line, scaleLinear } from "d3";
 import type { Axis, Plot, Series } from "../../../worker/messages/plots.ts";
 
@@ -54,11 +54,11 @@ interface Bar extends Mark {
 
 interface Drawn {
   readonly series: Series;
-  /** The line as SVG has it; null for points and bars. */
+  /** The SVG path data of the line, or null for points and bars. */
   readonly path: string | null;
   readonly points: readonly Mark[];
   readonly bars: readonly Bar[];
-  /** Where it ends; null of nothing. */
+  /** The last point, or null if the series is empty. */
   readonly end: Mark | null;
 }
 
@@ -66,15 +66,15 @@ interface ChartLayout {
   readonly xTicks: readonly Tick[];
   readonly yTicks: readonly Tick[];
   readonly series: readonly Drawn[];
-  /** The place on the x axis that a value of it has, and the value nearest to a place that some series has. */
+  /** Maps an x value to its position. `nearest` maps a position to the closest x value in any series. */
   readonly x: (value: number) => number;
   readonly nearest: (place: number) => number | null;
 }
 
-/** Most names that stand side by side under the axis. */
+/** The maximum number of category names that fit below the x-axis. */
 const MAX_NAMES = 14;
 
-/** @param area the place between the axes. */
+/** Computes the ticks and the series geometry for a plot. `area` is the region between the axes. */
 export function chartOf(plot: Plot, area: Area): ChartLayout {
   const xs = plot.series.flatMap(({ points }) => points.map(([x]) => x));
   const ys = plot.series.flatMap(({ points }) => points.map(([, y]) => y));
@@ -96,7 +96,7 @@ export function chartOf(plot: Plot, area: Area): ChartLayout {
     return {
       series: other,
       path: lined && drawn.length > 1 ? path : null,
-      // A line of one point would not be seen.
+      // A line with only one point would be invisible, so `points` draws it as a dot.
       end: drawn.at(-1) ?? null,
       points: other.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
       bars:
@@ -167,7 +167,7 @@ export function axisTitle({ label, unit }: Axis): string {
   return unit === "" ? label : `${label}, ${unit}`;
 }
 
-/** What a series says at a value of x: at that very place, or for lines the last one before it. */
+/** Returns a series' value at exactly `x`, or null. A step series falls back to its last value before `x`. */
 export function valueAt({ points, shape }: Series, x: number): number | null {
   const before = points.findLast(([at]) => at <= x);
   if (!before) return null;

@@ -4,7 +4,7 @@ import inspect from "../inspect/Inspect.module.css";
 import { ClockOffset, ClockSpeed } from "../inspect/NodeClock.tsx";
 import { usePage, useRun } from "../../components/lab-context.ts";
 
-/** The tools of a turn that take an amount: a press on the stage chooses a node or a link, and here it is set. */
+/** Shows an exercise's numeric controls for the node or link that the learner has selected on the canvas. */
 export function Dials({ tools }: { readonly tools: readonly string[] }) {
   const chosen = usePage((page) => page.selected);
   const links = usePage((page) => page.manifest?.links) ?? [];

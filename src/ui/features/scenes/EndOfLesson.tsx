@@ -9,7 +9,7 @@ import { OnRealSystem } from "../recording/OnRealSystem.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 
-/** What should be left, three questions as in an exam, and where one goes on. */
+/** The end of a lesson: key takeaways, practice questions, and links to what comes next. */
 export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
   const id = usePage((page) => page.lesson);
   const done = useStore(progress.list);

@@ -42,7 +42,7 @@ const HOW: Readonly<Record<string, string>> = {
   slow: "Click a node to slow it down.",
 };
 
-/** The reader's own turn: one line that says what to bring about, and the tools that it takes. */
+/** Shows an exercise: its task, and the tools that the learner needs to solve it. */
 export function TurnCard({ turn }: { readonly turn: Exercise }) {
   const reading = useReading();
   const state = useStore(reading.state, (all) => all.turn);
@@ -86,7 +86,7 @@ export function TurnCard({ turn }: { readonly turn: Exercise }) {
   );
 }
 
-/** The run's time, for tasks that name one: “before 4 s”. */
+/** Shows the simulated time, for tasks that have a deadline such as “before 4 s.” */
 function Clock() {
   const seconds = useRun((run) => (run.time / 1e6).toFixed(1));
   return (
@@ -103,7 +103,7 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Exercise }) {
   const rules = useRun((run) => run.settings.rules);
   const box = useRef<HTMLDivElement>(null);
   const onStage = tools.some((tool) => tool.split(" ")[0]! in HOW);
-  // The next Tab reaches the first tool.
+  // Move the focus so that the next Tab press reaches the first tool.
   useEffect(() => {
     (onStage ? document.getElementById("stage") : box.current)?.focus({ preventScroll: true });
   }, [onStage]);

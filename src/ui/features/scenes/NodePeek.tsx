@@ -9,11 +9,14 @@ const NodeInspector = lazy(() =>
 );
 
 interface NodePeekProps {
-  /** Whether it offers what hands can do; in one's own turn the task has its own tools. */
+  /** Whether to offer interventions on the node. An exercise provides its own tools instead. */
   readonly acts: boolean;
 }
 
-/** A look into a node: over the stage, so that the text stays where it is, or in one's own turn below the task. */
+/**
+ * Inspects the selected node. It floats over the canvas so that the text doesn't move, or sits below an exercise's
+ * task.
+ */
 export function NodePeek({ acts }: NodePeekProps) {
   const lab = useLab();
   const node = usePage(({ selected }) => (selected?.type === "node" ? selected.id : null));

@@ -8,11 +8,11 @@ import { clickWord } from "./click-word.ts";
 import { Text } from "./Text.tsx";
 
 interface SceneCaptionProps {
-  /** A lecturer's buttons; null while nothing is presented. */
+  /** The presenter's buttons, or null if the lesson isn't being presented. */
   readonly lecture: ReactNode;
 }
 
-/** What has just happened, and the one button that leads on. */
+/** Shows the caption for the current beat, and the buttons that move through the lesson. */
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const { taps } = useLab();
   const reading = useReading();
@@ -25,13 +25,13 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const over = !parts;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
-    // The reader may have left by the time that the tap has its picture.
+    // The learner may have navigated away by the time the tap's feedback is painted.
     taps.after(() => location.hash === hash && void reading[way]());
   };
   const next = step("next");
   return (
     <div className={styles.under}>
-      {/* The stage and its caption stay as they are; who listens hears what is asked. */}
+      {/* A question doesn't change the canvas or its caption, so announce it to screen readers here. */}
       <p className="hidden" role="status">
         {asks ? `Question: ${here.ask}` : ""}
       </p>
@@ -76,7 +76,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   );
 }
 
-/** In one's own turn the run is the reader's: it plays, pauses, begins again, and says when it has come to nothing. */
+/** The controls for an exercise, where the learner plays, pauses, and restarts the run. Also reports success or failure. */
 function TurnSteps() {
   const lab = useLab();
   const reading = useReading();

@@ -8,7 +8,7 @@ import { LEVEL_LABELS, LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./SceneHeader.module.css";
 import { useReading } from "./use-reading.ts";
 
-/** Where one is in the lesson, for whom it speaks, and the way to all tools. On a phone the choices are a small menu. */
+/** Shows the lesson's progress, the explanation level, and a button for the lab. On a phone, the controls are in a menu. */
 export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
   const lab = useLab();
   const reading = useReading();
@@ -44,7 +44,7 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
   );
 }
 
-/** A short bar for each scene, filled as far as one has come; what was finished before stays marked. */
+/** Shows a progress bar for each scene. Scenes that the learner has completed stay marked. */
 function SceneBars() {
   const reading = useReading();
   const { id, lesson, scene, part } = useStore(reading.state);

@@ -14,11 +14,11 @@ import type { Level } from "../../../worker/messages/level.ts";
 import { usePage } from "../../components/lab-context.ts";
 
 interface ScenePaneProps {
-  /** Before a class: questions, and beside them pictures, tables and formulas alone. */
+  /** Whether this is presenter mode, which shows only questions, figures, tables, and formulas. */
   readonly brief: boolean;
 }
 
-/** What it means: the text for this reader, the question, one's own turn. */
+/** The pane beside the canvas. It shows the explanation at the learner's level, a question, or an exercise. */
 export function ScenePane({ brief }: ScenePaneProps) {
   const reading = useReading();
   const { id, lesson, scene, part, turn, settled } = useStore(reading.state);
@@ -82,7 +82,7 @@ export function ScenePane({ brief }: ScenePaneProps) {
   );
 }
 
-/** What is written for experts goes beyond what students read, and stands below it. */
+/** Shows a beat's text. The expert text builds on the student text, so it appears below it. */
 function BeatText({ texts, level }: { readonly texts: Beat["texts"]; readonly level: Level }) {
   const { student = "", five = student, expert } = texts;
   return (

@@ -1,9 +1,12 @@
 import { useLayoutEffect, type RefObject } from "react";
 
-/** Shares of the usual size of type. At the last, text is still 2.5 % of a wall's height. */
+/** The font scales to try. At the smallest, text is still 2.5% of a projector screen's height. */
 const SIZES = [1, 0.9, 0.8, 0.7];
 
-/** A clicker cannot scroll. While `on`, keeps the element's `--fit` at the largest size at which all its content is in sight. */
+/**
+ * While `on`, sets the element's `--fit` to the largest scale that shows all its content, because a clicker can't
+ * scroll.
+ */
 export function useFit(ref: RefObject<HTMLElement | null>, on: boolean): void {
   useLayoutEffect(() => {
     const box = ref.current;

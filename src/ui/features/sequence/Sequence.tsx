@@ -10,13 +10,13 @@ import styles from "./Sequence.module.css";
 
 const DEFAULT = 3_000_000;
 
-/** A stretch of the run as a sequence diagram, to look at and to take away. */
+/** Shows a time range of the run as a sequence diagram, which can be copied as Mermaid text. */
 export function Sequence() {
   const lab = useLab();
   const time = useRun((run) => run.time);
   const rows = usePage((page) => page.shown.rows);
   const nodes = usePage((page) => page.manifest?.nodes) ?? [];
-  // Taken once: a picture that runs away while one looks at it is of no use.
+  // The range doesn't follow the playhead, because a diagram that keeps changing is unreadable.
   const [from, setFrom] = useState(() => Math.max(0, time - DEFAULT));
   const [to, setTo] = useState(time);
   const stretch = { from, to: Math.max(from, to) };
@@ -118,7 +118,7 @@ function Picture({ text }: { readonly text: string }) {
       role="img"
       aria-label="Sequence diagram"
       className={styles.picture}
-      // Mermaid's own output, made in its strict mode.
+      // This is Mermaid's own output, generated in its strict mode.
       // oxlint-disable-next-line react/no-danger
       dangerouslySetInnerHTML={{ __html: svg }}
     />

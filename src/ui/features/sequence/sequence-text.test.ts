@@ -26,7 +26,7 @@ const ROWS: readonly TraceRow[] = [
 ];
 
 describe("a sequence diagram's text", () => {
-  test("has arrivals, losses, turns and crashes of the stretch, by the nodes' own order", () => {
+  test("has the range's deliveries, drops, key events, and crashes, with nodes in the given order", () => {
     expect(sequenceText(["n3", "n1", "n2"], ROWS, { from: 0, to: 60 })).toBe(
       [
         "sequenceDiagram",
@@ -42,7 +42,7 @@ describe("a sequence diagram's text", () => {
     );
   });
 
-  test("names only who takes part", () => {
+  test("lists only the nodes that participate", () => {
     const text = sequenceText(["n1", "n2", "n3"], ROWS, { from: 15, to: 25 });
     expect(text).not.toContain("n3");
   });

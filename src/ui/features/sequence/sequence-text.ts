@@ -1,15 +1,18 @@
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 
-/** More arrows than this make no picture that anybody reads. */
+/** A diagram with more arrows than this is unreadable. */
 export const MAX_ARROWS = 120;
 
 export interface TimeRange {
-  /** Simulated µs, both included. */
+  /** In simulated µs. Both ends are inclusive. */
   readonly from: number;
   readonly to: number;
 }
 
-/** The rows of a stretch that a sequence diagram shows: what arrived, what was lost, and the turns of the story. */
+/**
+ * Returns the rows in a time range that a sequence diagram shows: deliveries, drops, node status changes, and key
+ * events.
+ */
 export function rowsOf(rows: readonly TraceRow[], { from, to }: TimeRange): readonly TraceRow[] {
   return rows.filter((row) => row.time >= from && row.time <= to && isDrawn(row));
 }
@@ -26,7 +29,7 @@ function isDrawn(row: TraceRow): boolean {
   );
 }
 
-/** A stretch of the run as the text of a Mermaid sequence diagram. */
+/** Returns the Mermaid source of a sequence diagram for a time range of the run. */
 export function sequenceText(
   nodes: readonly string[],
   rows: readonly TraceRow[],
@@ -42,13 +45,16 @@ export function sequenceText(
 
 function line(row: TraceRow): string {
   const label = clean(row.label);
-  // A delivery happens at the receiver, a loss is told of the sender.
+  // A delivery row belongs to the receiver, but a drop row belongs to the sender.
   if (row.type === "deliver") return `${row.peer}->>${row.node}: ${label}`;
   if (row.type === "drop") return `${row.node}-x${row.peer}: ${label}`;
   return `Note over ${row.node}: ${label}`;
 }
 
-/** Mermaid ends a line at `;`. `#` begins an entity, `%%` a directive, `$$` a formula, `<` a tag: values must begin none of them. */
+/**
+ * Escapes a label for Mermaid, where `;` ends a line, and `#`, `%%`, `$$`, and `<` start an entity, directive,
+ * formula, or tag.
+ */
 function clean(text: string): string {
   const plain = text
     .replaceAll(";", ",")

@@ -12,7 +12,10 @@ interface SceneSheetProps {
   readonly id: string;
 }
 
-/** A lesson in scenes on paper: how to play it before a class, what each scene shows and asks, and the exam. */
+/**
+ * The printable body of a lesson's teaching notes: the lecture plan, each scene's steps and questions, and the
+ * practice questions.
+ */
 export function SceneSheet({ fetched, id }: SceneSheetProps) {
   const lesson = use(fetched);
   return (

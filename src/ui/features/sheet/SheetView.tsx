@@ -9,7 +9,7 @@ import { Part } from "../../components/LazyBoundary.tsx";
 import { SceneSheet } from "./SceneSheet.tsx";
 import styles from "./SheetView.module.css";
 
-/** A lesson on paper, for who teaches it: goal, script, questions with answers, and links that set up each moment. */
+/** A lesson's printable teaching notes: its goal, a script, questions with answers, and links to each step. */
 export function SheetView({ lesson }: { readonly lesson: string }) {
   const card = lessonOf(lesson);
   const [scenes] = useState(() => scenesOf(lesson)?.() ?? null);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
 import { playList } from "./play-list.ts";
 
-test("a lecture's places are links, where there is such a beat", () => {
+test("step numbers in a lecture plan become links if the beat exists", () => {
   const scenes = [{ parts: [{ type: "beat" }, { type: "question" }, { type: "beat" }] }];
   const row = (minute: string, play: string): string =>
     `<tr>\n<td>${minute}</td>\n<td>${play}</td>\n<td>1.1 of them?</td>\n</tr>`;

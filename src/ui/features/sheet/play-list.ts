@@ -1,7 +1,10 @@
 import type { Html, SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
 import { linkToScene } from "../../store/routes.ts";
 
-/** A lecture's table with links in its column “Play”: each `2.1` opens the lesson at that beat. */
+/**
+ * Adds links to the “Play” column of a lecture plan's table, so that a step such as `2.1` opens the lesson at that
+ * beat.
+ */
 export function playList(
   lecture: Html,
   { scenes }: Pick<SceneLesson, "scenes">,

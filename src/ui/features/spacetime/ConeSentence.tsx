@@ -3,7 +3,7 @@ import { Button } from "../../components/Button.tsx";
 import styles from "./Spacetime.module.css";
 import { coneSentence, nameOf } from "./cone-sentence.ts";
 
-/** The event that the diagram lights, and how many events on nodes led to it, follow from it, and neither. */
+/** The selected event, and how many node events happened before it, happened after it, or are concurrent with it. */
 export interface ConeCounts {
   readonly event: number;
   readonly past: number;
@@ -11,7 +11,7 @@ export interface ConeCounts {
   readonly concurrent: number;
 }
 
-/** What the lit cone says, in a sentence. */
+/** Summarizes the selected event's causal past and future in a sentence. */
 export function ConeSentence({ counts }: { readonly counts: ConeCounts | null }) {
   const lab = useLab();
   const row = useRun((run) => (counts ? run.rows.find(counts.event) : null));

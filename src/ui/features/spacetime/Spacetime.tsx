@@ -10,7 +10,7 @@ import { Button } from "../../components/Button.tsx";
 import { ConeSentence, type ConeCounts } from "./ConeSentence.tsx";
 import styles from "./Spacetime.module.css";
 
-/** The diagram, as far as its tools need it. */
+/** The methods of the diagram that its toolbar uses. */
 export interface Diagram {
   zoomBy(factor: number): void;
   fit(): void;
@@ -19,23 +19,23 @@ export interface Diagram {
   destroy(): void;
 }
 
-/** What the diagram tells its tools. */
+/** The callbacks through which the diagram updates its toolbar. */
 export interface Heard {
   cone(counts: ConeCounts | null): void;
   follows(on: boolean): void;
 }
 
 interface SpacetimeProps {
-  /** Puts a diagram of the laboratory's run into an element. */
+  /** Mounts a diagram of the lab's run in an element. */
   readonly mount: (element: HTMLElement, lab: Lab, heard: Heard) => Diagram;
-  /** Of a crowd, so many nodes have their lines. */
+  /** The maximum number of nodes that get a timeline in a large cluster. */
   readonly most: number;
 }
 
-/** How much a press of a button zooms. */
+/** The zoom factor for one click of a zoom button. */
 const STEP = 1.6;
 
-/** Lamport's diagram of the run, with its tools and what it says of the selected event. */
+/** Shows the run's space-time (Lamport) diagram, with a toolbar and a summary of the selected event. */
 export function Spacetime({ mount, most }: SpacetimeProps) {
   const lab = useLab();
   const cards = usePage((page) => page.manifest?.nodes) ?? [];

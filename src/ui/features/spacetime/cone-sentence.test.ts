@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { coneSentence, nameOf } from "./cone-sentence.ts";
 
-test("a cone is told in a sentence", () => {
+test("describes the causal counts in a sentence", () => {
   expect(coneSentence({ event: 1, past: 34, future: 1_200, concurrent: 18 })).toBe(
     "34 events happened before, 1,200 happened after, 18 are concurrent.",
   );
@@ -13,7 +13,7 @@ test("a cone is told in a sentence", () => {
   );
 });
 
-test("an event is called by where it happened", () => {
+test("names an event by the node where it happened", () => {
   expect(nameOf({ node: "n2", type: "send", label: "RequestVote 4" })).toBe("n2’s RequestVote 4");
   expect(nameOf({ node: "n3", type: "deliver", label: "RequestVote 4" })).toBe(
     "RequestVote 4 at n3",

@@ -1,9 +1,9 @@
-/** The words for a cone of happened-before. Pure. */
+/** Describes an event's happened-before relationships in words. */
 import { numeral, plural } from "../../../sim/text/plural.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { ConeCounts } from "./ConeSentence.tsx";
 
-/** `34 events happened before, 120 happened after, 18 are concurrent.` */
+/** Returns a sentence such as `34 events happened before, 120 happened after, 18 are concurrent.` */
 export function coneSentence({ past, future, concurrent }: ConeCounts): string {
   return [
     past === 0
@@ -16,7 +16,10 @@ export function coneSentence({ past, future, concurrent }: ConeCounts): string {
   ].join(", ");
 }
 
-/** `n2’s RequestVote 4`; what hands did and judges saw has no owner. */
+/**
+ * Returns an event's name, such as `n2’s RequestVote 4`. Interventions and verdicts have no node, so they use only a
+ * label.
+ */
 export function nameOf({ node, type, label }: Pick<TraceRow, "node" | "type" | "label">): string {
   if (node === null) return label;
   return type === "deliver" ? `${label} at ${node}` : `${node}’s ${label}`;

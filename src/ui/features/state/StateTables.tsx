@@ -10,7 +10,7 @@ import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { useBefore } from "./use-before.ts";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
-/** What every node holds, side by side; what the last step changed is marked. */
+/** Shows every node's state side by side, and highlights what the last step changed. */
 export function StateTables() {
   const cards = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
@@ -27,7 +27,7 @@ export function StateTables() {
   );
 }
 
-/** The kinds of nodes that there are, in words. */
+/** The display name of each kind of node. */
 const KINDS: Readonly<Record<string, string>> = {
   client: "client",
   replica: "replica",
@@ -159,7 +159,7 @@ function NodeRow({ row, table }: { readonly row: Row; readonly table: Table }) {
   );
 }
 
-/** One entry of a log or key of a store, in its term's colour. */
+/** Shows one log entry or one key of a store, in its term's color. */
 function Entry({ held, lost }: { readonly held: HeldCell | undefined; readonly lost: boolean }) {
   if (!held) return lost ? <Mark held={{ value: "", was: "there" }}>gone</Mark> : null;
   const { cell, was } = held;
@@ -189,7 +189,7 @@ function Entry({ held, lost }: { readonly held: HeldCell | undefined; readonly l
   );
 }
 
-/** A value; where the last step changed it, that is marked and what it was is told. */
+/** Shows a value. If the last step changed it, highlights it and gives the previous value. */
 function Mark({ held, children }: { readonly held: Held; readonly children: React.ReactNode }) {
   if (held.was === undefined) return <>{children}</>;
   return (

@@ -45,7 +45,7 @@ function node(
 const mapOf = (...nodes: readonly NodeFrame[]) => new Map(nodes.map((other) => [other.id, other]));
 
 describe("state tables", () => {
-  test("stand logs side by side by their indexes, what is on disk apart from what is in memory", () => {
+  test("align logs by index, and separate durable fields from volatile ones", () => {
     const nodes = mapOf(
       node("n1", [1, 1], { term: "2", votes: "1" }),
       node("n2", [1], { term: "2" }),
@@ -58,7 +58,7 @@ describe("state tables", () => {
     expect([clients?.kind, clients?.contents]).toEqual(["client", []]);
   });
 
-  test("mark what the last step changed, with what it was", () => {
+  test("mark what the last step changed, with its previous value", () => {
     const before = mapOf(node("n1", [1, 1], { term: "1" }), node("n2", [1], { term: "2" }));
     const now = mapOf(
       node("n1", [1, 2], { term: "2", votes: "1" }),
@@ -73,7 +73,7 @@ describe("state tables", () => {
     expect([...second!.fields.values()].map(({ was }) => was)).toEqual([undefined]);
   });
 
-  test("say which entries the last step took away", () => {
+  test("list the entries that the last step removed", () => {
     const [{ rows } = { rows: [] }] = tablesOf(
       CARDS,
       mapOf(node("n1", [1])),

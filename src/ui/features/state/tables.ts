@@ -3,10 +3,13 @@ import type { NodeInfo } from "../../../worker/messages/manifest.ts";
 
 type Cell = NodeFrame["view"]["cells"][number];
 
-/** A value, and what it was one step earlier where that was something else. */
+/** A value, along with its previous value if the last step changed it. */
 export interface Held {
   readonly value: string;
-  /** Undefined when it has not changed, or nothing earlier is known; null when it was not there. */
+  /**
+   * The previous value. It's undefined if the value is unchanged or no earlier state is known, and null if the value
+   * is new.
+   */
   readonly was: string | null | undefined;
 }
 
@@ -15,31 +18,31 @@ export interface HeldCell {
   readonly was: Held["was"];
 }
 
-/** One node's line. */
+/** One node's row in a table. */
 export interface Row {
   readonly node: NodeFrame;
-  /** What the last step did to its role. */
+  /** The node's role, and its previous role if the last step changed it. */
   readonly role: Held;
   readonly cells: ReadonlyMap<string, HeldCell>;
   readonly fields: ReadonlyMap<string, Held>;
-  /** Columns whose cell the last step took away. */
+  /** The columns whose cells the last step removed. */
   readonly lost: ReadonlySet<string>;
 }
 
-/** The nodes of one kind, side by side. */
+/** The table for all nodes of one kind. */
 export interface Table {
   readonly kind: string;
   /** The columns of a log or a store, in order. */
   readonly contents: readonly string[];
-  /** Names of what is on disk, and of what is in memory only. */
+  /** The names of the fields on disk. `volatile` lists the fields that are only in memory. */
   readonly durable: readonly string[];
   readonly volatile: readonly string[];
   readonly rows: readonly Row[];
 }
 
 /**
- * The state of all nodes as tables, a kind of node each.
- * @param before the nodes one step earlier; null where no difference is to be marked.
+ * Returns the state of all nodes as tables, one for each kind of node.
+ * @param before The nodes one step earlier, or null to mark no changes.
  */
 export function tablesOf(
   cards: readonly NodeInfo[],
@@ -66,7 +69,7 @@ export function tablesOf(
   });
 }
 
-/** Indexes and numbered names in the order of numbers, keys in the order of letters. */
+/** Returns the nodes' columns in natural order: indexes and numbered names numerically, and keys alphabetically. */
 function columnsOf(nodes: readonly NodeFrame[]): string[] {
   const columns = new Set(nodes.flatMap((node) => node.view.cells.map(columnOf)));
   return [...columns].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));

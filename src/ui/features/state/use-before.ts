@@ -2,7 +2,10 @@ import { useEffect, useState } from "react";
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 
-/** The nodes one step before the playhead; null while the run plays, when there is no time to look at steps. */
+/**
+ * Returns the nodes as they were one step before the playhead. Returns null during playback, when steps go by too
+ * fast to read.
+ */
 export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
   const lab = useLab();
   const still = usePhase() !== "playing";

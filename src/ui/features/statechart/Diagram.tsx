@@ -11,7 +11,7 @@ interface DiagramProps {
   readonly name: string;
 }
 
-/** A statechart as a picture, with the present state lit. */
+/** Draws a statechart and highlights the current state. */
 export function Diagram({ text, stateName, name }: DiagramProps) {
   const dark = usePage((page) => page.dark);
   const place = useRef<HTMLDivElement>(null);
@@ -27,11 +27,12 @@ export function Diagram({ text, stateName, name }: DiagramProps) {
       wanted = false;
     };
   }, [text, dark]);
-  // The picture is drawn once; living in it is a class on the state's group.
+  // The SVG is rendered only once. The current state is highlighted by adding a class to its group.
   useEffect(() => {
     const element = place.current;
     if (!element || stateName === "") return;
-    // `up.leader` is in `up` too: what is not drawn as a leaf simply does not match. Regions of a parallel state are joined by `+`.
+    // Only the leaf state is matched, so `up.leader` doesn't highlight `up`. The regions of a parallel state are
+    // joined by `+`.
     const states = stateName.split("+").map((state) => `-state-${nameOf(state)}-`);
     const lit = [...element.querySelectorAll("g[id]")].filter(({ id }) =>
       states.some((state) => id.includes(state)),
@@ -49,7 +50,7 @@ export function Diagram({ text, stateName, name }: DiagramProps) {
       <div
         role="img"
         aria-label={name}
-        // Mermaid's own output, made in its strict mode from the machine's names.
+        // This is Mermaid's own output, generated in its strict mode from the machine's names.
         // oxlint-disable-next-line react/no-danger
         dangerouslySetInnerHTML={{ __html: svg }}
       />
@@ -57,7 +58,7 @@ export function Diagram({ text, stateName, name }: DiagramProps) {
   );
 }
 
-/** Brings the live state into view, when it is not. */
+/** Scrolls the current state into view if it isn't fully visible. */
 function show(scroller: HTMLElement, group: Element | undefined): void {
   if (!group) return;
   const box = group.getBoundingClientRect();

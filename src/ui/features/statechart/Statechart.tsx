@@ -15,7 +15,7 @@ const TryMachine = lazy(() =>
   import("./TryMachine.tsx").then((file) => ({ default: file.TryMachine })),
 );
 
-/** The machine that runs in the chosen node, its present state lit. The same machine can be tried alone. */
+/** Shows the selected node's state machine with its current state highlighted, and offers to test it in isolation. */
 export function Statechart() {
   const lab = useLab();
   const cards = usePage((page) => page.manifest?.nodes) ?? [];
@@ -78,7 +78,7 @@ export function Statechart() {
   );
 }
 
-/** The timers that may make the next change. */
+/** Lists the node's running timers, which may trigger its next transition. */
 function RunningTimers({ node }: { readonly node: NodeFrame }) {
   const time = useRun((run) => run.time);
   if (node.timers.length === 0) return null;
@@ -103,7 +103,7 @@ function RunningTimers({ node }: { readonly node: NodeFrame }) {
   );
 }
 
-/** The latest change of state at or before the playhead. */
+/** Shows the node's latest transition at or before the playhead. */
 function LastTransition({ node }: { readonly node: string }) {
   const lab = useLab();
   const rows = usePage((page) => page.shown.rows);

@@ -25,7 +25,7 @@ interface Tried {
 
 type Hand = { readonly type: "begin" } | { readonly type: "press"; readonly offer: Offer };
 
-/** The node’s own program as an actor that a person drives. (XState sends it events of its own, such as its end.) */
+/** An actor that runs a node's machine on the user's inputs. It ignores XState's own events, such as the stop event. */
 const tried = fromTransition<Tried, Hand, ActorSystem<ActorSystemInfo>, MachinePlayground>(
   (now, event) => {
     const { alone, trial } = now;
@@ -40,7 +40,10 @@ interface TryMachineProps {
   readonly chart: Chart;
 }
 
-/** A node’s machine alone, under the rules and knobs of the run: a person gives it messages, timers and requests. */
+/**
+ * Runs a node's machine in isolation, with the run's rules and parameters. The user supplies messages, timers, and
+ * requests.
+ */
 export function TryMachine(props: TryMachineProps) {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario) ?? "";
@@ -120,7 +123,7 @@ function Bench({ fetched, node, chart }: BenchProps) {
   );
 }
 
-/** What the node has done so far, the latest first. */
+/** Lists the node's outputs so far, newest first. */
 function Reactions({ all }: { readonly all: readonly Reaction[] }) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex

@@ -15,7 +15,7 @@ const arrow = (from: string, to: string, event: string, guard: string | null = n
   internal: false,
 });
 
-test("a mode is told by the names that its states have in the chart", () => {
+test("a state path is displayed with the names from the chart", () => {
   const named = { ...state("up.calm", "up"), name: "ruhig" };
   const chart = { states: [state("up", null, true), named], transitions: [] };
   expect(modeName(chart, "up.calm")).toBe("up.ruhig");
@@ -23,7 +23,7 @@ test("a mode is told by the names that its states have in the chart", () => {
 });
 
 describe("a statechart's text", () => {
-  test("nests states, joins arrows between the same two, and names what happens anywhere", () => {
+  test("nests states, merges parallel arrows, and shows transitions that apply in any state", () => {
     const text = chartText({
       states: [state("up", null, true), state("up.calm", "up", true), state("up.busy", "up")],
       transitions: [

@@ -1,20 +1,20 @@
 import type { Chart, ChartState } from "../../../worker/messages/manifest.ts";
 
-/** A state's path as a name that Mermaid takes. */
+/** Converts a state's path to a valid Mermaid identifier. */
 export function nameOf(state: string): string {
   return state.replaceAll(/\W/g, "_");
 }
 
-/** A mode as the chart names its states: `up.leader`. */
+/** Converts a state path to the chart's display names, such as `up.leader`. */
 export function modeName({ states }: Chart, stateName: string): string {
   const names = new Map(states.map(({ id, name }) => [id.split(".").at(-1), name]));
   return stateName.replaceAll(/[^.+]+/g, (state) => names.get(state) ?? state);
 }
 
-/** What may happen in every state is drawn from here. */
+/** The placeholder state that is the source of transitions that apply in every state. */
 const ANYWHERE = "any_state";
 
-/** A statechart as Mermaid's `stateDiagram-v2`. Parallel arrows between the same two states are one. */
+/** Returns a statechart as Mermaid `stateDiagram-v2` source. Parallel arrows between the same two states are merged. */
 export function chartText(chart: Chart): string {
   const lines = ["stateDiagram-v2", "  direction LR"];
   const write = (parent: string | null, indent: string): void => {
@@ -41,7 +41,10 @@ function hasChildren(chart: Chart, state: ChartState): boolean {
   return chart.states.some((candidate) => candidate.parent === state.id);
 }
 
-/** What comes back to its own state is left out of the picture: the log has it, and here it would only hide arrows. */
+/**
+ * Groups transition labels by arrow. Self-transitions are omitted, because they would hide other arrows and the log
+ * shows them.
+ */
 function arrows(chart: Chart): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   const end = (state: string): string => (state === "" ? ANYWHERE : nameOf(state));

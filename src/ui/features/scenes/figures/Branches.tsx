@@ -5,17 +5,17 @@ import styles from "./Branches.module.css";
 import { colors } from "./colors.ts";
 import { layOut, longest, type Placed } from "./tree-layout.ts";
 
-/** In the size of the figure's letters: the least that a column takes, the most, and a block's height. */
+/** The minimum column width, the maximum column width, and the height of a block, in ems. */
 const NARROW = 3.1;
 const WIDE = 5.4;
 const HIGH = 2.5;
-/** Between two rows, and a line with names. */
+/** The gap between two rows, and the height of a line of node names, in ems. */
 const GAP = 0.7;
 const LINE = 0.95;
-/** Letters may become so much smaller before the first blocks are left out. */
+/** The font can shrink to this fraction of its size before the oldest blocks are omitted. */
 const SMALLEST = 0.82;
 
-/** Blocks in columns by height, branches below each other, and under each branch's last block who follows it. */
+/** Draws a block tree with a column for each height and a row for each branch. Each tip lists the nodes that follow it. */
 export function Branches({ figure }: { readonly figure: Tree }) {
   const place = useRef<HTMLDivElement>(null);
   const [{ width, letter }, setSize] = useState({ width: 360, letter: 15 });
@@ -147,7 +147,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   );
 }
 
-/** Those on the stage; “all” where nobody follows another branch. */
+/** Returns the scene's nodes that follow a block, or “all” if none of them follows another branch. */
 function followersOf(
   { followers }: TreeBlock,
   { blocks }: Tree,
@@ -159,7 +159,7 @@ function followersOf(
   return here.length > 1 && here.length === everybody.length ? ["all"] : here;
 }
 
-/** Names in lines of so many letters' heights. */
+/** Wraps names into lines that are at most `width` ems wide. */
 function linesOf(names: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
   for (const name of names) {

@@ -2,7 +2,7 @@ import type { Table } from "../../../../worker/messages/frame.ts";
 import styles from "./Cells.module.css";
 import { colors } from "./colors.ts";
 
-/** Rows of cells under each other. */
+/** Draws a table figure, with one row of cells for each label. */
 export function Cells({ figure }: { readonly figure: Table }) {
   const { columns, rows } = figure;
   const width = Math.max(...rows.map(({ cells }) => cells.length));

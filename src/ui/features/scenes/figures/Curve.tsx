@@ -11,7 +11,7 @@ interface CurveProps {
   readonly className: string | undefined;
 }
 
-/** A quantity over the scene's time, up to now: a plot of a meter, with its lines named at their ends. */
+/** Charts a metric over the scene's time range up to the current time, with each line labeled at its end. */
 export function Curve({ name, className }: CurveProps) {
   const plot = usePlots()?.find(({ id }) => id === name);
   if (!plot) return null;

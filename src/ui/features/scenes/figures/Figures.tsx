@@ -14,7 +14,10 @@ import { Spans } from "./Spans.tsx";
 
 const NONE: readonly string[] = [];
 
-/** The pictures of the scene's idea, as the run has them now, but for the one in the stage's place. Outlines and arrows are drawn on the stage itself. */
+/**
+ * Shows the scene's figures for the current state of the run, except for one that replaces the canvas. Outlines and
+ * arrows are drawn on the canvas itself.
+ */
 export function Figures() {
   const names = usePage((page) => page.staged?.figures ?? NONE);
   const shown = usePage((page) => page.staged?.shows);
@@ -22,7 +25,7 @@ export function Figures() {
   return <Named names={others} className={styles.figure} />;
 }
 
-/** The picture that stands in the stage's place, large. */
+/** Shows the large figure that replaces the canvas, if the scene has one. */
 export function ShownFigure() {
   const name = usePage((page) => page.staged?.shows ?? null);
   return name === null ? null : <Named names={[name]} className={styles.shown} />;
@@ -46,7 +49,7 @@ function Named({
   });
 }
 
-/** One figure with its title; nothing for one that is drawn on the stage. */
+/** Shows a figure with its title. Renders nothing for a figure that is drawn on the canvas. */
 export function Captioned({
   figure,
   className,

@@ -5,22 +5,25 @@ import styles from "./HashRing.module.css";
 import { arcPath, clockwise, rowsOf, SIZE, spotAt } from "./ring-places.ts";
 import { RingMessages } from "./RingMessages.tsx";
 
-/** Up to so many places each has its node's name; up to so many keys each has its own. */
+/**
+ * With up to this many points on the ring, each is labeled with its node's name. `NAMED_KEYS` is the same limit for
+ * keys.
+ */
 const NAMED_PLACES = 12;
-/** Up to so many places each have a mark; more would hide the arcs. */
+/** With up to this many points, each gets a tick mark. More would hide the arcs. */
 const MARKED_PLACES = 120;
 const NAMED_KEYS = 24;
 
-/** Half as wide as a node, a key with its name, and a key without. */
+/** Half the width of a node, of a labeled key, and of an unlabeled key. */
 const NODE = 48;
 const KEY = 31;
 const DOT = 11;
-/** How far inside the ring a key's way runs. */
+/** How far inside the ring the path from a key to its node runs. */
 const BAND = 32;
 
 /**
- * A hash ring: arcs in the colours of their nodes, keys outside. Who points at a key sees where it belongs, and why. A key stays where it is;
- * its colour says which node has it.
+ * Draws a hash ring, with arcs in their nodes' colors and keys around the outside. Hovering over a key shows which
+ * node owns it and why. Keys never move, so a key's color shows its current owner.
  */
 export function HashRing({ figure }: { readonly figure: Ring }) {
   const { nodes, points, keys, sum } = figure;
@@ -99,7 +102,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
                   data-moved={key.moved}
                   data-shown={key === shown}
                   style={colorOf(key.node)}
-                  // The mouse points only: space still leads on to the next beat.
+                  // Don't take the focus on a click, so that the space bar still advances to the next beat.
                   onMouseDown={(event) => event.preventDefault()}
                   onPointerEnter={() => setPointed(key.id)}
                   onPointerLeave={({ pointerType }) => {
@@ -146,18 +149,18 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
 
 const DOWN: React.CSSProperties = { ["--colour" as string]: "var(--crashed)" };
 
-/** A place as it is written: hundredths of the circle, from 0 at the top. */
+/** Converts a ring position to the number shown for it: hundredths of the circle, starting from 0 at the top. */
 const hundredths = (at: number): number => Math.floor(100 * at);
 
 interface WayProps {
   readonly of: Ring["keys"][number];
   readonly points: Ring["points"];
   readonly radius: number;
-  /** Half as wide as the nodes on the ring. */
+  /** Half the width of a node on the ring. */
   readonly node: number;
 }
 
-/** From a key clockwise to its node, or on to the last one that keeps a copy. */
+/** Draws an arrow from a key clockwise to its node, or on to the last node that holds a replica. */
 function Way({ of: { at, to }, points, radius, node: half }: WayProps) {
   const tip = useId();
   const ahead = points.toSorted((a, b) => clockwise(at, a.at) - clockwise(at, b.at));
@@ -167,7 +170,7 @@ function Way({ of: { at, to }, points, radius, node: half }: WayProps) {
   const inside = radius - BAND;
   const around = 2 * Math.PI * inside;
   const before = (half + 12) / around;
-  // It begins between two nodes, where neither hides it.
+  // Start the arc between two nodes so that neither one hides it.
   const past = (1.7 * half) / around - clockwise(ahead.at(-1)!.at, at);
   const room = clockwise(at, ahead[0]!.at) - before - half / 2 / around;
   const from = at + Math.min(Math.max(0, past), room);

@@ -1,14 +1,20 @@
 import type { HashTree } from "../../../../worker/messages/frame.ts";
 import styles from "./Hashes.module.css";
 
-/** In the picture's own units: a leaf's column, a box, a level, and the margin for the owners' names. */
+/**
+ * In view box units: a leaf's column width, a box's width, a line's height, a level's height, and the margin for
+ * owner names.
+ */
 const COLUMN = 46;
 const WIDE = 40;
 const LINE = 15;
 const LEVEL = 62;
 const MARGIN = 22;
 
-/** A box for each node with every owner's hash. The path that differs is lit, and what has been compared is filled. */
+/**
+ * Draws a Merkle tree as boxes that hold each owner's hash. The differing path is highlighted, and compared boxes are
+ * filled.
+ */
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;
   const high = owners.length * LINE + 6;

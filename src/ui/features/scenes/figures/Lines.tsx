@@ -6,7 +6,7 @@ import { colors } from "./colors.ts";
 import styles from "./Lines.module.css";
 import { placeWords } from "./words.ts";
 
-/** What lasted how long, a line for each. */
+/** Draws a timeline for each label, with spans that show how long things lasted. */
 export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLines }) {
   const now = useRun((run) => run.time);
   const { ref, letters } = useLetters();
@@ -22,7 +22,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
       letters,
     ),
   );
-  // What has no room in its line is told once, below all of them.
+  // Labels that don't fit on their timeline are listed once, in a legend below.
   const untold = new Map(
     lines.flatMap(({ spans }, i) =>
       spans.flatMap((span, k) =>
@@ -80,7 +80,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
   );
 }
 
-/** How many letters a whole line has room for. */
+/** Measures how many characters fit across a timeline. */
 function useLetters() {
   const ref = useRef<HTMLOListElement>(null);
   const [letters, setLetters] = useState(40);
@@ -97,5 +97,5 @@ function useLetters() {
   return { ref, letters };
 }
 
-/** A letter's usual width, in sizes of the font. */
+/** The average width of a character, in ems. */
 const LETTER = 0.54;

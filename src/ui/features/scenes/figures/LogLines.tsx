@@ -2,7 +2,7 @@ import type { Log } from "../../../../worker/messages/frame.ts";
 import { colors } from "./colors.ts";
 import styles from "./LogLines.module.css";
 
-/** The lines of a log, in columns. */
+/** Shows log lines, aligned in columns. */
 export function LogLines({ figure: { lines } }: { readonly figure: Log }) {
   return (
     <ol className={styles.log}>

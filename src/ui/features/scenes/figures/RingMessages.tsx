@@ -6,17 +6,17 @@ import styles from "./HashRing.module.css";
 import { SIZE, spotAt, type Spot } from "./ring-places.ts";
 
 interface RingMessagesProps {
-  /** The nodes between which messages go. */
+  /** The nodes on the ring that messages travel between. */
   readonly points: Ring["points"];
   readonly radius: number;
 }
 
-/** How far from the middle of a node a message begins and ends. */
+/** The distance from a node's center at which a message starts and ends. */
 const EDGE = 52;
-/** A client stands no lower, so that its caption is not cut. */
+/** The lowest position for a client at which its caption isn't cut off. */
 const LOWEST = SIZE - 84;
 
-/** The scene's clients beside the ring, and what is on its way between them and the nodes. */
+/** Draws the scene's clients beside the ring, and the messages in flight between clients and nodes. */
 export function RingMessages({ points, radius }: RingMessagesProps) {
   const run = useStore(useLab().live);
   const places = usePage((page) => page.staged?.places);
@@ -38,7 +38,7 @@ export function RingMessages({ points, radius }: RingMessagesProps) {
         if (!start || !end) return null;
         const gone = waits === "retransmission" ? 0 : (run.time - since) / (arrives - since);
         const share = Math.min(1, progress + (1 - progress) * gone);
-        // From edge to edge: names stay readable.
+        // Travel from edge to edge so that the message doesn't cover the node names.
         const edge = EDGE / Math.hypot(end.x - start.x, end.y - start.y);
         const on = (part: number): Spot => ({
           x: start.x + part * (end.x - start.x),

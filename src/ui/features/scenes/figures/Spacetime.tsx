@@ -5,7 +5,7 @@ import { seconds } from "../../times.ts";
 import { placesOf } from "./places.ts";
 import styles from "./Spacetime.module.css";
 
-/** A space–time diagram as in a textbook, as far as the run has come. */
+/** Draws a textbook-style space-time diagram of the run up to the current time. */
 export function Spacetime({ figure }: { readonly figure: Diagram }) {
   const now = useRun((run) => run.time);
   const box = useRef<HTMLDivElement>(null);

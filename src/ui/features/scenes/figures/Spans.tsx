@@ -2,7 +2,7 @@ import type { Waterfall } from "../../../../worker/messages/frame.ts";
 import { colors } from "./colors.ts";
 import styles from "./Spans.module.css";
 
-/** A trace as a waterfall: a bar for each span, its name indented below its parent's. */
+/** Draws a trace as a waterfall, with a bar for each span and its name indented below its parent's. */
 export function Spans({ figure: { spans, length } }: { readonly figure: Waterfall }) {
   const share = (time: number): string => `${(100 * time) / length}%`;
   return (

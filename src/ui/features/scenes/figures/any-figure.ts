@@ -1,4 +1,4 @@
-/** Figures that every lesson has, made of what the page knows of any run: no protocol has to say anything for them. */
+/** The built-in figures. They are derived from data that every run has, so they need no support from the protocol. */
 import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { Figure, Table, TimeLines } from "../../../../worker/messages/frame.ts";
@@ -9,7 +9,7 @@ import { clocks, events, spacetime } from "./spacetime.ts";
 
 type Maker = (run: Run, manifest: Manifest, staged: Staged) => Figure;
 
-/** By the names that scenes call them by. */
+/** The built-in figures, keyed by the names that scenes use for them. */
 const MAKERS: Readonly<Record<string, Maker>> = {
   contents,
   roles,
@@ -19,7 +19,10 @@ const MAKERS: Readonly<Record<string, Maker>> = {
   clocks,
 };
 
-/** The figure of this name as the run has it now; null while there is nothing to draw, undefined where the name is that of a plot. */
+/**
+ * Returns the named figure for the run's current state. Returns null if there is nothing to draw yet, and undefined
+ * if the name refers to a plot.
+ */
 export function figureOf(
   name: string,
   run: Run,
@@ -30,7 +33,7 @@ export function figureOf(
   return make ? make(run, manifest, staged) : run.figures[name];
 }
 
-/** What each node holds, one below the other: logs by index, stores by key. */
+/** Builds a table of each node's data, with logs aligned by index and stores by key. */
 function contents(run: Run, manifest: Manifest, staged: Staged): Table {
   const cast = castOf(manifest, staged).flatMap(({ id, kind }) => {
     const node = run.nodes.get(id);
@@ -38,7 +41,7 @@ function contents(run: Run, manifest: Manifest, staged: Staged): Table {
   });
   const holds = ({ view }: (typeof cast)[number]): boolean =>
     view.cells.some(({ column }) => column !== undefined);
-  // One that has nothing yet stands among its like: that it is empty is the point.
+  // Include an empty node if others of its kind have data, because its emptiness is what the figure should show.
   const kinds = new Set(cast.filter(holds).map(({ kind }) => kind));
   const holding = cast.filter(({ kind }) => kinds.has(kind));
   const found = new Set(
@@ -69,7 +72,7 @@ function contents(run: Run, manifest: Manifest, staged: Staged): Table {
   };
 }
 
-/** Who had which role when. */
+/** Builds a timeline of each node's roles. */
 function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   const nodes = castOf(manifest, staged).filter(({ kind }) => kind !== "client");
   const { from, to } = staged.span;
@@ -97,7 +100,7 @@ function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   };
 }
 
-/** What each client has asked, from the request to the answer. */
+/** Builds a timeline of each client's operations, from request to response. */
 function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
   const clients = castOf(manifest, staged).filter(({ kind }) => kind === "client");
   const { from, to } = staged.span;

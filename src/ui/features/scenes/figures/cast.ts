@@ -1,9 +1,9 @@
-/** What figures of any run are made of. */
+/** Helpers for the built-in figures. */
 import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 
-/** The nodes that have a role in the scene. */
+/** Returns the nodes that appear in the scene. */
 export function castOf<N extends { readonly id: string }>(
   { nodes }: { readonly nodes: readonly N[] },
   { places }: Pick<Staged, "places">,
@@ -12,7 +12,7 @@ export function castOf<N extends { readonly id: string }>(
   return places.flatMap(({ id }) => nodes.find((node) => node.id === id) ?? []);
 }
 
-/** The trace up to the playhead. */
+/** Returns the trace rows up to the playhead. */
 export function past({ rows, event }: Run): readonly TraceRow[] {
   return rows.all.filter(({ id }) => id <= event);
 }

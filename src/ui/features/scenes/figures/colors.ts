@@ -1,6 +1,6 @@
 import type { Color } from "../../../../worker/messages/frame.ts";
 
-/** The colour of a part of a figure, as `--colour`. */
+/** Returns a style that sets `--colour` for a part of a figure, based on its tone or epoch. */
 export function colors({ tone, epoch }: Color): React.CSSProperties {
   const color =
     tone !== undefined && tone !== "plain"

@@ -11,7 +11,7 @@ interface Span {
   readonly to: number;
 }
 
-/** The plot over the scene's time alone, in seconds. What is in steps is so until now. */
+/** Clips a plot to the scene's time range, in seconds. A step series is extended to the current time. */
 export function inSpan(plot: Plot, span: Span, time: number): Plot {
   const [from, to, now] = [span.from, Math.max(span.to, time), time].map((at) => at / SECOND);
   const cut = (series: Series): Series => {
@@ -30,7 +30,7 @@ export function inSpan(plot: Plot, span: Span, time: number): Plot {
   return { ...plot, x: { ...plot.x, from: from!, to: to! }, series: plot.series.map(cut) };
 }
 
-/** What was done in this time: `speed 25%`, `crash n1`. */
+/** Returns a marker for each intervention in the scene so far, such as `speed 25%` or `crash n1`. */
 export function marksIn({ rows, event }: Run, span: Span): readonly Marker[] {
   return rows.all
     .filter((row) => row.type === "intervention" && row.id <= event && row.time >= span.from)

@@ -1,4 +1,4 @@
-/** Where the parts of a space–time diagram stand, in pixels. What has happened keeps its place while the run goes on. */
+/** Computes the layout of a space-time figure, in pixels. Past events keep their positions as the run continues. */
 import type { Spacetime } from "../../../../worker/messages/frame.ts";
 
 interface Point {
@@ -8,7 +8,7 @@ interface Point {
 
 export interface Places {
   readonly height: number;
-  /** Each process's line: its height, where it begins and how far time has come; and the stretches in which it was down. */
+  /** Each process's line: its y-coordinate, where it starts, how far it extends so far, and the ranges when it was down. */
   readonly lines: readonly {
     readonly y: number;
     readonly left: number;
@@ -16,30 +16,33 @@ export interface Places {
     readonly downs: readonly (readonly [from: number, to: number])[];
   }[];
   readonly events: readonly (Point & { readonly above: boolean })[];
-  /** Each message's whole way; it may not have come to its end. */
+  /** Each message's full path, even if the message hasn't arrived yet. */
   readonly messages: readonly { readonly start: Point; readonly end: Point }[];
-  /** The cut as an SVG path: across the line of each process that has recorded, and on to the next one if that has, too. */
+  /**
+   * The snapshot's cut as an SVG path. It crosses the line of each process that has recorded its state, and joins
+   * adjacent ones.
+   */
   readonly cut: string;
 }
 
 /** A character's width, in ems. */
 const CHARACTER = 0.56;
 
-/** `em`: the size of the type, which all distances go by. */
+/** Lays out the figure at time `now`, in simulated µs. All distances are relative to `em`, the font size in pixels. */
 export function placesOf(figure: Spacetime, now: number, width: number, em: number): Places {
   const { processes, events, messages, from, to } = figure;
   const wide = (text = ""): number => text.length * CHARACTER * em;
   const row = (processes.length > 4 ? 3.6 : 5.6) * em;
   const left = Math.max(...processes.map(({ id }) => wide(id))) + em;
   const right = width - 1.6 * em - Math.max(0, ...events.map(({ mark }) => wide(mark) / 2));
-  // One's own turn goes on after the scene's end.
+  // An exercise can run past the end of the scene.
   const end = Math.max(to, now);
   const x = (time: number): number => left + ((time - from) / (end - from)) * (right - left);
   const level = (id: string): number => processes.findIndex((process) => process.id === id);
   const y = (id: string): number => (level(id) + 0.5) * row;
 
   const placed: { x: number; y: number; above: boolean }[] = [];
-  /** How far apart two dots on one line must be, so that what stands at them can be read. */
+  /** Returns the minimum distance between two dots on one line at which their labels don't overlap. */
   const apart = (i: number, j: number): number =>
     placed[i]!.above === placed[j]!.above
       ? (wide(events[i]!.mark) + wide(events[j]!.mark)) / 2 + em / 2
@@ -49,7 +52,7 @@ export function placesOf(figure: Spacetime, now: number, width: number, em: numb
     const peers = messages.flatMap((message) =>
       message.sending === i ? [message.to] : message.receipt === i ? [message.from] : [],
     );
-    // A mark stands where no arrow comes or goes.
+    // Put the label on the side that has no arrow.
     const above = peers.some((id) => level(id) > level(node)) || peers.length === 0;
     placed.push({ x: x(at), y: y(node), above });
     const last = events.findLastIndex((event, j) => j < i && event.node === node);
@@ -57,7 +60,7 @@ export function placesOf(figure: Spacetime, now: number, width: number, em: numb
     neighbors.push([last, i]);
     placed[i]!.x = Math.max(x(at), placed[last]!.x + apart(last, i));
   });
-  // Where there is no more room at the end, those before it move closer.
+  // If events run past the right edge, push them and the earlier ones back.
   placed.forEach((event, i) => {
     event.x = Math.min(event.x, width - wide(events[i]!.mark) / 2);
   });
@@ -69,7 +72,7 @@ export function placesOf(figure: Spacetime, now: number, width: number, em: numb
   );
   const cut = crossings.flatMap((at, i) => {
     if (!at) return [];
-    // Straight from dot to dot: a curve would cross arrows that begin and end on the same side.
+    // Use straight lines, because a curve could cross arrows that start and end on the same side of the cut.
     const reach = crossings[i - 1] ? "" : `M${at.x} ${at.y - em / 2}`;
     return [`${reach}L${at.x} ${at.y}${crossings[i + 1] ? "" : `v${em / 2}`}`];
   });

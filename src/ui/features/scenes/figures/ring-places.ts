@@ -1,6 +1,6 @@
-/** Where things stand on a ring, in a square of 1,000 by 1,000 with the ring's centre in its middle. */
+/** Computes positions on a ring that is centered in a 1,000 by 1,000 view box. */
 
-/** Clockwise from the top, as a share of the circle. */
+/** A position on the ring, as a fraction of the circle clockwise from the top. */
 type Share = number;
 
 export interface Spot {
@@ -11,18 +11,18 @@ export interface Spot {
 export const SIZE = 1_000;
 const MIDDLE = SIZE / 2;
 
-/** @param radius from the centre */
+/** Returns the point at a ring position, `radius` units from the center. */
 export function spotAt(share: Share, radius: number): Spot {
   const angle = 2 * Math.PI * share;
   return { x: MIDDLE + radius * Math.sin(angle), y: MIDDLE - radius * Math.cos(angle) };
 }
 
-/** How far it is clockwise from one place to another. */
+/** Returns the clockwise distance from one position to another. */
 export function clockwise(from: Share, to: Share): Share {
   return (((to - from) % 1) + 1) % 1;
 }
 
-/** An arc clockwise from one place to another, as the path of an SVG. Equal places: the whole circle. */
+/** Returns the SVG path of a clockwise arc between two positions. Equal positions give the whole circle. */
 export function arcPath(from: Share, to: Share, radius: number): string {
   const turn = clockwise(from, to) || 0.9999;
   const [start, end] = [spotAt(from, radius), spotAt(from + turn, radius)];
@@ -34,8 +34,8 @@ function write({ x, y }: Spot): string {
 }
 
 /**
- * In which row each of these stands so that none hides another: 0 for the first row, 1 for the next.
- * @param apart how far two in one row stand apart at least, as a share of the circle
+ * Assigns each position to a row, starting from 0, so that no item covers another.
+ * @param apart The minimum distance between two items in the same row, as a fraction of the circle.
  */
 export function rowsOf(places: readonly Share[], apart: Share): readonly number[] {
   const rows: number[] = [];

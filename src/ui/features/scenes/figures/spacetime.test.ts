@@ -7,7 +7,7 @@ import { spacetime } from "./spacetime.ts";
 const manifest = { nodes: ["p", "q", "r"].map((id) => ({ id })) };
 const staged = { places: null, light: null, span: { from: 0, to: 400 } };
 
-/** p multicasts at 100; q receives and replies at 200; p's message to r is still on its way. */
+/** p multicasts at 100, and q receives the message and replies at 200. p's message to r is still in flight. */
 const ROWS: readonly Partial<TraceRow>[] = [
   { type: "send", time: 100, node: "p", peer: "q", message: 1, mark: "1" },
   { type: "send", time: 100, node: "p", peer: "r", message: 2, mark: "1" },
@@ -28,7 +28,7 @@ function runOf(rows: readonly Partial<TraceRow>[]) {
 const run = runOf(ROWS);
 const figure = spacetime(run, manifest, staged);
 
-test("the copies of a multicast are one event, a receipt and its reply are two", () => {
+test("a multicast is one event, but a receive and its reply are two", () => {
   expect(figure.events.map(({ node, at, mark }) => `${node} ${at} ${mark}`)).toEqual([
     "p 100 1",
     "q 200 2",
@@ -41,12 +41,12 @@ test("the copies of a multicast are one event, a receipt and its reply are two",
   ]);
 });
 
-test("events of one moment stand side by side", () => {
+test("simultaneous events are drawn side by side", () => {
   const { events } = placesOf(figure, run.time, 800, 20);
   expect(events[2]!.x).toBeGreaterThan(events[1]!.x);
 });
 
-test("markers leave from the recording, and the cut joins the processes that have recorded", () => {
+test("markers leave from the recording event, and the cut joins the processes that have recorded", () => {
   const rows: readonly Partial<TraceRow>[] = [
     { type: "log", time: 100, node: "p", mark: "records 5", cut: true },
     { type: "send", time: 100, node: "p", peer: "q", message: 1, control: true },

@@ -1,4 +1,4 @@
-/** Any run as a space–time diagram, made of its trace: who sent what to whom, and what stands at each event. */
+/** Builds a space-time figure from any run's trace: who sent what to whom, and the label at each event. */
 import type { Light } from "../../../../lessons/catalog/lesson-scenes.ts";
 import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
@@ -9,7 +9,7 @@ import { castOf, past } from "./cast.ts";
 type Event = { -readonly [K in keyof Spacetime["events"][number]]: Spacetime["events"][number][K] };
 type Message = Spacetime["messages"][number];
 
-/** Events with the timestamps that their protocol gives them. */
+/** Builds a space-time figure whose events are labeled with the protocol's own timestamps. */
 export function spacetime(
   run: Run,
   manifest: { readonly nodes: readonly Pick<Manifest["nodes"][number], "id">[] },
@@ -50,7 +50,7 @@ export function spacetime(
   };
 }
 
-/** The same with a letter at each event, so that one can speak of it. */
+/** Builds a space-time figure whose events are labeled with letters, so that the text can refer to them. */
 export function events(run: Run, manifest: Manifest, staged: Staged): Spacetime {
   const figure = spacetime(run, manifest, staged);
   return {
@@ -59,7 +59,10 @@ export function events(run: Run, manifest: Manifest, staged: Staged): Spacetime 
   };
 }
 
-/** The same with what each process's own clock showed. Of what was before a clock was set, nothing is said. */
+/**
+ * Builds a space-time figure labeled with each process's local clock. Events before the clock was last set get no
+ * label.
+ */
 export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime {
   const figure = spacetime(run, manifest, staged);
   return {
@@ -74,12 +77,15 @@ export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime 
   };
 }
 
-/** The event that a row tells of: a new one, or the one before it, where both are of the same moment and carry the same mark. */
+/**
+ * Returns the index of a row's event. It reuses the node's previous event if the time and label match, or adds a new
+ * one.
+ */
 function eventOf(events: Event[], { node, time: at, type, mark, cut, control }: TraceRow): number {
   const last = events.findLastIndex((event) => event.node === node);
   const event = events[last];
   const told = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
-  // Markers leave from the event at which the state is recorded.
+  // Snapshot markers leave from the event at which the state is recorded.
   const joins = type === "log" ? event?.mark === undefined : control && event?.cut;
   if (event?.at === at && (event.mark === mark || joins)) {
     Object.assign(event, told);

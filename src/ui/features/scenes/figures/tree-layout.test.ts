@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { TreeBlock } from "../../../../worker/messages/frame.ts";
 import { layOut, longest } from "./tree-layout.ts";
 
-/** `a`, `b on a`, `x on a open`: heights follow from what they stand on. */
+/** Builds blocks from lines such as `a`, `b on a`, and `x on a open`. Each block's height follows from its parent. */
 function treeOf(...lines: readonly string[]): readonly TreeBlock[] {
   const heights = new Map<string, number>();
   return lines.map((line) => {
@@ -26,16 +26,16 @@ describe("a tree of blocks", () => {
     expect(places(fork)).toEqual(["a 0,0", "b 1,0", "x 1,1", "c 2,0", "y 2,1"]);
   });
 
-  test("keeps a secret branch below, also before there is another", () => {
+  test("puts a secret branch in a lower row, even before it has a rival", () => {
     expect(places(treeOf("a", "x on a open", "y on x open"))).toEqual(["a 0,0", "x 1,1", "y 2,1"]);
   });
 
-  test("uses a row again, but not right behind a branch that has ended there", () => {
+  test("reuses a row, but not directly after a branch that ended in it", () => {
     const forks = treeOf("a", "b on a", "x on a", "c on b", "y on b", "d on c", "z on c");
     expect(places(forks)).toEqual(["a 0,0", "b 1,0", "x 1,1", "c 2,0", "y 2,2", "d 3,0", "z 3,1"]);
   });
 
-  test("shows the last blocks that fit, and says how many stand before", () => {
+  test("shows the last blocks that fit, and counts the earlier ones", () => {
     const { placed, columns, rows, before } = layOut(chainOf(40), 7);
     expect(placed.map(({ block }) => block.id)).toEqual([
       "b34",
@@ -49,7 +49,7 @@ describe("a tree of blocks", () => {
     expect({ columns, rows, before }).toEqual({ columns: 7, rows: 1, before: 33 });
   });
 
-  test("the longest branch is the longest that is not secret; of equals both", () => {
+  test("ignores secret branches when finding the longest, and includes ties", () => {
     const secret = treeOf("a", "b on a", "x on a open", "y on x open");
     expect([...longest(secret)].toSorted()).toEqual(["a", "b"]);
     const equal = treeOf("a", "b on a", "x on a");

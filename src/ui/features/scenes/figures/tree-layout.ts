@@ -1,4 +1,4 @@
-/** Where the blocks of a tree stand: in columns by height, each branch in a row of its own. Pure. */
+/** Lays out a tree of blocks, with a column for each height and a row for each branch. */
 import type { TreeBlock } from "../../../../worker/messages/frame.ts";
 
 export interface Placed {
@@ -11,17 +11,17 @@ export interface TreeLayout {
   readonly placed: readonly Placed[];
   readonly columns: number;
   readonly rows: number;
-  /** So many blocks of the chain stand before the first column. */
+  /** The number of earlier blocks in the chain that are left of the first column. */
   readonly before: number;
 }
 
-/** Lays out the last blocks, as many columns of them as there is room for. */
+/** Lays out the most recent blocks in at most `room` columns. */
 export function layOut(blocks: readonly TreeBlock[], room: number): TreeLayout {
   const heights = blocks.map(({ height }) => height);
   const first = Math.max(Math.min(...heights), Math.max(...heights) - room + 1);
   const rows = rowsOf(blocks);
   const shown = blocks.filter(({ height }) => height >= first);
-  // Rows that are empty in these columns are left out.
+  // Omit rows that are empty in the visible columns.
   const used = [...new Set(shown.map(({ id }) => rows.get(id)!))].toSorted((a, b) => a - b);
   return {
     placed: shown.map((block) => ({
@@ -36,8 +36,8 @@ export function layOut(blocks: readonly TreeBlock[], room: number): TreeLayout {
 }
 
 /**
- * The first block on another stands in its row; each other one begins the next row that is free as far as its branch goes. So does a branch
- * that is kept back, also before there is another.
+ * Assigns a row to each block. A block's first child stays in its row. Every other child starts a branch in the next
+ * row that is free for the branch's whole length. So does a secret branch, even if it has no rival yet.
  */
 function rowsOf(blocks: readonly TreeBlock[]): ReadonlyMap<string, number> {
   const known = new Set(blocks.map(({ id }) => id));
@@ -52,7 +52,7 @@ function rowsOf(blocks: readonly TreeBlock[]): ReadonlyMap<string, number> {
     const branch: TreeBlock[] = [];
     for (let block: TreeBlock | undefined = start; block; block = straightOn(block))
       branch.push(block);
-    // One column more, so that it does not seem to go on from a branch that has ended there.
+    // Require a free column before the branch, so that it doesn't seem to continue one that ended there.
     const columns = [start.height - 1, ...branch.map(({ height }) => height)];
     let row = from;
     while (columns.some((column) => taken.has(`${column} ${row}`))) row++;
@@ -68,7 +68,7 @@ function rowsOf(blocks: readonly TreeBlock[]): ReadonlyMap<string, number> {
   return rows;
 }
 
-/** The blocks of the longest branch that is known to all; of several where they are equally long. */
+/** Returns the IDs of the blocks on the longest public branch, or on all such branches if there is a tie. */
 export function longest(blocks: readonly TreeBlock[]): ReadonlySet<string> {
   const open = blocks.filter(({ state }) => state === undefined);
   const top = Math.max(...open.map(({ height }) => height));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { placeWords } from "./words.ts";
 
-test("words stand inside, beside, or nowhere, but never on others", () => {
+test("labels go inside or beside their spans, or are omitted, but never overlap", () => {
   const spans = [
     { text: "follower", from: 0, to: 0.4 },
     { text: "candidate", from: 0.4, to: 0.42 },
@@ -13,7 +13,7 @@ test("words stand inside, beside, or nowhere, but never on others", () => {
     { text: "answers", from: 0.95, to: 1 },
   ];
   expect(placeWords(apart, 40)).toEqual(["after", "before"]);
-  // Both would want the same gap.
+  // Two labels compete for the same gap.
   expect(placeWords([apart[0]!, { text: "answers", from: 0.75, to: 0.77 }, apart[1]!], 40)).toEqual(
     ["after", "none", "none"],
   );

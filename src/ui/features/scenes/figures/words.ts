@@ -1,6 +1,6 @@
-/** Where the words of a time line's spans have room, so that none lie on others. */
+/** Positions the labels of a timeline's spans so that they don't overlap. */
 
-/** A span of a line, in shares of its width. */
+/** A span on a timeline. `from` and `to` are fractions of the timeline's width. */
 export interface Worded {
   readonly text: string;
   readonly from: number;
@@ -9,13 +9,16 @@ export interface Worded {
 
 export type Place = "inside" | "after" | "before" | "none";
 
-/** The room around a word, in letters. */
+/** The padding around a label, in characters. */
 const AROUND = 1.8;
 
-/** Inside where they fit, else beside the span as far as its neighbours leave room. @param letters how many a whole line has room for */
+/**
+ * Puts each label inside its span if it fits, and otherwise beside the span if its neighbors leave room.
+ * @param letters The number of characters that fit across the timeline.
+ */
 export function placeWords(spans: readonly Worded[], letters: number): readonly Place[] {
   const needs = spans.map(({ text }) => (text.length + AROUND) / letters);
-  // How far each gap between two spans is taken already by the words of the span before it.
+  // The right edge of the previous span, including its label.
   let taken = 0;
   return spans.map(({ from, to, text }, i) => {
     const need = needs[i]!;
