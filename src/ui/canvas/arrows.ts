@@ -3,7 +3,7 @@ import type { Arrow } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
 import type { Layout } from "./layout.ts";
-import { faint, isWayLit } from "./highlight.ts";
+import { dimPalette, isDirectionHighlighted } from "./highlight.ts";
 import type { Scene } from "./scene.ts";
 
 export function drawArrows(
@@ -12,7 +12,7 @@ export function drawArrows(
   layout: Layout,
   { arrows, light }: Pick<Scene, "arrows" | "light">,
 ): void {
-  const isIn = ({ from, to }: Arrow): boolean => isWayLit(light, from, to);
+  const isIn = ({ from, to }: Arrow): boolean => isDirectionHighlighted(light, from, to);
   const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
   // Offset two opposite arrows, or they would look like one arrow with two heads.
   const draw = (arrow: Arrow, colors: Palette): void =>
@@ -23,7 +23,7 @@ export function drawArrows(
       arrow,
       ways.has(`${arrow.to}>${arrow.from}`) ? layout.r * 0.25 : 0,
     );
-  for (const arrow of arrows) if (!isIn(arrow)) draw(arrow, faint(palette));
+  for (const arrow of arrows) if (!isIn(arrow)) draw(arrow, dimPalette(palette));
   for (const arrow of arrows) if (isIn(arrow)) draw(arrow, palette);
 }
 
@@ -35,7 +35,7 @@ function drawArrow(
   { from, to, tone }: Arrow,
   aside: number,
 ): void {
-  const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
+  const [a, b] = [layout.positions.get(from), layout.positions.get(to)];
   if (!a || !b) return;
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
   const [dx, dy] = [Math.cos(angle), Math.sin(angle)];

@@ -1,16 +1,16 @@
 /** Draws the row of cells under a node, such as its log entries or stored values. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
-import { hatch, shortened, type DrawContext } from "./draw-context.ts";
+import { hatch, truncateText, type DrawContext } from "./draw-context.ts";
 import { termColor, type Palette } from "./colors.ts";
 import type { Box } from "./geometry.ts";
-import type { Spot } from "./layout.ts";
+import type { NodePosition } from "./layout.ts";
 
 type Cell = NodeFrame["view"]["cells"][number];
 
 /** The maximum number of cells under a node. If there are more, the last ones are shown. */
-const CELLS = 8;
+const MAX_CELLS = 8;
 /** The minimum radius, in pixels, at which a node has room for cells. */
-export const LEAST_WITH_CELLS = 11;
+export const MIN_RADIUS_FOR_CELLS = 11;
 
 interface PlacedCell extends Box {
   readonly cell: Cell;
@@ -21,18 +21,18 @@ interface PlacedCell extends Box {
 export function placeCells(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   cells: readonly Cell[],
 ): readonly PlacedCell[] {
-  const high = Math.max(13, spot.r * 0.45);
-  const gap = Math.max(1.5, spot.r * 0.05);
+  const high = Math.max(13, position.r * 0.45);
+  const gap = Math.max(1.5, position.r * 0.05);
   const size = Math.max(10, high * 0.64);
   ctx.font = `700 ${size}px ${palette.text}`;
-  const fit = (wordsOf: (cell: Cell) => string, room: number) => {
+  const fit = (getText: (cell: Cell) => string, room: number) => {
     const shown: { readonly cell: Cell; readonly text: string; readonly width: number }[] = [];
     let total = 0;
-    for (const cell of cells.slice(-CELLS).toReversed()) {
-      const text = shortened(ctx, wordsOf(cell), room * 0.62);
+    for (const cell of cells.slice(-MAX_CELLS).toReversed()) {
+      const text = truncateText(ctx, getText(cell), room * 0.62);
       const width = Math.max(high, ctx.measureText(text).width + high * 0.5);
       if (shown.length > 0 && total + width + gap > room) break;
       shown.unshift({ cell, text, width });
@@ -42,15 +42,15 @@ export function placeCells(
   };
   // Include the cells' values only if every cell still fits.
   const whole = cells.some(({ value }) => value !== undefined)
-    ? fit(({ text, value = "" }) => `${text} ${value}`.trim(), spot.r * 4.4)
+    ? fit(({ text, value = "" }) => `${text} ${value}`.trim(), position.r * 4.4)
     : null;
   const { shown, total } =
     whole?.shown.length === cells.length
       ? whole
-      : fit(({ text }) => text, Math.max(spot.r * 3.5, 104));
-  const top = spot.y + spot.ring + Math.max(5, spot.r * 0.17);
+      : fit(({ text }) => text, Math.max(position.r * 3.5, 104));
+  const top = position.y + position.ring + Math.max(5, position.r * 0.17);
   const dots = shown.length < cells.length ? high * 0.7 : 0;
-  let next = spot.x - (total - gap + dots) / 2 + dots;
+  let next = position.x - (total - gap + dots) / 2 + dots;
   return shown.map(({ cell, text, width }) => {
     const x = next;
     next += width + gap;
@@ -62,11 +62,11 @@ export function placeCells(
 export function drawCells(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   cells: readonly Cell[],
   down: boolean,
 ): number {
-  const placed = placeCells(ctx, palette, spot, cells);
+  const placed = placeCells(ctx, palette, position, cells);
   const { font } = ctx;
   const [{ x, y, height } = { x: 0, y: 0, height: 0 }] = placed;
   const write = (text: string, at: number, low = 0): void => {
@@ -77,7 +77,7 @@ export function drawCells(
   };
   if (placed.length < cells.length) {
     ctx.fillStyle = palette.ink3;
-    write("…", x - height * 0.35 - Math.max(1.5, spot.r * 0.05));
+    write("…", x - height * 0.35 - Math.max(1.5, position.r * 0.05));
   }
   const round = Math.max(2, height * 0.16);
   for (const one of placed) {
@@ -86,7 +86,7 @@ export function drawCells(
       one.cell.settled && !down ? termColor(palette, one.cell.epoch).ink : palette.ink;
     write(one.text, one.x + one.width / 2, height * 0.04);
   }
-  return y + height - spot.y - spot.ring;
+  return y + height - position.y - position.ring;
 }
 
 function drawCell(

@@ -80,7 +80,7 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
   const inks = [read("--ink"), surface, "#ffffff", "#0b0e12"];
   const color = (fill: string, strength: number): TermColor => ({
     fill,
-    ink: clearest(fill, inks),
+    ink: bestContrast(fill, inks),
     faint: interpolateRgb(surface, fill)(strength),
     edge: fill,
   });
@@ -121,14 +121,14 @@ export function termColor(palette: Palette, epoch: number | undefined): TermColo
 }
 
 /** Returns the color in `inks` that has the highest WCAG contrast ratio against the background. */
-export function clearest(ground: string, inks: readonly string[]): string {
-  const under = luminance(ground);
+export function bestContrast(background: string, inks: readonly string[]): string {
+  const under = luminance(background);
   let best = inks[0] ?? "#000";
-  let most = 0;
+  let max = 0;
   for (const ink of inks) {
     const over = luminance(ink);
     const ratio = (Math.max(under, over) + 0.05) / (Math.min(under, over) + 0.05);
-    if (ratio > most) [best, most] = [ink, ratio];
+    if (ratio > max) [best, max] = [ink, ratio];
   }
   return best;
 }
@@ -136,8 +136,8 @@ export function clearest(ground: string, inks: readonly string[]): string {
 function luminance(color: string): number {
   const { r, g, b } = rgb(color);
   const part = (value: number): number => {
-    const share = value / 255;
-    return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;
+    const fraction = value / 255;
+    return fraction <= 0.04045 ? fraction / 12.92 : ((fraction + 0.055) / 1.055) ** 2.4;
   };
   return 0.2126 * part(r) + 0.7152 * part(g) + 0.0722 * part(b);
 }

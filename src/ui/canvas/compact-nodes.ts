@@ -2,22 +2,22 @@
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import { circle, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import type { Spot } from "./layout.ts";
+import type { NodePosition } from "./layout.ts";
 import { outline, roleOf, toneOf } from "./nodes.ts";
 
-export function drawMember(
+export function drawCompactNode(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   frame: NodeFrame,
-  accused: boolean,
+  inViolation: boolean,
 ): void {
-  const { x, y, r } = spot;
+  const { x, y, r } = position;
   const tone = toneOf(frame);
   const down = frame.status === "crashed";
-  if (accused) {
+  if (inViolation) {
     ctx.beginPath();
-    circle(ctx, x, y, spot.ring + 3);
+    circle(ctx, x, y, position.ring + 3);
     ctx.fillStyle = palette.broken;
     ctx.fill();
   }
@@ -30,7 +30,7 @@ export function drawMember(
   }
   const hollow = tone === "plain";
   ctx.beginPath();
-  outline(ctx, x, y, hollow ? r * 0.8 : r, frame.view.shape, spot.client);
+  outline(ctx, x, y, hollow ? r * 0.8 : r, frame.view.shape, position.client);
   ctx.fillStyle = hollow ? palette.body.plain : palette.tone[tone];
   ctx.fill();
   ctx.strokeStyle = frame.status === "paused" ? palette.unknown : palette.tone[tone];
@@ -39,7 +39,7 @@ export function drawMember(
 }
 
 /** Returns the hover label for a node of a large cluster, such as `n417, infected`. */
-export function memberName(frame: NodeFrame): string {
+export function compactNodeLabel(frame: NodeFrame): string {
   const role = roleOf(frame);
   return role === "" ? frame.id : `${frame.id}, ${role}`;
 }

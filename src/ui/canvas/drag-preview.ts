@@ -2,37 +2,37 @@
 import type { CutTarget } from "./cut-target.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { TWICE, type DragState, type Intent } from "./grab.ts";
+import { DUPLICATE_RADIUS, type DragState, type DragIntent } from "./grab.ts";
 import { drawMessages, glyphSize, type Mark } from "./messages.ts";
 import type { Point } from "./geometry.ts";
 import { headingOn, pointOn } from "./link-paths.ts";
 
 /** A message being dragged, and what releasing it would do. */
-export interface Grab {
+export interface DragPreview {
   readonly dragState: DragState;
-  readonly intent: Intent;
+  readonly intent: DragIntent;
 }
 
-export function drawGrab(
+export function drawDragPreview(
   ctx: DrawContext,
   palette: Palette,
   r: number,
-  { dragState, intent }: Grab,
+  { dragState, intent }: DragPreview,
 ): void {
   const size = glyphSize(r, 0);
-  const { place, packet } = dragState;
+  const { origin, packet } = dragState;
   const { at, does } = intent;
   const color = does === "drop" ? palette.broken : palette.act;
   ctx.beginPath();
-  ctx.moveTo(place.x, place.y);
+  ctx.moveTo(origin.x, origin.y);
   ctx.lineTo(at.x, at.y);
-  circle(ctx, place.x, place.y, size * 1.5);
+  circle(ctx, origin.x, origin.y, size * 1.5);
   ctx.setLineDash([3, 4]);
   ctx.strokeStyle = color;
   ctx.lineWidth = 1.5;
   ctx.stroke();
   ctx.setLineDash([]);
-  drawTwice(ctx, palette, dragState, does === "duplicate");
+  drawDuplicateTarget(ctx, palette, dragState, does === "duplicate");
   const ghost = (x: number, y: number): Mark => ({
     id: packet.id,
     from: packet.from,
@@ -44,7 +44,7 @@ export function drawGrab(
     y,
     dx: intent.heading.x,
     dy: intent.heading.y,
-    come: 0,
+    traveled: 0,
     waits: null,
   });
   const apart = does === "duplicate" ? size * 0.9 : 0;
@@ -65,9 +65,19 @@ export function drawGrab(
 }
 
 /** Draws the “×2” drop target that duplicates the dragged message. */
-function drawTwice(ctx: DrawContext, palette: Palette, { twice }: DragState, lit: boolean): void {
-  const size = lit ? TWICE * 1.15 : TWICE;
-  const box = { x: twice.x - size, y: twice.y - size, width: size * 2, height: size * 2 };
+function drawDuplicateTarget(
+  ctx: DrawContext,
+  palette: Palette,
+  { duplicateTarget }: DragState,
+  active: boolean,
+): void {
+  const size = active ? DUPLICATE_RADIUS * 1.15 : DUPLICATE_RADIUS;
+  const box = {
+    x: duplicateTarget.x - size,
+    y: duplicateTarget.y - size,
+    width: size * 2,
+    height: size * 2,
+  };
   drawLabel(ctx, palette, box, "×2", {
     font: `700 ${size * 0.82}px ${palette.text}`,
     ink: palette.act,
@@ -77,16 +87,16 @@ function drawTwice(ctx: DrawContext, palette: Palette, { twice }: DragState, lit
 }
 
 /** Returns where along the link the cut preview is drawn, from 0 to 1. */
-function placeOf(way: CutTarget["way"]): number {
+function previewFraction(way: CutTarget["way"]): number {
   return { both: 0.5, there: 0.3, back: 0.7 }[way];
 }
 
-export function aimPoint({ path, way }: CutTarget): Point {
-  return pointOn(path, placeOf(way));
+export function cutPreviewPoint({ path, way }: CutTarget): Point {
+  return pointOn(path, previewFraction(way));
 }
 
 /** Draws the cut preview: a bar across the middle for both directions, or an arrow near the sender for one direction. */
-export function drawAim(
+export function drawCutPreview(
   ctx: DrawContext,
   palette: Palette,
   r: number,
@@ -107,7 +117,7 @@ export function drawAim(
     ctx.lineCap = "butt";
     return;
   }
-  const t = placeOf(way);
+  const t = previewFraction(way);
   const p = pointOn(path, t);
   const along = headingOn(path, t);
   const h = way === "there" ? along : { x: -along.x, y: -along.y };
@@ -135,7 +145,7 @@ export function drawAim(
 }
 
 /** Returns a short label for the cut preview, such as `cut n1→n2`. */
-export function aimText({ path: { pair }, way }: CutTarget, verb: string): string {
+export function cutPreviewText({ path: { pair }, way }: CutTarget, verb: string): string {
   if (way === "both") return `${verb} link`;
   const direction = way === "there" ? `${pair.a}→${pair.b}` : `${pair.b}→${pair.a}`;
   return `${verb} ${direction}`;

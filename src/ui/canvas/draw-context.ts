@@ -42,7 +42,7 @@ export function hatch(ctx: DrawContext, box: Box, gap: number, color: string, wi
 }
 
 /** Truncates text with an ellipsis so that it fits in `width` pixels. */
-export function shortened(ctx: DrawContext, text: string, width: number): string {
+export function truncateText(ctx: DrawContext, text: string, width: number): string {
   if (ctx.measureText(text).width <= width) return text;
   let low = 0;
   let high = text.length;
@@ -60,7 +60,7 @@ export function drawLabel(
   palette: Palette,
   box: Box,
   text: string,
-  look: {
+  style: {
     readonly font: string;
     readonly ink: string;
     readonly edge: string;
@@ -68,14 +68,14 @@ export function drawLabel(
   },
 ): void {
   ctx.beginPath();
-  ctx.roundRect(box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, look.round);
+  ctx.roundRect(box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, style.round);
   ctx.fillStyle = palette.raised;
   ctx.fill();
-  ctx.strokeStyle = look.edge;
+  ctx.strokeStyle = style.edge;
   ctx.lineWidth = 1;
   ctx.stroke();
-  ctx.font = look.font;
-  ctx.fillStyle = look.ink;
+  ctx.font = style.font;
+  ctx.fillStyle = style.ink;
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
   ctx.fillText(text, box.x + box.width / 2, box.y + box.height / 2 + 0.5);

@@ -27,7 +27,7 @@ export function distanceToSegment(p: Point, a: Point, b: Point): number {
 }
 
 /** Returns a positive number if `c` is clockwise from the ray from `a` to `b`, as seen on the screen. */
-function turn(a: Point, b: Point, c: Point): number {
+function orientation(a: Point, b: Point, c: Point): number {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 }
 
@@ -36,15 +36,18 @@ function turn(a: Point, b: Point, c: Point): number {
  * it, so crossing a polyline at a vertex counts once.
  */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {
-  return turn(a, b, c) >= 0 !== turn(a, b, d) >= 0 && turn(c, d, a) >= 0 !== turn(c, d, b) >= 0;
+  return (
+    orientation(a, b, c) >= 0 !== orientation(a, b, d) >= 0 &&
+    orientation(c, d, a) >= 0 !== orientation(c, d, b) >= 0
+  );
 }
 
 /** Returns how many times the segment from `a` to `b` crosses a polyline. */
-export function crossings(a: Point, b: Point, chain: readonly Point[]): number {
+export function crossings(a: Point, b: Point, polyline: readonly Point[]): number {
   let count = 0;
-  for (let i = 1; i < chain.length; i++) {
-    const from = chain[i - 1];
-    const to = chain[i];
+  for (let i = 1; i < polyline.length; i++) {
+    const from = polyline[i - 1];
+    const to = polyline[i];
     if (from && to && segmentsCross(a, b, from, to)) count++;
   }
   return count;
@@ -66,11 +69,11 @@ export function insidePolygon(p: Point, polygon: readonly Point[]): boolean {
   return inside;
 }
 
-export function lengthOf(chain: readonly Point[]): number {
+export function lengthOf(polyline: readonly Point[]): number {
   let length = 0;
-  for (let i = 1; i < chain.length; i++) {
-    const a = chain[i - 1];
-    const b = chain[i];
+  for (let i = 1; i < polyline.length; i++) {
+    const a = polyline[i - 1];
+    const b = polyline[i];
     if (a && b) length += distance(a, b);
   }
   return length;

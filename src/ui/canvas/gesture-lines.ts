@@ -2,7 +2,7 @@
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { CutTarget } from "./cut-target.ts";
 import type { Box, Point } from "./geometry.ts";
-import { isCut, MANY_LINKS, nameOf, type LinkPath, type PairState } from "./link-paths.ts";
+import { isCut, MANY_LINKS, scriptName, type LinkPath, type PairState } from "./link-paths.ts";
 import type { Plan } from "./plan.ts";
 import { crossedBy, splitBy } from "./stroke.ts";
 
@@ -14,14 +14,14 @@ export function cutOrHeal(
 ): string {
   const cut = overTcp ? "stall" : "cut";
   const { pair } = path;
-  if (way === "both") return `${isCut(pair, state) ? "heal" : cut} ${nameOf(pair)}`;
+  if (way === "both") return `${isCut(pair, state) ? "heal" : cut} ${scriptName(pair)}`;
   const there = way === "there";
   const dead = (there ? state?.cutThere : state?.cutBack) ?? false;
   return `${dead ? "heal" : cut} ${there ? `${pair.a}>${pair.b}` : `${pair.b}>${pair.a}`}`;
 }
 
 /** Returns the links that a cut stroke crosses, except those already cut. With many links, only visible ones count. */
-export function underKnife(stroke: readonly Point[], plan: Plan): LinkPath[] {
+export function linksToCut(stroke: readonly Point[], plan: Plan): LinkPath[] {
   const { listed } = plan.paths;
   const all = listed.length === 0 || listed.length > MANY_LINKS ? plan.shown : listed;
   return crossedBy(stroke, all).filter(({ pair }) => !isCut(pair, plan.states.get(pair.key)));
@@ -31,14 +31,14 @@ export function underKnife(stroke: readonly Point[], plan: Plan): LinkPath[] {
  * Returns the script line for the partition that a stroke draws, or null if every node is on the same side. With
  * `within`, the stroke subdivides the groups of the current partition instead of replacing them.
  */
-export function partitionBy(
+export function partitionLine(
   stroke: readonly Point[],
   plan: Plan,
   box: Box,
   within: NetworkFrame["partition"],
   overTcp = false,
 ): string | null {
-  const split = splitBy(stroke, [...plan.layout.spots.values()], box);
+  const split = splitBy(stroke, [...plan.layout.positions.values()], box);
   if (!split) return null;
   const [one] = split;
   const groups = within

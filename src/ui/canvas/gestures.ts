@@ -9,7 +9,7 @@ export interface GestureHost {
   /** Whether one finger scrolls the surrounding page instead of drawing. */
   scrolls(): boolean;
   /** Converts an event's position to unzoomed canvas coordinates. */
-  place(event: MouseEvent): Point;
+  toCanvasPoint(event: MouseEvent): Point;
   /** What a click at this point would act on. */
   under(at: Point, touch: boolean): Target | null;
   hover(target: Target | null, at: Point | null): void;
@@ -22,7 +22,7 @@ export interface GestureHost {
   /** A drag ended that neither drew a line nor moved a message. */
   missed(): void;
   /** Called on a press. Returns whether there is a message here that a drag would move. */
-  dragState(at: Point, touch: boolean): boolean;
+  startDrag(at: Point, touch: boolean): boolean;
   /** The message is being dragged. `copy` is true while the duplicate key is down. */
   drag(at: Point, copy: boolean): void;
   /** The message is released at this point, or put back if it's null. */
@@ -44,7 +44,7 @@ interface Press {
   readonly at: Point;
   readonly client: Point;
   /** Whether it began on a message. */
-  readonly gripped: boolean;
+  readonly onMessage: boolean;
   /** The line so far, if a drag from here draws one. */
   readonly line: Point[] | null;
   /** How far the pointer has been from where it began, in client pixels. */
@@ -66,7 +66,7 @@ const isDrag = ({ reach, touch }: Press): boolean =>
   reach > DRAG_THRESHOLD[touch ? "touch" : "mouse"];
 
 /** Listens for gestures on the canvas's root element until `destroy` is called. */
-export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
+export function listen(surface: HTMLElement, host: GestureHost): Gestures {
   let press: Press | null = null;
   let last: Point = { x: 0, y: 0 };
   let longPress: ReturnType<typeof setTimeout> | undefined;
@@ -78,9 +78,9 @@ export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
     const ended = press;
     press = null;
     clearTimeout(longPress);
-    if (ended?.line) hand.stroke(null);
-    if (ended?.gripped) hand.release(at, copy);
-    surface.style.cursor = cursor(hand.tool(), null);
+    if (ended?.line) host.stroke(null);
+    if (ended?.onMessage) host.release(at, copy);
+    surface.style.cursor = cursor(host.tool(), null);
   };
 
   const down = (event: PointerEvent): void => {
@@ -89,56 +89,58 @@ export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
     // Ctrl-click is a right click on a Mac.
     if (event.button !== 0 || (event.ctrlKey && /Mac/.test(navigator.userAgent))) return;
     const touch = event.pointerType !== "mouse";
-    const [at, client] = [hand.place(event), clientPoint(event)];
-    const gripped = hand.dragState(at, touch);
-    const line = !gripped && hand.draws(at) ? [at] : null;
-    press = { id: event.pointerId, touch, at, client, gripped, line, reach: 0 };
-    if (gripped || line) surface.setPointerCapture(event.pointerId);
-    if (touch) longPress = setTimeout(() => hand.menu(at, true, client) && finish(), LONG_PRESS);
+    const [at, client] = [host.toCanvasPoint(event), clientPoint(event)];
+    const onMessage = host.startDrag(at, touch);
+    const line = !onMessage && host.draws(at) ? [at] : null;
+    press = { id: event.pointerId, touch, at, client, onMessage, line, reach: 0 };
+    if (onMessage || line) surface.setPointerCapture(event.pointerId);
+    if (touch) longPress = setTimeout(() => host.menu(at, true, client) && finish(), LONG_PRESS);
   };
 
   const move = (event: PointerEvent): void => {
     if (press?.id === event.pointerId) return follow(press, event);
     if (event.pointerType !== "mouse" || event.buttons !== 0) return;
-    const at = hand.place(event);
-    const target = hand.tool() === "partition" ? null : hand.under(at, false);
-    hand.hover(target, at);
-    surface.style.cursor = cursor(hand.tool(), target);
+    const at = host.toCanvasPoint(event);
+    const target = host.tool() === "partition" ? null : host.under(at, false);
+    host.hover(target, at);
+    surface.style.cursor = cursor(host.tool(), target);
   };
 
   const follow = (current: Press, event: PointerEvent): void => {
-    const { line, gripped } = current;
+    const { line, onMessage } = current;
     current.reach = Math.max(current.reach, distance(clientPoint(event), current.client));
     if (line) {
       // Older Safari doesn't coalesce events.
       const events = event.getCoalescedEvents?.() ?? [];
-      for (const point of (events.length > 0 ? events : [event]).map((one) => hand.place(one)))
+      for (const point of (events.length > 0 ? events : [event]).map((one) =>
+        host.toCanvasPoint(one),
+      ))
         if (distance(point, line.at(-1)!) >= 2) line.push(point);
     }
     if (!isDrag(current)) return;
     clearTimeout(longPress);
-    if (line && current.reach >= MIN_STROKE) hand.stroke(line);
-    if (!gripped) return;
+    if (line && current.reach >= MIN_STROKE) host.stroke(line);
+    if (!onMessage) return;
     surface.style.cursor = "grabbing";
-    last = hand.place(event);
-    hand.drag(last, copies(event));
+    last = host.toCanvasPoint(event);
+    host.drag(last, copies(event));
   };
 
   const up = (event: PointerEvent): void => {
     if (press?.id !== event.pointerId) return;
-    const { at, touch, line, gripped, reach } = press;
-    const dragged = gripped && isDrag(press);
-    finish(dragged ? hand.place(event) : null, copies(event));
+    const { at, touch, line, onMessage, reach } = press;
+    const dragged = onMessage && isDrag(press);
+    finish(dragged ? host.toCanvasPoint(event) : null, copies(event));
     if (dragged) return;
-    if (reach < MIN_STROKE) hand.click(at, touch, event.shiftKey);
-    else if (line) hand.drawn(line, event.shiftKey);
-    else hand.missed();
+    if (reach < MIN_STROKE) host.click(at, touch, event.shiftKey);
+    else if (line) host.drawn(line, event.shiftKey);
+    else host.missed();
   };
 
   const key = (event: KeyboardEvent): void => {
     if (!press) return;
-    if (press.gripped && isDrag(press) && COPY_KEYS.has(event.key))
-      hand.drag(last, event.type === "keydown");
+    if (press.onMessage && isDrag(press) && COPY_KEYS.has(event.key))
+      host.drag(last, event.type === "keydown");
     if (event.key !== "Escape") return;
     event.stopPropagation();
     finish();
@@ -148,18 +150,18 @@ export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
   surface.addEventListener("pointermove", move, { signal });
   surface.addEventListener("pointerup", up, { signal });
   surface.addEventListener("pointercancel", () => finish(), { signal });
-  surface.addEventListener("pointerleave", () => hand.hover(null, null), { signal });
+  surface.addEventListener("pointerleave", () => host.hover(null, null), { signal });
   // A press that isn't captured can end outside the canvas.
   window.addEventListener("pointerup", () => press && finish(), { signal });
   // A finger on a message must not scroll the page.
-  surface.addEventListener("touchstart", (event) => press?.gripped && event.preventDefault(), {
+  surface.addEventListener("touchstart", (event) => press?.onMessage && event.preventDefault(), {
     signal,
     passive: false,
   });
   // Chromium would treat a quick stroke as a fling, and then swallow the next tap to stop it.
   surface.addEventListener(
     "touchmove",
-    (event) => press && !hand.scrolls() && event.cancelable && event.preventDefault(),
+    (event) => press && !host.scrolls() && event.cancelable && event.preventDefault(),
     { signal, passive: false },
   );
   surface.addEventListener(
@@ -167,7 +169,7 @@ export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
     (event) => {
       // Long presses use the timer above, and the Menu key is handled by the focused button.
       const byMouse = event.button === 2 || event.ctrlKey;
-      if (!byMouse || hand.menu(hand.place(event), false, clientPoint(event)))
+      if (!byMouse || host.menu(host.toCanvasPoint(event), false, clientPoint(event)))
         event.preventDefault();
     },
     { signal },
@@ -176,8 +178,8 @@ export function listen(surface: HTMLElement, hand: GestureHost): Gestures {
   window.addEventListener("keyup", key, { signal, capture: true });
 
   const adapt = (): void => {
-    surface.style.touchAction = hand.scrolls() ? "pan-x pan-y" : "none";
-    surface.style.cursor = cursor(hand.tool(), null);
+    surface.style.touchAction = host.scrolls() ? "pan-x pan-y" : "none";
+    surface.style.cursor = cursor(host.tool(), null);
   };
   adapt();
   return {

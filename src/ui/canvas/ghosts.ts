@@ -1,12 +1,12 @@
 /** Animates dropped messages as they fade out. */
-import { isWayLit } from "./highlight.ts";
+import { isDirectionHighlighted } from "./highlight.ts";
 import type { Plan } from "./plan.ts";
 import { pathBetween } from "./plan.ts";
 import { fadeStep, onLane, type Ghost } from "./messages.ts";
 import type { DroppedMessage, Scene } from "./scene.ts";
 
 /** How long a dropped message takes to fade out, in wall ms. */
-const DYING = 900;
+const FADE_DURATION = 900;
 /** While the run is paused, messages dropped within this many simulated µs stay visible. */
 const RECENT = 150_000;
 
@@ -27,19 +27,19 @@ export class DropAnimations {
     for (const [dropped, seen] of this.seen) {
       const age = scene.time - dropped.time;
       const stays = !scene.playing && age >= 0 && (dropped.reason === null || age <= RECENT);
-      const faded = stays ? 0 : (now - seen) / DYING;
+      const faded = stays ? 0 : (now - seen) / FADE_DURATION;
       // After a rewind, a negative age means that the drop hasn't happened yet.
       if (faded >= 1 || age < 0) continue;
       const { from, to } = dropped.packet;
-      if (dropped.reason === null && !isWayLit(scene.light, from, to)) continue;
-      const ghost = ghostOf(dropped, plan, scene.reducedMotion ? 0 : Math.max(0, faded), !stays);
+      if (dropped.reason === null && !isDirectionHighlighted(scene.light, from, to)) continue;
+      const ghost = toGhost(dropped, plan, scene.reducedMotion ? 0 : Math.max(0, faded), !stays);
       if (ghost) ghosts.push(ghost);
     }
     return ghosts;
   }
 }
 
-function ghostOf(
+function toGhost(
   dropped: DroppedMessage,
   plan: Plan,
   faded: number,
@@ -50,7 +50,7 @@ function ghostOf(
   if (!path) return null;
   // Stay away from the ends of the link, where a node would hide the message.
   const at = Math.min(0.97, Math.max(0.03, dropped.at));
-  const place = onLane(path, packet.from, at, plan.layout.r * 0.1);
+  const point = onLane(path, packet.from, at, plan.layout.r * 0.1);
   return {
     faded,
     fading,
@@ -62,17 +62,17 @@ function ghostOf(
       glyph: packet.view.glyph,
       tone: packet.view.tone,
       label: packet.view.label,
-      x: place.at.x,
-      y: place.at.y,
-      dx: place.heading.x,
-      dy: place.heading.y,
-      come: at * path.length,
+      x: point.at.x,
+      y: point.at.y,
+      dx: point.heading.x,
+      dy: point.heading.y,
+      traveled: at * path.length,
       waits: null,
     },
   };
 }
 
 /** Returns a string that changes only when the ghosts need to be redrawn. They fade in a few discrete steps. */
-export function fingerprintOf(ghosts: readonly Ghost[]): string {
+export function ghostFingerprint(ghosts: readonly Ghost[]): string {
   return ghosts.map((ghost) => `${ghost.mark.id}:${fadeStep(ghost)}`).join(" ");
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { dragStateOf, intentOf, type Intent } from "./grab.ts";
+import { createDragState, dragIntentAt, type DragIntent } from "./grab.ts";
 import { layOut } from "./layout.ts";
 import { pathsOf, pairsOf, pointOn } from "./link-paths.ts";
 
@@ -47,15 +47,15 @@ function dragged(
     readonly order?: "any" | "fifo";
     readonly copy?: boolean;
   } = {},
-): Intent {
+): DragIntent {
   const taken = packet(more.packet);
   const from = pointOn(path, 0.5);
   const at = pointOn(path, to);
-  const dragState = dragStateOf(taken, path, from, 50_000, layout);
+  const dragState = createDragState(taken, path, from, 50_000, layout);
   const network = {
     conditions: [{ from: "n1", to: "n2", ...usual, order: more.order ?? "any", usual: null }],
   } as unknown as NetworkFrame;
-  return intentOf(dragState, { x: at.x, y: at.y + off }, more.copy ?? false, {
+  return dragIntentAt(dragState, { x: at.x, y: at.y + off }, more.copy ?? false, {
     time: 50_000,
     layout,
     packets: [taken, ...(more.others ?? [])],
@@ -78,8 +78,8 @@ describe("a dragged message", () => {
   });
 
   it("is duplicated on the ×2 target beside its link", () => {
-    const dragState = dragStateOf(packet(), path, pointOn(path, 0.5), 50_000, layout);
-    expect(dragged(0.5, dragState.twice.y - pointOn(path, 0.5).y)).toMatchObject({
+    const dragState = createDragState(packet(), path, pointOn(path, 0.5), 50_000, layout);
+    expect(dragged(0.5, dragState.duplicateTarget.y - pointOn(path, 0.5).y)).toMatchObject({
       does: "duplicate",
     });
   });
@@ -94,14 +94,14 @@ describe("a dragged message", () => {
   it("can't overtake on a FIFO link", () => {
     const ahead = packet({ id: 16, arrives: 100_000 });
     expect(dragged(0.8, 0, { others: [ahead], order: "fifo" }).label).toBe(
-      "no sooner: this link keeps order",
+      "can’t overtake on a FIFO link",
     );
   });
 
   it("goes back in flight if it was waiting", () => {
     const waits = { waits: "hand", since: 40_000, progress: 1 } as const;
-    const dragState = dragStateOf(packet(waits), path, pointOn(path, 0.98), 50_000, layout);
-    const intent = intentOf(dragState, pointOn(path, 0.38), false, {
+    const dragState = createDragState(packet(waits), path, pointOn(path, 0.98), 50_000, layout);
+    const intent = dragIntentAt(dragState, pointOn(path, 0.38), false, {
       time: 50_000,
       layout,
       packets: [],

@@ -9,17 +9,17 @@ import { nearestOn, type LinkPath } from "./link-paths.ts";
 export interface DragState {
   readonly packet: PacketFrame;
   readonly path: LinkPath;
-  /** How far along its link the message was when the drag began, from 0 to 1. `place` is the same point in pixels. */
+  /** How far along its link the message was when the drag began, from 0 to 1. `origin` is the same point in pixels. */
   readonly progress: number;
-  readonly place: Point;
+  readonly origin: Point;
   /** The pointer's position when the drag began. */
   readonly from: Point;
   /** The center of the drop target that duplicates the message. */
-  readonly twice: Point;
+  readonly duplicateTarget: Point;
 }
 
 /** What would happen if the user released the message now. */
-export interface Intent {
+export interface DragIntent {
   readonly does: "nothing" | "move" | "deliver" | "drop" | "duplicate";
   /** The script line, or null if nothing would change. */
   readonly action: string | null;
@@ -30,14 +30,14 @@ export interface Intent {
 }
 
 /** A message released farther than this from its link, in pixels, is dropped. */
-const OFF = 40;
+const DROP_DISTANCE = 40;
 /** The radius of the drop target that duplicates a message, in pixels. */
-export const TWICE = 17;
-const NEAR_TWICE = 24;
+export const DUPLICATE_RADIUS = 17;
+const DUPLICATE_REACH = 24;
 /** A move shorter than this fraction of the link is ignored. */
-const STILL = 0.008;
+const MIN_MOVE = 0.008;
 
-export function dragStateOf(
+export function createDragState(
   packet: PacketFrame,
   path: LinkPath,
   from: Point,
@@ -45,15 +45,22 @@ export function dragStateOf(
   layout: Layout,
 ): DragState {
   const progress = progressAt(packet, time, null);
-  const { at: place } = onLane(path, packet.from, progress, lane(layout));
-  return { packet, path, progress, place, from, twice: twicePlace(place, path, layout) };
+  const { at: point } = onLane(path, packet.from, progress, lane(layout));
+  return {
+    packet,
+    path,
+    progress,
+    origin: point,
+    from,
+    duplicateTarget: placeDuplicateTarget(point, path, layout),
+  };
 }
 
 /**
  * Returns what releasing the dragged message at this point would do.
  * @param copy Whether the duplicate key is down.
  */
-export function intentOf(
+export function dragIntentAt(
   dragState: DragState,
   at: Point,
   copy: boolean,
@@ -63,7 +70,7 @@ export function intentOf(
     readonly packets: Iterable<PacketFrame>;
     readonly network: NetworkFrame;
   },
-): Intent {
+): DragIntent {
   const { packet, path } = dragState;
   const { id } = packet;
   const { layout } = around;
@@ -72,38 +79,44 @@ export function intentOf(
   const there = path.pair.a === packet.from;
   const traveled = there ? near.t - taken.t : taken.t - near.t;
   const over = (node: string): boolean => {
-    const spot = layout.spots.get(node);
-    return spot !== undefined && distance(at, spot) <= spot.ring;
+    const position = layout.positions.get(node);
+    return position !== undefined && distance(at, position) <= position.ring;
   };
   const home = over(packet.from);
   const arrived = over(packet.to);
   const to = home ? 0 : arrived ? 1 : clamp(dragState.progress + traveled);
-  const { at: place, heading } = onLane(path, packet.from, to, lane(layout));
+  const { at: point, heading } = onLane(path, packet.from, to, lane(layout));
 
-  if (copy || distance(at, dragState.twice) <= NEAR_TWICE)
+  if (copy || distance(at, dragState.duplicateTarget) <= DUPLICATE_REACH)
     return { does: "duplicate", action: `duplicate m${id}`, label: "duplicate", at, heading };
-  if (!home && !arrived && near.away > OFF)
+  if (!home && !arrived && near.away > DROP_DISTANCE)
     return { does: "drop", action: `drop m${id}`, label: "drop", at, heading };
   if (to >= 0.98) {
     const label =
       packet.waits === "hand"
         ? "deliver"
-        : ["deliver", said(around.time - packet.arrives)].join(", ");
-    return { does: "deliver", action: `deliver m${id}`, label, at: place, heading };
+        : ["deliver", formatShift(around.time - packet.arrives)].join(", ");
+    return { does: "deliver", action: `deliver m${id}`, label, at: point, heading };
   }
   // Scripts use whole percentages, which is more precise than a user can drag.
-  const share = Math.round(to * 100) / 100;
-  if (Math.abs(share - dragState.progress) < STILL)
-    return { does: "nothing", action: null, label: packet.view.label, at: place, heading };
-  const action = `move m${id} ${Math.round(share * 100)}%`;
-  return { does: "move", action, label: moved(dragState, share, around), at: place, heading };
+  const fraction = Math.round(to * 100) / 100;
+  if (Math.abs(fraction - dragState.progress) < MIN_MOVE)
+    return { does: "nothing", action: null, label: packet.view.label, at: point, heading };
+  const action = `move m${id} ${Math.round(fraction * 100)}%`;
+  return {
+    does: "move",
+    action,
+    label: describeMove(dragState, fraction, around),
+    at: point,
+    heading,
+  };
 }
 
 /** Describes how moving a message to a fraction of its link changes its arrival time and its order among other messages. */
-function moved(
+function describeMove(
   { packet, progress }: DragState,
-  share: number,
-  { time, packets, network }: Parameters<typeof intentOf>[3],
+  fraction: number,
+  { time, packets, network }: Parameters<typeof dragIntentAt>[3],
 ): string {
   const { from, to } = packet;
   const left = 1 - packet.progress;
@@ -111,7 +124,7 @@ function moved(
     packet.waits === null && left > 0
       ? (packet.arrives - packet.since) / left
       : packet.arrives - packet.sent;
-  let arrives = time + (1 - share) * whole;
+  let arrives = time + (1 - fraction) * whole;
   const others = [...packets].filter(
     (other) => other !== packet && other.from === from && other.to === to && other.waits === null,
   );
@@ -120,7 +133,7 @@ function moved(
     const ahead = others.filter((other) => other.id < packet.id);
     arrives = Math.max(arrives, ...ahead.map((other) => other.arrives));
   }
-  if (packet.waits !== null) return `arrives in ${duration(arrives - time)}`;
+  if (packet.waits !== null) return `arrives in ${formatDuration(arrives - time)}`;
   const overtaken = others
     .filter((other) => other.arrives < packet.arrives && other.arrives > arrives)
     .sort((a, b) => a.arrives - b.arrives)[0];
@@ -136,17 +149,17 @@ function moved(
           ? [`after m${overtaking.id}`]
           : [];
   const by = arrives - packet.arrives;
-  if (share > progress && by >= 0) return "no sooner: this link keeps order";
-  return [said(by), ...passes].join(", ");
+  if (fraction > progress && by >= 0) return "can’t overtake on a FIFO link";
+  return [formatShift(by), ...passes].join(", ");
 }
 
 /** Formats a change in arrival time, given in simulated µs: `22 ms sooner`, `1.2 s later`. */
-function said(by: number): string {
-  const much = duration(Math.abs(by));
+function formatShift(by: number): string {
+  const much = formatDuration(Math.abs(by));
   return by < 0 ? `${much} sooner` : `${much} later`;
 }
 
-function duration(micros: number): string {
+function formatDuration(micros: number): string {
   return micros >= 1_000_000
     ? `${(micros / 1_000_000).toFixed(1)} s`
     : `${Math.round(micros / 1_000)} ms`;
@@ -156,24 +169,26 @@ function lane(layout: Layout): number {
   return Math.max(2, layout.r * 0.1);
 }
 
-function clamp(share: number): number {
-  return Math.max(0, Math.min(1, share));
+function clamp(fraction: number): number {
+  return Math.max(0, Math.min(1, fraction));
 }
 
 /** Positions the duplicate target beside the link, on the side that is farther from nodes and the canvas's edges. */
-function twicePlace(place: Point, path: LinkPath, layout: Layout): Point {
-  const { heading } = onLane(path, path.pair.a, nearestOn(path, place).t, 0);
-  const away = OFF + TWICE + 12;
+function placeDuplicateTarget(point: Point, path: LinkPath, layout: Layout): Point {
+  const { heading } = onLane(path, path.pair.a, nearestOn(path, point).t, 0);
+  const away = DROP_DISTANCE + DUPLICATE_RADIUS + 12;
   const choices = [1, -1].map((side) => ({
-    x: place.x - heading.y * away * side,
-    y: place.y + heading.x * away * side,
+    x: point.x - heading.y * away * side,
+    y: point.y + heading.x * away * side,
   }));
   const room = (p: Point): number => {
-    const edge = Math.min(p.x, p.y, layout.width - p.x, layout.height - p.y) - TWICE;
-    const nodes = [...layout.spots.values()].map((spot) => distance(p, spot) - spot.ring - TWICE);
+    const edge = Math.min(p.x, p.y, layout.width - p.x, layout.height - p.y) - DUPLICATE_RADIUS;
+    const nodes = [...layout.positions.values()].map(
+      (position) => distance(p, position) - position.ring - DUPLICATE_RADIUS,
+    );
     return Math.min(edge, ...nodes);
   };
   const [one, other] = choices;
-  if (!one || !other) return place;
+  if (!one || !other) return point;
   return room(one) >= room(other) ? one : other;
 }

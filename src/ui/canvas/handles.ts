@@ -7,7 +7,7 @@ import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
 import { sameTarget } from "./hits.ts";
-import { around } from "./layout.ts";
+import { nodesNear } from "./layout.ts";
 import type { Mark } from "./messages.ts";
 import { roleOf } from "./nodes.ts";
 import {
@@ -41,21 +41,25 @@ export interface Handle {
 const MANY_PAIRS = 60;
 const MANY_MESSAGES = 40;
 /** The minimum size of a touch target in WCAG 2.2, in pixels. */
-const LEAST = 24;
+const MIN_TARGET_SIZE = 24;
 
 /** Returns all the handles for a scene, with the nodes first. */
 export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Handle[] {
   const handles: Handle[] = [];
-  for (const frame of plan.layout.crowd ? neighbors(scene, plan) : scene.nodes.values()) {
-    const spot = plan.layout.spots.get(frame.id);
-    if (!spot) continue;
-    const size = Math.max(LEAST, spot.ring * 2);
+  for (const frame of plan.layout.largeCluster ? neighbors(scene, plan) : scene.nodes.values()) {
+    const position = plan.layout.positions.get(frame.id);
+    if (!position) continue;
+    const size = Math.max(MIN_TARGET_SIZE, position.ring * 2);
     const target: Target = { type: "node", id: frame.id };
     handles.push({
       target,
-      name: [nodeName(frame), ...holdings(frame), ...sideOf(frame.id, scene.network)].join(", "),
+      name: [
+        nodeName(frame),
+        ...describeContents(frame),
+        ...describeGroup(frame.id, scene.network),
+      ].join(", "),
       mark: frame.id,
-      at: spot,
+      at: position,
       width: size,
       height: size,
       angle: 0,
@@ -72,15 +76,15 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
   for (const path of links.slice(0, Math.max(listed.length, MANY_PAIRS))) {
     const { pair } = path;
     if (!few && pair.a !== focus && pair.b !== focus && path !== chosen) continue;
-    const place = clearOf(path, scene.playing ? [] : marks);
-    const heading = headingOn(path, place);
+    const fraction = uncoveredPosition(path, scene.playing ? [] : marks);
+    const heading = headingOn(path, fraction);
     handles.push({
       target: { type: "link", from: pair.a, to: pair.b },
       name: linkName(path, plan.states.get(pair.key)),
       mark: pair.key,
-      at: pointOn(path, place),
-      width: Math.max(LEAST, Math.min(path.length * 0.3, 48)),
-      height: LEAST,
+      at: pointOn(path, fraction),
+      width: Math.max(MIN_TARGET_SIZE, Math.min(path.length * 0.3, 48)),
+      height: MIN_TARGET_SIZE,
       angle: Math.atan2(heading.y, heading.x),
       pressed: path === chosen,
     });
@@ -93,8 +97,8 @@ export function handlesOf(scene: Scene, plan: Plan, marks: readonly Mark[]): Han
       name: messageName(mark),
       mark: String(mark.id),
       at: mark,
-      width: LEAST,
-      height: LEAST,
+      width: MIN_TARGET_SIZE,
+      height: MIN_TARGET_SIZE,
       angle: 0,
       pressed: sameTarget(scene.selected, target),
     });
@@ -111,18 +115,18 @@ const NEAR = 70;
  */
 function neighbors(scene: Scene, { layout }: Plan): NodeFrame[] {
   const at = [scene.pointed, scene.selected].find((target) => target?.type === "node");
-  const [first] = layout.spots.keys();
-  const center = layout.spots.get(at?.type === "node" ? at.id : (first ?? ""));
+  const [first] = layout.positions.keys();
+  const center = layout.positions.get(at?.type === "node" ? at.id : (first ?? ""));
   if (!center) return [];
-  const ids = new Set(around(layout, center, NEAR).map(({ id }) => id));
+  const ids = new Set(nodesNear(layout, center, NEAR).map(({ id }) => id));
   return [...scene.nodes.values()].filter(({ id }) => ids.has(id));
 }
 
 /** Returns a position on a link, from 0 to 1, that is close to its anchor and isn't covered by a message's handle. */
-function clearOf(path: LinkPath, marks: readonly Mark[]): number {
-  const near = marks.filter((mark) => distanceToPath(mark, path) < LEAST);
+function uncoveredPosition(path: LinkPath, marks: readonly Mark[]): number {
+  const near = marks.filter((mark) => distanceToPath(mark, path) < MIN_TARGET_SIZE);
   const free = (t: number): boolean =>
-    near.every((mark) => distance(mark, pointOn(path, t)) > LEAST * 1.35);
+    near.every((mark) => distance(mark, pointOn(path, t)) > MIN_TARGET_SIZE * 1.35);
   return (
     [0, 0.1, -0.1, 0.18, -0.18, 0.26, -0.26, 0.34, -0.34]
       .map((by) => path.anchor + by)
@@ -152,22 +156,24 @@ export function nodeName(frame: NodeFrame): string {
 }
 
 /** The maximum number of cells or nodes that an accessible name lists. */
-const NAMED = 4;
+const MAX_LISTED = 4;
 
 /** Describes a node's cells (`holds x Oslo`) and its caption for screen readers. */
-function holdings({ view: { cells, caption } }: NodeFrame): readonly string[] {
-  const last = cells.slice(-NAMED).map(({ text, value = "" }) => `${text} ${value}`.trim());
-  const holds = `holds ${cells.length > NAMED ? "at the end " : ""}${last.join("; ")}`;
+function describeContents({ view: { cells, caption } }: NodeFrame): readonly string[] {
+  const last = cells.slice(-MAX_LISTED).map(({ text, value = "" }) => `${text} ${value}`.trim());
+  const holds = `holds ${cells.length > MAX_LISTED ? "entries ending with " : ""}${last.join("; ")}`;
   return [...(cells.length > 0 ? [holds] : []), ...(caption ? [caption] : [])];
 }
 
 /** Describes a node's partition group, such as `on side 1 of the partition with n2 c1`. */
-function sideOf(id: string, { partition }: Scene["network"]): readonly string[] {
+function describeGroup(id: string, { partition }: Scene["network"]): readonly string[] {
   const side = partition?.findIndex((group) => group.includes(id)) ?? -1;
   if (side < 0) return [];
   const others = partition![side]!.filter((other) => other !== id);
-  const company = others.length > NAMED ? `${others.length} others` : others.join(" ");
-  return [`on side ${side + 1} of the partition ${company === "" ? "alone" : `with ${company}`}`];
+  const groupText = others.length > MAX_LISTED ? `${others.length} others` : others.join(" ");
+  return [
+    `on side ${side + 1} of the partition ${groupText === "" ? "alone" : `with ${groupText}`}`,
+  ];
 }
 
 /** Returns a link's accessible name, such as `Link n1 to n2` or `Link n1 to n2, cut from n1 to n2 only`. */
@@ -187,7 +193,7 @@ export function linkName({ pair }: LinkPath, state: PairState | undefined): stri
 }
 
 /** The callbacks for when a keyboard or a screen reader uses a handle. */
-export interface HandleUses {
+export interface HandleCallbacks {
   focus(target: Target | null): void;
   activate(target: Target, shift: boolean): void;
   /** Receives a key press before it's used for arrow navigation. Returns whether the key was handled. */
@@ -213,24 +219,24 @@ export class Handles {
   private tabStop: HTMLElement | undefined;
   private removing = false;
 
-  constructor(private readonly uses: HandleUses) {
+  constructor(private readonly callbacks: HandleCallbacks) {
     this.layer.className = styles["handles"] ?? "";
     this.layer.addEventListener("click", (event) => {
       // Pointer clicks are handled as gestures, which hit-test more precisely. Only handle keyboards and screen
       // readers here.
       if (event.detail !== 0) return;
       const found = this.of(event.target);
-      if (found) this.uses.activate(found.handle.target, event.shiftKey);
+      if (found) this.callbacks.activate(found.handle.target, event.shiftKey);
     });
     this.layer.addEventListener("focusin", (event) => {
       const found = this.of(event.target);
       if (!found) return;
       this.stop(found);
-      if (found.button.matches(":focus-visible")) this.uses.focus(found.handle.target);
+      if (found.button.matches(":focus-visible")) this.callbacks.focus(found.handle.target);
     });
     this.layer.addEventListener("focusout", () => {
       // Removing the focused button also fires this event, but then another button is about to get the focus.
-      if (!this.removing) this.uses.focus(null);
+      if (!this.removing) this.callbacks.focus(null);
     });
     this.layer.addEventListener("keydown", (event) => this.key(event));
   }
@@ -243,7 +249,7 @@ export class Handles {
       kept.add(key);
       const shown = this.shown.get(key);
       if (!shown) this.add(key, handle);
-      else change(shown, handle);
+      else updateButton(shown, handle);
     }
     for (const [key, { button, handle }] of this.shown) {
       if (kept.has(key)) continue;
@@ -263,9 +269,9 @@ export class Handles {
     // page.
     if (lost !== undefined) {
       const next = this.stops.get(lost) ?? this.stops.get("node");
-      const heir = next === undefined ? undefined : this.shown.get(next);
-      if (heir) heir.button.focus({ preventScroll: true });
-      else this.uses.focus(null);
+      const successor = next === undefined ? undefined : this.shown.get(next);
+      if (successor) successor.button.focus({ preventScroll: true });
+      else this.callbacks.focus(null);
     }
   }
 
@@ -277,7 +283,7 @@ export class Handles {
     button.dataset["key"] = key;
     button.dataset[handle.target.type] = handle.mark;
     button.dataset["order"] = String(ORDER[handle.target.type]);
-    place(button, handle);
+    positionButton(button, handle);
     button.setAttribute("aria-label", handle.name);
     describe(button, handle);
     this.shown.set(key, { button, handle });
@@ -285,7 +291,7 @@ export class Handles {
     const order = ORDER[handle.target.type];
     button.style.zIndex = String(DEPTH[handle.target.type]);
     let before: HTMLElement | undefined;
-    for (let sort = order; sort >= 0 && !before; sort--) before = this.last.get(sort);
+    for (let rank = order; rank >= 0 && !before; rank--) before = this.last.get(rank);
     if (before) before.after(button);
     else this.layer.prepend(button);
     this.last.set(order, button);
@@ -311,9 +317,9 @@ export class Handles {
     button.tabIndex = 0;
   }
 
-  private switchSort(from: Target["type"], by: number): void {
-    const sorts = [...this.stops.keys()].toSorted((a, b) => ORDER[a] - ORDER[b]);
-    const next = sorts.at((sorts.indexOf(from) + by) % sorts.length)!;
+  private switchType(from: Target["type"], by: number): void {
+    const types = [...this.stops.keys()].toSorted((a, b) => ORDER[a] - ORDER[b]);
+    const next = types.at((types.indexOf(from) + by) % types.length)!;
     this.shown.get(this.stops.get(next)!)?.button.focus();
   }
 
@@ -323,10 +329,10 @@ export class Handles {
     const { target } = here.handle;
     if (event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) {
       const { left, top, width, height } = here.button.getBoundingClientRect();
-      this.uses.menu(target, { x: left + width / 2, y: top + height / 2 });
+      this.callbacks.menu(target, { x: left + width / 2, y: top + height / 2 });
     } else if (event.shiftKey && ARROWS[event.key]?.y)
-      this.switchSort(target.type, ARROWS[event.key]!.y);
-    else if (!this.uses.key(target, event)) return this.walk(event, here);
+      this.switchType(target.type, ARROWS[event.key]!.y);
+    else if (!this.callbacks.key(target, event)) return this.walk(event, here);
     event.preventDefault();
     event.stopPropagation();
   }
@@ -334,9 +340,9 @@ export class Handles {
   private walk(event: KeyboardEvent, here: Shown): void {
     const heading = ARROWS[event.key];
     if (!heading) return;
-    const sort = here.handle.target.type;
-    const same = [...this.shown.values()].filter(({ handle }) => handle.target.type === sort);
-    const next = sort === "node" ? inDirection(here, same, heading) : inOrder(here, same, heading);
+    const type = here.handle.target.type;
+    const same = [...this.shown.values()].filter(({ handle }) => handle.target.type === type);
+    const next = type === "node" ? inDirection(here, same, heading) : inOrder(here, same, heading);
     // The page also has arrow key shortcuts, but here the arrows move between handles.
     event.preventDefault();
     event.stopPropagation();
@@ -359,7 +365,7 @@ function keyOf({ target, mark }: Handle): string {
 
 function inDirection(here: Shown, all: readonly Shown[], heading: Point): Shown | undefined {
   let best: Shown | undefined;
-  let least = Infinity;
+  let min = Infinity;
   const from = here.handle.at;
   for (const one of all) {
     const { at } = one.handle;
@@ -367,7 +373,7 @@ function inDirection(here: Shown, all: readonly Shown[], heading: Point): Shown 
     if (one === here || ahead <= 1) continue;
     const aside = Math.sqrt(Math.max(0, distance(at, from) ** 2 - ahead ** 2));
     const cost = ahead + aside * 2;
-    if (cost < least) [best, least] = [one, cost];
+    if (cost < min) [best, min] = [one, cost];
   }
   return best;
 }
@@ -377,7 +383,7 @@ function inOrder(here: Shown, all: readonly Shown[], heading: Point): Shown | un
   return all[(all.indexOf(here) + by + all.length) % all.length];
 }
 
-function change(shown: Shown, handle: Handle): void {
+function updateButton(shown: Shown, handle: Handle): void {
   const { button, handle: before } = shown;
   if (before.name !== handle.name) button.setAttribute("aria-label", handle.name);
   if (before.pressed !== handle.pressed || before.action !== handle.action)
@@ -389,7 +395,7 @@ function change(shown: Shown, handle: Handle): void {
     before.height !== handle.height ||
     before.angle !== handle.angle
   )
-    place(button, handle);
+    positionButton(button, handle);
   shown.handle = handle;
 }
 
@@ -402,7 +408,7 @@ function describe(button: HTMLElement, { action, pressed }: Handle): void {
   else button.removeAttribute("aria-current");
 }
 
-function place(button: HTMLElement, { at, width, height, angle }: Handle): void {
+function positionButton(button: HTMLElement, { at, width, height, angle }: Handle): void {
   button.style.left = `${(at.x - width / 2).toFixed(1)}px`;
   button.style.top = `${(at.y - height / 2).toFixed(1)}px`;
   button.style.width = `${width.toFixed(1)}px`;

@@ -11,40 +11,40 @@ export interface Lit {
 }
 
 /** How far a dimmed color is blended into the background, from 0 to 1. */
-const FAINT = 0.74;
+const DIM_AMOUNT = 0.74;
 
-export function isLit(light: Lit | null, node: string): boolean {
-  return light === null || light.nodes.has(node);
+export function isNodeHighlighted(highlight: Lit | null, node: string): boolean {
+  return highlight === null || highlight.nodes.has(node);
 }
 
 /** Returns whether a direction is highlighted, either because it's listed or because both of its nodes are. */
-export function isWayLit(light: Lit | null, from: string, to: string): boolean {
+export function isDirectionHighlighted(highlight: Lit | null, from: string, to: string): boolean {
   return (
-    light === null ||
-    light.ways.has(`${from}>${to}`) ||
-    (!light.only && light.nodes.has(from) && light.nodes.has(to))
+    highlight === null ||
+    highlight.ways.has(`${from}>${to}`) ||
+    (!highlight.only && highlight.nodes.has(from) && highlight.nodes.has(to))
   );
 }
 
-export function isPairLit(light: Lit | null, a: string, b: string): boolean {
-  return isWayLit(light, a, b) || isWayLit(light, b, a);
+export function isPairHighlighted(highlight: Lit | null, a: string, b: string): boolean {
+  return isDirectionHighlighted(highlight, a, b) || isDirectionHighlighted(highlight, b, a);
 }
 
-const made = new WeakMap<Palette, Palette>();
+const cache = new WeakMap<Palette, Palette>();
 
 /** Returns a dimmed copy of the palette, with every color blended into the background. */
-export function faint(palette: Palette): Palette {
-  const known = made.get(palette);
+export function dimPalette(palette: Palette): Palette {
+  const known = cache.get(palette);
   if (known) return known;
   const { surface } = palette;
   const fade = <T>(value: T): T =>
     typeof value === "string"
-      ? (interpolateRgb(value, surface)(FAINT) as T)
+      ? (interpolateRgb(value, surface)(DIM_AMOUNT) as T)
       : Array.isArray(value)
         ? (value.map(fade) as T)
         : (Object.fromEntries(Object.entries(value as object).map(([k, v]) => [k, fade(v)])) as T);
   const { text, mono, surface: _, ...colors } = palette;
   const faded: Palette = { ...fade(colors), surface, text, mono };
-  made.set(palette, faded);
+  cache.set(palette, faded);
   return faded;
 }

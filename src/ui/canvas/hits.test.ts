@@ -16,7 +16,7 @@ const manifest = {
 } as unknown as Manifest;
 const layout = layOut(manifest.nodes, 1000, 400, false);
 const paths = pathsOf(pairsOf(manifest), layout).listed;
-const n1 = layout.spots.get("n1")!;
+const n1 = layout.positions.get("n1")!;
 
 describe("hit testing", () => {
   it("finds the nearest message within reach", () => {

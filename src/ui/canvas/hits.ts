@@ -2,7 +2,7 @@
 import { quadtree } from "d3";
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
-import type { Layout, Spot } from "./layout.ts";
+import type { Layout, NodePosition } from "./layout.ts";
 import { distanceToPath, type LinkPath } from "./link-paths.ts";
 import type { Target } from "./scene.ts";
 
@@ -12,14 +12,14 @@ export interface HitPoint extends Point {
 }
 
 /** Hit-test tolerances, in pixels. A finger needs more than a mouse. */
-export interface Reach {
+export interface HitTolerance {
   readonly hitPoint: number;
   readonly node: number;
   readonly link: number;
 }
 
-export const MOUSE: Reach = { hitPoint: 11, node: 3, link: 8 };
-export const FINGER: Reach = { hitPoint: 20, node: 10, link: 17 };
+export const MOUSE: HitTolerance = { hitPoint: 11, node: 3, link: 8 };
+export const FINGER: HitTolerance = { hitPoint: 20, node: 10, link: 17 };
 
 /** Returns the message nearest to a point, if one is within `reach` pixels. */
 export function nearestHitPoint(
@@ -35,12 +35,12 @@ export function nearestHitPoint(
 }
 
 /** Returns the node nearest to a point, if its ring is within `reach` pixels. */
-export function nearestNode(p: Point, layout: Layout, reach: number): Spot | undefined {
-  let best: Spot | undefined;
-  let least = reach;
-  for (const spot of layout.spots.values()) {
-    const away = distance(p, spot) - spot.ring;
-    if (away <= least) [best, least] = [spot, away];
+export function nearestNode(p: Point, layout: Layout, reach: number): NodePosition | undefined {
+  let best: NodePosition | undefined;
+  let min = reach;
+  for (const position of layout.positions.values()) {
+    const away = distance(p, position) - position.ring;
+    if (away <= min) [best, min] = [position, away];
   }
   return best;
 }
@@ -51,10 +51,10 @@ export function nearestPath(
   reach: number,
 ): LinkPath | undefined {
   let best: LinkPath | undefined;
-  let least = reach;
+  let min = reach;
   for (const path of paths) {
     const away = distanceToPath(p, path);
-    if (away <= least) [best, least] = [path, away];
+    if (away <= min) [best, min] = [path, away];
   }
   return best;
 }
@@ -67,7 +67,7 @@ export function hit(
     readonly hitPoints: readonly HitPoint[];
     readonly paths: Iterable<LinkPath>;
   },
-  reach: Reach,
+  reach: HitTolerance,
 ): Target | null {
   const node = nearestNode(p, things.layout, reach.node);
   if (node && distance(p, node) < node.r * 0.85) return { type: "node", id: node.id };

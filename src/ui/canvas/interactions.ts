@@ -1,18 +1,18 @@
 /** Implements the canvas tools: cutting links, drawing partitions, and dragging messages. */
 import { isInReach, type PacketFrame } from "../../worker/messages/frame.ts";
-import { aimAt, sameAim, type CutTarget } from "./cut-target.ts";
-import { cutOrHeal, partitionBy, underKnife } from "./gesture-lines.ts";
+import { cutTargetAt, sameCutTarget, type CutTarget } from "./cut-target.ts";
+import { cutOrHeal, partitionLine, linksToCut } from "./gesture-lines.ts";
 import type { Box, Point } from "./geometry.ts";
-import { dragStateOf, intentOf, type DragState, type Intent } from "./grab.ts";
+import { createDragState, dragIntentAt, type DragState, type DragIntent } from "./grab.ts";
 import { progressAt } from "./messages.ts";
-import { nameOf } from "./link-paths.ts";
-import type { Moment, Stroke } from "./renderer.ts";
+import { scriptName } from "./link-paths.ts";
+import type { RenderFrame, Stroke } from "./renderer.ts";
 import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
 import type { Scene, StageHandlers, Target } from "./scene.ts";
 import { extensions } from "./stroke.ts";
 
 /** What the tools need from the canvas. */
-export interface Held {
+export interface InteractionHost {
   readonly root: HTMLElement;
   readonly handlers: StageHandlers;
   readonly scene: Scene | null;
@@ -32,10 +32,10 @@ export interface Held {
 /** How far one key press moves a message, as a fraction of its link. */
 const NUDGE = 0.1;
 /** A cut stroke that crosses more links than this was probably meant as a partition. */
-const KNIFE = 60;
+const MAX_CUT_LINKS = 60;
 
 /** With more nodes than this, a stroke may start on a node. */
-const PACKED = 30;
+const MAX_SPARSE_NODES = 30;
 
 const MESSAGE_KEYS: Readonly<Record<string, string>> = {
   d: "deliver",
@@ -44,75 +44,75 @@ const MESSAGE_KEYS: Readonly<Record<string, string>> = {
   "2": "duplicate",
 };
 
-export class Hands {
+export class Interactions {
   private stroke: Stroke | null = null;
   private dragState: DragState | null = null;
-  private intent: Intent | null = null;
-  private aim: CutTarget | null = null;
+  private intent: DragIntent | null = null;
+  private cutTarget: CutTarget | null = null;
   /** Lets the run continue after a held message is released. */
   private resume: (() => void) | null = null;
   /** The message that the last key press moved, as it was before the move, and its destination in percent of the link. */
   private nudged: { readonly packet: PacketFrame; readonly to: number } | null = null;
 
-  constructor(private readonly stage: Held) {}
+  constructor(private readonly host: InteractionHost) {}
 
   /** The previews to draw for the current gesture. */
-  get shown(): Pick<Moment, "stroke" | "grab" | "aim"> {
-    const { stroke, dragState, intent, aim } = this;
-    return { stroke, aim, grab: dragState && intent ? { dragState, intent } : null };
+  get previews(): Pick<RenderFrame, "stroke" | "dragPreview" | "cutTarget"> {
+    const { stroke, dragState, intent, cutTarget } = this;
+    return { stroke, cutTarget, dragPreview: dragState && intent ? { dragState, intent } : null };
   }
 
   /** Handles a new scene. Cancels the drag if its message has changed or is gone. */
   update(scene: Scene, before: Scene | null): void {
-    if (before?.tool !== scene.tool) this.aim = null;
+    if (before?.tool !== scene.tool) this.cutTarget = null;
     if (this.dragState && scene.packets.get(this.dragState.packet.id) !== this.dragState.packet)
-      this.letGo();
+      this.endDrag();
   }
 
-  private letGo(): void {
-    if (this.intent) this.stage.hint("");
+  private endDrag(): void {
+    if (this.intent) this.host.hint("");
     this.dragState = null;
     this.intent = null;
-    delete this.stage.root.dataset["hand"];
-    this.stage.redraw();
+    delete this.host.root.dataset["hand"];
+    this.host.redraw();
   }
 
   hover(target: Target | null, at: Point | null): void {
-    this.stage.point(target);
-    const path = this.stage.plan ? pathOfTarget(this.stage.plan, target) : undefined;
-    const aim = path && at && this.stage.scene?.tool === "cut" ? aimAt(path, at, false) : null;
-    if (sameAim(aim, this.aim)) return;
-    this.aim = aim;
-    this.stage.redraw();
+    this.host.point(target);
+    const path = this.host.plan ? pathOfTarget(this.host.plan, target) : undefined;
+    const cutTarget =
+      path && at && this.host.scene?.tool === "cut" ? cutTargetAt(path, at, false) : null;
+    if (sameCutTarget(cutTarget, this.cutTarget)) return;
+    this.cutTarget = cutTarget;
+    this.host.redraw();
   }
 
   /** Returns what a click here acts on. With the `direct` tool, a click on a passing message counts as a click on its link. */
   clickTarget(at: Point, touch: boolean): Target | null {
-    const { scene, plan } = this.stage;
-    const target = this.stage.under(at, touch, scene?.tool === "cut");
+    const { scene, plan } = this.host;
+    const target = this.host.under(at, touch, scene?.tool === "cut");
     if (scene?.tool !== "direct" || target?.type !== "message" || !plan) return target;
     const packet = scene.packets.get(target.id);
     if (packet?.waits === "hand") return target;
     const pair = packet && pathBetween(plan, packet.from, packet.to)?.pair;
     const link: Target | null = pair ? { type: "link", from: pair.a, to: pair.b } : null;
-    return this.stage.under(at, touch, true) ?? link;
+    return this.host.under(at, touch, true) ?? link;
   }
 
   click(at: Point, touch: boolean, shift: boolean): void {
-    const { scene, plan } = this.stage;
+    const { scene, plan } = this.host;
     if (!scene || !plan) return;
-    if (scene.tool === "partition")
-      return this.stage.hint("Drag between nodes, or circle a group.");
+    if (scene.tool === "partition") return this.host.hint("Drag between nodes, or circle a group.");
     const target = this.clickTarget(at, touch);
     const path = pathOfTarget(plan, target);
     if (path && (scene.tool === "cut" || (scene.tool === "direct" && shift)))
-      this.cut(aimAt(path, at, shift));
+      this.cut(cutTargetAt(path, at, shift));
     else this.act(target);
   }
 
   /** A node, link, or message button was activated by a keyboard or a screen reader. */
   activate(target: Target, shift: boolean): void {
-    const { scene, plan } = this.stage;
+    const { scene, plan } = this.host;
     const path = plan ? pathOfTarget(plan, target) : undefined;
     if (path && (scene?.tool === "cut" || (scene?.tool === "direct" && shift)))
       this.cut({ path, way: shift ? "there" : "both" });
@@ -120,7 +120,7 @@ export class Hands {
   }
 
   private act(target: Target | null): void {
-    const { scene, handlers } = this.stage;
+    const { scene, handlers } = this.host;
     const action = target && scene?.tool === "direct" ? handlers.clickAction?.(target) : null;
     if (action) handlers.act(action.line);
     else handlers.select(target);
@@ -128,67 +128,67 @@ export class Hands {
 
   menu(at: Point, touch: boolean, client: Point): boolean {
     const held: Target | null = this.dragState && { type: "message", id: this.dragState.packet.id };
-    const target = held ?? this.stage.under(at, touch, touch);
+    const target = held ?? this.host.under(at, touch, touch);
     if (!target) return false;
     // The run stays paused, or the message would arrive while its menu is open.
-    if (target.type === "message" && !held) this.stage.handlers.hold();
+    if (target.type === "message" && !held) this.host.handlers.hold();
     this.resume = null;
-    this.stage.handlers.menu(target, client);
+    this.host.handlers.menu(target, client);
     return true;
   }
 
   draws(at: Point): boolean {
-    const tool = this.stage.scene?.tool ?? "point";
+    const tool = this.host.scene?.tool ?? "point";
     if (tool !== "direct") return tool !== "point";
     // A large cluster leaves hardly any empty canvas to start from.
-    const isPacked = this.stage.scene!.nodes.size > PACKED;
-    return isPacked || this.stage.under(at, false, true)?.type !== "node";
+    const isPacked = this.host.scene!.nodes.size > MAX_SPARSE_NODES;
+    return isPacked || this.host.under(at, false, true)?.type !== "node";
   }
 
-  take(at: Point, touch: boolean): boolean {
-    const { scene, plan } = this.stage;
+  startDrag(at: Point, touch: boolean): boolean {
+    const { scene, plan } = this.host;
     if (!scene || !plan || scene.tool === "cut" || scene.tool === "partition") return false;
-    this.stage.catchUp();
+    this.host.catchUp();
     // While messages are moving, a finger's wide reach would catch one at the start of most strokes.
-    const target = this.stage.under(at, touch && !scene.playing);
+    const target = this.host.under(at, touch && !scene.playing);
     if (target?.type !== "message") return false;
     const packet = scene.packets.get(target.id);
     const path = packet && pathBetween(plan, packet.from, packet.to);
     if (!packet || !path || !isInReach(packet)) return false;
-    this.resume = this.stage.handlers.hold();
-    this.dragState = dragStateOf(packet, path, at, scene.time, plan.layout);
+    this.resume = this.host.handlers.hold();
+    this.dragState = createDragState(packet, path, at, scene.time, plan.layout);
     return true;
   }
 
   drag(at: Point, copy: boolean): void {
     const { dragState } = this;
-    const { plan, scene } = this.stage;
+    const { plan, scene } = this.host;
     if (!dragState || !plan || !scene) return;
     if (!this.intent) {
-      this.stage.hint(
+      this.host.hint(
         "Slide it along the link to delay it, pull it off to drop it, or drag it to ×2.",
       );
     }
-    this.intent = this.intended(dragState, at, copy, plan, scene);
+    this.intent = this.dragIntent(dragState, at, copy, plan, scene);
     // Expose the pending intervention for tests, which can't read it from the canvas.
-    this.stage.root.dataset["hand"] = this.intent.action ?? "";
-    this.stage.redraw();
+    this.host.root.dataset["hand"] = this.intent.action ?? "";
+    this.host.redraw();
   }
 
   release(at: Point | null, copy: boolean): void {
     const { dragState } = this;
-    const { plan, scene } = this.stage;
+    const { plan, scene } = this.host;
     const intent =
-      dragState && at && plan && scene && this.intended(dragState, at, copy, plan, scene);
-    this.letGo();
-    if (intent && intent.action !== null) this.stage.handlers.act(intent.action);
+      dragState && at && plan && scene && this.dragIntent(dragState, at, copy, plan, scene);
+    this.endDrag();
+    if (intent && intent.action !== null) this.host.handlers.act(intent.action);
     this.resume?.();
     this.resume = null;
   }
 
   /** Handles the keyboard alternatives to dragging a message. Returns whether the key was handled. */
   messageKey(target: Target, event: KeyboardEvent): boolean {
-    const { scene } = this.stage;
+    const { scene } = this.host;
     const packet = target.type === "message" ? scene?.packets.get(target.id) : undefined;
     if (!scene || !packet) return false;
     const name = `m${packet.id}`;
@@ -200,48 +200,48 @@ export class Hands {
         nudged?.packet === packet ? nudged.to : progressAt(packet, scene.time, null) * 100;
       const to = Math.round(from + by * 100);
       this.nudged = { packet, to };
-      this.stage.handlers.act(to >= 100 ? `deliver ${name}` : `move ${name} ${Math.max(0, to)}%`);
+      this.host.handlers.act(to >= 100 ? `deliver ${name}` : `move ${name} ${Math.max(0, to)}%`);
       return true;
     }
     const action = MESSAGE_KEYS[event.key.toLowerCase()];
     if (action === undefined) return false;
-    this.stage.handlers.act(`${action} ${name}`);
+    this.host.handlers.act(`${action} ${name}`);
     return true;
   }
 
-  sketch(points: readonly Point[] | null): void {
-    const { plan, scene } = this.stage;
-    this.stroke = points && plan && scene ? this.previewed(points, plan, scene) : null;
-    this.stage.redraw();
+  previewStroke(points: readonly Point[] | null): void {
+    const { plan, scene } = this.host;
+    this.stroke = points && plan && scene ? this.strokePreview(points, plan, scene) : null;
+    this.host.redraw();
   }
 
   drawn(points: readonly Point[], shift: boolean): void {
-    const { scene, plan } = this.stage;
+    const { scene, plan } = this.host;
     if (!scene || !plan) return;
-    if (scene.tool === "cut") this.slash(points, plan, scene.overTcp ? "stall" : "cut");
+    if (scene.tool === "cut") this.cutAlong(points, plan, scene.overTcp ? "stall" : "cut");
     else {
       const within = shift || scene.divide ? scene.network.partition : null;
-      const action = partitionBy(points, plan, this.stage.box(), within, scene.overTcp);
+      const action = partitionLine(points, plan, this.host.box(), within, scene.overTcp);
       if (action === null)
-        this.stage.hint("All the nodes are on one side of that line. Draw it between them.");
-      else this.stage.handlers.act(action);
+        this.host.hint("All the nodes are on one side of that line. Draw it between them.");
+      else this.host.handlers.act(action);
     }
   }
 
-  private cut(aim: CutTarget): void {
-    const { plan, scene, handlers } = this.stage;
-    handlers.act(cutOrHeal(aim, plan?.states.get(aim.path.pair.key), scene?.overTcp));
+  private cut(cutTarget: CutTarget): void {
+    const { plan, scene, handlers } = this.host;
+    handlers.act(cutOrHeal(cutTarget, plan?.states.get(cutTarget.path.pair.key), scene?.overTcp));
   }
 
-  private intended(
+  private dragIntent(
     dragState: DragState,
     at: Point,
     copy: boolean,
     plan: Plan,
     scene: Scene,
-  ): Intent {
+  ): DragIntent {
     const { time, packets, network } = scene;
-    return intentOf(dragState, at, copy, {
+    return dragIntentAt(dragState, at, copy, {
       time,
       layout: plan.layout,
       packets: packets.values(),
@@ -250,23 +250,23 @@ export class Hands {
   }
 
   /** Returns a preview of what the stroke would do if the user ended it here. */
-  private previewed(points: readonly Point[], plan: Plan, scene: Scene): Stroke | null {
+  private strokePreview(points: readonly Point[], plan: Plan, scene: Scene): Stroke | null {
     if (scene.tool === "point") return null;
     return scene.tool === "cut"
-      ? { tool: "cut", points: [...points], cuts: underKnife(points, plan), onwards: [] }
+      ? { tool: "cut", points: [...points], cuts: linksToCut(points, plan), extensions: [] }
       : {
           tool: "partition",
           points: [...points],
           cuts: [],
-          onwards: extensions(points, this.stage.box()),
+          extensions: extensions(points, this.host.box()),
         };
   }
 
-  private slash(points: readonly Point[], plan: Plan, verb: "cut" | "stall"): void {
-    const crossed = underKnife(points, plan);
-    if (crossed.length > KNIFE)
-      this.stage.hint(`That crosses ${crossed.length} links. Draw a partition instead.`);
-    else if (crossed.length === 0) this.stage.hint("That line didn’t cross a working link.");
-    else for (const { pair } of crossed) this.stage.handlers.act(`${verb} ${nameOf(pair)}`);
+  private cutAlong(points: readonly Point[], plan: Plan, verb: "cut" | "stall"): void {
+    const crossed = linksToCut(points, plan);
+    if (crossed.length > MAX_CUT_LINKS)
+      this.host.hint(`That crosses ${crossed.length} links. Draw a partition instead.`);
+    else if (crossed.length === 0) this.host.hint("That line didn’t cross a working link.");
+    else for (const { pair } of crossed) this.host.handlers.act(`${verb} ${scriptName(pair)}`);
   }
 }

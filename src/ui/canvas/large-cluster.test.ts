@@ -4,7 +4,7 @@ import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { distance } from "./geometry.ts";
 import { handlesOf } from "./handles.ts";
-import { around, layOut, reach } from "./layout.ts";
+import { nodesNear, layOut, repaintBox } from "./layout.ts";
 import { Planner } from "./plan.ts";
 import type { Scene } from "./scene.ts";
 
@@ -31,24 +31,26 @@ describe("a large cluster", () => {
     [1_010, 450],
     [360, 420],
     [1_900, 820],
-  ])("stands apart on a stage of %d × %d", (width, height) => {
-    const { r, spots, crowd } = layOut(nodes, width, height, false);
-    expect(crowd).toBe(true);
+  ])("keeps its nodes apart on a canvas of %d × %d", (width, height) => {
+    const { r, positions, largeCluster } = layOut(nodes, width, height, false);
+    expect(largeCluster).toBe(true);
     expect(r).toBeGreaterThanOrEqual(2.5);
-    const all = [...spots.values()];
+    const all = [...positions.values()];
     const gaps = all.flatMap((a, i) => all.slice(i + 1).map((b) => distance(a, b) - a.r - b.r));
-    expect(gaps.reduce((least, gap) => Math.min(least, gap))).toBeGreaterThan(0);
+    expect(gaps.reduce((min, gap) => Math.min(min, gap))).toBeGreaterThan(0);
   });
 
   it("finds the nodes near a point without scanning every node", () => {
     const layout = layOut(nodes, 1_010, 450, false);
-    const here = layout.spots.get("n500")!;
-    const near = around(layout, here, 40).map(({ id }) => id);
-    const expected = [...layout.spots.values()]
-      .filter((spot) => Math.abs(spot.x - here.x) <= 40 && Math.abs(spot.y - here.y) <= 40)
+    const here = layout.positions.get("n500")!;
+    const near = nodesNear(layout, here, 40).map(({ id }) => id);
+    const expected = [...layout.positions.values()]
+      .filter(
+        (position) => Math.abs(position.x - here.x) <= 40 && Math.abs(position.y - here.y) <= 40,
+      )
       .map(({ id }) => id);
     expect(near.toSorted()).toEqual(expected.toSorted());
-    expect(reach(here, true).width).toBeLessThan(reach(here).width / 3);
+    expect(repaintBox(here, true).width).toBeLessThan(repaintBox(here).width / 3);
   });
 
   it("creates the path between any two nodes on demand, keyed with the earlier node first", () => {

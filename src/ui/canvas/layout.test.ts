@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { linkName } from "./handles.ts";
-import { layOut, reach, remarkPlate } from "./layout.ts";
-import { pathsOf, distanceToPath, nameOf, pairsOf, statesOf } from "./link-paths.ts";
+import { layOut, repaintBox, annotationSize } from "./layout.ts";
+import { pathsOf, distanceToPath, scriptName, pairsOf, statesOf } from "./link-paths.ts";
 
 const ids = ["n1", "n2", "n3", "n4", "n5", "c1", "c2"];
 const around: Manifest["nodes"] = ids.map((id, i) => ({
@@ -46,14 +46,14 @@ describe("the layout", () => {
     [1010, 450],
     [1280, 720],
   ] as const)
-    it(`keeps everything inside ${width}×${height} and apart`, () => {
-      const { spots } = layOut(around, width, height, false);
-      for (const a of spots.values()) {
+    it(`keeps the nodes apart and inside ${width}×${height}`, () => {
+      const { positions } = layOut(around, width, height, false);
+      for (const a of positions.values()) {
         expect(a.x - a.ring).toBeGreaterThanOrEqual(0);
         expect(a.x + a.ring).toBeLessThanOrEqual(width);
         expect(a.y - a.ring).toBeGreaterThanOrEqual(0);
         expect(a.y + a.ring).toBeLessThanOrEqual(height);
-        const others = [...spots.values()].filter((b) => b !== a);
+        const others = [...positions.values()].filter((b) => b !== a);
         for (const b of others)
           expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.ring + b.ring);
       }
@@ -64,10 +64,10 @@ describe("the layout", () => {
   });
 
   it("keeps nodes clear of the insets", () => {
-    const { spots } = layOut(around, 1010, 450, false, { top: 60, bottom: 40 });
-    for (const spot of spots.values()) {
-      expect(spot.y - spot.ring).toBeGreaterThanOrEqual(60);
-      expect(spot.y + spot.ring).toBeLessThanOrEqual(410);
+    const { positions } = layOut(around, 1010, 450, false, { top: 60, bottom: 40 });
+    for (const position of positions.values()) {
+      expect(position.y - position.ring).toBeGreaterThanOrEqual(60);
+      expect(position.y + position.ring).toBeLessThanOrEqual(410);
     }
   });
 
@@ -84,7 +84,7 @@ describe("links", () => {
     const manifest = row();
     const layout = layOut(manifest.nodes, 1000, 400, false);
     const path = pathsOf(pairsOf(manifest), layout).get("n1-n3")!;
-    const middle = layout.spots.get("n2")!;
+    const middle = layout.positions.get("n2")!;
     expect(path.bent).toBe(true);
     expect(distanceToPath(middle, path)).toBeGreaterThan(middle.ring);
   });
@@ -127,16 +127,16 @@ describe("links", () => {
 
   it("are named by their direction if they are one-way", () => {
     const manifest = { ...row(), links: [{ from: "n2", to: "n1" }] };
-    expect(pairsOf(manifest).map(nameOf)).toEqual(["n2>n1"]);
+    expect(pairsOf(manifest).map(scriptName)).toEqual(["n2>n1"]);
   });
 });
 
 describe("a node's repaint area", () => {
-  it.each([6, 11, 14, 30, 110])("takes in a remark over it, at radius %d", (r) => {
+  it.each([6, 11, 14, 30, 110])("includes the annotation above it at radius %d", (r) => {
     for (const client of [true, false]) {
-      const spot = { id: "c1", x: 200, y: 200, r, ring: r * 1.08, client };
-      const { gap, height } = remarkPlate(spot);
-      expect(reach(spot).y).toBeLessThan(spot.y - spot.ring - gap - height);
+      const position = { id: "c1", x: 200, y: 200, r, ring: r * 1.08, client };
+      const { gap, height } = annotationSize(position);
+      expect(repaintBox(position).y).toBeLessThan(position.y - position.ring - gap - height);
     }
   });
 });

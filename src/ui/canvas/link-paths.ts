@@ -2,7 +2,7 @@
 import type { Conditions, NetworkFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { distance, distanceToSegment, type Point } from "./geometry.ts";
-import type { Layout, Spot } from "./layout.ts";
+import type { Layout, NodePosition } from "./layout.ts";
 
 /** Two linked nodes. `a` comes before `b` in the lesson's node order. */
 export interface Pair {
@@ -20,7 +20,7 @@ export interface Pair {
 export interface LinkPath {
   readonly pair: Pair;
   readonly from: Point;
-  readonly over: Point;
+  readonly control: Point;
   readonly to: Point;
   readonly bent: boolean;
   readonly length: number;
@@ -36,7 +36,7 @@ export interface PairState {
   readonly heldThere: boolean;
   readonly heldBack: boolean;
   /** Whether the two nodes are in different groups of the partition. */
-  readonly parted: boolean;
+  readonly partitioned: boolean;
   /** A summary of the conditions that the user has changed, such as `500ms, 20% loss`, or null if there are none. */
   readonly altered: string | null;
 }
@@ -57,7 +57,7 @@ interface Ends {
 }
 
 /** Returns both directions of every link in a large cluster that the user has cut, held, or changed. */
-export function touchedIn({ cut, held, conditions }: NetworkFrame): Ends[] {
+export function changedDirections({ cut, held, conditions }: NetworkFrame): Ends[] {
   return [...cut, ...held, ...conditions].flatMap(({ from, to }) => [
     { from, to },
     { from: to, to: from },
@@ -100,22 +100,22 @@ export function pathsOf(pairs: readonly Pair[], layout: Layout): LinkPaths {
 }
 
 /** The maximum number of cached paths for a large cluster. */
-const REMEMBERED = 20_000;
+const MAX_CACHED_PATHS = 20_000;
 
 /** Returns on-demand paths for a fully connected large cluster. Keys must name the two nodes in the lesson's order. */
-export function crowdPaths(layout: Layout): LinkPaths {
+export function largeClusterPaths(layout: Layout): LinkPaths {
   const made = new Map<string, LinkPath>();
-  const order = new Map([...layout.spots.keys()].map((id, i) => [id, i]));
+  const order = new Map([...layout.positions.keys()].map((id, i) => [id, i]));
   const get = (key: string): LinkPath | undefined => {
     const known = made.get(key);
     if (known) return known;
     const [a = "", b = ""] = key.split("-");
-    const from = layout.spots.get(a);
-    const to = layout.spots.get(b);
+    const from = layout.positions.get(a);
+    const to = layout.positions.get(b);
     if (!from || !to || order.get(a)! >= order.get(b)!) return undefined;
     const pair = { key, a, b, there: true, back: true, client: from.client || to.client };
     const path = pathOf(pair, from, to, 0);
-    if (made.size >= REMEMBERED) made.clear();
+    if (made.size >= MAX_CACHED_PATHS) made.clear();
     made.set(key, path);
     return path;
   };
@@ -123,32 +123,32 @@ export function crowdPaths(layout: Layout): LinkPaths {
 }
 
 function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
-  const spots = [...layout.spots.values()];
+  const positions = [...layout.positions.values()];
   const few = pairs.length <= MANY_LINKS;
   const straight: LinkPath[] = [];
   for (const pair of pairs) {
-    const a = layout.spots.get(pair.a);
-    const b = layout.spots.get(pair.b);
-    if (a && b) straight.push(pathOf(pair, a, b, few ? bend(a, b, spots) : 0));
+    const a = layout.positions.get(pair.a);
+    const b = layout.positions.get(pair.b);
+    if (a && b) straight.push(pathOf(pair, a, b, few ? bend(a, b, positions) : 0));
   }
   if (!few || straight.length > 120) return straight;
-  return straight.map((one) => anchored(one, straight, spots));
+  return straight.map((one) => anchored(one, straight, positions));
 }
 
 /** Links end a little outside the timer ring. */
 const GAP = 4;
 
-function pathOf(pair: Pair, a: Spot, b: Spot, bulge: number): LinkPath {
+function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): LinkPath {
   const length = Math.max(1, distance(a, b));
   const nx = -(b.y - a.y) / length;
   const ny = (b.x - a.x) / length;
-  const over = { x: (a.x + b.x) / 2 + nx * bulge * 2, y: (a.y + b.y) / 2 + ny * bulge * 2 };
-  const from = towards(a, over, Math.min(a.ring + GAP, length / 2 - 1));
-  const to = towards(b, over, Math.min(b.ring + GAP, length / 2 - 1));
+  const control = { x: (a.x + b.x) / 2 + nx * bulge * 2, y: (a.y + b.y) / 2 + ny * bulge * 2 };
+  const from = toward(a, control, Math.min(a.ring + GAP, length / 2 - 1));
+  const to = toward(b, control, Math.min(b.ring + GAP, length / 2 - 1));
   return {
     pair,
     from,
-    over: bulge === 0 ? { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 } : over,
+    control: bulge === 0 ? { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 } : control,
     to,
     bent: bulge !== 0,
     length: Math.max(1, distance(from, to)),
@@ -156,7 +156,7 @@ function pathOf(pair: Pair, a: Spot, b: Spot, bulge: number): LinkPath {
   };
 }
 
-function towards(from: Point, to: Point, by: number): Point {
+function toward(from: Point, to: Point, by: number): Point {
   const length = Math.max(1, distance(from, to));
   return {
     x: from.x + ((to.x - from.x) * by) / length,
@@ -165,7 +165,7 @@ function towards(from: Point, to: Point, by: number): Point {
 }
 
 /** Returns how far a link must curve, in pixels, to avoid passing through a third node. */
-function bend(a: Spot, b: Spot, spots: readonly Spot[]): number {
+function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition[]): number {
   const size = Math.max(a.ring, b.ring);
   const length = Math.max(1, distance(a, b));
   // Try curving up first, because cells are below nodes. Longer links curve farther so that they don't overlap
@@ -173,17 +173,17 @@ function bend(a: Spot, b: Spot, spots: readonly Spot[]): number {
   const up = b.x >= a.x ? -1 : 1;
   for (const by of [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8]) {
     const bulge = up * by * (size + length * 0.035);
-    const over = {
+    const control = {
       x: (a.x + b.x) / 2 - ((b.y - a.y) / length) * bulge * 2,
       y: (a.y + b.y) / 2 + ((b.x - a.x) / length) * bulge * 2,
     };
-    const free = spots.every((spot) => {
-      if (spot.id === a.id || spot.id === b.id) return true;
-      const room = spot.ring * (bulge === 0 ? 1 : 1.06);
+    const free = positions.every((position) => {
+      if (position.id === a.id || position.id === b.id) return true;
+      const room = position.ring * (bulge === 0 ? 1 : 1.06);
       let last: Point = a;
       for (let i = 1; i <= 8; i++) {
-        const next = curve(a, over, b, i / 8);
-        if (distanceToSegment(spot, last, next) < room) return false;
+        const next = curve(a, control, b, i / 8);
+        if (distanceToSegment(position, last, next) < room) return false;
         last = next;
       }
       return true;
@@ -193,18 +193,22 @@ function bend(a: Spot, b: Spot, spots: readonly Spot[]): number {
   return 0;
 }
 
-function curve(a: Point, over: Point, b: Point, t: number): Point {
+function curve(a: Point, control: Point, b: Point, t: number): Point {
   const u = 1 - t;
   return {
-    x: u * u * a.x + 2 * u * t * over.x + t * t * b.x,
-    y: u * u * a.y + 2 * u * t * over.y + t * t * b.y,
+    x: u * u * a.x + 2 * u * t * control.x + t * t * b.x,
+    y: u * u * a.y + 2 * u * t * control.y + t * t * b.y,
   };
 }
 
 /** Returns the path with its anchor at the point that is farthest from other links and nodes. */
-function anchored(one: LinkPath, all: readonly LinkPath[], spots: readonly Spot[]): LinkPath {
+function anchored(
+  one: LinkPath,
+  all: readonly LinkPath[],
+  positions: readonly NodePosition[],
+): LinkPath {
   let best = 0.5;
-  let most = -1;
+  let max = -1;
   for (const t of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74]) {
     const here = pointOn(one, t);
     // Users look at the middle first, so another position must have clearly more room to win.
@@ -212,45 +216,45 @@ function anchored(one: LinkPath, all: readonly LinkPath[], spots: readonly Spot[
     for (const other of all) {
       if (other !== one) room = Math.min(room, distanceToPath(here, other));
     }
-    for (const spot of spots) {
-      if (spot.id === one.pair.a || spot.id === one.pair.b) continue;
-      room = Math.min(room, Math.max(0, distance(here, spot) - spot.ring));
+    for (const position of positions) {
+      if (position.id === one.pair.a || position.id === one.pair.b) continue;
+      room = Math.min(room, Math.max(0, distance(here, position) - position.ring));
     }
-    if (room > most + 1) [best, most] = [t, room];
+    if (room > max + 1) [best, max] = [t, room];
   }
   return { ...one, anchor: best };
 }
 
 /** Returns the point at `t` on a path, where 0 is the edge of node `a` and 1 is the edge of node `b`. */
 export function pointOn(path: LinkPath, t: number): Point {
-  return curve(path.from, path.over, path.to, t);
+  return curve(path.from, path.control, path.to, t);
 }
 
 /** Returns the path's direction at `t` as a unit vector that points from `a` toward `b`. */
 export function headingOn(path: LinkPath, t: number): Point {
-  const { from, over, to } = path;
-  const x = (1 - t) * (over.x - from.x) + t * (to.x - over.x);
-  const y = (1 - t) * (over.y - from.y) + t * (to.y - over.y);
+  const { from, control, to } = path;
+  const x = (1 - t) * (control.x - from.x) + t * (to.x - control.x);
+  const y = (1 - t) * (control.y - from.y) + t * (to.y - control.y);
   const length = Math.hypot(x, y) || 1;
   return { x: x / length, y: y / length };
 }
 
 /** Approximates a path as a polyline. */
-export function chainOf(path: LinkPath): Point[] {
+export function toPolyline(path: LinkPath): Point[] {
   if (!path.bent) return [path.from, path.to];
   return Array.from({ length: 11 }, (_, i) => pointOn(path, i / 10));
 }
 
 export function distanceToPath(p: Point, path: LinkPath): number {
   if (!path.bent) return distanceToSegment(p, path.from, path.to);
-  const chain = chainOf(path);
-  let least = Infinity;
+  const chain = toPolyline(path);
+  let min = Infinity;
   for (let i = 1; i < chain.length; i++) {
     const a = chain[i - 1];
     const b = chain[i];
-    if (a && b) least = Math.min(least, distanceToSegment(p, a, b));
+    if (a && b) min = Math.min(min, distanceToSegment(p, a, b));
   }
-  return least;
+  return min;
 }
 
 /**
@@ -258,7 +262,7 @@ export function distanceToPath(p: Point, path: LinkPath): number {
  * pixels.
  */
 export function nearestOn(path: LinkPath, p: Point): { readonly t: number; readonly away: number } {
-  const chain = chainOf(path);
+  const chain = toPolyline(path);
   let best = { t: 0, away: Infinity };
   for (let i = 1; i < chain.length; i++) {
     const a = chain[i - 1];
@@ -284,7 +288,7 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
   network.partition?.forEach((ids, i) => ids.forEach((id) => group.set(id, i)));
   const changed = new Map<string, string>();
   for (const one of network.conditions)
-    if (one.usual) changed.set(`${one.from}>${one.to}`, changes(one, one.usual));
+    if (one.usual) changed.set(`${one.from}>${one.to}`, describeChanges(one, one.usual));
   const states = new Map<string, PairState>();
   for (const pair of pairs) {
     const there = `${pair.a}>${pair.b}`;
@@ -299,8 +303,8 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
         [there, back].every((way) => stalled.has(way) || !cut.has(way)),
       heldThere: network.holdAll || held.has(there),
       heldBack: network.holdAll || held.has(back),
-      parted: inA !== undefined && inB !== undefined && inA !== inB,
-      altered: together(there, changed.get(there), back, changed.get(back)),
+      partitioned: inA !== undefined && inB !== undefined && inA !== inB,
+      altered: describeDirections(there, changed.get(there), back, changed.get(back)),
     };
     const { cutThere, cutBack, heldThere, heldBack, altered } = state;
     if (cutThere || cutBack || heldThere || heldBack || altered !== null)
@@ -310,17 +314,17 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
 }
 
 /** Describes the conditions of a direction that differ from the lesson's defaults. */
-function changes(is: Conditions, usual: Conditions): string {
+function describeChanges(current: Conditions, usual: Conditions): string {
   const parts: string[] = [];
-  if (is.latency !== usual.latency) parts.push(is.latency.replace("..", "–"));
-  if (is.loss !== usual.loss) parts.push(`${Math.round(is.loss * 100)}% loss`);
-  if (is.duplication !== usual.duplication)
-    parts.push(`${Math.round(is.duplication * 100)}% duplicated`);
-  if (is.order !== usual.order) parts.push(is.order === "fifo" ? "FIFO" : "unordered");
+  if (current.latency !== usual.latency) parts.push(current.latency.replace("..", "–"));
+  if (current.loss !== usual.loss) parts.push(`${Math.round(current.loss * 100)}% loss`);
+  if (current.duplication !== usual.duplication)
+    parts.push(`${Math.round(current.duplication * 100)}% duplicated`);
+  if (current.order !== usual.order) parts.push(current.order === "fifo" ? "FIFO" : "unordered");
   return parts.join(", ");
 }
 
-function together(
+function describeDirections(
   there: string,
   one: string | undefined,
   back: string,
@@ -340,7 +344,7 @@ export function isCut(pair: Pair, state: PairState | undefined): boolean {
 }
 
 /** Returns a link's name in scripts: `n1-n2`, or `n1>n2` if it has only one direction. */
-export function nameOf(pair: Pair): string {
+export function scriptName(pair: Pair): string {
   if (pair.there && pair.back) return pair.key;
   return pair.there ? `${pair.a}>${pair.b}` : `${pair.b}>${pair.a}`;
 }

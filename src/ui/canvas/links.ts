@@ -16,14 +16,15 @@ export function drawLinks(
   const plain: LinkPath[] = [];
   const altered: LinkPath[] = [];
   const clients: LinkPath[] = [];
-  const parted: LinkPath[] = [];
-  const dead: LinkPath[] = [];
+  const partitioned: LinkPath[] = [];
+  const cutLinks: LinkPath[] = [];
   const stalled: LinkPath[] = [];
   const halves: { readonly path: LinkPath; readonly state: PairState }[] = [];
   for (const path of paths) {
     const state = states.get(path.pair.key);
     if (state?.stalled && isCut(path.pair, state)) stalled.push(path);
-    else if (state && isCut(path.pair, state)) (state.parted ? parted : dead).push(path);
+    else if (state && isCut(path.pair, state))
+      (state.partitioned ? partitioned : cutLinks).push(path);
     else if (state && (state.cutThere || state.cutBack)) halves.push({ path, state });
     else if (state && state.altered !== null) altered.push(path);
     else (path.pair.client ? clients : plain).push(path);
@@ -34,28 +35,28 @@ export function drawLinks(
   stroke(ctx, altered, palette.unknown, thin * 1.3, [9, 3.5]);
   ctx.globalAlpha = clients.length > 8 ? 0.42 : 0.7;
   stroke(ctx, clients, palette.tone.client, thin, [4, 4]);
-  ctx.globalAlpha = parted.length > 150 ? 0.22 : 0.6;
+  ctx.globalAlpha = partitioned.length > 150 ? 0.22 : 0.6;
   ctx.lineCap = "round";
-  stroke(ctx, parted, palette.broken, thin, [0.5, 5.5]);
+  stroke(ctx, partitioned, palette.broken, thin, [0.5, 5.5]);
   ctx.globalAlpha = 1;
-  stroke(ctx, dead, palette.broken, thin * 1.6, [0.5, 6]);
-  const single = stalled.filter(({ pair }) => !states.get(pair.key)!.parted);
+  stroke(ctx, cutLinks, palette.broken, thin * 1.6, [0.5, 6]);
+  const single = stalled.filter(({ pair }) => !states.get(pair.key)!.partitioned);
   ctx.globalAlpha = stalled.length > 150 ? 0.22 : 0.8;
   stroke(ctx, stalled, palette.unknown, thin * 1.4, [0.5, 5.5]);
   ctx.globalAlpha = 1;
   if (single.length <= 60)
-    for (const path of single) hourglass(ctx, palette, r, pointOn(path, path.anchor));
+    for (const path of single) drawHourglass(ctx, palette, r, pointOn(path, path.anchor));
   for (const path of [...plain, ...clients, ...altered]) drawDirection(ctx, palette, r, path);
   for (const { path, state } of halves) drawHalf(ctx, palette, r, path, state);
-  if (dead.length <= 60)
-    for (const path of dead)
-      scissors(ctx, palette, r, pointOn(path, path.anchor), headingOn(path, path.anchor));
+  if (cutLinks.length <= 60)
+    for (const path of cutLinks)
+      drawScissors(ctx, palette, r, pointOn(path, path.anchor), headingOn(path, path.anchor));
   for (const path of paths) {
     const state = states.get(path.pair.key);
     if (!state) continue;
     if (paths.length <= 120) drawGates(ctx, palette, r, path, state, paths.length > 16);
     if (state.altered === null || isCut(path.pair, state)) continue;
-    drawAltered(ctx, palette, r, path, altered.length <= FEW_ALTERED ? state.altered : null);
+    drawAltered(ctx, palette, r, path, altered.length <= MAX_ALTERED_LABELS ? state.altered : null);
   }
 }
 
@@ -79,7 +80,7 @@ function stroke(
 /** Adds a link's curve to the current path. */
 export function trace(ctx: DrawContext, path: LinkPath): void {
   ctx.moveTo(path.from.x, path.from.y);
-  if (path.bent) ctx.quadraticCurveTo(path.over.x, path.over.y, path.to.x, path.to.y);
+  if (path.bent) ctx.quadraticCurveTo(path.control.x, path.control.y, path.to.x, path.to.y);
   else ctx.lineTo(path.to.x, path.to.y);
 }
 
@@ -89,11 +90,11 @@ function drawDirection(ctx: DrawContext, palette: Palette, r: number, path: Link
   if (pair.there === pair.back) return;
   const tip = pointOn(path, pair.there ? 1 : 0);
   const color = pair.client ? palette.tone.client : palette.ink3;
-  arrow(ctx, tip, heading(path, 1, pair.there), Math.max(8, r * 0.24), color, true);
+  drawArrowhead(ctx, tip, heading(path, 1, pair.there), Math.max(8, r * 0.24), color, true);
 }
 
 /** Returns a point `by` pixels to the right of the path, as seen in the direction of travel. */
-function beside(path: LinkPath, t: number, there: boolean, by: number): Point {
+function offsetPoint(path: LinkPath, t: number, there: boolean, by: number): Point {
   const p = pointOn(path, t);
   const h = headingOn(path, t);
   const side = there ? by : -by;
@@ -115,7 +116,7 @@ function drawHalf(
     if (there ? !path.pair.there : !path.pair.back) continue;
     const cut = there ? state.cutThere : state.cutBack;
     // `t` runs in the direction of travel, from 0 at the sender.
-    const at = (t: number): Point => beside(path, there ? t : 1 - t, there, lane);
+    const at = (t: number): Point => offsetPoint(path, there ? t : 1 - t, there, lane);
     const sketch = (from: number, to: number): void => {
       ctx.beginPath();
       const steps = path.bent ? 8 : 1;
@@ -131,7 +132,7 @@ function drawHalf(
       ctx.strokeStyle = palette.ink3;
       ctx.lineWidth = Math.max(1.2, r * 0.038);
       ctx.stroke();
-      arrow(ctx, at(1), heading(path, 1, there), head, palette.ink3, true);
+      drawArrowhead(ctx, at(1), heading(path, 1, there), head, palette.ink3, true);
       continue;
     }
     const stop = 0.44;
@@ -152,9 +153,9 @@ function drawHalf(
     ctx.lineWidth = Math.max(1.4, r * 0.045);
     ctx.stroke();
     ctx.setLineDash([]);
-    arrow(ctx, at(1), heading(path, 1, there), head, color, false);
+    drawArrowhead(ctx, at(1), heading(path, 1, there), head, color, false);
   }
-  if (state.stalled) hourglass(ctx, palette, r, pointOn(path, 0.5));
+  if (state.stalled) drawHourglass(ctx, palette, r, pointOn(path, 0.5));
   ctx.lineCap = "butt";
 }
 
@@ -163,7 +164,7 @@ function heading(path: LinkPath, t: number, there: boolean): Point {
   return there ? h : { x: -h.x, y: -h.y };
 }
 
-function arrow(
+function drawArrowhead(
   ctx: DrawContext,
   tip: Point,
   h: Point,
@@ -188,7 +189,7 @@ function arrow(
 }
 
 /** Draws a scissors icon on a cut link. */
-function scissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
+function drawScissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Point): void {
   const size = Math.max(7, Math.min(14, r * 0.24));
   ctx.save();
   ctx.translate(p.x, p.y);
@@ -216,7 +217,7 @@ function scissors(ctx: DrawContext, palette: Palette, r: number, p: Point, h: Po
 }
 
 /** Draws an hourglass icon on a stalled link, where messages wait. */
-function hourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: Point): void {
+function drawHourglass(ctx: DrawContext, palette: Palette, r: number, { x, y }: Point): void {
   const size = Math.max(7, Math.min(14, r * 0.24));
   ctx.beginPath();
   circle(ctx, x, y, size * 1.15);
@@ -265,24 +266,24 @@ function drawGates(
 }
 
 /** Returns the box and font for the label of a changed link. */
-export function alteredPlate(
+export function alteredLabel(
   ctx: DrawContext,
   palette: Palette,
   r: number,
   path: LinkPath,
   text: string,
 ): { readonly box: Box; readonly font: string } {
-  const letters = Math.max(10, Math.min(15, r * 0.24));
-  const font = `450 ${letters}px ${palette.mono}`;
+  const fontSize = Math.max(10, Math.min(15, r * 0.24));
+  const font = `450 ${fontSize}px ${palette.mono}`;
   ctx.font = font;
-  const width = Math.ceil(ctx.measureText(text).width + letters);
-  const height = Math.ceil(letters * 1.7);
+  const width = Math.ceil(ctx.measureText(text).width + fontSize);
+  const height = Math.ceil(fontSize * 1.7);
   const p = pointOn(path, path.anchor);
   return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
 }
 
 /** With more changed links than this, their labels would cover the canvas, so each link gets only an icon. */
-export const FEW_ALTERED = 6;
+export const MAX_ALTERED_LABELS = 6;
 
 /** Draws a wave icon on a link whose latency, loss, or ordering the user has changed, with an optional label. */
 function drawAltered(
@@ -295,7 +296,7 @@ function drawAltered(
   const p = pointOn(path, path.anchor);
   const size = Math.max(6, Math.min(11, r * 0.19));
   if (text !== null) {
-    const { box, font } = alteredPlate(ctx, palette, r, path, text);
+    const { box, font } = alteredLabel(ctx, palette, r, path, text);
     drawLabel(ctx, palette, box, text, {
       font,
       ink: palette.ink2,
@@ -342,6 +343,6 @@ export function conditionsText(network: NetworkFrame, from: string, to: string):
   return `${from}→${to} ${there}; ${to}→${from} ${back}`;
 }
 
-function percent(share: number): string {
-  return `${Math.round(share * 100)}%`;
+function percent(fraction: number): string {
+  return `${Math.round(fraction * 100)}%`;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { PacketFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { layOut } from "./layout.ts";
-import { marksOf, progressAt } from "./messages.ts";
+import { positionMessages, progressAt } from "./messages.ts";
 import { pathsOf, pairsOf } from "./link-paths.ts";
 
 function packet(more: Partial<PacketFrame> = {}): PacketFrame {
@@ -34,8 +34,8 @@ const manifest = {
 } as unknown as Manifest;
 const layout = layOut(manifest.nodes, 1000, 400, false);
 const paths = pathsOf(pairsOf(manifest), layout);
-const marks = (...packets: PacketFrame[]): ReturnType<typeof marksOf> =>
-  marksOf(packets, paths, 3_000, layout.r, 8, null);
+const marks = (...packets: PacketFrame[]): ReturnType<typeof positionMessages> =>
+  positionMessages(packets, paths, 3_000, layout.r, 8, null);
 
 describe("a message's position", () => {
   it("moves toward the receiver at a constant speed", () => {
@@ -64,10 +64,10 @@ describe("a message's position", () => {
 
   it("is in a queue in front of the receiver while the message waits", () => {
     const waits = [1, 2, 3].map((id) => packet({ id, waits: "hand" }));
-    const places = marks(...waits).map((mark) => mark.x);
-    expect(places[0]).toBeGreaterThan(places[1]!);
-    expect(places[1]).toBeGreaterThan(places[2]!);
-    expect(places[0]).toBeLessThan(layout.spots.get("n2")!.x);
+    const points = marks(...waits).map((mark) => mark.x);
+    expect(points[0]).toBeGreaterThan(points[1]!);
+    expect(points[1]).toBeGreaterThan(points[2]!);
+    expect(points[0]).toBeLessThan(layout.positions.get("n2")!.x);
   });
 
   it("is missing if the link doesn't exist", () => {

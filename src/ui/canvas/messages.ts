@@ -4,7 +4,7 @@ import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Glyph, Palette, Tone } from "./colors.ts";
 import { boxesOverlap, type Box, type Point } from "./geometry.ts";
 import { headingOn, pointOn, type LinkPath, type LinkPaths } from "./link-paths.ts";
-import { isStalled, placesAtSenders } from "./stalled.ts";
+import { isStalled, positionsAtSenders } from "./stalled.ts";
 
 /** A message's position and appearance on the canvas. */
 export interface Mark extends Point {
@@ -18,7 +18,7 @@ export interface Mark extends Point {
   readonly dx: number;
   readonly dy: number;
   /** The distance traveled so far, in pixels, which limits the length of the trail. */
-  readonly come: number;
+  readonly traveled: number;
   readonly waits: PacketFrame["waits"];
   /** Set if the lane is so busy that its messages are drawn small and without labels. */
   readonly inFlood?: true;
@@ -31,8 +31,8 @@ export const MANY_MESSAGES = 150;
 export function progressAt(packet: PacketFrame, time: number, steps: number | null): number {
   if (isStalled(packet)) return 0;
   const span = packet.arrives - packet.since;
-  const share = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - packet.since) / span));
-  const progress = packet.waits === null ? packet.progress + (1 - packet.progress) * share : 1;
+  const fraction = span <= 0 ? 1 : Math.max(0, Math.min(1, (time - packet.since) / span));
+  const progress = packet.waits === null ? packet.progress + (1 - packet.progress) * fraction : 1;
   return steps === null || progress >= 1 ? progress : Math.floor(progress * steps) / steps;
 }
 
@@ -56,30 +56,30 @@ export function onLane(
 
 export function glyphSize(r: number, count: number): number {
   // Messages between very small nodes are just dots.
-  if (r < 9) return HIT_POINT;
+  if (r < 9) return DOT_SIZE;
   const size = Math.max(4.5, Math.min(Math.max(15, r * 0.14), r * 0.19));
   return count > 400 ? Math.max(3, size * 0.6) : size;
 }
 
 /** The size of a message in a large cluster or on a very busy lane, in pixels. */
-const HIT_POINT = 3.4;
+const DOT_SIZE = 3.4;
 
 /** Caches each message's path for as long as the layout stays the same. */
-const found = new WeakMap<
+const pathCache = new WeakMap<
   PacketFrame,
   { readonly among: unknown; readonly path: LinkPath | undefined }
 >();
 
 function pathOf(packet: PacketFrame, paths: LinkPaths): LinkPath | undefined {
-  const known = found.get(packet);
+  const known = pathCache.get(packet);
   if (known?.among === paths) return known.path;
   const path = paths.get(`${packet.from}-${packet.to}`) ?? paths.get(`${packet.to}-${packet.from}`);
-  found.set(packet, { among: paths, path });
+  pathCache.set(packet, { among: paths, path });
   return path;
 }
 
 /** The space that a queued message takes, including its ring, as a multiple of the glyph size. */
-const QUEUED = 3.7;
+const QUEUE_SPACING = 3.7;
 /** With more waiting messages than this, the check for overlapping queues is skipped. */
 const MANY_WAITING = 80;
 
@@ -94,7 +94,7 @@ function inQueue(packets: readonly PacketFrame[]): PacketFrame[] {
  * Positions waiting messages in queues. The first to arrive is nearest to its receiver, and the rest line up behind
  * it, in extra rows beside the link if needed. The queues of links that meet at one receiver avoid each other.
  */
-function queuesOf(
+function queuePositions(
   packets: readonly PacketFrame[],
   paths: LinkPaths,
   lane: number,
@@ -102,10 +102,10 @@ function queuesOf(
   size: number,
 ): Map<PacketFrame, { readonly progress: number; readonly lane: number }> {
   const waiting = inQueue(packets);
-  const places = new Map<PacketFrame, { readonly progress: number; readonly lane: number }>();
+  const points = new Map<PacketFrame, { readonly progress: number; readonly lane: number }>();
   const next = new Map<string, number>();
   const taken: Point[] = [];
-  const room = size * QUEUED;
+  const room = size * QUEUE_SPACING;
   const step = waiting.length > MANY_WAITING ? room : size * 0.6;
   for (const packet of waiting) {
     const path = pathOf(packet, paths);
@@ -117,29 +117,29 @@ function queuesOf(
     const inRow = Math.max(1, Math.floor((path.length * 0.9 - first) / step) + 1);
     for (let at = next.get(direction) ?? 0; ; at++) {
       const along = first + (at % inRow) * step;
-      const place = {
+      const point = {
         progress: Math.max(0.05, 1 - along / path.length),
         lane: lane + Math.floor(at / inRow) * room,
       };
-      const p = onLane(path, packet.from, place.progress, place.lane).at;
+      const p = onLane(path, packet.from, point.progress, point.lane).at;
       const free =
         waiting.length > MANY_WAITING ||
         taken.every((other) => Math.hypot(p.x - other.x, p.y - other.y) >= room - 1);
       if (!free) continue;
       taken.push(p);
-      places.set(packet, place);
+      points.set(packet, point);
       next.set(direction, at + 1);
       break;
     }
   }
-  return places;
+  return points;
 }
 
 /**
  * Positions every message at a time in simulated µs. Waiting messages queue at their receiver, or at their sender if
  * stalled.
  */
-export function marksOf(
+export function positionMessages(
   packets: Iterable<PacketFrame>,
   paths: LinkPaths,
   time: number,
@@ -150,8 +150,8 @@ export function marksOf(
   const marks: Mark[] = [];
   const all = [...packets];
   const usual = Math.max(2, r * 0.1);
-  const queues = queuesOf(all, paths, usual, r, size);
-  const kept = placesAtSenders(all, (packet) => pathOf(packet, paths)?.length ?? 0, size);
+  const queues = queuePositions(all, paths, usual, r, size);
+  const kept = positionsAtSenders(all, (packet) => pathOf(packet, paths)?.length ?? 0, size);
   for (const packet of all) {
     const path = pathOf(packet, paths);
     if (!path || (isStalled(packet) && !kept.has(packet))) continue;
@@ -171,11 +171,11 @@ export function marksOf(
       y: at.y,
       dx: heading.x,
       dy: heading.y,
-      come: progress * path.length,
+      traveled: progress * path.length,
       waits: packet.waits,
     });
   }
-  return size > HIT_POINT && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
+  return size > DOT_SIZE && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
 }
 
 /** This many messages in flight on one lane would cover each other at full size. */
@@ -198,7 +198,7 @@ export function drawMessages(
   marks: readonly Mark[],
   size: number,
 ): void {
-  if (marks.length <= MANY_MESSAGES && size > HIT_POINT) drawTrails(ctx, palette, marks, size);
+  if (marks.length <= MANY_MESSAGES && size > DOT_SIZE) drawTrails(ctx, palette, marks, size);
   const batches = new Map<string, Mark[]>();
   for (const mark of marks) {
     const key = `${mark.glyph} ${mark.tone} ${mark.inFlood}`;
@@ -209,7 +209,7 @@ export function drawMessages(
   for (const batch of batches.values()) {
     const first = batch[0];
     if (!first) continue;
-    const drawn = first.inFlood ? HIT_POINT : size;
+    const drawn = first.inFlood ? DOT_SIZE : size;
     ctx.beginPath();
     for (const mark of batch) glyph(ctx, mark, drawn);
     paint(ctx, palette, first, drawn);
@@ -317,7 +317,7 @@ function drawTrails(
   const parts = 6;
   const tones = new Map<Tone, Mark[]>();
   for (const mark of marks) {
-    if (mark.waits !== null || mark.inFlood || mark.come < 3) continue;
+    if (mark.waits !== null || mark.inFlood || mark.traveled < 3) continue;
     const same = tones.get(mark.tone);
     if (same) same.push(mark);
     else tones.set(mark.tone, [mark]);
@@ -329,8 +329,8 @@ function drawTrails(
       const far = (part + 1) / parts;
       ctx.globalAlpha = 0.55 * (1 - near) ** 1.6;
       ctx.beginPath();
-      for (const { x, y, dx, dy, come } of same) {
-        const length = Math.min(long, come);
+      for (const { x, y, dx, dy, traveled } of same) {
+        const length = Math.min(long, traveled);
         const wideNear = size * 0.34 * (1 - near * 0.75);
         const wideFar = size * 0.34 * (1 - far * 0.75);
         const nx = x - dx * length * near;
@@ -379,10 +379,10 @@ export interface Ghost {
 }
 
 /** The number of opacity levels. It's small so that a thousand drops still take only a few strokes. */
-const FADES = 6;
+const FADE_STEPS = 6;
 
 export function fadeStep(ghost: Ghost): number {
-  return Math.min(FADES - 1, Math.floor(ghost.faded * FADES));
+  return Math.min(FADE_STEPS - 1, Math.floor(ghost.faded * FADE_STEPS));
 }
 
 /** Draws each dropped message as its glyph plus a cross where it stopped. */
@@ -393,10 +393,10 @@ export function drawGhosts(
   size: number,
 ): void {
   const half = Math.max(4, size * 0.85);
-  for (let step = 0; step < FADES; step++) {
+  for (let step = 0; step < FADE_STEPS; step++) {
     const same = ghosts.filter((ghost) => fadeStep(ghost) === step);
     if (same.length === 0) continue;
-    const alpha = 1 - step / FADES;
+    const alpha = 1 - step / FADE_STEPS;
     ctx.globalAlpha = alpha;
     if (ghosts.length <= MANY_MESSAGES) {
       drawTrailsAt(ctx, palette, same, size);
@@ -451,7 +451,7 @@ export interface Tag extends Point {
   /** A fallback for when `text` doesn't fit. */
   readonly shorter?: string;
   /** Whether to show the label even if it covers something, because its target is hovered or selected. */
-  readonly must: boolean;
+  readonly required: boolean;
 }
 
 /** Draws labels next to messages. A label that would overlap something else is skipped, unless it's required. */
@@ -460,19 +460,19 @@ export function drawTags(
   palette: Palette,
   tags: readonly Tag[],
   taken: Box[],
-  stage: { readonly width: number; readonly height: number; readonly r: number },
+  bounds: { readonly width: number; readonly height: number; readonly r: number },
   size: number,
 ): void {
-  const letters = Math.max(10, Math.min(Math.max(18, stage.r * 0.17), stage.r * 0.27));
-  const font = `450 ${letters}px ${palette.mono}`;
+  const fontSize = Math.max(10, Math.min(Math.max(18, bounds.r * 0.17), bounds.r * 0.27));
+  const font = `450 ${fontSize}px ${palette.mono}`;
   ctx.font = font;
-  const ordered = [...tags].sort((a, b) => Number(b.must) - Number(a.must));
+  const ordered = [...tags].sort((a, b) => Number(b.required) - Number(a.required));
   for (const tag of ordered) {
     ctx.font = font;
-    const width = Math.ceil(ctx.measureText(tag.text).width + letters);
-    const height = Math.ceil(letters * 1.75);
+    const width = Math.ceil(ctx.measureText(tag.text).width + fontSize);
+    const height = Math.ceil(fontSize * 1.75);
     const away = size * 1.6;
-    const places = [
+    const points = [
       [away, -height - away * 0.2],
       [away, away * 0.2],
       [-width - away, -height - away * 0.2],
@@ -488,7 +488,7 @@ export function drawTags(
       [-width / 2, -height - away * 1.6],
       [-width / 2, away * 1.6],
     ] as const;
-    const boxes = [...(tag.centered ? centered : []), ...places].map(([dx, dy]) => ({
+    const boxes = [...(tag.centered ? centered : []), ...points].map(([dx, dy]) => ({
       x: Math.round(tag.x + dx),
       y: Math.round(tag.y + dy),
       width,
@@ -498,12 +498,12 @@ export function drawTags(
       (box) =>
         box.x >= 2 &&
         box.y >= 2 &&
-        box.x + width <= stage.width - 2 &&
-        box.y + height <= stage.height - 2,
+        box.x + width <= bounds.width - 2 &&
+        box.y + height <= bounds.height - 2,
     );
     const box =
       inside.find((one) => taken.every((other) => !boxesOverlap(one, other))) ??
-      (tag.must ? (inside[0] ?? boxes[0]) : undefined);
+      (tag.required ? (inside[0] ?? boxes[0]) : undefined);
     if (!box) {
       const { shorter, ...rest } = tag;
       if (shorter !== undefined) ordered.push({ ...rest, text: shorter });
@@ -513,8 +513,8 @@ export function drawTags(
     drawLabel(ctx, palette, box, tag.text, {
       font,
       ink: palette.ink,
-      edge: tag.must ? palette.act : palette.line,
-      round: Math.min(6, letters * 0.4),
+      edge: tag.required ? palette.act : palette.line,
+      round: Math.min(6, fontSize * 0.4),
     });
   }
 }

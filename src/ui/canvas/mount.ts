@@ -6,7 +6,7 @@
 import type { Box, Point } from "./geometry.ts";
 import { listen, type Gestures } from "./gestures.ts";
 import { Handles, handlesOf } from "./handles.ts";
-import { Hands, type Held } from "./interactions.ts";
+import { Interactions, type InteractionHost } from "./interactions.ts";
 import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
 import { Painter } from "./painter.ts";
 import type { Zoom } from "./renderer.ts";
@@ -18,9 +18,9 @@ import { Tooltip, type Anchor } from "./tooltip.ts";
 import type { Zooming } from "./zooming.ts";
 
 /** The minimum interval between handle updates during playback, in wall ms. */
-const HANDLES = 130;
+const HANDLE_INTERVAL = 130;
 /** How long a hint stays visible, in wall ms. */
-const HINT = 4_000;
+const HINT_DURATION = 4_000;
 
 const KEYS =
   "Arrow keys move. Shift+↓ switches between nodes, links, and messages. The Menu key lists actions.";
@@ -31,23 +31,23 @@ const UP: Point = { x: 0, y: -1 };
  * The smallest font size on the canvas, in px. `LEGIBLE` is the smallest size that is readable from the back of a
  * lecture hall, as a fraction of the screen's height.
  */
-const SMALLEST_TYPE = 10;
+const MIN_FONT_SIZE = 10;
 const LEGIBLE = 0.025;
 
 /** Mounts a canvas that fills the element. */
 export function mountStage(element: HTMLElement, handlers: StageHandlers, taps: Taps): Stage {
-  return new MountedStage(element, handlers, taps);
+  return new MountedCanvas(element, handlers, taps);
 }
 
-class MountedStage implements Stage, Held {
+class MountedCanvas implements Stage, InteractionHost {
   readonly root = document.createElement("div");
   scene: Scene | null = null;
   plan: Plan | null = null;
-  private readonly hands = new Hands(this);
+  private readonly interactions = new Interactions(this);
   private readonly painter: Painter;
-  private readonly note = document.createElement("div");
+  private readonly hintElement = document.createElement("div");
   /** The tooltip that explains the badge or cell under the pointer. */
-  private readonly meaning = document.createElement("div");
+  private readonly badgeTooltip = document.createElement("div");
   private readonly tooltip: Tooltip;
   private readonly resetView = document.createElement("button");
   private readonly handles: Handles;
@@ -73,25 +73,25 @@ class MountedStage implements Stage, Held {
   ) {
     this.painter = new Painter(
       this.root,
-      () => this.hands.shown,
+      () => this.interactions.previews,
       () => taps.answering,
     );
-    const { root, canvas, note, meaning, hands } = this;
-    root.className = styles["stage"] ?? "";
+    const { root, canvas, hintElement, badgeTooltip, interactions } = this;
+    root.className = styles["root"] ?? "";
     root.setAttribute("role", "group");
     root.setAttribute("aria-label", "Canvas");
     root.setAttribute("aria-description", KEYS);
     root.addEventListener("keyup", ({ key }) => key === "Tab" && this.hint(KEYS));
     canvas.className = styles["canvas"] ?? "";
     canvas.setAttribute("aria-hidden", "true");
-    note.className = styles["hint"] ?? "";
-    note.setAttribute("role", "status");
-    meaning.className = styles["meaning"] ?? "";
-    meaning.setAttribute("role", "tooltip");
+    hintElement.className = styles["hint"] ?? "";
+    hintElement.setAttribute("role", "status");
+    badgeTooltip.className = styles["meaning"] ?? "";
+    badgeTooltip.setAttribute("role", "tooltip");
     this.handles = new Handles({
       focus: (target) => this.point(target),
-      activate: (target, shift) => hands.activate(target, shift),
-      key: (target, event) => hands.messageKey(target, event),
+      activate: (target, shift) => interactions.activate(target, shift),
+      key: (target, event) => interactions.messageKey(target, event),
       menu: (target, at) => this.handlers.menu(target, at),
     });
     this.tooltip = new Tooltip((target) => {
@@ -105,7 +105,14 @@ class MountedStage implements Stage, Held {
     resetView.hidden = true;
     resetView.addEventListener("pointerdown", (event) => event.stopPropagation());
     resetView.addEventListener("click", () => this.zooming?.reset());
-    root.append(canvas, this.handles.layer, note, meaning, this.tooltip.element, resetView);
+    root.append(
+      canvas,
+      this.handles.layer,
+      hintElement,
+      badgeTooltip,
+      this.tooltip.element,
+      resetView,
+    );
     root.addEventListener("pointerdown", () => this.tooltip.hide());
     element.append(root);
     this.gestures = listen(root, {
@@ -113,26 +120,26 @@ class MountedStage implements Stage, Held {
       scrolls: () =>
         this.zoom.k === this.magnified &&
         (this.scene?.embedded === true || (this.scene?.tool ?? "point") === "point"),
-      place: (event) => this.placeOf(event.clientX, event.clientY),
-      under: (at, touch) => hands.clickTarget(at, touch),
+      toCanvasPoint: (event) => this.toCanvasPoint(event.clientX, event.clientY),
+      under: (at, touch) => interactions.clickTarget(at, touch),
       hover: (target, at) => {
         this.explain(at);
         if (at) this.tooltip.hover(this.toRoot(at), target, this.anchorOf(target, at));
         else this.tooltip.hide();
-        hands.hover(target, at);
+        interactions.hover(target, at);
       },
       missed: () => {
         if (this.scene?.tool === "direct")
           this.hint("To split the network, start your line on empty canvas.");
       },
-      draws: (at) => hands.draws(at),
+      draws: (at) => interactions.draws(at),
       click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
-      stroke: (points) => hands.sketch(points),
-      drawn: (points, shift) => hands.drawn(points, shift),
-      dragState: (at, touch) => hands.take(at, touch),
-      drag: (at, copy) => hands.drag(at, copy),
-      release: (at, copy) => hands.release(at, copy),
-      menu: (at, touch, client) => hands.menu(at, touch, client),
+      stroke: (points) => interactions.previewStroke(points),
+      drawn: (points, shift) => interactions.drawn(points, shift),
+      startDrag: (at, touch) => interactions.startDrag(at, touch),
+      drag: (at, copy) => interactions.drag(at, copy),
+      release: (at, copy) => interactions.release(at, copy),
+      menu: (at, touch, client) => interactions.menu(at, touch, client),
     });
     this.listenToZoom();
     this.observer = new ResizeObserver(() => this.resize());
@@ -150,7 +157,7 @@ class MountedStage implements Stage, Held {
   update(scene: Scene): void {
     const before = this.scene;
     this.scene = scene;
-    this.hands.update(scene, before);
+    this.interactions.update(scene, before);
     if (before?.time !== scene.time) this.explain(null);
     if (before?.tool !== scene.tool) {
       const drawsOnly = scene.tool === "cut" || scene.tool === "partition";
@@ -162,8 +169,8 @@ class MountedStage implements Stage, Held {
     if (this.width === 0) this.measure();
     if (this.width === 0) return;
     if (before?.projected !== scene.projected) this.magnify();
-    this.lay(scene);
-    if (changed || before?.time !== scene.time) this.tellHandles();
+    this.updatePlan(scene);
+    if (changed || before?.time !== scene.time) this.updateHandles();
   }
 
   svg(): Promise<string> {
@@ -202,9 +209,9 @@ class MountedStage implements Stage, Held {
   }
 
   hint(text: string): void {
-    this.note.textContent = text;
+    this.hintElement.textContent = text;
     clearTimeout(this.hintDue);
-    this.hintDue = setTimeout(() => (this.note.textContent = ""), HINT);
+    this.hintDue = setTimeout(() => (this.hintElement.textContent = ""), HINT_DURATION);
   }
 
   private click(at: Point, touch: boolean, shift: boolean): void {
@@ -212,7 +219,7 @@ class MountedStage implements Stage, Held {
     // Touch screens have no hover, so tapping a badge or a cell explains it instead.
     const onNode = this.under(at, false, true)?.type === "node";
     if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
-      this.hands.click(at, touch, shift);
+      this.interactions.click(at, touch, shift);
   }
 
   /** Returns what a click on the target does (`crash n1`), or null if it only selects. */
@@ -224,8 +231,9 @@ class MountedStage implements Stage, Held {
   /** The tooltip sits above a node, and beside the point of a link that's nearest to the pointer. */
   private anchorOf(target: Target | null, pointer: Point): Anchor | null {
     const { plan, zoom } = this;
-    const spot = target?.type === "node" ? plan?.layout.spots.get(target.id) : undefined;
-    if (spot) return { at: this.toRoot(spot), gap: spot.ring * zoom.k + 4, direction: UP };
+    const position = target?.type === "node" ? plan?.layout.positions.get(target.id) : undefined;
+    if (position)
+      return { at: this.toRoot(position), gap: position.ring * zoom.k + 4, direction: UP };
     const path = plan && pathOfTarget(plan, target);
     if (!path) return null;
     const { t } = nearestOn(path, pointer);
@@ -241,15 +249,15 @@ class MountedStage implements Stage, Held {
 
   /** Shows the tooltip for the badge or cell at a point. Returns whether there is one. */
   private explain(at: Point | null): boolean {
-    const { meaning, width, zoom } = this;
+    const { badgeTooltip, width, zoom } = this;
     const explains = this.scene?.tool === "point" || this.scene?.tool === "direct";
     const sign = at && explains ? this.painter.signAt(at) : null;
-    meaning.textContent = sign?.means ?? "";
+    badgeTooltip.textContent = sign?.description ?? "";
     if (!sign) return false;
     const middle = (sign.x + sign.width / 2) * zoom.k + zoom.x;
-    const half = meaning.offsetWidth / 2 + 4;
-    meaning.style.left = `${Math.max(half, Math.min(width - half, middle))}px`;
-    meaning.style.top = `${(sign.y + sign.height) * zoom.k + zoom.y + 6}px`;
+    const half = badgeTooltip.offsetWidth / 2 + 4;
+    badgeTooltip.style.left = `${Math.max(half, Math.min(width - half, middle))}px`;
+    badgeTooltip.style.top = `${(sign.y + sign.height) * zoom.k + zoom.y + 6}px`;
     return true;
   }
 
@@ -269,15 +277,15 @@ class MountedStage implements Stage, Held {
     this.zooming?.resize(this.width, this.height);
   }
 
-  private lay(scene: Scene): void {
+  private updatePlan(scene: Scene): void {
     const { width, height } = this.box();
     this.plan = this.planner.of(scene, width, height);
-    this.painter.lay(this.plan, this.width, this.height);
+    this.painter.setPlan(this.plan, this.width, this.height);
   }
 
   private magnify(): void {
-    const wall = this.scene?.projected ? Math.min(innerHeight, innerWidth * 0.6) : 0;
-    this.magnified = Math.max(1, (wall * LEGIBLE) / SMALLEST_TYPE);
+    const screenSize = this.scene?.projected ? Math.min(innerHeight, innerWidth * 0.6) : 0;
+    this.magnified = Math.max(1, (screenSize * LEGIBLE) / MIN_FONT_SIZE);
     this.zooming?.reset();
     this.zoomTo({ k: 1, x: 0, y: 0 });
   }
@@ -289,12 +297,12 @@ class MountedStage implements Stage, Held {
     this.measure();
     if (!this.scene) return;
     this.magnify();
-    this.lay(this.scene);
+    this.updatePlan(this.scene);
     this.painter.drawNow();
-    this.tellHandles();
+    this.updateHandles();
   }
 
-  private placeOf(clientX: number, clientY: number): Point {
+  private toCanvasPoint(clientX: number, clientY: number): Point {
     const box = this.root.getBoundingClientRect();
     const { k, x, y } = this.zoom;
     return { x: (clientX - box.left - x) / k, y: (clientY - box.top - y) / k };
@@ -309,7 +317,7 @@ class MountedStage implements Stage, Held {
     this.root.addEventListener(
       "dblclick",
       ({ clientX, clientY }) => {
-        if (!this.under(this.placeOf(clientX, clientY), false)) this.zooming?.reset();
+        if (!this.under(this.toCanvasPoint(clientX, clientY), false)) this.zooming?.reset();
       },
       { signal: this.stop.signal },
     );
@@ -328,14 +336,14 @@ class MountedStage implements Stage, Held {
   }
 
   /** Updates the handles immediately while paused. During playback it's throttled, because every update forces a layout. */
-  private tellHandles(): void {
+  private updateHandles(): void {
     const { scene } = this;
     if (!scene || !this.plan) return;
-    const wait = scene.playing ? this.handlesAt + HANDLES - performance.now() : 0;
+    const wait = scene.playing ? this.handlesAt + HANDLE_INTERVAL - performance.now() : 0;
     if (wait > 0) {
       this.handlesDue ??= setTimeout(() => {
         this.handlesDue = undefined;
-        this.tellHandles();
+        this.updateHandles();
       }, wait);
       return;
     }

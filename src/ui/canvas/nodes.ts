@@ -1,10 +1,17 @@
 /** Draws the static parts of a node: body, name, role, badge, cells, and caption. `rings.ts` draws the animated timer. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
-import { circle, hatch, drawLabel, polygon, shortened, type DrawContext } from "./draw-context.ts";
-import { drawCells, LEAST_WITH_CELLS } from "./cells.ts";
+import {
+  circle,
+  hatch,
+  drawLabel,
+  polygon,
+  truncateText,
+  type DrawContext,
+} from "./draw-context.ts";
+import { drawCells, MIN_RADIUS_FOR_CELLS } from "./cells.ts";
 import { termColor, type Palette, type Tone } from "./colors.ts";
 import type { Box } from "./geometry.ts";
-import { remarkPlate, type Spot } from "./layout.ts";
+import { annotationSize, type NodePosition } from "./layout.ts";
 
 type Shape = NodeFrame["view"]["shape"];
 
@@ -23,33 +30,33 @@ export function roleOf(frame: NodeFrame): string {
 export function drawNode(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   frame: NodeFrame,
-  { accused, ringed }: { readonly accused: boolean; readonly ringed: boolean },
+  { inViolation, ringed }: { readonly inViolation: boolean; readonly ringed: boolean },
 ): void {
   const { view } = frame;
   const down = frame.status === "crashed";
   const tone = toneOf(frame);
   const color = palette.tone[tone];
-  const { x, y, r } = spot;
-  if (accused) drawAccusation(ctx, palette, spot);
-  if (ringed && !spot.client && r >= 9) {
+  const { x, y, r } = position;
+  if (inViolation) drawViolationRing(ctx, palette, position);
+  if (ringed && !position.client && r >= 9) {
     ctx.beginPath();
-    circle(ctx, x, y, spot.ring);
+    circle(ctx, x, y, position.ring);
     ctx.strokeStyle = palette.lineSoft;
     ctx.lineWidth = Math.max(2, r * 0.085);
     ctx.stroke();
   }
 
   ctx.beginPath();
-  outline(ctx, x, y, r, view.shape, spot.client);
+  outline(ctx, x, y, r, view.shape, position.client);
   ctx.fillStyle = palette.body[tone];
   ctx.fill();
   if (down) {
     // Start the path again after `save`, because the SVG context clips only to what was drawn since then.
     ctx.save();
     ctx.beginPath();
-    outline(ctx, x, y, r, view.shape, spot.client);
+    outline(ctx, x, y, r, view.shape, position.client);
     ctx.clip();
     hatch(
       ctx,
@@ -60,7 +67,7 @@ export function drawNode(
     );
     ctx.restore();
     ctx.beginPath();
-    outline(ctx, x, y, r, view.shape, spot.client);
+    outline(ctx, x, y, r, view.shape, position.client);
   }
   ctx.strokeStyle = color;
   ctx.lineWidth = Math.max(1.4, r * (view.shape === "hexagon" ? 0.075 : 0.062));
@@ -69,31 +76,42 @@ export function drawNode(
   ctx.stroke();
   ctx.setLineDash([]);
 
-  if (view.isLeader === true && !down) drawCrown(ctx, palette, spot);
-  drawWords(ctx, palette, spot, frame);
-  if (accused) drawMark(ctx, palette, spot);
-  if (frame.status === "paused") drawPause(ctx, palette, spot);
-  if (frame.slow > 0) drawHourglass(ctx, palette, spot);
-  if (frame.traitor !== null && !down) drawHorns(ctx, palette, spot);
-  if (view.badge) drawBadge(ctx, palette, spot, view.badge, down);
+  if (view.isLeader === true && !down) drawCrown(ctx, palette, position);
+  drawNameAndRole(ctx, palette, position, frame);
+  if (inViolation) drawViolationMark(ctx, palette, position);
+  if (frame.status === "paused") drawPause(ctx, palette, position);
+  if (frame.slow > 0) drawHourglass(ctx, palette, position);
+  if (frame.traitor !== null && !down) drawHorns(ctx, palette, position);
+  if (view.badge) drawBadge(ctx, palette, position, view.badge, down);
   const under =
-    view.cells.length > 0 && r >= LEAST_WITH_CELLS
-      ? drawCells(ctx, palette, spot, view.cells, down)
+    view.cells.length > 0 && r >= MIN_RADIUS_FOR_CELLS
+      ? drawCells(ctx, palette, position, view.cells, down)
       : 0;
   if (view.caption !== undefined && view.caption !== "" && r >= 15)
-    drawCaption(ctx, palette, spot, view.caption, under);
-  if (frame.annotation !== null && r >= 11) drawAnnotation(ctx, palette, spot, frame.annotation);
+    drawCaption(ctx, palette, position, view.caption, under);
+  if (frame.annotation !== null && r >= 11)
+    drawAnnotation(ctx, palette, position, frame.annotation);
 }
 
 /** Draws an observer's comment on a node's last response, as a label above the node. */
-function drawAnnotation(ctx: DrawContext, palette: Palette, spot: Spot, word: string): void {
-  const { gap, height } = remarkPlate(spot);
+function drawAnnotation(
+  ctx: DrawContext,
+  palette: Palette,
+  position: NodePosition,
+  text: string,
+): void {
+  const { gap, height } = annotationSize(position);
   const size = height / 1.6;
   const font = `650 ${size}px ${palette.text}`;
   ctx.font = font;
-  const width = ctx.measureText(word).width + size * 1.2;
-  const box = { x: spot.x - width / 2, y: spot.y - spot.ring - height - gap, width, height };
-  drawLabel(ctx, palette, box, word, {
+  const width = ctx.measureText(text).width + size * 1.2;
+  const box = {
+    x: position.x - width / 2,
+    y: position.y - position.ring - height - gap,
+    width,
+    height,
+  };
+  drawLabel(ctx, palette, box, text, {
     font,
     ink: palette.broken,
     edge: palette.broken,
@@ -133,48 +151,53 @@ export function outline(
   }
 }
 
-function drawWords(ctx: DrawContext, palette: Palette, spot: Spot, frame: NodeFrame): void {
-  const { x, y, r } = spot;
+function drawNameAndRole(
+  ctx: DrawContext,
+  palette: Palette,
+  position: NodePosition,
+  frame: NodeFrame,
+): void {
+  const { x, y, r } = position;
   const down = frame.status === "crashed";
   const role = roleOf(frame);
   // A client's shape and color already identify it, so omit its role.
-  const speaks = r >= 19 && role !== "" && !(spot.client && !down);
+  const showsRole = r >= 19 && role !== "" && !(position.client && !down);
   ctx.textAlign = "center";
   ctx.textBaseline = "alphabetic";
-  const wish = Math.max(10, spot.client ? r * 0.6 : r * 0.5);
+  const preferred = Math.max(10, position.client ? r * 0.6 : r * 0.5);
   ctx.fillStyle = down ? palette.ink2 : palette.ink;
-  fitted(ctx, palette, 700, wish, frame.id, r * 1.66, 7);
-  ctx.fillText(frame.id, x, y + (speaks ? wish * 0.1 : wish * 0.35));
-  if (!speaks) return;
+  fitFont(ctx, palette, 700, preferred, frame.id, r * 1.66, 7);
+  ctx.fillText(frame.id, x, y + (showsRole ? preferred * 0.1 : preferred * 0.35));
+  if (!showsRole) return;
   ctx.fillStyle = palette.ink2;
   const room = frame.view.shape === "diamond" ? r * 1.46 : r * 1.74;
-  const size = fitted(ctx, palette, 450, Math.max(10, r * 0.32), role, room, 8.5);
-  ctx.fillText(shortened(ctx, role, room * 1.04), x, y + wish * 0.1 + size * 1.22);
+  const size = fitFont(ctx, palette, 450, Math.max(10, r * 0.32), role, room, 8.5);
+  ctx.fillText(truncateText(ctx, role, room * 1.04), x, y + preferred * 0.1 + size * 1.22);
 }
 
 /** Sets the font to the preferred size, or smaller if the text wouldn't fit the width. Returns the size. */
-function fitted(
+function fitFont(
   ctx: DrawContext,
   palette: Palette,
   weight: number,
-  wish: number,
+  preferred: number,
   text: string,
   width: number,
-  least: number,
+  min: number,
 ): number {
-  ctx.font = `${weight} ${wish}px ${palette.text}`;
+  ctx.font = `${weight} ${preferred}px ${palette.text}`;
   const needed = ctx.measureText(text).width;
-  if (needed <= width) return wish;
-  const size = Math.max(least, (wish * width) / needed);
+  if (needed <= width) return preferred;
+  const size = Math.max(min, (preferred * width) / needed);
   ctx.font = `${weight} ${size}px ${palette.text}`;
   return size;
 }
 
-function drawCrown(ctx: DrawContext, palette: Palette, spot: Spot): void {
-  const half = spot.r * 0.27;
-  const high = spot.r * 0.33;
-  const y = spot.y - spot.ring - spot.r * 0.05;
-  const { x } = spot;
+function drawCrown(ctx: DrawContext, palette: Palette, position: NodePosition): void {
+  const half = position.r * 0.27;
+  const high = position.r * 0.33;
+  const y = position.y - position.ring - position.r * 0.05;
+  const { x } = position;
   ctx.beginPath();
   ctx.moveTo(x - half, y);
   ctx.lineTo(x - half * 1.08, y - high * 0.92);
@@ -189,36 +212,41 @@ function drawCrown(ctx: DrawContext, palette: Palette, spot: Spot): void {
   ctx.fill();
 }
 
-export function badgeRadius(spot: Spot): number {
-  return Math.max(7.5, spot.r * 0.285);
+export function badgeRadius(position: NodePosition): number {
+  return Math.max(7.5, position.r * 0.285);
 }
 
 /** Returns the bounding box of a node's badge. Also sets the badge's font on `ctx`. */
-export function badgeBox(ctx: DrawContext, palette: Palette, spot: Spot, text: string): Box {
-  const high = badgeRadius(spot);
+export function badgeBox(
+  ctx: DrawContext,
+  palette: Palette,
+  position: NodePosition,
+  text: string,
+): Box {
+  const high = badgeRadius(position);
   ctx.font = `700 ${Math.max(10, high * 1.14)}px ${palette.text}`;
   const half = Math.max(high, ctx.measureText(text).width / 2 + high * 0.45);
   // A long badge grows away from the node, but not past the margin that the layout leaves beside the outermost nodes.
-  const reach = spot.ring + Math.max(11, spot.r * 0.3);
-  const x = spot.x + Math.min(spot.ring * 0.72 + (half - high), reach - half);
-  const y = spot.y - spot.ring * 0.72;
+  const reach = position.ring + Math.max(11, position.r * 0.3);
+  const x = position.x + Math.min(position.ring * 0.72 + (half - high), reach - half);
+  const y = position.y - position.ring * 0.72;
   return { x: x - half, y: y - high, width: half * 2, height: high * 2 };
 }
 
 function drawBadge(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   badge: NonNullable<NodeFrame["view"]["badge"]>,
   down: boolean,
 ): void {
   const color = badge.epoch === undefined ? palette.neutral : termColor(palette, badge.epoch);
-  const box = badgeBox(ctx, palette, spot, badge.text);
+  const box = badgeBox(ctx, palette, position, badge.text);
   ctx.beginPath();
   ctx.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
   ctx.fillStyle = color.fill;
   ctx.strokeStyle = palette.surface;
-  ctx.lineWidth = Math.max(2, spot.r * 0.09);
+  ctx.lineWidth = Math.max(2, position.r * 0.09);
   ctx.stroke();
   ctx.fill();
   ctx.textAlign = "center";
@@ -236,10 +264,10 @@ function drawBadge(
   }
 }
 
-function drawPause(ctx: DrawContext, palette: Palette, spot: Spot): void {
-  const r = Math.max(7.5, spot.r * 0.29);
-  const x = spot.x - spot.ring * 0.72;
-  const y = spot.y - spot.ring * 0.72;
+function drawPause(ctx: DrawContext, palette: Palette, position: NodePosition): void {
+  const r = Math.max(7.5, position.r * 0.29);
+  const x = position.x - position.ring * 0.72;
+  const y = position.y - position.ring * 0.72;
   ctx.beginPath();
   circle(ctx, x, y, r);
   ctx.fillStyle = palette.raised;
@@ -253,10 +281,10 @@ function drawPause(ctx: DrawContext, palette: Palette, spot: Spot): void {
 }
 
 /** Draws an hourglass at the lower right of a slow node. */
-function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
-  const r = Math.max(7.5, spot.r * 0.29);
-  const x = spot.x + spot.ring * 0.72;
-  const y = spot.y + spot.ring * 0.72;
+function drawHourglass(ctx: DrawContext, palette: Palette, position: NodePosition): void {
+  const r = Math.max(7.5, position.r * 0.29);
+  const x = position.x + position.ring * 0.72;
+  const y = position.y + position.ring * 0.72;
   ctx.beginPath();
   circle(ctx, x, y, r);
   ctx.fillStyle = palette.raised;
@@ -286,9 +314,9 @@ function drawHourglass(ctx: DrawContext, palette: Palette, spot: Spot): void {
 }
 
 /** Draws horns on a Byzantine node, so that color isn't the only cue. */
-function drawHorns(ctx: DrawContext, palette: Palette, spot: Spot): void {
-  const { x, r, ring } = spot;
-  const foot = spot.y - ring * 0.92;
+function drawHorns(ctx: DrawContext, palette: Palette, position: NodePosition): void {
+  const { x, r, ring } = position;
+  const foot = position.y - ring * 0.92;
   ctx.beginPath();
   for (const side of [-1, 1]) {
     ctx.moveTo(x + side * r * 0.18, foot);
@@ -305,23 +333,23 @@ function drawHorns(ctx: DrawContext, palette: Palette, spot: Spot): void {
   ctx.fill();
 }
 
-function drawAccusation(ctx: DrawContext, palette: Palette, spot: Spot): void {
-  const r = spot.ring + Math.max(4, spot.r * 0.12);
+function drawViolationRing(ctx: DrawContext, palette: Palette, position: NodePosition): void {
+  const r = position.ring + Math.max(4, position.r * 0.12);
   ctx.beginPath();
-  circle(ctx, spot.x, spot.y, r);
+  circle(ctx, position.x, position.y, r);
   ctx.fillStyle = palette.brokenSoft;
   ctx.fill();
   ctx.strokeStyle = palette.broken;
-  ctx.lineWidth = Math.max(2, spot.r * 0.07);
+  ctx.lineWidth = Math.max(2, position.r * 0.07);
   ctx.stroke();
 }
 
 /** Draws an exclamation mark on a node involved in a violation, so that the ring's color isn't the only cue. */
-function drawMark(ctx: DrawContext, palette: Palette, spot: Spot): void {
-  const r = spot.ring + Math.max(4, spot.r * 0.12);
-  const mark = Math.max(7.5, spot.r * 0.27);
-  const x = spot.x - r * 0.94;
-  const y = spot.y + r * 0.34;
+function drawViolationMark(ctx: DrawContext, palette: Palette, position: NodePosition): void {
+  const r = position.ring + Math.max(4, position.r * 0.12);
+  const mark = Math.max(7.5, position.r * 0.27);
+  const x = position.x - r * 0.94;
+  const y = position.y + r * 0.34;
   ctx.beginPath();
   circle(ctx, x, y, mark);
   ctx.fillStyle = palette.broken;
@@ -336,21 +364,22 @@ function drawMark(ctx: DrawContext, palette: Palette, spot: Spot): void {
 function drawCaption(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   caption: string,
   under: number,
 ): void {
-  const size = Math.max(10, spot.r * (spot.client ? 0.4 : 0.28));
+  const size = Math.max(10, position.r * (position.client ? 0.4 : 0.28));
   ctx.font = `450 ${size}px ${palette.text}`;
   ctx.fillStyle = palette.ink2;
   ctx.textAlign = "center";
   ctx.textBaseline = "top";
-  const top = spot.y + spot.ring + (under > 0 ? under + size * 0.35 : Math.max(5, spot.r * 0.17));
-  const text = shortened(ctx, caption, Math.max(spot.r * 4.6, 112));
+  const top =
+    position.y + position.ring + (under > 0 ? under + size * 0.35 : Math.max(5, position.r * 0.17));
+  const text = truncateText(ctx, caption, Math.max(position.r * 4.6, 112));
   // Links pass behind captions, so outline the text in the background color to keep it readable.
   ctx.strokeStyle = palette.surface;
   ctx.lineWidth = 4;
   ctx.lineJoin = "round";
-  ctx.strokeText(text, spot.x, top);
-  ctx.fillText(text, spot.x, top);
+  ctx.strokeText(text, position.x, top);
+  ctx.fillText(text, position.x, top);
 }

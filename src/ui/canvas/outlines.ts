@@ -4,7 +4,7 @@ import type { Outline } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
 import { boxesOverlap, type Box } from "./geometry.ts";
-import { solid, type Layout, type Spot } from "./layout.ts";
+import { occupiedBox, type Layout, type NodePosition } from "./layout.ts";
 
 /** The distance from a node's center to an outline, in node radii. It's large enough to enclose the cells and caption. */
 const AROUND = 2.05;
@@ -18,10 +18,10 @@ export function drawOutlines(
   outlines: readonly Outline[],
 ): void {
   outlines.forEach((outline, i) => {
-    const spots = outline.nodes.flatMap((id) => layout.spots.get(id) ?? []);
-    if (spots.length === 0) return;
+    const positions = outline.nodes.flatMap((id) => layout.positions.get(id) ?? []);
+    if (positions.length === 0) return;
     const color = colorOf(palette, outline);
-    const edge = hull(spots, grownBy(i));
+    const edge = hull(positions, grownBy(i));
     ctx.beginPath();
     edge.forEach(([x, y], at) => (at === 0 ? ctx.moveTo(x, y) : ctx.lineTo(x, y)));
     ctx.closePath();
@@ -36,7 +36,12 @@ export function drawOutlines(
     ctx.stroke();
     ctx.setLineDash([]);
   });
-  for (const { x, y, width, height, outline } of namesOf(ctx, palette, layout, outlines)) {
+  for (const { x, y, width, height, outline } of placeOutlineLabels(
+    ctx,
+    palette,
+    layout,
+    outlines,
+  )) {
     ctx.textAlign = "center";
     ctx.textBaseline = "bottom";
     // Outline the text in the background color so that it's readable where another outline passes behind it.
@@ -52,43 +57,48 @@ function colorOf(palette: Palette, { tone }: Outline): string {
   return tone === "write" ? palette.tone.leader : palette.act;
 }
 
-interface Name extends Box {
+interface OutlineLabel extends Box {
   readonly outline: Outline;
 }
 
 /** Returns the positions of the outlines' labels. Also sets their font on `ctx`. */
-export function namesOf(
+export function placeOutlineLabels(
   ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   outlines: readonly Outline[],
-): readonly Name[] {
+): readonly OutlineLabel[] {
   // Return early, because this runs on every frame and setting a font forces a style recalculation.
   if (outlines.length === 0) return [];
   ctx.font = `650 ${sizeOf(layout)}px ${palette.text}`;
-  const names: Name[] = [];
+  const names: OutlineLabel[] = [];
   outlines.forEach((outline, i) => {
-    const spots = outline.nodes.flatMap((id) => layout.spots.get(id) ?? []);
-    if (spots.length === 0) return;
-    const others = [...layout.spots.values()].filter((spot) => !spots.includes(spot));
-    const taken = [...names, ...others.map((spot) => solid(spot, BARE))];
-    const spot = ownSpot(spots, outline, outlines);
+    const positions = outline.nodes.flatMap((id) => layout.positions.get(id) ?? []);
+    if (positions.length === 0) return;
+    const others = [...layout.positions.values()].filter(
+      (position) => !positions.includes(position),
+    );
+    const taken = [...names, ...others.map((position) => occupiedBox(position, NO_DECORATIONS))];
+    const position = labelAnchor(positions, outline, outlines);
     const width = ctx.measureText(outline.label).width + 12;
-    const edge = hull(spots, grownBy(i));
-    names.push({ outline, ...besideEdge(edge, spot, layout, width, taken) });
+    const edge = hull(positions, grownBy(i));
+    names.push({ outline, ...placeLabel(edge, position, layout, width, taken) });
   });
   return names;
 }
 
 /** A label avoids the nodes themselves, but may overlap their decorations. */
-const BARE = { cells: 0, caption: false, isLeader: false };
+const NO_DECORATIONS = { cells: 0, caption: false, isLeader: false };
 
 const sizeOf = ({ r }: Layout): number => Math.max(12, r * 0.36);
 /** Each outline is a little larger than the previous one, so outlines around the same nodes don't coincide. */
-const grownBy = (place: number): number => 1 + place * 0.07;
+const grownBy = (index: number): number => 1 + index * 0.07;
 
-function hull(spots: readonly Spot[], grown: number): readonly (readonly [number, number])[] {
-  const points = spots.flatMap(({ x, y, r }) =>
+function hull(
+  positions: readonly NodePosition[],
+  grown: number,
+): readonly (readonly [number, number])[] {
+  const points = positions.flatMap(({ x, y, r }) =>
     Array.from({ length: CORNERS }, (_, i): [number, number] => {
       const angle = (i / CORNERS) * 2 * Math.PI;
       const away = r * AROUND * grown;
@@ -99,16 +109,23 @@ function hull(spots: readonly Spot[], grown: number): readonly (readonly [number
 }
 
 /** Returns the node to put an outline's label next to, preferring one that is in no other group. */
-function ownSpot(spots: readonly Spot[], own: Outline, all: readonly Outline[]): Spot {
+function labelAnchor(
+  positions: readonly NodePosition[],
+  own: Outline,
+  all: readonly Outline[],
+): NodePosition {
   const shared = (id: string): boolean =>
     all.some((other) => other !== own && other.nodes.includes(id));
-  return spots.find(({ id }) => !shared(id)) ?? spots[own.tone === "write" ? 0 : spots.length - 1]!;
+  return (
+    positions.find(({ id }) => !shared(id)) ??
+    positions[own.tone === "write" ? 0 : positions.length - 1]!
+  );
 }
 
 /** Positions a label above its outline, as close to its node as possible without covering anything. */
-function besideEdge(
+function placeLabel(
   edge: readonly (readonly [number, number])[],
-  spot: Spot,
+  position: NodePosition,
   layout: Layout,
   width: number,
   taken: readonly Box[],
@@ -116,8 +133,8 @@ function besideEdge(
   const { r } = layout;
   const height = sizeOf(layout);
   const half = width / 2;
-  const places = [0, -1, 1, -2, 2].flatMap((steps) => {
-    const x = Math.max(half, Math.min(layout.width - half, spot.x + steps * r * 0.9));
+  const points = [0, -1, 1, -2, 2].flatMap((steps) => {
+    const x = Math.max(half, Math.min(layout.width - half, position.x + steps * r * 0.9));
     const low = topWithin(edge, x - half, x + half) - height * 0.3;
     return Array.from({ length: 10 }, (_, lines) => {
       const y = Math.max(2, low - height * (1 + lines));
@@ -126,7 +143,7 @@ function besideEdge(
       return { box, cost: -y + Math.abs(steps) * r * 0.2 + (covers ? layout.height : 0) };
     });
   });
-  return places.reduce((a, b) => (b.cost < a.cost ? b : a)).box;
+  return points.reduce((a, b) => (b.cost < a.cost ? b : a)).box;
 }
 
 /** Returns the y-coordinate of an outline's highest point between `left` and `right`. */

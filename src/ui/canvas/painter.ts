@@ -6,18 +6,18 @@ import { timer, type Timer } from "d3";
 import { readPalette, type Palette } from "./colors.ts";
 import { differs } from "./differs.ts";
 import type { Point } from "./geometry.ts";
-import { DropAnimations, fingerprintOf } from "./ghosts.ts";
-import { glyphSize, marksOf, type Ghost, type Mark } from "./messages.ts";
+import { DropAnimations, ghostFingerprint } from "./ghosts.ts";
+import { glyphSize, positionMessages, type Ghost, type Mark } from "./messages.ts";
 import { toneOf } from "./nodes.ts";
-import { Picture, type Moment, type Zoom } from "./renderer.ts";
+import { Renderer, type RenderFrame, type Zoom } from "./renderer.ts";
 import type { Plan } from "./plan.ts";
-import { left, PULSE, ringOf, shouldPulse, type Pulse } from "./rings.ts";
+import { remainingFraction, PULSE, ringTimer, shouldPulse, type Pulse } from "./rings.ts";
 import type { Scene } from "./scene.ts";
-import { Sharpness } from "./pixel-ratio.ts";
+import { PixelRatio } from "./pixel-ratio.ts";
 import { signAt, type Sign } from "./signs.ts";
 
 /** The maximum extrapolation past the last update of a playing scene, in wall ms. */
-const AHEAD = 60;
+const MAX_EXTRAPOLATION = 60;
 /** With reduced motion, a message crosses its link in `messages` steps, and frames are at least `pause` wall ms apart. */
 const STEPS = { messages: 6, pause: 200 };
 /** The maximum number of simultaneous pulses. In a large cluster, too many nodes change at once to animate them all. */
@@ -26,11 +26,11 @@ const MAX_PULSES = 60;
  * The delay before a low-resolution canvas is redrawn at full resolution after it stops, in wall ms. It lets the page
  * respond to the click that paused the run first.
  */
-const SHARPENS = 250;
+const SHARPEN_DELAY = 250;
 
 export class Painter {
   readonly canvas = document.createElement("canvas");
-  private readonly picture = new Picture(this.canvas);
+  private readonly renderer = new Renderer(this.canvas);
   private scene: Scene | null = null;
   private plan: Plan | null = null;
   private palette: Palette | null = null;
@@ -47,13 +47,13 @@ export class Painter {
   private marks: Mark[] = [];
   private ghosts: Ghost[] = [];
   private pulses: Pulse[] = [];
-  private readonly sharpness = new Sharpness();
+  private readonly pixelRatio = new PixelRatio();
   /** When the canvas last animated, in wall ms. */
   private movedAt = -Infinity;
   private sharpenDue: ReturnType<typeof setTimeout> | undefined;
-  private readonly deaths = new DropAnimations();
+  private readonly dropAnimations = new DropAnimations();
   /** What the last drawn frame shows. */
-  private shown: Moment | null = null;
+  private shown: RenderFrame | null = null;
 
   /**
    * @param previews Returns the previews for the user's current gesture.
@@ -61,7 +61,7 @@ export class Painter {
    */
   constructor(
     private readonly root: HTMLElement,
-    private readonly hand: () => Pick<Moment, "stroke" | "grab" | "aim">,
+    private readonly previews: () => Pick<RenderFrame, "stroke" | "dragPreview" | "cutTarget">,
     private readonly waits: () => boolean,
   ) {}
 
@@ -77,19 +77,19 @@ export class Painter {
     this.updated = performance.now();
     if (!this.palette || before?.dark !== scene.dark)
       this.palette = readPalette(this.root, scene.dark);
-    if (before) this.noticeTurns(before, scene);
-    this.deaths.notice(scene.dropped, this.updated);
+    if (before) this.addPulses(before, scene);
+    this.dropAnimations.notice(scene.dropped, this.updated);
     const changed = before === null || differs(before, scene);
     if (changed) this.dirty = true;
     return changed;
   }
 
   /** Sets the plan to draw and the size of the canvas, in CSS pixels. */
-  lay(plan: Plan, width: number, height: number): void {
+  setPlan(plan: Plan, width: number, height: number): void {
     this.plan = plan;
     this.width = width;
     this.height = height;
-    if (this.dirty || this.moves()) this.wake();
+    if (this.dirty || this.isAnimating()) this.startLoop();
   }
 
   /** Draws synchronously. A resized canvas is blank until it's drawn again. */
@@ -100,17 +100,17 @@ export class Painter {
   /** Schedules a redraw even though the scene hasn't changed. */
   redraw(): void {
     this.dirty = true;
-    this.wake();
+    this.startLoop();
   }
 
   /** Discards the cached layers and redraws everything, for example after a font loads. */
   repaint(): void {
-    this.picture.forget();
+    this.renderer.invalidate();
     this.redraw();
   }
 
   zoomTo(zoom: Zoom): void {
-    this.picture.zoomTo(zoom);
+    this.renderer.zoomTo(zoom);
     this.redraw();
   }
 
@@ -127,29 +127,29 @@ export class Painter {
     const { layout, paths } = plan;
     const steps = scene.reducedMotion ? STEPS.messages : null;
     const size = glyphSize(layout.r, scene.packets.size);
-    return marksOf(scene.packets.values(), paths, time, layout.r, size, steps);
+    return positionMessages(scene.packets.values(), paths, time, layout.r, size, steps);
   }
 
   /** Returns the badge or cell at a point, or null if there is none. */
   signAt(at: Point): Sign | null {
     const { scene, plan, palette } = this;
     if (!scene || !plan || !palette) return null;
-    return signAt(at, this.picture.screen, palette, plan.layout, scene.nodes);
+    return signAt(at, this.renderer.screen, palette, plan.layout, scene.nodes);
   }
 
   async svg(): Promise<string> {
     const { Context } = await import("svgcanvas");
     const drawContext = new Context(this.width, this.height);
-    if (this.shown) this.picture.paintWith(drawContext, this.shown);
+    if (this.shown) this.renderer.paintWith(drawContext, this.shown);
     return drawContext.getSerializedSvg();
   }
 
   destroy(): void {
     clearTimeout(this.sharpenDue);
-    this.rest();
+    this.stopLoop();
   }
 
-  private noticeTurns(before: Scene, scene: Scene): void {
+  private addPulses(before: Scene, scene: Scene): void {
     const step = scene.time - before.time;
     // Don't pulse for changes that come from jumping to another time.
     if (scene.reducedMotion || step <= 0 || step > 2_000_000 || before.nodes === scene.nodes)
@@ -165,44 +165,44 @@ export class Painter {
   /** Returns the time to draw, in simulated µs. During playback, it's extrapolated slightly without ever going backward. */
   private timeAt(now: number, scene: Scene): number {
     if (!scene.playing) return scene.time;
-    const most = AHEAD * 1_000 * scene.speed;
-    const time = scene.time + Math.min(now - this.updated, AHEAD) * 1_000 * scene.speed;
-    return this.drawnTime > time && this.drawnTime - time <= most ? this.drawnTime : time;
+    const maxAhead = MAX_EXTRAPOLATION * 1_000 * scene.speed;
+    const time = scene.time + Math.min(now - this.updated, MAX_EXTRAPOLATION) * 1_000 * scene.speed;
+    return this.drawnTime > time && this.drawnTime - time <= maxAhead ? this.drawnTime : time;
   }
 
   /** Returns whether the passage of time alone changes the drawing. */
-  private moves(): boolean {
+  private isAnimating(): boolean {
     const { scene } = this;
     if (!scene) return false;
     for (const packet of scene.packets.values()) if (packet.waits === null) return true;
     // A stalled link shows a countdown to its next retransmission.
     if (scene.network.stalls?.stuck.length) return true;
     // Large clusters don't draw timer rings.
-    if (this.plan?.layout.crowd) return false;
+    if (this.plan?.layout.largeCluster) return false;
     for (const frame of scene.nodes.values()) {
-      const ring = ringOf(frame);
-      if (ring && left(ring, scene.time) > 0) return true;
+      const ring = ringTimer(frame);
+      if (ring && remainingFraction(ring, scene.time) > 0) return true;
     }
     return false;
   }
 
-  private wake(): void {
+  private startLoop(): void {
     this.ticking ??= timer(() => this.tick());
   }
 
   private tick(): void {
     const { scene } = this;
-    if (!scene || !this.plan) return this.rest();
+    if (!scene || !this.plan) return this.stopLoop();
     if (this.waits()) return;
     const now = performance.now();
     this.pulses = this.pulses.filter((pulse) => now - pulse.began < PULSE);
-    const ghosts = this.deaths.ghosts(scene, this.plan, now);
-    const moving = this.moves();
+    const ghosts = this.dropAnimations.ghosts(scene, this.plan, now);
+    const moving = this.isAnimating();
     const changed =
       (moving && this.timeAt(now, scene) !== this.drawnTime) ||
       this.pulses.length > 0 ||
       this.drawnPulses > 0 ||
-      fingerprintOf(ghosts) !== this.drawnGhosts;
+      ghostFingerprint(ghosts) !== this.drawnGhosts;
     const early = scene.reducedMotion && now - this.drawnAt < STEPS.pause;
     const pixels = this.canvas.width;
     if (this.dirty || (changed && !early)) this.draw(now);
@@ -214,25 +214,25 @@ export class Painter {
       this.pulses.length > 0 ||
       ghosts.some((ghost) => ghost.fading) ||
       (changed && early);
-    if (!more) this.rest();
+    if (!more) this.stopLoop();
   }
 
-  private rest(): void {
+  private stopLoop(): void {
     this.ticking?.stop();
     this.ticking = null;
   }
 
   private scaleAt(now: number, { playing, reducedMotion }: Scene): number {
-    const { sharpness } = this;
+    const { pixelRatio } = this;
     const screen = window.devicePixelRatio || 1;
     if (playing && !reducedMotion) {
-      sharpness.count(now);
+      pixelRatio.count(now);
       this.movedAt = now;
     }
-    const scale = sharpness.scale(screen, now - this.movedAt < SHARPENS);
+    const scale = pixelRatio.scale(screen, now - this.movedAt < SHARPEN_DELAY);
     clearTimeout(this.sharpenDue);
-    if (!playing && scale < sharpness.scale(screen, false))
-      this.sharpenDue = setTimeout(() => this.redraw(), SHARPENS);
+    if (!playing && scale < pixelRatio.scale(screen, false))
+      this.sharpenDue = setTimeout(() => this.redraw(), SHARPEN_DELAY);
     return scale;
   }
 
@@ -242,8 +242,8 @@ export class Painter {
     const steps = scene.reducedMotion ? STEPS.messages : null;
     const time = this.timeAt(now, scene);
     this.marks = this.marksAt(time);
-    this.ghosts = this.deaths.ghosts(scene, plan, now);
-    this.picture.resize(this.width, this.height, this.scaleAt(now, scene));
+    this.ghosts = this.dropAnimations.ghosts(scene, plan, now);
+    this.renderer.resize(this.width, this.height, this.scaleAt(now, scene));
     this.shown = {
       scene,
       plan,
@@ -253,14 +253,14 @@ export class Painter {
       marks: this.marks,
       ghosts: this.ghosts,
       pulses: this.pulses,
-      ...this.hand(),
+      ...this.previews(),
       steps,
     };
-    this.picture.draw(this.shown);
+    this.renderer.draw(this.shown);
     this.drawnTime = time;
     this.drawnAt = now;
     this.drawnPulses = this.pulses.length;
-    this.drawnGhosts = fingerprintOf(this.ghosts);
+    this.drawnGhosts = ghostFingerprint(this.ghosts);
     this.dirty = false;
   }
 }

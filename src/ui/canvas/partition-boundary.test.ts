@@ -1,21 +1,21 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { faultLines } from "./partition-boundary.ts";
+import { boundaryLines } from "./partition-boundary.ts";
 import { crossings, type Point } from "./geometry.ts";
 import { layOut, type Layout } from "./layout.ts";
 
-function byIds(places: Readonly<Record<string, readonly [number, number]>>): Manifest["nodes"] {
-  return Object.entries(places).map(([id, [x, y]]) => ({ id, kind: "server", place: { x, y } }));
+function byIds(points: Readonly<Record<string, readonly [number, number]>>): Manifest["nodes"] {
+  return Object.entries(points).map(([id, [x, y]]) => ({ id, kind: "server", place: { x, y } }));
 }
 
 function crossed(lines: readonly Point[][], layout: Layout, a: string, b: string): number {
-  const from = layout.spots.get(a)!;
-  const to = layout.spots.get(b)!;
+  const from = layout.positions.get(a)!;
+  const to = layout.positions.get(b)!;
   return lines.reduce((sum, line) => sum + crossings(from, to, line), 0);
 }
 
-const picture = byIds({
+const fiveNodes = byIds({
   n1: [0.34, 0.25],
   n2: [0.26, 0.69],
   n3: [0.635, 0.2],
@@ -27,8 +27,8 @@ const picture = byIds({
  * Checks that the boundary is crossed an odd number of times between groups, and an even number of times within a
  * group.
  */
-function expectParted(groups: readonly (readonly string[])[], layout: Layout): void {
-  const lines = faultLines(groups, layout);
+function expectSeparated(groups: readonly (readonly string[])[], layout: Layout): void {
+  const lines = boundaryLines(groups, layout);
   const group = new Map(groups.flatMap((ids, i) => ids.map((id) => [id, i] as const)));
   const ids = [...group.keys()];
   const all = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
@@ -40,22 +40,22 @@ function expectParted(groups: readonly (readonly string[])[], layout: Layout): v
 
 describe("the partition boundary", () => {
   it("puts each group on its own side", () => {
-    expectParted(
+    expectSeparated(
       [
         ["n1", "n2"],
         ["n3", "n4", "n5"],
       ],
-      layOut(picture, 1010, 450, false),
+      layOut(fiveNodes, 1010, 450, false),
     );
   });
 
   it("runs from one edge of the canvas to the other", () => {
-    const lines = faultLines(
+    const lines = boundaryLines(
       [
         ["n1", "n2"],
         ["n3", "n4", "n5"],
       ],
-      layOut(picture, 1010, 450, false),
+      layOut(fiveNodes, 1010, 450, false),
     );
     expect(lines).toHaveLength(1);
     const [line] = lines;
@@ -64,18 +64,18 @@ describe("the partition boundary", () => {
   });
 
   it("separates groups that aren't contiguous", () => {
-    expectParted(
+    expectSeparated(
       [
         ["n1", "n4"],
         ["n2", "n3", "n5"],
       ],
-      layOut(picture, 1010, 450, false),
+      layOut(fiveNodes, 1010, 450, false),
     );
   });
 
   it("keeps clear of every node", () => {
-    const layout = layOut(picture, 390, 420, false);
-    for (const line of faultLines(
+    const layout = layOut(fiveNodes, 390, 420, false);
+    for (const line of boundaryLines(
       [
         ["n1", "n2", "n3"],
         ["n4", "n5"],
@@ -83,14 +83,14 @@ describe("the partition boundary", () => {
       layout,
     ))
       for (const p of line)
-        for (const spot of layout.spots.values())
-          expect(Math.hypot(p.x - spot.x, p.y - spot.y)).toBeGreaterThan(spot.r);
+        for (const position of layout.positions.values())
+          expect(Math.hypot(p.x - position.x, p.y - position.y)).toBeGreaterThan(position.r);
   });
 
   it("separates each of three groups from the other two", () => {
-    const layout = layOut(picture, 1010, 450, false);
+    const layout = layOut(fiveNodes, 1010, 450, false);
     const groups = [["n1", "n2"], ["n3", "n4"], ["n5"]];
-    const lines = faultLines(groups, layout);
+    const lines = boundaryLines(groups, layout);
     for (const [i, one] of groups.entries())
       for (const other of groups.slice(i + 1))
         for (const a of one)
@@ -100,26 +100,26 @@ describe("the partition boundary", () => {
   });
 
   it("draws nothing for a single group", () => {
-    expect(faultLines([["n1"], []], layOut(picture, 1010, 450, false))).toEqual([]);
+    expect(boundaryLines([["n1"], []], layOut(fiveNodes, 1010, 450, false))).toEqual([]);
   });
 
   it("separates any two groups in any layout", () => {
-    const place = fc.tuple(fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 5 }));
-    const places = fc.uniqueArray(place, {
+    const point = fc.tuple(fc.integer({ min: 0, max: 9 }), fc.integer({ min: 0, max: 5 }));
+    const points = fc.uniqueArray(point, {
       minLength: 2,
       maxLength: 12,
       selector: ([x, y]) => `${x},${y}`,
     });
     fc.assert(
-      fc.property(places, fc.integer({ min: 1 }), (grid, seed) => {
-        const cards = byIds(
+      fc.property(points, fc.integer({ min: 1 }), (grid, seed) => {
+        const nodeInfos = byIds(
           Object.fromEntries(grid.map(([x, y], i) => [`n${i}`, [x / 9, y / 5] as const])),
         );
-        const ids = cards.map((card) => card.id);
+        const ids = nodeInfos.map((info) => info.id);
         const left = ids.filter((_, i) => ((seed >> (i % 28)) & 1) === 1);
         const right = ids.filter((id) => !left.includes(id));
         if (left.length === 0 || right.length === 0) return;
-        expectParted([left, right], layOut(cards, 1010, 450, false));
+        expectSeparated([left, right], layOut(nodeInfos, 1010, 450, false));
       }),
       { numRuns: 40 },
     );

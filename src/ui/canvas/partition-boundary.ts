@@ -12,7 +12,7 @@ interface Sample extends Point {
 }
 
 /** Returns the boundaries between the groups as polylines. Each one either reaches the edge of the canvas or is closed. */
-export function faultLines(groups: readonly (readonly string[])[], layout: Layout): Point[][] {
+export function boundaryLines(groups: readonly (readonly string[])[], layout: Layout): Point[][] {
   const samples = samplesOf(groups, layout);
   const present = new Set(samples.map((sample) => sample.group));
   if (present.size < 2) return [];
@@ -21,7 +21,7 @@ export function faultLines(groups: readonly (readonly string[])[], layout: Layou
   // is separated only from later groups, and only outside the regions of earlier groups.
   const lines: Point[][] = [];
   for (let group = 0; group < groups.length - 1; group++) {
-    if (present.has(group)) lines.push(...chained(segments(field, group)));
+    if (present.has(group)) lines.push(...joinSegments(segments(field, group)));
   }
   return lines.map((line) => (line.length > 8 ? smoothed(line) : line));
 }
@@ -31,12 +31,12 @@ function samplesOf(groups: readonly (readonly string[])[], layout: Layout): Samp
   const below: Sample[] = [];
   groups.forEach((ids, group) => {
     for (const id of ids) {
-      const spot = layout.spots.get(id);
-      if (!spot) continue;
-      centers.push({ x: spot.x, y: spot.y, group });
+      const position = layout.positions.get(id);
+      if (!position) continue;
+      centers.push({ x: position.x, y: position.y, group });
       // Add a sample below the node so that the boundary also goes around its cells.
-      if (!spot.client && !layout.crowd)
-        below.push({ x: spot.x, y: spot.y + spot.ring * 1.35, group });
+      if (!position.client && !layout.largeCluster)
+        below.push({ x: position.x, y: position.y + position.ring * 1.35, group });
     }
   });
   const free = below.filter((one) =>
@@ -51,7 +51,7 @@ interface Field {
   readonly step: number;
   readonly origin: Point;
   /** For each group, its soft distance at every grid point. */
-  readonly pulls: readonly Float64Array[];
+  readonly distances: readonly Float64Array[];
 }
 
 function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Field {
@@ -71,42 +71,43 @@ function fieldOf(samples: readonly Sample[], count: number, layout: Layout): Fie
   const columns = Math.ceil(layout.width / step) + 4;
   const rows = Math.ceil(layout.height / step) + 4;
   const origin = { x: -1.5 * step, y: -1.5 * step };
-  const pulls = Array.from({ length: count }, () => new Float64Array(columns * rows));
+  const distances = Array.from({ length: count }, () => new Float64Array(columns * rows));
   for (let row = 0; row < rows; row++) {
     for (let column = 0; column < columns; column++) {
       const x = origin.x + column * step;
       const y = origin.y + row * step;
       const at = row * columns + column;
-      for (const pull of pulls) pull[at] = Infinity;
+      for (const field of distances) field[at] = Infinity;
       // Compute log-sum-exp relative to the smaller distance, so that far corners don't underflow.
       for (const { x: sx, y: sy, group } of samples) {
-        const pull = pulls[group];
-        if (!pull) continue;
+        const field = distances[group];
+        if (!field) continue;
         const far = Math.hypot(x - sx, y - sy);
-        const so = pull[at] ?? Infinity;
-        const low = Math.min(so, far);
-        const high = Math.max(so, far);
-        pull[at] = high === Infinity ? low : low - soft * Math.log1p(Math.exp((low - high) / soft));
+        const current = field[at] ?? Infinity;
+        const low = Math.min(current, far);
+        const high = Math.max(current, far);
+        field[at] =
+          high === Infinity ? low : low - soft * Math.log1p(Math.exp((low - high) / soft));
       }
     }
   }
-  return { columns, rows, step, origin, pulls };
+  return { columns, rows, step, origin, distances };
 }
 
 type Segment = readonly [Point, Point];
 
 /** Uses marching squares to find the boundary segments between a group and all later groups. */
 function segments(field: Field, group: number): Segment[] {
-  const { columns, rows, pulls } = field;
-  const own = pulls[group];
+  const { columns, rows, distances } = field;
+  const own = distances[group];
   if (!own) return [];
   const value = new Float64Array(columns * rows);
   const foreign = new Uint8Array(columns * rows);
   for (let at = 0; at < value.length; at++) {
     let later = Infinity;
     let earlier = Infinity;
-    pulls.forEach((pull, i) => {
-      const here = pull[at] ?? Infinity;
+    distances.forEach((groupField, i) => {
+      const here = groupField[at] ?? Infinity;
       if (i < group) earlier = Math.min(earlier, here);
       if (i > group) later = Math.min(later, here);
     });
@@ -153,7 +154,7 @@ function mix(a: Point, b: Point, t: number): Point {
 }
 
 /** Joins segments that share an endpoint into polylines. */
-function chained(parts: readonly Segment[]): Point[][] {
+function joinSegments(parts: readonly Segment[]): Point[][] {
   const name = (p: Point): string => `${p.x.toFixed(3)},${p.y.toFixed(3)}`;
   const ends = new Map<string, number[]>();
   parts.forEach(([a, b], i) => {
@@ -197,7 +198,7 @@ function smoothed(line: readonly Point[]): Point[] {
 }
 
 /** Returns the point on the boundary with the most room for a label, away from the edges of the canvas. */
-export function roomiest(lines: readonly (readonly Point[])[], layout: Layout): Point | null {
+export function findLabelPoint(lines: readonly (readonly Point[])[], layout: Layout): Point | null {
   const { top, bottom } = layout.insets;
   const height = layout.height - top - bottom;
   const inner: Box = {
@@ -206,18 +207,19 @@ export function roomiest(lines: readonly (readonly Point[])[], layout: Layout): 
     width: layout.width * 0.8,
     height: height * 0.8,
   };
-  const spots = [...layout.spots.values()];
+  const positions = [...layout.positions.values()];
   let best: Point | null = null;
-  let most = -Infinity;
+  let max = -Infinity;
   for (const line of lines) {
     for (const p of line) {
       if (p.x < inner.x || p.x > inner.x + inner.width) continue;
       if (p.y < inner.y || p.y > inner.y + inner.height) continue;
       let room = layout.r * 3;
-      for (const spot of spots) room = Math.min(room, distance(p, spot) - spot.ring);
+      for (const position of positions)
+        room = Math.min(room, distance(p, position) - position.ring);
       // Among points with enough room, prefer those just below the middle of the canvas.
       const score = room - Math.abs(p.y / layout.height - 0.58) * layout.r * 1.5;
-      if (score > most) [best, most] = [p, score];
+      if (score > max) [best, max] = [p, score];
     }
   }
   return best;

@@ -2,34 +2,39 @@
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import { drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { faultLines, roomiest } from "./partition-boundary.ts";
+import { boundaryLines, findLabelPoint } from "./partition-boundary.ts";
 import { distance, type Point } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
 import { spline } from "./spline.ts";
 
-export interface Fault {
+export interface Boundary {
   readonly lines: readonly (readonly Point[])[];
-  readonly word: Point | null;
+  readonly label: Point | null;
 }
 
 /** Returns the boundary of a partition, or null if there is none. The planner caches it for each partition and layout. */
-export function faultOf(partition: NetworkFrame["partition"], layout: Layout): Fault | null {
+export function computeBoundary(
+  partition: NetworkFrame["partition"],
+  layout: Layout,
+): Boundary | null {
   if (!partition) return null;
-  const lines = faultLines(partition, layout);
-  return lines.length === 0 ? null : { lines, word: layout.crowd ? null : roomiest(lines, layout) };
+  const lines = boundaryLines(partition, layout);
+  return lines.length === 0
+    ? null
+    : { lines, label: layout.largeCluster ? null : findLabelPoint(lines, layout) };
 }
 
-export function drawFault(
+export function drawBoundary(
   ctx: DrawContext,
   palette: Palette,
   layout: Layout,
-  fault: Fault,
+  boundary: Boundary,
   stalled: boolean,
 ): void {
   const color = stalled ? palette.unknown : palette.broken;
   const wide = Math.max(9, Math.min(22, layout.r * 0.42));
   ctx.beginPath();
-  for (const points of fault.lines) trace(ctx, points);
+  for (const points of boundary.lines) trace(ctx, points);
   ctx.lineJoin = "round";
   ctx.lineCap = "butt";
   ctx.strokeStyle = stalled ? palette.unknownSoft : palette.brokenSoft;
@@ -40,16 +45,16 @@ export function drawFault(
   ctx.setLineDash([wide * 0.55, wide * 0.4]);
   ctx.stroke();
   ctx.setLineDash([]);
-  if (!fault.word || layout.width < 300) return;
+  if (!boundary.label || layout.width < 300) return;
   const size = Math.max(10, Math.min(Math.max(19, layout.r * 0.17), layout.r * 0.28));
   const font = `700 ${size}px ${palette.text}`;
   ctx.font = font;
-  const word = stalled ? "stalled" : "partition";
-  const width = ctx.measureText(word).width + size * 2;
+  const label = stalled ? "stalled" : "partition";
+  const width = ctx.measureText(label).width + size * 2;
   const height = size * 1.85;
-  const x = Math.round(fault.word.x - width / 2);
-  const y = Math.round(fault.word.y - height / 2);
-  drawLabel(ctx, palette, { x, y, width, height }, word, {
+  const x = Math.round(boundary.label.x - width / 2);
+  const y = Math.round(boundary.label.y - height / 2);
+  drawLabel(ctx, palette, { x, y, width, height }, label, {
     font,
     ink: color,
     edge: color,

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { Sharpness } from "./pixel-ratio.ts";
+import { PixelRatio } from "./pixel-ratio.ts";
 
-function after(gaps: readonly number[]): Sharpness {
-  const sharpness = new Sharpness();
+function after(gaps: readonly number[]): PixelRatio {
+  const pixelRatio = new PixelRatio();
   let now = 0;
-  for (const gap of gaps) sharpness.count((now += gap));
-  return sharpness;
+  for (const gap of gaps) pixelRatio.count((now += gap));
+  return pixelRatio;
 }
 
 const times = (count: number, ...gaps: number[]) =>

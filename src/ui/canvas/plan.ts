@@ -3,18 +3,18 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
   pathsOf,
-  crowdPaths,
+  largeClusterPaths,
   isCut,
   MANY_LINKS,
   pairsOf,
   statesOf,
-  touchedIn,
+  changedDirections,
   type LinkPath,
   type LinkPaths,
   type Pair,
   type PairState,
 } from "./link-paths.ts";
-import { faultOf, type Fault } from "./partition.ts";
+import { computeBoundary, type Boundary } from "./partition.ts";
 import type { Scene, Target } from "./scene.ts";
 
 export interface Plan {
@@ -23,12 +23,12 @@ export interface Plan {
   readonly pairs: readonly Pair[];
   readonly paths: LinkPaths;
   readonly states: ReadonlyMap<string, PairState>;
-  readonly fault: Fault | null;
+  readonly boundary: Boundary | null;
   /** The links that are drawn and hit-tested. */
   readonly shown: readonly LinkPath[];
 }
 
-interface Kept {
+interface PlanInputs {
   readonly manifest: Manifest;
   readonly width: number;
   readonly height: number;
@@ -41,7 +41,7 @@ interface Kept {
 
 /** Computes the plan for each new scene, reusing every part whose inputs haven't changed. */
 export class Planner {
-  private kept: Kept | null = null;
+  private inputs: PlanInputs | null = null;
   private plan: Plan | null = null;
 
   of(scene: Scene, width: number, height: number): Plan {
@@ -49,7 +49,7 @@ export class Planner {
     const partition = JSON.stringify(network.partition);
     const focus = scene.selected?.type === "node" ? scene.selected.id : null;
     const insets = `${scene.insets?.top ?? 0} ${scene.insets?.bottom ?? 0}`;
-    const before = this.kept;
+    const before = this.inputs;
     const old = this.plan;
     const sameShape =
       before !== null &&
@@ -59,37 +59,43 @@ export class Planner {
       before.height === height &&
       before.presenter === presenter &&
       before.insets === insets;
-    this.kept = { manifest, width, height, presenter, insets, network, partition, focus };
+    this.inputs = { manifest, width, height, presenter, insets, network, partition, focus };
     if (sameShape && before.network === network && before.focus === focus) return old;
 
     const layout = sameShape
       ? old.layout
       : layOut(manifest.nodes, width, height, presenter, scene.insets, scene.exact);
-    const crowd = manifest.links === "all";
+    const largeCluster = manifest.links === "all";
     const sameNetwork = sameShape && before.network === network;
     const pairs =
-      sameShape && (!crowd || sameNetwork)
+      sameShape && (!largeCluster || sameNetwork)
         ? old.pairs
-        : pairsOf(manifest, crowd ? touchedIn(network) : []);
-    const paths = sameShape ? old.paths : crowd ? crowdPaths(layout) : pathsOf(pairs, layout);
+        : pairsOf(manifest, largeCluster ? changedDirections(network) : []);
+    const paths = sameShape
+      ? old.paths
+      : largeCluster
+        ? largeClusterPaths(layout)
+        : pathsOf(pairs, layout);
     const states = sameNetwork ? old.states : statesOf(pairs, network);
-    const fault =
-      sameShape && before.partition === partition ? old.fault : faultOf(network.partition, layout);
+    const boundary =
+      sameShape && before.partition === partition
+        ? old.boundary
+        : computeBoundary(network.partition, layout);
     const shown =
-      sameNetwork && (crowd || pairs.length <= MANY_LINKS || before.focus === focus)
+      sameNetwork && (largeCluster || pairs.length <= MANY_LINKS || before.focus === focus)
         ? old.shown
-        : shownOf(
-            crowd ? pairs.flatMap(({ key }) => paths.get(key) ?? []) : paths.listed,
+        : visibleLinks(
+            largeCluster ? pairs.flatMap(({ key }) => paths.get(key) ?? []) : paths.listed,
             states,
             focus,
           );
-    this.plan = { layout, pairs, paths, states, fault, shown };
+    this.plan = { layout, pairs, paths, states, boundary, shown };
     return this.plan;
   }
 }
 
 /** Returns the links to draw. If there are many, returns only the cut or changed ones and those of the selected node. */
-function shownOf(
+function visibleLinks(
   all: readonly LinkPath[],
   states: ReadonlyMap<string, PairState>,
   focus: string | null,
@@ -100,7 +106,7 @@ function shownOf(
     const state = states.get(pair.key);
     if (!state) return false;
     // Skip links that the partition cuts. There can be thousands, and the boundary already shows that they're cut.
-    const single = (state.cutThere || state.cutBack) && !(state.parted && isCut(pair, state));
+    const single = (state.cutThere || state.cutBack) && !(state.partitioned && isCut(pair, state));
     return single || state.altered !== null;
   });
 }

@@ -7,8 +7,8 @@ import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
 import { boxesOverlap, type Box, type Point } from "./geometry.ts";
-import { around, reach, solid, type Layout, type Spot } from "./layout.ts";
-import { alteredPlate, conditionsText, drawLinks, FEW_ALTERED, trace } from "./links.ts";
+import { nodesNear, repaintBox, occupiedBox, type Layout, type NodePosition } from "./layout.ts";
+import { alteredLabel, conditionsText, drawLinks, MAX_ALTERED_LABELS, trace } from "./links.ts";
 import {
   drawGhosts,
   drawMessages,
@@ -18,17 +18,28 @@ import {
   type Mark,
   type Tag,
 } from "./messages.ts";
-import { drawMember, memberName } from "./compact-nodes.ts";
+import { drawCompactNode, compactNodeLabel } from "./compact-nodes.ts";
 import { drawNode } from "./nodes.ts";
 import { MANY_LINKS, pointOn, type LinkPath } from "./link-paths.ts";
-import { drawFault } from "./partition.ts";
+import { drawBoundary } from "./partition.ts";
 import type { CutTarget } from "./cut-target.ts";
-import { faint, isLit, isPairLit, isWayLit } from "./highlight.ts";
+import {
+  dimPalette,
+  isNodeHighlighted,
+  isPairHighlighted,
+  isDirectionHighlighted,
+} from "./highlight.ts";
 import { drawArrows } from "./arrows.ts";
-import { drawOutlines, namesOf } from "./outlines.ts";
+import { drawOutlines, placeOutlineLabels } from "./outlines.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
-import { TWICE } from "./grab.ts";
-import { aimPoint, aimText, drawAim, drawGrab, type Grab } from "./drag-preview.ts";
+import { DUPLICATE_RADIUS } from "./grab.ts";
+import {
+  cutPreviewPoint,
+  cutPreviewText,
+  drawCutPreview,
+  drawDragPreview,
+  type DragPreview,
+} from "./drag-preview.ts";
 import { pathOfTarget, type Plan } from "./plan.ts";
 import { drawHalo, drawPulses, drawRings, type Pulse } from "./rings.ts";
 import type { Scene, Target } from "./scene.ts";
@@ -48,11 +59,11 @@ export interface Stroke {
   /** The links it would cut. */
   readonly cuts: readonly LinkPath[];
   /** The segments that extend the stroke to the edges of the canvas. */
-  readonly onwards: readonly (readonly [Point, Point])[];
+  readonly extensions: readonly (readonly [Point, Point])[];
 }
 
 /** Everything needed to draw one frame. */
-export interface Moment {
+export interface RenderFrame {
   readonly scene: Scene;
   readonly plan: Plan;
   readonly palette: Palette;
@@ -64,9 +75,9 @@ export interface Moment {
   readonly pulses: readonly Pulse[];
   readonly stroke: Stroke | null;
   /** The message being dragged. */
-  readonly grab: Grab | null;
+  readonly dragPreview: DragPreview | null;
   /** The link or direction under the cut tool. */
-  readonly aim: CutTarget | null;
+  readonly cutTarget: CutTarget | null;
   /**
    * With reduced motion, the number of steps in which messages advance. Otherwise null, and timer rings are also
    * smooth.
@@ -74,7 +85,7 @@ export interface Moment {
   readonly steps: number | null;
 }
 
-export class Picture {
+export class Renderer {
   readonly screen: DrawContext;
   private readonly backdrop = layer();
   private readonly ground = layer();
@@ -86,8 +97,8 @@ export class Picture {
   private drawnPlan: Plan | null = null;
   private drawnPalette: Palette | null = null;
   private readonly drawnNodes = new Map<string, NodeFrame>();
-  private drawnAccused: readonly string[] = [];
-  private drawnLight: Scene["light"] = null;
+  private drawnHighlighted: readonly string[] = [];
+  private drawnHighlight: Scene["light"] = null;
   private drawnOutlines: Scene["outlines"] = [];
   private drawnRings: Scene["rings"] = "all";
   private drawnArrows: Scene["arrows"] = [];
@@ -115,32 +126,33 @@ export class Picture {
   }
 
   /** Invalidates the cached layers, for example after a font loads. */
-  forget(): void {
+  invalidate(): void {
     this.stale = true;
   }
 
-  draw(moment: Moment): void {
-    this.refresh(moment);
+  draw(renderFrame: RenderFrame): void {
+    this.refresh(renderFrame);
     const { screen } = this;
     screen.setTransform(1, 0, 0, 1, 0, 0);
     screen.drawImage(this.ground.canvas, 0, 0);
     this.toWorld(screen);
-    drawMoment(screen, moment);
+    drawDynamicLayer(screen, renderFrame);
     this.draws += 1;
     // Tests read this count to check that an idle canvas doesn't redraw.
     this.canvas.dataset["draws"] = String(this.draws);
   }
 
   /** Paints a whole frame into another context, at one unit per CSS pixel. This is used for SVG export. */
-  paintWith(drawContext: DrawContext, moment: Moment): void {
+  paintWith(drawContext: DrawContext, renderFrame: RenderFrame): void {
     const { zoom } = this;
     const toWorld = (): void => drawContext.setTransform(zoom.k, 0, 0, zoom.k, zoom.x, zoom.y);
-    drawContext.fillStyle = moment.palette.surface;
+    drawContext.fillStyle = renderFrame.palette.surface;
     drawContext.fillRect(0, 0, this.width, this.height);
     toWorld();
-    this.drawBackdrop(drawContext, moment);
-    for (const frame of moment.scene.nodes.values()) drawNodeOf(drawContext, frame, moment);
-    drawMoment(drawContext, moment);
+    this.drawBackdrop(drawContext, renderFrame);
+    for (const frame of renderFrame.scene.nodes.values())
+      drawSceneNode(drawContext, frame, renderFrame);
+    drawDynamicLayer(drawContext, renderFrame);
   }
 
   private toWorld(ctx: DrawContext): void {
@@ -148,27 +160,27 @@ export class Picture {
     ctx.setTransform(scale * zoom.k, 0, 0, scale * zoom.k, scale * zoom.x, scale * zoom.y);
   }
 
-  private refresh(moment: Moment): void {
-    const { scene, plan, palette } = moment;
+  private refresh(renderFrame: RenderFrame): void {
+    const { scene, plan, palette } = renderFrame;
     const before = this.drawnPlan;
     const everything =
       this.stale ||
       before === null ||
       this.drawnPalette !== palette ||
-      this.drawnLight !== scene.light ||
+      this.drawnHighlight !== scene.light ||
       this.drawnOutlines !== scene.outlines ||
       this.drawnRings !== scene.rings ||
       this.drawnArrows !== scene.arrows ||
       before.layout !== plan.layout ||
       before.states !== plan.states ||
-      before.fault !== plan.fault ||
+      before.boundary !== plan.boundary ||
       before.shown !== plan.shown;
     if (everything) {
-      this.paintBackdrop(moment);
+      this.paintBackdrop(renderFrame);
       this.ground.ctx.setTransform(1, 0, 0, 1, 0, 0);
       this.ground.ctx.drawImage(this.backdrop.canvas, 0, 0);
       this.toWorld(this.ground.ctx);
-      for (const frame of scene.nodes.values()) this.paintNode(frame, moment);
+      for (const frame of scene.nodes.values()) this.paintNode(frame, renderFrame);
       this.drawnNodes.clear();
     } else {
       const changed: string[] = [];
@@ -179,15 +191,16 @@ export class Picture {
         changed.push(frame.id);
       }
       for (const id of this.drawnNodes.keys()) if (!scene.nodes.has(id)) changed.push(id);
-      if (this.drawnAccused !== scene.highlighted)
-        for (const id of [...this.drawnAccused, ...scene.highlighted])
-          if (this.drawnAccused.includes(id) !== scene.highlighted.includes(id)) changed.push(id);
-      for (const id of changed) this.repaint(id, moment);
+      if (this.drawnHighlighted !== scene.highlighted)
+        for (const id of [...this.drawnHighlighted, ...scene.highlighted])
+          if (this.drawnHighlighted.includes(id) !== scene.highlighted.includes(id))
+            changed.push(id);
+      for (const id of changed) this.repaint(id, renderFrame);
       for (const id of this.drawnNodes.keys()) if (!scene.nodes.has(id)) this.drawnNodes.delete(id);
     }
     for (const frame of scene.nodes.values()) this.drawnNodes.set(frame.id, frame);
-    this.drawnAccused = scene.highlighted;
-    this.drawnLight = scene.light;
+    this.drawnHighlighted = scene.highlighted;
+    this.drawnHighlight = scene.light;
     this.drawnOutlines = scene.outlines;
     this.drawnRings = scene.rings;
     this.drawnArrows = scene.arrows;
@@ -196,42 +209,43 @@ export class Picture {
     this.stale = false;
   }
 
-  private paintBackdrop(moment: Moment): void {
+  private paintBackdrop(renderFrame: RenderFrame): void {
     const { ctx } = this.backdrop;
     ctx.setTransform(1, 0, 0, 1, 0, 0);
-    ctx.fillStyle = moment.palette.surface;
+    ctx.fillStyle = renderFrame.palette.surface;
     ctx.fillRect(0, 0, ctx.canvas.width, ctx.canvas.height);
     this.toWorld(ctx);
-    this.drawBackdrop(ctx, moment);
+    this.drawBackdrop(ctx, renderFrame);
   }
 
-  private drawBackdrop(ctx: DrawContext, { plan, palette, scene }: Moment): void {
+  private drawBackdrop(ctx: DrawContext, { plan, palette, scene }: RenderFrame): void {
     drawDots(ctx, palette, this.width, this.height);
     const stalled = scene.network.stalls?.partition ?? false;
-    if (plan.fault) drawFault(ctx, palette, plan.layout, { ...plan.fault, word: null }, stalled);
+    if (plan.boundary)
+      drawBoundary(ctx, palette, plan.layout, { ...plan.boundary, label: null }, stalled);
     const { light, outlines } = scene;
-    const lit = plan.shown.filter(({ pair }) => isPairLit(light, pair.a, pair.b));
+    const highlighted = plan.shown.filter(({ pair }) => isPairHighlighted(light, pair.a, pair.b));
     if (light !== null) {
-      const rest = plan.shown.filter((path) => !lit.includes(path));
-      drawLinks(ctx, faint(palette), plan.layout.r, rest, plan.states);
+      const rest = plan.shown.filter((path) => !highlighted.includes(path));
+      drawLinks(ctx, dimPalette(palette), plan.layout.r, rest, plan.states);
     }
-    drawLinks(ctx, palette, plan.layout.r, lit, plan.states);
+    drawLinks(ctx, palette, plan.layout.r, highlighted, plan.states);
     drawArrows(ctx, palette, plan.layout, scene);
     drawOutlines(ctx, palette, plan.layout, outlines);
-    if (plan.fault)
-      drawFault(ctx, palette, plan.layout, { lines: [], word: plan.fault.word }, stalled);
+    if (plan.boundary)
+      drawBoundary(ctx, palette, plan.layout, { lines: [], label: plan.boundary.label }, stalled);
   }
 
-  private paintNode(frame: NodeFrame, moment: Moment): void {
-    drawNodeOf(this.ground.ctx, frame, moment);
+  private paintNode(frame: NodeFrame, renderFrame: RenderFrame): void {
+    drawSceneNode(this.ground.ctx, frame, renderFrame);
   }
 
   /** Repaints one node's area of the ground layer: first the backdrop, and then every node that overlaps the area. */
-  private repaint(id: string, moment: Moment): void {
-    const { crowd, spots } = moment.plan.layout;
-    const own = spots.get(id);
+  private repaint(id: string, renderFrame: RenderFrame): void {
+    const { largeCluster, positions } = renderFrame.plan.layout;
+    const own = positions.get(id);
     if (!own) return;
-    const box = reach(own, crowd);
+    const box = repaintBox(own, largeCluster);
     const { ctx } = this.ground;
     const { scale, zoom } = this;
     const x = Math.max(0, Math.floor((box.x * zoom.k + zoom.x) * scale));
@@ -254,18 +268,19 @@ export class Picture {
     ctx.clip();
     ctx.drawImage(this.backdrop.canvas, x, y, width, height, x, y, width, height);
     this.toWorld(ctx);
-    for (const frame of crowd ? near(own, moment) : moment.scene.nodes.values()) {
-      const spot = spots.get(frame.id);
-      if (spot && boxesOverlap(reach(spot, crowd), box)) this.paintNode(frame, moment);
+    for (const frame of largeCluster ? near(own, renderFrame) : renderFrame.scene.nodes.values()) {
+      const position = positions.get(frame.id);
+      if (position && boxesOverlap(repaintBox(position, largeCluster), box))
+        this.paintNode(frame, renderFrame);
     }
     ctx.restore();
   }
 }
 
 /** Returns the nodes of a large cluster that might overlap a node's repaint area. */
-function near(own: Spot, { plan, scene }: Moment): NodeFrame[] {
+function near(own: NodePosition, { plan, scene }: RenderFrame): NodeFrame[] {
   const within = (own.ring + 6) * 2;
-  return around(plan.layout, own, within).flatMap(({ id }) => scene.nodes.get(id) ?? []);
+  return nodesNear(plan.layout, own, within).flatMap(({ id }) => scene.nodes.get(id) ?? []);
 }
 
 /** Returns whether two frames of a node have the same static appearance. Timers and clocks change without a repaint. */
@@ -273,7 +288,7 @@ function looksSame(a: NodeFrame, b: NodeFrame): boolean {
   if (a.status !== b.status || a.annotation !== b.annotation) return false;
   if (a.slow > 0 !== b.slow > 0 || a.traitor !== b.traitor) return false;
   if (a.view === b.view) return true;
-  const print = ({ view }: NodeFrame): string =>
+  const fingerprint = ({ view }: NodeFrame): string =>
     JSON.stringify([
       view.role,
       view.tone,
@@ -284,7 +299,7 @@ function looksSame(a: NodeFrame, b: NodeFrame): boolean {
       view.cells.slice(-9),
       view.cells.length > 8,
     ]);
-  return print(a) === print(b);
+  return fingerprint(a) === fingerprint(b);
 }
 
 function layer(): { readonly canvas: HTMLCanvasElement; readonly ctx: DrawContext } {
@@ -294,7 +309,7 @@ function layer(): { readonly canvas: HTMLCanvasElement; readonly ctx: DrawContex
 
 function drawContextOf(canvas: HTMLCanvasElement): DrawContext {
   const ctx = canvas.getContext("2d", { alpha: false });
-  if (!ctx) throw new Error("this browser cannot draw on a canvas");
+  if (!ctx) throw new Error("This browser doesn’t support 2D canvas drawing.");
   return ctx;
 }
 
@@ -302,13 +317,17 @@ function isRinged({ rings }: Scene, node: string): boolean {
   return rings === "all" || rings.includes(node);
 }
 
-function drawNodeOf(ctx: DrawContext, frame: NodeFrame, { plan, palette, scene }: Moment): void {
-  const spot = plan.layout.spots.get(frame.id);
-  if (!spot) return;
-  const accused = scene.highlighted.length > 0 && scene.highlighted.includes(frame.id);
-  const own = isLit(scene.light, frame.id) ? palette : faint(palette);
-  if (plan.layout.crowd) return drawMember(ctx, own, spot, frame, accused);
-  drawNode(ctx, own, spot, frame, { accused, ringed: isRinged(scene, frame.id) });
+function drawSceneNode(
+  ctx: DrawContext,
+  frame: NodeFrame,
+  { plan, palette, scene }: RenderFrame,
+): void {
+  const position = plan.layout.positions.get(frame.id);
+  if (!position) return;
+  const inViolation = scene.highlighted.length > 0 && scene.highlighted.includes(frame.id);
+  const own = isNodeHighlighted(scene.light, frame.id) ? palette : dimPalette(palette);
+  if (plan.layout.largeCluster) return drawCompactNode(ctx, own, position, frame, inViolation);
+  drawNode(ctx, own, position, frame, { inViolation, ringed: isRinged(scene, frame.id) });
 }
 
 const DOTS = 24;
@@ -319,79 +338,80 @@ function drawDots(ctx: DrawContext, palette: Palette, width: number, height: num
     for (let x = DOTS / 2; x < width; x += DOTS) ctx.fillRect(x - 0.6, y - 0.6, 1.2, 1.2);
 }
 
-function drawMoment(ctx: DrawContext, moment: Moment): void {
-  const { scene, plan, palette, marks, ghosts } = moment;
+function drawDynamicLayer(ctx: DrawContext, renderFrame: RenderFrame): void {
+  const { scene, plan, palette, marks, ghosts } = renderFrame;
   const { layout } = plan;
   const size = glyphSize(layout.r, marks.length);
-  if (scene.pointed?.type === "node") drawHiddenLinks(ctx, moment, scene.pointed.id);
-  for (const target of [scene.pointed, scene.selected]) drawLitLink(ctx, moment, target);
-  if (!layout.crowd) drawTimers(ctx, moment);
-  drawPulses(ctx, palette, layout, moment.pulses, moment.now);
-  drawLitNode(ctx, moment, scene.pointed, false);
-  drawLitNode(ctx, moment, scene.selected, true);
-  const [lit, rest] = [true, false].map((so) =>
-    marks.filter(({ from, to }) => isWayLit(scene.light, from, to) === so),
+  if (scene.pointed?.type === "node") drawHiddenLinks(ctx, renderFrame, scene.pointed.id);
+  for (const target of [scene.pointed, scene.selected]) drawLinkHighlight(ctx, renderFrame, target);
+  if (!layout.largeCluster) drawTimers(ctx, renderFrame);
+  drawPulses(ctx, palette, layout, renderFrame.pulses, renderFrame.now);
+  drawNodeHighlight(ctx, renderFrame, scene.pointed, false);
+  drawNodeHighlight(ctx, renderFrame, scene.selected, true);
+  const [highlighted, rest] = [true, false].map((wanted) =>
+    marks.filter(({ from, to }) => isDirectionHighlighted(scene.light, from, to) === wanted),
   ) as [Mark[], Mark[]];
-  drawMessages(ctx, faint(palette), rest, size);
-  drawMessages(ctx, palette, lit, size);
+  drawMessages(ctx, dimPalette(palette), rest, size);
+  drawMessages(ctx, palette, highlighted, size);
   drawGhosts(ctx, palette, ghosts, size);
-  if (moment.aim) drawAim(ctx, palette, layout.r, moment.aim);
-  if (moment.grab) drawGrab(ctx, palette, layout.r, moment.grab);
-  const tags = tagsOf(moment);
+  if (renderFrame.cutTarget) drawCutPreview(ctx, palette, layout.r, renderFrame.cutTarget);
+  if (renderFrame.dragPreview) drawDragPreview(ctx, palette, layout.r, renderFrame.dragPreview);
+  const tags = collectTags(renderFrame);
   if (tags.length > 0) {
-    const taken = takenBy(ctx, moment, size);
+    const taken = occupiedBoxes(ctx, renderFrame, size);
     drawTags(ctx, palette, tags, taken, layout, size);
   }
-  if (moment.stroke) drawStroke(ctx, palette, layout, moment.stroke);
+  if (renderFrame.stroke) drawStroke(ctx, palette, layout, renderFrame.stroke);
 }
 
-function drawTimers(ctx: DrawContext, { scene, plan, palette, time, steps }: Moment): void {
+function drawTimers(ctx: DrawContext, { scene, plan, palette, time, steps }: RenderFrame): void {
   const { light, playing } = scene;
   const nodes = new Map([...scene.nodes].filter(([id]) => isRinged(scene, id)));
   const groups =
     light === null
       ? [{ colors: palette, nodes }]
-      : [true, false].map((so) => ({
-          colors: so ? palette : faint(palette),
-          nodes: new Map([...nodes].filter(([id]) => isLit(light, id) === so)),
+      : [true, false].map((wanted) => ({
+          colors: wanted ? palette : dimPalette(palette),
+          nodes: new Map([...nodes].filter(([id]) => isNodeHighlighted(light, id) === wanted)),
         }));
   for (const { colors, nodes: own } of groups)
     drawRings(ctx, colors, plan.layout, own, time, steps === null ? null : 12, playing);
 }
 
 /** Returns the boxes that message labels should not cover. */
-function takenBy(ctx: DrawContext, moment: Moment, size: number): Box[] {
-  const { scene, plan, marks, ghosts, grab, palette } = moment;
+function occupiedBoxes(ctx: DrawContext, renderFrame: RenderFrame, size: number): Box[] {
+  const { scene, plan, marks, ghosts, dragPreview, palette } = renderFrame;
   const taken: Box[] = [];
   const { r } = plan.layout;
   const altered = plan.shown.flatMap((path) => {
     const text = plan.states.get(path.pair.key)?.altered ?? null;
     return text === null ? [] : [{ path, text }];
   });
-  for (const { path, text } of altered.length <= FEW_ALTERED ? altered : [])
-    taken.push(alteredPlate(ctx, palette, r, path, text).box);
-  for (const spot of plan.layout.crowd ? [] : plan.layout.spots.values()) {
-    const view = scene.nodes.get(spot.id)?.view;
+  for (const { path, text } of altered.length <= MAX_ALTERED_LABELS ? altered : [])
+    taken.push(alteredLabel(ctx, palette, r, path, text).box);
+  for (const position of plan.layout.largeCluster ? [] : plan.layout.positions.values()) {
+    const view = scene.nodes.get(position.id)?.view;
     taken.push(
-      solid(spot, {
+      occupiedBox(position, {
         cells: view?.cells.length ?? 0,
         caption: (view?.caption ?? "") !== "",
         isLeader: view?.isLeader === true,
       }),
     );
   }
-  taken.push(...namesOf(ctx, palette, plan.layout, scene.outlines));
+  taken.push(...placeOutlineLabels(ctx, palette, plan.layout, scene.outlines));
   const square = (p: Point, half: number): Box => ({
     x: p.x - half,
     y: p.y - half,
     width: half * 2,
     height: half * 2,
   });
-  if (plan.fault?.word) taken.push(square(plan.fault.word, plan.layout.r * 0.6));
-  if (moment.aim) taken.push(square(aimPoint(moment.aim), Math.max(14, r * 0.5)));
-  if (grab) {
-    taken.push(square(grab.dragState.twice, TWICE));
-    taken.push(square(grab.intent.at, size * 2));
+  if (plan.boundary?.label) taken.push(square(plan.boundary.label, plan.layout.r * 0.6));
+  if (renderFrame.cutTarget)
+    taken.push(square(cutPreviewPoint(renderFrame.cutTarget), Math.max(14, r * 0.5)));
+  if (dragPreview) {
+    taken.push(square(dragPreview.dragState.duplicateTarget, DUPLICATE_RADIUS));
+    taken.push(square(dragPreview.intent.at, size * 2));
   }
   for (const mark of marks) taken.push(square(mark, size));
   for (const { mark } of ghosts) {
@@ -403,9 +423,9 @@ function takenBy(ctx: DrawContext, moment: Moment, size: number): Box[] {
   return taken;
 }
 
-function drawLitLink(
+function drawLinkHighlight(
   ctx: DrawContext,
-  { scene, plan, palette }: Moment,
+  { scene, plan, palette }: RenderFrame,
   target: Target | null,
 ): void {
   const path = pathOfTarget(plan, target);
@@ -420,7 +440,7 @@ function drawLitLink(
 }
 
 /** Draws the hovered node's links when there are too many links to draw them all. */
-function drawHiddenLinks(ctx: DrawContext, { plan, palette }: Moment, id: string): void {
+function drawHiddenLinks(ctx: DrawContext, { plan, palette }: RenderFrame, id: string): void {
   if (plan.paths.listed.length <= MANY_LINKS) return;
   ctx.beginPath();
   for (const path of plan.paths.listed)
@@ -430,17 +450,17 @@ function drawHiddenLinks(ctx: DrawContext, { plan, palette }: Moment, id: string
   ctx.stroke();
 }
 
-function drawLitNode(
+function drawNodeHighlight(
   ctx: DrawContext,
-  { scene, plan, palette }: Moment,
+  { scene, plan, palette }: RenderFrame,
   target: Target | null,
   selected: boolean,
 ): void {
-  const spot = target?.type === "node" ? plan.layout.spots.get(target.id) : undefined;
-  if (!spot) return;
-  drawHalo(ctx, spot, scene.nodes.get(spot.id));
+  const position = target?.type === "node" ? plan.layout.positions.get(target.id) : undefined;
+  if (!position) return;
+  drawHalo(ctx, position, scene.nodes.get(position.id));
   ctx.strokeStyle = selected ? palette.act : palette.ink3;
-  ctx.lineWidth = selected ? Math.max(2, spot.r * 0.06) : 1.25;
+  ctx.lineWidth = selected ? Math.max(2, position.r * 0.06) : 1.25;
   ctx.stroke();
 }
 
@@ -448,52 +468,73 @@ function drawLitNode(
  * Returns the labels to draw. Hovered and selected items always get one, and messages do when playback is slow or
  * paused.
  */
-function tagsOf({ scene, plan, marks, ghosts, grab, aim, time }: Moment): Tag[] {
-  if (grab) return [{ ...grab.intent.at, text: grab.intent.label, must: true }];
-  if (aim) {
-    const line = cutOrHeal(aim, plan.states.get(aim.path.pair.key), scene.overTcp);
-    return [{ ...aimPoint(aim), text: aimText(aim, line.split(" ")[0]!), must: true }];
+function collectTags({
+  scene,
+  plan,
+  marks,
+  ghosts,
+  dragPreview,
+  cutTarget,
+  time,
+}: RenderFrame): Tag[] {
+  if (dragPreview)
+    return [{ ...dragPreview.intent.at, text: dragPreview.intent.label, required: true }];
+  if (cutTarget) {
+    const line = cutOrHeal(cutTarget, plan.states.get(cutTarget.path.pair.key), scene.overTcp);
+    return [
+      {
+        ...cutPreviewPoint(cutTarget),
+        text: cutPreviewText(cutTarget, line.split(" ")[0]!),
+        required: true,
+      },
+    ];
   }
   const chosen = new Set<number>();
   for (const target of [scene.pointed, scene.selected])
     if (target?.type === "message") chosen.add(target.id);
   const readable = (!scene.playing || scene.speed <= 0.3) && marks.length <= 60;
-  const isLitWay = ({ from, to }: Mark) => isWayLit(scene.light, from, to);
-  const tags = plan.layout.crowd
+  const isOnHighlightedLink = ({ from, to }: Mark) => isDirectionHighlighted(scene.light, from, to);
+  const tags = plan.layout.largeCluster
     ? []
-    : queueTags(marks.filter(isLitWay), scene.packets.values(), scene.network, time);
+    : queueTags(marks.filter(isOnHighlightedLink), scene.packets.values(), scene.network, time);
   for (const mark of marks) {
-    const must = chosen.has(mark.id);
-    if (must || (readable && !mark.inFlood && !isStalled(mark) && isLitWay(mark)))
-      tags.push({ x: mark.x, y: mark.y, text: mark.label, must });
+    const required = chosen.has(mark.id);
+    if (required || (readable && !mark.inFlood && !isStalled(mark) && isOnHighlightedLink(mark)))
+      tags.push({ x: mark.x, y: mark.y, text: mark.label, required });
   }
   const size = glyphSize(plan.layout.r, marks.length);
   for (const { mark, reason } of ghosts) {
     if (reason !== null && !chosen.has(mark.id)) continue;
-    const text = reason === null ? mark.label : `${mark.label}: ${DEATHS[reason] ?? reason}`;
+    const text = reason === null ? mark.label : `${mark.label}: ${DROP_REASONS[reason] ?? reason}`;
     tags.push({
       x: mark.x + mark.dx * size * 2.3,
       y: mark.y + mark.dy * size * 2.3,
       text,
-      must: chosen.has(mark.id),
+      required: chosen.has(mark.id),
     });
   }
   for (const target of [scene.pointed, scene.selected]) {
-    const disc =
-      plan.layout.crowd && target?.type === "node" ? scene.nodes.get(target.id) : undefined;
-    const spot = disc && plan.layout.spots.get(disc.id);
-    if (spot) tags.push({ x: spot.x, y: spot.y, text: memberName(disc), must: true });
+    const compactNode =
+      plan.layout.largeCluster && target?.type === "node" ? scene.nodes.get(target.id) : undefined;
+    const position = compactNode && plan.layout.positions.get(compactNode.id);
+    if (position)
+      tags.push({
+        x: position.x,
+        y: position.y,
+        text: compactNodeLabel(compactNode),
+        required: true,
+      });
     const path = pathOfTarget(plan, target);
     if (!path) continue;
     const text = conditionsText(scene.network, path.pair.a, path.pair.b);
     if (text !== null && !tags.some((tag) => tag.text === text))
-      tags.push({ ...pointOn(path, path.anchor), text, must: true });
+      tags.push({ ...pointOn(path, path.anchor), text, required: true });
   }
   return tags;
 }
 
 /** A short label for each reason that a message can be dropped. */
-const DEATHS: Readonly<Record<string, string>> = {
+const DROP_REASONS: Readonly<Record<string, string>> = {
   lost: "lost",
   cut: "link cut",
   crashed: "recipient down",
@@ -507,7 +548,7 @@ function drawStroke(ctx: DrawContext, palette: Palette, layout: Layout, stroke: 
   if (!first) return;
   ctx.beginPath();
   for (const path of stroke.cuts) trace(ctx, path);
-  for (const [from, to] of stroke.onwards) {
+  for (const [from, to] of stroke.extensions) {
     ctx.moveTo(from.x, from.y);
     ctx.lineTo(to.x, to.y);
   }

@@ -3,23 +3,27 @@ import { easeCubicOut } from "d3";
 import type { NodeFrame, TimerFrame } from "../../worker/messages/frame.ts";
 import { circle, type DrawContext } from "./draw-context.ts";
 import type { Palette, Tone } from "./colors.ts";
-import type { Layout, Spot } from "./layout.ts";
+import type { Layout, NodePosition } from "./layout.ts";
 import { badgeRadius, toneOf } from "./nodes.ts";
 
 /** Returns the timer that a node's ring shows, or null if it isn't running. */
-export function ringOf(frame: NodeFrame): TimerFrame | null {
+export function ringTimer(frame: NodeFrame): TimerFrame | null {
   if (frame.status === "crashed" || frame.view.ring === undefined) return null;
   return frame.timers.find((timer) => timer.label === frame.view.ring) ?? null;
 }
 
 /** Returns the fraction of a timer that remains, from 1 to 0. `whole` is the duration of a full ring, in simulated µs. */
-export function left(timer: TimerFrame, time: number, whole = timer.due - timer.set): number {
+export function remainingFraction(
+  timer: TimerFrame,
+  time: number,
+  whole = timer.due - timer.set,
+): number {
   const span = Math.max(whole, timer.due - timer.set);
   return span <= 0 ? 0 : Math.max(0, Math.min(1, (timer.due - time) / span));
 }
 
 interface Arc {
-  readonly spot: Spot;
+  readonly position: NodePosition;
   readonly from: number;
   readonly to: number;
 }
@@ -27,12 +31,12 @@ interface Arc {
 /** The badge's angle, in radians clockwise from the top. */
 const BADGE = Math.PI / 4;
 
-function badgeGap(spot: Spot): number {
-  return (badgeRadius(spot) + spot.r * 0.1) / spot.ring;
+function badgeGap(position: NodePosition): number {
+  return (badgeRadius(position) + position.r * 0.1) / position.ring;
 }
 
 /** Adds an arc of a node's ring to the current path. Angles are in radians, clockwise from the top. */
-function arc(ctx: DrawContext, { x, y, ring }: Spot, from: number, to: number): void {
+function arc(ctx: DrawContext, { x, y, ring }: NodePosition, from: number, to: number): void {
   if (to <= from) return;
   ctx.moveTo(x + ring * Math.sin(from), y - ring * Math.cos(from));
   ctx.arc(x, y, ring, from - Math.PI / 2, to - Math.PI / 2);
@@ -49,21 +53,21 @@ export function drawRings(
 ): void {
   const arcs = new Map<string, Arc[]>();
   for (const frame of nodes.values()) {
-    const spot = layout.spots.get(frame.id);
-    const timer = ringOf(frame);
-    if (!spot || !timer) continue;
-    let share = left(timer, time, frame.view.ringSpan);
-    if (steps !== null) share = Math.ceil(share * steps) / steps;
-    if (share <= 0.004) continue;
+    const position = layout.positions.get(frame.id);
+    const timer = ringTimer(frame);
+    if (!position || !timer) continue;
+    let fraction = remainingFraction(timer, time, frame.view.ringSpan);
+    if (steps !== null) fraction = Math.ceil(fraction * steps) / steps;
+    if (fraction <= 0.004) continue;
     // Briefly thicken a timer that was just set. Otherwise a restart is easy to miss, because the ring only fills up
     // again.
-    const fresh = playing && steps === null ? Math.max(0, 1 - (1 - share) / 0.09) : 0;
+    const fresh = playing && steps === null ? Math.max(0, 1 - (1 - fraction) / 0.09) : 0;
     const key = `${toneOf(frame)} ${frame.status === "paused" ? "paused" : ""} ${Math.round(fresh * 3)}`;
     // The badge covers part of the ring, so run the ring from one side of the badge to the other to keep its end visible.
-    const gap = badgeGap(spot);
+    const gap = badgeGap(position);
     const from = frame.view.badge ? BADGE + gap : 0;
     const whole = 2 * Math.PI - (frame.view.badge ? 2 * gap : 0);
-    const one = { spot, from, to: from + share * whole };
+    const one = { position, from, to: from + fraction * whole };
     const same = arcs.get(key);
     if (same) same.push(one);
     else arcs.set(key, [one]);
@@ -73,7 +77,7 @@ export function drawRings(
   for (const [key, same] of arcs) {
     const [tone, paused, fresh] = key.split(" ") as [Tone, string, string];
     ctx.beginPath();
-    for (const { spot, from, to } of same) arc(ctx, spot, from, to);
+    for (const { position, from, to } of same) arc(ctx, position, from, to);
     ctx.strokeStyle = palette.tone[tone];
     ctx.lineWidth = wide * (1 + Number(fresh) * 0.2);
     if (paused !== "") {
@@ -88,10 +92,14 @@ export function drawRings(
 }
 
 /** Starts a path for the thin ring around a hovered or selected node, with gaps for its badges. The caller strokes it. */
-export function drawHalo(ctx: DrawContext, spot: Spot, frame: NodeFrame | undefined): void {
-  const ring = spot.ring + Math.max(4, spot.r * 0.11);
-  const around = { ...spot, ring };
-  const gap = (badgeRadius(spot) + spot.r * 0.1) / ring;
+export function drawHalo(
+  ctx: DrawContext,
+  position: NodePosition,
+  frame: NodeFrame | undefined,
+): void {
+  const ring = position.ring + Math.max(4, position.r * 0.11);
+  const around = { ...position, ring };
+  const gap = (badgeRadius(position) + position.r * 0.1) / ring;
   const right = frame?.view.badge ? gap : 0;
   const leftward = frame?.status === "paused" ? gap : 0;
   ctx.beginPath();
@@ -117,14 +125,14 @@ export function drawPulses(
   now: number,
 ): void {
   for (const pulse of pulses) {
-    const spot = layout.spots.get(pulse.node);
-    const share = (now - pulse.began) / PULSE;
-    if (!spot || share < 0 || share >= 1) continue;
+    const position = layout.positions.get(pulse.node);
+    const fraction = (now - pulse.began) / PULSE;
+    if (!position || fraction < 0 || fraction >= 1) continue;
     ctx.beginPath();
-    circle(ctx, spot.x, spot.y, spot.ring + spot.r * 0.42 * easeCubicOut(share));
-    ctx.globalAlpha = (1 - share) * 0.7;
+    circle(ctx, position.x, position.y, position.ring + position.r * 0.42 * easeCubicOut(fraction));
+    ctx.globalAlpha = (1 - fraction) * 0.7;
     ctx.strokeStyle = palette.tone[pulse.tone];
-    ctx.lineWidth = Math.max(1.5, spot.r * 0.09 * (1 - share));
+    ctx.lineWidth = Math.max(1.5, position.r * 0.09 * (1 - fraction));
     ctx.stroke();
     ctx.globalAlpha = 1;
   }

@@ -1,18 +1,18 @@
 /** Finds the badge or cell under the pointer, along with its explanation. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
-import { LEAST_WITH_CELLS, placeCells } from "./cells.ts";
+import { MIN_RADIUS_FOR_CELLS, placeCells } from "./cells.ts";
 import type { Palette } from "./colors.ts";
 import type { Box, Point } from "./geometry.ts";
-import type { Layout, Spot } from "./layout.ts";
+import type { Layout, NodePosition } from "./layout.ts";
 import { badgeBox } from "./nodes.ts";
 
 export interface Sign extends Box {
-  readonly means: string;
+  readonly description: string;
 }
 
 /** The hit-test margin around a badge or cell, in pixels. */
-const BESIDE = 2;
+const HIT_MARGIN = 2;
 
 export function signAt(
   at: Point,
@@ -21,11 +21,10 @@ export function signAt(
   layout: Layout,
   nodes: ReadonlyMap<string, NodeFrame>,
 ): Sign | null {
-  if (layout.crowd) return null;
-  for (const spot of layout.spots.values()) {
-    const frame = nodes.get(spot.id);
-    const sign =
-      frame && signsOf(ctx, palette, spot, frame).find((candidate) => isIn(candidate, at));
+  if (layout.largeCluster) return null;
+  for (const position of layout.positions.values()) {
+    const frame = nodes.get(position.id);
+    const sign = frame && signsOf(ctx, palette, position, frame).find((box) => isIn(box, at));
     if (sign) return sign;
   }
   return null;
@@ -34,23 +33,30 @@ export function signAt(
 function signsOf(
   ctx: DrawContext,
   palette: Palette,
-  spot: Spot,
+  position: NodePosition,
   { view }: NodeFrame,
 ): readonly Sign[] {
-  const cells = spot.r < LEAST_WITH_CELLS ? [] : placeCells(ctx, palette, spot, view.cells);
+  const cells =
+    position.r < MIN_RADIUS_FOR_CELLS ? [] : placeCells(ctx, palette, position, view.cells);
   return [
     ...(view.badge
-      ? [{ ...badgeBox(ctx, palette, spot, view.badge.text), means: view.badge.title }]
+      ? [{ ...badgeBox(ctx, palette, position, view.badge.text), description: view.badge.title }]
       : []),
-    ...cells.map(({ cell, x, y, width, height }) => ({ x, y, width, height, means: cell.title })),
+    ...cells.map(({ cell, x, y, width, height }) => ({
+      x,
+      y,
+      width,
+      height,
+      description: cell.title,
+    })),
   ];
 }
 
 function isIn({ x, y, width, height }: Box, at: Point): boolean {
   return (
-    at.x >= x - BESIDE &&
-    at.x <= x + width + BESIDE &&
-    at.y >= y - BESIDE &&
-    at.y <= y + height + BESIDE
+    at.x >= x - HIT_MARGIN &&
+    at.x <= x + width + HIT_MARGIN &&
+    at.y >= y - HIT_MARGIN &&
+    at.y <= y + height + HIT_MARGIN
   );
 }

@@ -24,10 +24,10 @@ class Pen {
 }
 
 const coordinate = fc.integer({ min: -1000, max: 1000 });
-const points = (least: number) =>
-  fc.array(fc.record({ x: coordinate, y: coordinate }), { minLength: least, maxLength: 30 });
+const points = (min: number) =>
+  fc.array(fc.record({ x: coordinate, y: coordinate }), { minLength: min, maxLength: 30 });
 
-test.each([false, true])("draws what d3’s basis curve draws; a loop: %s", (loop) => {
+test.each([false, true])("matches d3’s basis curve (closed: %s)", (loop) => {
   fc.assert(
     fc.property(points(loop ? 3 : 2), (given) => {
       const [ours, theirs] = [new Pen(), new Pen()];

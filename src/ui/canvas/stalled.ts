@@ -13,12 +13,12 @@ const ROOM = 2.3;
  * that don't fit behind it are omitted.
  * @param lengthOf Returns the length of a message's link, in pixels.
  */
-export function placesAtSenders(
+export function positionsAtSenders(
   packets: readonly PacketFrame[],
   lengthOf: (packet: PacketFrame) => number,
   size: number,
 ): Map<PacketFrame, number> {
-  const places = new Map<PacketFrame, number>();
+  const points = new Map<PacketFrame, number>();
   const ahead = new Map<string, number>();
   for (const packet of packets.filter(isStalled).sort((a, b) => a.id - b.id)) {
     const direction = `${packet.from}>${packet.to}`;
@@ -26,9 +26,9 @@ export function placesAtSenders(
     ahead.set(direction, count + 1);
     const length = lengthOf(packet);
     const along = FRONT * length - count * size * ROOM;
-    if (count === 0 || along >= size) places.set(packet, count === 0 ? FRONT : along / length);
+    if (count === 0 || along >= size) points.set(packet, count === 0 ? FRONT : along / length);
   }
-  return places;
+  return points;
 }
 
 export function isStalled({ waits }: Pick<PacketFrame, "waits">): boolean {
@@ -51,13 +51,13 @@ export function queueTags(
     const queue = stalled.filter(here);
     if (queue[0] !== front) return [];
     const { x, y } = queue[Math.floor(queue.length / 2)]!;
-    const who = plural(waiting.filter(here).length, "{n} waits", "{n} wait");
+    const countText = plural(waiting.filter(here).length, "{n} waits", "{n} wait");
     // A recording does not say when its connections retry.
     const next = stalls?.stuck.find(here);
     const left = (Math.max(0, (next?.due ?? 0) - time) / 1_000_000).toFixed(1);
     const text = next
-      ? `${front.from}: ${who}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
-      : who;
-    return [{ x, y, text, shorter: who, centered: true, must: false }];
+      ? `${front.from}: ${countText}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
+      : countText;
+    return [{ x, y, text, shorter: countText, centered: true, required: false }];
   });
 }

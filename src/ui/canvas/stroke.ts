@@ -1,12 +1,12 @@
 /** Interprets a line that the user has drawn, either as a cut across links or as a partition of the nodes. */
 import { crossings, distance, insidePolygon, lengthOf, type Box, type Point } from "./geometry.ts";
-import { chainOf, type LinkPath } from "./link-paths.ts";
+import { toPolyline, type LinkPath } from "./link-paths.ts";
 
 /** Returns the links that a stroke crosses. */
 export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): LinkPath[] {
   const crossed: LinkPath[] = [];
   for (const path of paths) {
-    const chain = chainOf(path);
+    const chain = toPolyline(path);
     for (let i = 1; i < chain.length; i++) {
       const a = chain[i - 1];
       const b = chain[i];
@@ -42,7 +42,7 @@ export function splitBy(
     const inside = sides(nodes, stroke);
     if (inside) return inside;
   }
-  const area = closed(stroke, box);
+  const area = closePolygon(stroke, box);
   return area && sides(nodes, area);
 }
 
@@ -63,8 +63,8 @@ export function extensions(stroke: readonly Point[], box: Box): [Point, Point][]
   const last = stroke.at(-1);
   if (!first || !last || lengthOf(stroke) < 8 || isLasso(stroke)) return [];
   return [
-    [first, onwards(stroke, first, box)],
-    [last, onwards([...stroke].reverse(), last, box)],
+    [first, extendToEdge(stroke, first, box)],
+    [last, extendToEdge([...stroke].reverse(), last, box)],
   ];
 }
 
@@ -72,12 +72,12 @@ export function extensions(stroke: readonly Point[], box: Box): [Point, Point][]
  * Returns the polygon on one side of an open stroke, by extending the stroke to the box's edges and following them
  * back.
  */
-function closed(stroke: readonly Point[], box: Box): Point[] | null {
+function closePolygon(stroke: readonly Point[], box: Box): Point[] | null {
   const first = stroke[0];
   const last = stroke.at(-1);
   if (!first || !last || lengthOf(stroke) < 8) return null;
-  const start = onwards(stroke, first, box);
-  const end = onwards([...stroke].reverse(), last, box);
+  const start = extendToEdge(stroke, first, box);
+  const end = extendToEdge([...stroke].reverse(), last, box);
   const corners = [
     { x: box.x, y: box.y },
     { x: box.x + box.width, y: box.y },
@@ -85,10 +85,10 @@ function closed(stroke: readonly Point[], box: Box): Point[] | null {
     { x: box.x, y: box.y + box.height },
   ];
   const round = 2 * (box.width + box.height);
-  const from = around(end, box);
-  const way = (around(start, box) - from + round) % round;
+  const from = perimeterOffset(end, box);
+  const way = (perimeterOffset(start, box) - from + round) % round;
   const passed = corners
-    .map((corner) => ({ corner, at: (around(corner, box) - from + round) % round }))
+    .map((corner) => ({ corner, at: (perimeterOffset(corner, box) - from + round) % round }))
     .filter(({ at }) => at < way)
     .sort((a, b) => a.at - b.at)
     .map(({ corner }) => corner);
@@ -96,10 +96,10 @@ function closed(stroke: readonly Point[], box: Box): Point[] | null {
 }
 
 /** Returns where the stroke meets the edge of the box when it's extended backward from its first point. */
-function onwards(stroke: readonly Point[], from: Point, box: Box): Point {
+function extendToEdge(stroke: readonly Point[], from: Point, box: Box): Point {
   // The pointer jitters at the start of a stroke, so measure the direction over a longer distance.
-  const stretch = Math.max(1, Math.min(40, lengthOf(stroke) / 3));
-  const behind = stroke.find((p) => distance(p, from) >= stretch) ?? stroke.at(-1) ?? from;
+  const sampleLength = Math.max(1, Math.min(40, lengthOf(stroke) / 3));
+  const behind = stroke.find((p) => distance(p, from) >= sampleLength) ?? stroke.at(-1) ?? from;
   let dx = from.x - behind.x;
   let dy = from.y - behind.y;
   if (dx === 0 && dy === 0) dy = -1;
@@ -113,13 +113,13 @@ function onwards(stroke: readonly Point[], from: Point, box: Box): Point {
 }
 
 /** Returns the distance along the box's perimeter, clockwise from the upper left corner, to the point nearest to `p`. */
-function around(p: Point, box: Box): number {
+function perimeterOffset(p: Point, box: Box): number {
   const x = Math.max(0, Math.min(box.width, p.x - box.x));
   const y = Math.max(0, Math.min(box.height, p.y - box.y));
   const { width, height } = box;
-  const least = Math.min(y, width - x, height - y, x);
-  if (least === y) return x;
-  if (least === width - x) return width + y;
-  if (least === height - y) return width + height + (width - x);
+  const min = Math.min(y, width - x, height - y, x);
+  if (min === y) return x;
+  if (min === width - x) return width + y;
+  if (min === height - y) return width + height + (width - x);
   return 2 * width + height + (height - y);
 }

@@ -4,7 +4,7 @@ import { sameTarget } from "./hits.ts";
 import type { Target } from "./scene.ts";
 import styles from "./stage.module.css";
 
-/** Where the tooltip points: at a spot on the canvas, from a distance, along a unit vector. In the root's pixels. */
+/** Where the tooltip points: at a point on the canvas, from a distance, along a unit vector. In the root's pixels. */
 export interface Anchor {
   readonly at: Point;
   readonly gap: number;

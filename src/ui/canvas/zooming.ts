@@ -2,7 +2,7 @@
 import { select, zoom, zoomIdentity, type ZoomTransform } from "d3";
 import type { Zoom } from "./renderer.ts";
 
-/** The picture can be panned past its edges by this fraction of the canvas. */
+/** The view can be panned past the edges by this fraction of the canvas. */
 const OVERSCROLL = 0.4;
 const MIDDLE_BUTTON = 1;
 
@@ -59,7 +59,7 @@ export class Zooming {
     select(this.root).on(".zoom", null);
   }
 
-  /** Two fingers on a touchpad arrive as wheel events. They pan a zoomed picture, and otherwise scroll the page. */
+  /** Two fingers on a touchpad arrive as wheel events. They pan a zoomed canvas, and otherwise scroll the page. */
   private panByWheel(event: WheelEvent): void {
     const { k } = this.transform;
     if (event.ctrlKey || event.metaKey || k === 1) return;

@@ -1,14 +1,14 @@
 /** Draws the time axis below the timelines, and the playhead across them. */
 import type { DrawContext } from "../draw-context.ts";
 import { ticks } from "d3";
-import { xOf } from "./layout.ts";
+import { timeToX } from "./layout.ts";
 import type { View } from "./view.ts";
 
 /** The space that each axis label needs, in pixels. */
-const APART = 84;
+const TICK_SPACING = 84;
 
 /** Formats a time in simulated µs, such as `3.4 s`, with enough precision to tell apart ticks that are `step` apart. */
-export function axisTime(time: number, step: number): string {
+export function formatAxisTime(time: number, step: number): string {
   if (step < 1_000) return `${Math.round(time)} µs`;
   if (step < 10_000 && time < 1_000_000) return `${Math.round(time / 1_000)} ms`;
   const digits = step >= 1_000_000 ? 0 : step >= 100_000 ? 1 : step >= 10_000 ? 2 : 3;
@@ -16,13 +16,13 @@ export function axisTime(time: number, step: number): string {
 }
 
 export function drawAxis(ctx: DrawContext, view: View): void {
-  const { layout, stretch, palette } = view;
-  const count = Math.max(2, Math.floor((layout.right - layout.left) / APART));
-  const marks = ticks(stretch.from, stretch.from + stretch.span, count);
+  const { layout, range, palette } = view;
+  const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_SPACING));
+  const marks = ticks(range.from, range.from + range.span, count);
   const step = (marks[1] ?? 1) - (marks[0] ?? 0);
   ctx.beginPath();
   for (const time of marks) {
-    const x = Math.round(xOf(layout, stretch, time)) + 0.5;
+    const x = Math.round(timeToX(layout, range, time)) + 0.5;
     ctx.moveTo(x, layout.top);
     ctx.lineTo(x, layout.bottom + 5);
   }
@@ -39,16 +39,16 @@ export function drawAxis(ctx: DrawContext, view: View): void {
   ctx.textBaseline = "middle";
   ctx.fillStyle = palette.ink3;
   for (const time of marks) {
-    const x = xOf(layout, stretch, time);
+    const x = timeToX(layout, range, time);
     if (x > layout.right - 14) continue;
-    ctx.fillText(axisTime(time, step), Math.max(x, layout.left + 10), layout.bottom + 14);
+    ctx.fillText(formatAxisTime(time, step), Math.max(x, layout.left + 10), layout.bottom + 14);
   }
 }
 
 /** Dims everything to the right of the playhead. */
-export function drawVeil(ctx: DrawContext, view: View): void {
-  const { layout, stretch, palette, scene } = view;
-  const x = Math.max(layout.left, xOf(layout, stretch, scene.time));
+export function dimFuture(ctx: DrawContext, view: View): void {
+  const { layout, range, palette, scene } = view;
+  const x = Math.max(layout.left, timeToX(layout, range, scene.time));
   if (x >= layout.right) return;
   ctx.beginPath();
   ctx.rect(x, 0, layout.right - x, layout.bottom);
@@ -59,8 +59,8 @@ export function drawVeil(ctx: DrawContext, view: View): void {
 }
 
 export function drawPlayhead(ctx: DrawContext, view: View): void {
-  const { layout, stretch, palette, scene } = view;
-  const x = xOf(layout, stretch, scene.time);
+  const { layout, range, palette, scene } = view;
+  const x = timeToX(layout, range, scene.time);
   if (x < layout.left - 1 || x > layout.right + 1) return;
   ctx.beginPath();
   ctx.moveTo(x, 2);

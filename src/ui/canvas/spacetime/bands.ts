@@ -3,14 +3,14 @@ import type { DrawContext } from "../draw-context.ts";
 import { interpolateRgb } from "d3";
 import { FUTURE, PAST } from "../../../worker/messages/happened-before.ts";
 import type { Palette, Tone } from "../colors.ts";
-import { firstFrom, type Band, type Track } from "./trace-index.ts";
-import { timeAt, xOf, type Layout } from "./layout.ts";
+import { findFirstIndex, type Band, type Track } from "./trace-index.ts";
+import { xToTime, timeToX, type Layout } from "./layout.ts";
 import type { View } from "./view.ts";
 
 /** Bands narrower than this many pixels are merged. */
-const NARROW = 0.75;
+const MIN_BAND_WIDTH = 0.75;
 /** Timelines closer together than this, in pixels, have no room for labels between them. */
-export const NAMED_PITCH = 23;
+export const MIN_LABEL_PITCH = 23;
 
 interface Bar {
   readonly x: number;
@@ -42,8 +42,8 @@ export function drawBands(ctx: DrawContext, view: View): { count: number; labels
   ctx.stroke();
   traceIndex.tracks.forEach((track, i) => {
     const y = layout.tracks[i]!;
-    let worded = -Infinity;
-    for (const { band, x, width } of bandsInSight(track, view)) {
+    let labelEnd = -Infinity;
+    for (const { band, x, width } of visibleBands(track, view)) {
       const key = `${band.status} ${band.tone}`;
       const group = groups.get(key);
       if (group) group.push({ x, y, width });
@@ -51,11 +51,11 @@ export function drawBands(ctx: DrawContext, view: View): { count: number; labels
       count++;
       // A client's timeline is labeled with its operations instead.
       const text = band.status === "crashed" ? "down" : track.spans.length > 0 ? "" : band.name;
-      if (width < 24 || text === "" || layout.pitch < NAMED_PITCH || x < worded) continue;
+      if (width < 24 || text === "" || layout.pitch < MIN_LABEL_PITCH || x < labelEnd) continue;
       const wide = ctx.measureText(text).width;
       if (wide + 8 > width) continue;
       labels.push({ text, x: x + 4, y: labelY(layout, y) });
-      worded = x + wide + 10;
+      labelEnd = x + wide + 10;
     }
   });
   ctx.globalAlpha = cone ? 0.4 : 1;
@@ -64,7 +64,7 @@ export function drawBands(ctx: DrawContext, view: View): { count: number; labels
     drawBars(ctx, palette, status, tone, bars, layout.band);
   }
   ctx.globalAlpha = 1;
-  if (cone) drawReach(ctx, view);
+  if (cone) drawCausalRange(ctx, view);
   return { count, labels };
 }
 
@@ -93,24 +93,24 @@ export function drawLabels(ctx: DrawContext, palette: Palette, labels: readonly 
   ctx.lineJoin = "miter";
 }
 
-function* bandsInSight(
+function* visibleBands(
   { bands }: Track,
-  { layout, stretch, scene }: View,
+  { layout, range, scene }: View,
 ): Generator<{ readonly band: Band; readonly x: number; readonly width: number }> {
   const endOf = (at: number): number => bands[at + 1]?.time ?? Math.max(scene.end, scene.time);
-  const from = stretch.from;
-  for (let at = firstFrom(bands.length, (i) => endOf(i) > from); at < bands.length;) {
+  const from = range.from;
+  for (let at = findFirstIndex(bands.length, (i) => endOf(i) > from); at < bands.length;) {
     const band = bands[at]!;
-    const x = Math.max(layout.left, xOf(layout, stretch, band.time));
+    const x = Math.max(layout.left, timeToX(layout, range, band.time));
     if (x >= layout.right) return;
-    let end = Math.min(layout.right, xOf(layout, stretch, endOf(at)));
+    let end = Math.min(layout.right, timeToX(layout, range, endOf(at)));
     let next = at + 1;
-    if (end - x < NARROW) {
-      end = x + NARROW;
-      const beyond = timeAt(layout, stretch, end);
+    if (end - x < MIN_BAND_WIDTH) {
+      end = x + MIN_BAND_WIDTH;
+      const beyond = xToTime(layout, range, end);
       next = Math.max(
         next,
-        firstFrom(bands.length, (i) => endOf(i) > beyond),
+        findFirstIndex(bands.length, (i) => endOf(i) > beyond),
       );
     }
     yield { band, x, width: end - x };
@@ -157,26 +157,37 @@ function drawBars(
 const SHADES: Readonly<Record<Band["status"], number>> = { up: 0.62, paused: 0.16, crashed: 0.2 };
 
 /** Marks the selected event's causal past on each timeline with a solid line, and its causal future with a dashed line. */
-function drawReach(ctx: DrawContext, view: View): void {
-  const { traceIndex, layout, stretch, cone, palette, scene } = view;
+function drawCausalRange(ctx: DrawContext, view: View): void {
+  const { traceIndex, layout, range, cone, palette, scene } = view;
   if (!cone) return;
-  const timeOf = (place: number): number => traceIndex.rows[place]!.time;
+  const timeOf = (rowIndex: number): number => traceIndex.rows[rowIndex]!.time;
   const clip = (x: number): number => Math.min(layout.right, Math.max(layout.left, x));
   const past: [number, number, number][] = [];
   const future: [number, number, number][] = [];
   traceIndex.tracks.forEach(({ events }, i) => {
     const y = layout.tracks[i]!;
     const side = (at: number): number => cone.sides[events[at]!]!;
-    const itself = events[firstFrom(events.length, (at) => events[at]! >= cone.at)] === cone.at;
-    const begins = firstFrom(events.length, (at) => events[at]! >= cone.at || side(at) !== PAST);
-    const follows = firstFrom(events.length, (at) => events[at]! > cone.at && side(at) >= FUTURE);
+    const itself =
+      events[findFirstIndex(events.length, (at) => events[at]! >= cone.at)] === cone.at;
+    const begins = findFirstIndex(
+      events.length,
+      (at) => events[at]! >= cone.at || side(at) !== PAST,
+    );
+    const follows = findFirstIndex(
+      events.length,
+      (at) => events[at]! > cone.at && side(at) >= FUTURE,
+    );
     const last = itself ? cone.at : begins > 0 ? events[begins - 1]! : null;
     const first = itself ? cone.at : (events[follows] ?? null);
     if (last !== null)
-      past.push([clip(xOf(layout, stretch, 0)), clip(xOf(layout, stretch, timeOf(last))), y]);
+      past.push([clip(timeToX(layout, range, 0)), clip(timeToX(layout, range, timeOf(last))), y]);
     if (first !== null) {
       const end = Math.max(scene.end, scene.time);
-      future.push([clip(xOf(layout, stretch, timeOf(first))), clip(xOf(layout, stretch, end)), y]);
+      future.push([
+        clip(timeToX(layout, range, timeOf(first))),
+        clip(timeToX(layout, range, end)),
+        y,
+      ]);
     }
   });
   const reach = (parts: typeof past): void => {

@@ -10,7 +10,7 @@ import type { Step } from "./walk.ts";
 import { nameOf } from "./walk.ts";
 
 /** The callbacks for keyboard and screen reader input. */
-export interface HandleUses {
+export interface HandleCallbacks {
   /** Returns the event at which keyboard navigation starts. */
   entry(): TraceRow | null;
   step(from: number, step: Step): TraceRow | null;
@@ -21,7 +21,7 @@ export interface HandleUses {
   why(event: number): void;
   /** Moves the playhead by simulated µs, or to one of its ends. */
   move(by: number | "first" | "last"): void;
-  pan(share: number): void;
+  pan(fraction: number): void;
   zoom(factor: number): void;
   fit(): void;
 }
@@ -51,11 +51,11 @@ export class Handles {
   readonly events = document.createElement("div");
   /** Two buttons alternate, because a screen reader announces a name when the focus moves but not when the name changes. */
   readonly #pair = [document.createElement("button"), document.createElement("button")] as const;
-  #turn = 0;
+  #activeIndex = 0;
   #row: TraceRow | null = null;
-  #said = "";
+  #valueText = "";
 
-  constructor(private readonly uses: HandleUses) {
+  constructor(private readonly callbacks: HandleCallbacks) {
     this.names.className = styles["names"] ?? "";
     this.playhead.className = styles["playhead"] ?? "";
     this.playhead.tabIndex = 0;
@@ -74,10 +74,10 @@ export class Handles {
       button.setAttribute("aria-describedby", "spacetime-keys");
       button.addEventListener("keydown", (event) => this.#key(event));
       button.addEventListener("click", () => {
-        if (this.#row) uses.select({ type: "event", id: this.#row.id });
+        if (this.#row) callbacks.select({ type: "event", id: this.#row.id });
       });
       button.addEventListener("focus", () => this.#enter());
-      button.addEventListener("blur", () => uses.leave());
+      button.addEventListener("blur", () => callbacks.leave());
       this.events.append(button);
     }
     const help = document.createElement("p");
@@ -97,7 +97,7 @@ export class Handles {
   }
 
   get #current(): HTMLButtonElement {
-    return this.#pair[this.#turn % 2 === 0 ? 0 : 1];
+    return this.#pair[this.#activeIndex % 2 === 0 ? 0 : 1];
   }
 
   /** Creates a button with each node's name, next to its timeline. */
@@ -110,19 +110,19 @@ export class Handles {
         button.setAttribute("aria-label", `Timeline for ${id}`);
         button.dataset["track"] = id;
         const target: Target = { type: "node", id };
-        button.addEventListener("click", () => this.uses.select(target));
-        button.addEventListener("pointerenter", () => this.uses.point(target));
-        button.addEventListener("pointerleave", () => this.uses.point(null));
+        button.addEventListener("click", () => this.callbacks.select(target));
+        button.addEventListener("pointerenter", () => this.callbacks.point(target));
+        button.addEventListener("pointerleave", () => this.callbacks.point(null));
         button.addEventListener("focus", () => {
-          if (button.matches(":focus-visible")) this.uses.point(target);
+          if (button.matches(":focus-visible")) this.callbacks.point(target);
         });
-        button.addEventListener("blur", () => this.uses.point(null));
+        button.addEventListener("blur", () => this.callbacks.point(null));
         return button;
       }),
     );
   }
 
-  place(layout: Layout): void {
+  setLayout(layout: Layout): void {
     const high = Math.min(28, layout.pitch);
     [...this.names.children].forEach((child, i) => {
       if (!(child instanceof HTMLElement)) return;
@@ -132,7 +132,7 @@ export class Handles {
     });
   }
 
-  light(selected: Target | null, pointed: Target | null): void {
+  highlight(selected: Target | null, pointed: Target | null): void {
     for (const child of this.names.children) {
       if (!(child instanceof HTMLElement)) continue;
       const id = child.dataset["track"];
@@ -146,31 +146,31 @@ export class Handles {
   time(x: number | null, layout: Layout, time: number, end: number): void {
     const { playhead } = this;
     playhead.style.transform = `translate(${((x ?? layout.left) - 12).toFixed(1)}px, ${layout.bottom - 8}px)`;
-    const said = `${(time / 1_000_000).toFixed(1)} seconds`;
-    if (said === this.#said) return;
-    this.#said = said;
+    const valueText = `${(time / 1_000_000).toFixed(1)} seconds`;
+    if (valueText === this.#valueText) return;
+    this.#valueText = valueText;
     playhead.setAttribute("aria-valuemax", String(Math.round(Math.max(end, time) / 1_000)));
     playhead.setAttribute("aria-valuenow", String(Math.round(time / 1_000)));
-    playhead.setAttribute("aria-valuetext", said);
+    playhead.setAttribute("aria-valuetext", valueText);
   }
 
   /** Moves the event button to where its event is drawn. */
-  put(at: { readonly x: number; readonly y: number } | null): void {
+  moveEventButton(at: { readonly x: number; readonly y: number } | null): void {
     if (!at) return;
     this.#current.style.transform = `translate(${(at.x - 12).toFixed(1)}px, ${(at.y - 12).toFixed(1)}px)`;
   }
 
   /** Makes an event the one that Tab reaches, without moving the focus. */
-  stand(row: TraceRow | null): void {
+  setTabStop(row: TraceRow | null): void {
     if (!row || this.focused) return;
     this.#name(row);
   }
 
   #enter(): void {
-    const row = this.#row ?? this.uses.entry();
+    const row = this.#row ?? this.callbacks.entry();
     if (!row) return;
     this.#name(row);
-    this.uses.focus(row);
+    this.callbacks.focus(row);
   }
 
   #name(row: TraceRow): void {
@@ -182,7 +182,7 @@ export class Handles {
   #go(row: TraceRow | null): void {
     if (!row) return;
     const before = this.#current;
-    this.#turn++;
+    this.#activeIndex++;
     const now = this.#current;
     this.#name(row);
     now.hidden = false;
@@ -196,8 +196,8 @@ export class Handles {
   #key(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || !this.#row) return;
     const step = STEPS[event.key];
-    if (step) this.#go(this.uses.step(this.#row.id, step));
-    else if (event.key === "w") this.uses.why(this.#row.id);
+    if (step) this.#go(this.callbacks.step(this.#row.id, step));
+    else if (event.key === "w") this.callbacks.why(this.#row.id);
     else return;
     // The page also has shortcuts for these keys, but here they belong to the diagram.
     event.preventDefault();
@@ -208,11 +208,11 @@ export class Handles {
   readonly keys = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const { key } = event;
-    if (key === "ArrowLeft" && event.shiftKey) this.uses.pan(-0.2);
-    else if (key === "ArrowRight" && event.shiftKey) this.uses.pan(0.2);
-    else if (key === "+" || key === "=") this.uses.zoom(1 / 1.5);
-    else if (key === "-") this.uses.zoom(1.5);
-    else if (key === "0") this.uses.fit();
+    if (key === "ArrowLeft" && event.shiftKey) this.callbacks.pan(-0.2);
+    else if (key === "ArrowRight" && event.shiftKey) this.callbacks.pan(0.2);
+    else if (key === "+" || key === "=") this.callbacks.zoom(1 / 1.5);
+    else if (key === "-") this.callbacks.zoom(1.5);
+    else if (key === "0") this.callbacks.fit();
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -224,6 +224,6 @@ export class Handles {
       return;
     event.preventDefault();
     event.stopPropagation();
-    this.uses.move(by);
+    this.callbacks.move(by);
   }
 }

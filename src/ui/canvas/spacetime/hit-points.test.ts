@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { TraceIndex } from "./trace-index.ts";
-import { layOut, timeAt, xOf } from "./layout.ts";
-import { hit, MOUSE, spotOf } from "./hit-points.ts";
+import { layOut, xToTime, timeToX } from "./layout.ts";
+import { hit, MOUSE, eventPosition } from "./hit-points.ts";
 import type { SpacetimeScene, View } from "./view.ts";
 
 const SECOND = 1_000_000;
@@ -26,7 +26,7 @@ function viewOf(rows: readonly TraceRow[]): View {
     traceIndex,
     scene: { manifest, time: 10 * SECOND, end: 10 * SECOND } as SpacetimeScene,
     layout: layOut(["n1", "n2", "n3"], 1_000, 240),
-    stretch: { from: 0, span: 10 * SECOND },
+    range: { from: 0, span: 10 * SECOND },
     palette: {} as View["palette"],
     cone: null,
   };
@@ -44,21 +44,21 @@ const [n1, n2, n3] = view.layout.tracks as [number, number, number];
 
 describe("hit testing", () => {
   test("finds every event where it's drawn", () => {
-    for (const other of view.traceIndex.rows) {
-      const spot = spotOf(other, view)!;
-      expect(under(spot.x, spot.y)).toEqual({ type: "event", id: other.id });
+    for (const event of view.traceIndex.rows) {
+      const point = eventPosition(event, view)!;
+      expect(under(point.x, point.y)).toEqual({ type: "event", id: event.id });
     }
   });
 
   test("finds a message along its line, and a dropped message only as far as it got", () => {
-    const at = (time: number): number => xOf(view.layout, view.stretch, time * SECOND);
+    const at = (time: number): number => timeToX(view.layout, view.range, time * SECOND);
     expect(under(at(2), (n1 + n3) / 2)).toEqual({ type: "message", id: 1 });
     expect(under(at(5.5), n1 + (n2 - n1) / 4)).toEqual({ type: "message", id: 2 });
     expect(under(at(6.5), n1 + (n2 - n1) * 0.75)).toBeNull();
   });
 
   test("finds a node along its band, and nothing between timelines", () => {
-    const x = xOf(view.layout, view.stretch, 9 * SECOND);
+    const x = timeToX(view.layout, view.range, 9 * SECOND);
     expect(under(x, n2)).toEqual({ type: "node", id: "n2" });
     expect(under(x, (n2 + n3) / 2)).toBeNull();
     expect(under(2, n2)).toBeNull();
@@ -66,6 +66,6 @@ describe("hit testing", () => {
 });
 
 test("converting a time to an x-coordinate and back gives the same time", () => {
-  const { layout, stretch } = view;
-  expect(timeAt(layout, stretch, xOf(layout, stretch, 1_234_567))).toBeCloseTo(1_234_567, 3);
+  const { layout, range } = view;
+  expect(xToTime(layout, range, timeToX(layout, range, 1_234_567))).toBeCloseTo(1_234_567, 3);
 });

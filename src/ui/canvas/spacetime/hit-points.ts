@@ -2,25 +2,25 @@
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import { distance, distanceToSegment, type Point } from "../geometry.ts";
 import type { Target } from "../scene.ts";
-import { firstFrom, type Line } from "./trace-index.ts";
-import { timeAt, xOf } from "./layout.ts";
+import { findFirstIndex, type Line } from "./trace-index.ts";
+import { xToTime, timeToX } from "./layout.ts";
 import { endsOf } from "./lines.ts";
-import { handsInSight } from "./marks.ts";
+import { visibleInterventions } from "./marks.ts";
 import type { View } from "./view.ts";
 
 /** Hit-test tolerances, in pixels. */
-export interface Reach {
+export interface HitTolerance {
   readonly event: number;
   readonly line: number;
 }
-export const MOUSE: Reach = { event: 7, line: 5 };
-export const FINGER: Reach = { event: 16, line: 12 };
+export const MOUSE: HitTolerance = { event: 7, line: 5 };
+export const FINGER: HitTolerance = { event: 16, line: 12 };
 
 /** Returns an event's position: on its node's timeline, at one end of a message, or in the row of interventions. */
-export function spotOf(row: TraceRow, view: View): Point | null {
-  const { traceIndex, layout, stretch } = view;
-  const x = xOf(layout, stretch, row.time);
-  if (row.node === null) return { x, y: layout.handsY };
+export function eventPosition(row: TraceRow, view: View): Point | null {
+  const { traceIndex, layout, range } = view;
+  const x = timeToX(layout, range, row.time);
+  if (row.node === null) return { x, y: layout.interventionsY };
   if (row.type === "drop" || row.type === "held" || row.type === "duplicate") {
     const line = traceIndex.line(row.message);
     if (!line) return null;
@@ -35,12 +35,14 @@ export function spotOf(row: TraceRow, view: View): Point | null {
 }
 
 /** Returns the target at a point. Events have priority, followed by message lines and then node bands. */
-export function hit(at: Point, view: View, reach: Reach): Target | null {
+export function hit(at: Point, view: View, reach: HitTolerance): Target | null {
   const { layout, traceIndex } = view;
   if (at.x < layout.left - reach.event || at.x > layout.right + reach.event) return null;
   if (at.y < layout.top) {
-    const mark = handsInSight(view).find(({ x }) => Math.abs(x - at.x) <= Math.max(9, reach.event));
-    const row = mark?.rows.find((candidate) => candidate.type === "verdict") ?? mark?.rows.at(-1);
+    const mark = visibleInterventions(view).find(
+      ({ x }) => Math.abs(x - at.x) <= Math.max(9, reach.event),
+    );
+    const row = mark?.rows.find((entry) => entry.type === "verdict") ?? mark?.rows.at(-1);
     return row ? { type: "event", id: row.id } : null;
   }
   if (at.y > layout.bottom) return null;
@@ -61,37 +63,37 @@ function trackAt(at: Point, { layout }: View, within: number): number {
  * visible.
  */
 function eventAt(at: Point, view: View, reach: number): number | null {
-  const { traceIndex, layout, stretch } = view;
+  const { traceIndex, layout, range } = view;
   const track = trackAt(at, view, Math.min(layout.pitch / 2, Math.max(reach, layout.band / 2 + 2)));
   let best: TraceRow | null = null;
   let least = Infinity;
   const consider = (row: TraceRow, away: number): void => {
-    const cost = away - (LOUD[row.type] ?? 0);
+    const cost = away - (HIT_PRIORITY[row.type] ?? 0);
     if (away <= reach && cost < least) [best, least] = [row, cost];
   };
   const events = traceIndex.tracks[track]?.events;
   if (events) {
     const timeOf = (k: number): number => traceIndex.rows[events[k]!]!.time;
-    const from = timeAt(layout, stretch, at.x - reach);
-    const to = timeAt(layout, stretch, at.x + reach);
-    for (let k = firstFrom(events.length, (i) => timeOf(i) >= from); k < events.length; k++) {
+    const from = xToTime(layout, range, at.x - reach);
+    const to = xToTime(layout, range, at.x + reach);
+    for (let k = findFirstIndex(events.length, (i) => timeOf(i) >= from); k < events.length; k++) {
       if (timeOf(k) > to) break;
-      consider(traceIndex.rows[events[k]!]!, Math.abs(xOf(layout, stretch, timeOf(k)) - at.x));
+      consider(traceIndex.rows[events[k]!]!, Math.abs(timeToX(layout, range, timeOf(k)) - at.x));
     }
   }
-  const from = timeAt(layout, stretch, at.x - reach);
-  const to = timeAt(layout, stretch, at.x + reach);
+  const from = xToTime(layout, range, at.x - reach);
+  const to = xToTime(layout, range, at.x + reach);
   for (const line of traceIndex.between(from, to)) {
-    const place = line.lost ? line.endPlace : line.heldPlace;
-    const row = traceIndex.rows[place];
-    const spot = row && spotOf(row, view);
-    if (row && spot) consider(row, distance(spot, at));
+    const rowIndex = line.lost ? line.endRowIndex : line.heldRowIndex;
+    const row = traceIndex.rows[rowIndex];
+    const point = row && eventPosition(row, view);
+    if (row && point) consider(row, distance(point, at));
   }
   return (best as TraceRow | null)?.id ?? null;
 }
 
 /** A hit-test bonus for each event type, in pixels, so that the most visible of several simultaneous events wins. */
-const LOUD: Readonly<Partial<Record<TraceRow["type"], number>>> = {
+const HIT_PRIORITY: Readonly<Partial<Record<TraceRow["type"], number>>> = {
   deliver: 2,
   drop: 2,
   held: 1.5,
@@ -105,9 +107,9 @@ const LOUD: Readonly<Partial<Record<TraceRow["type"], number>>> = {
 };
 
 function lineAt(at: Point, view: View, reach: number): Line | null {
-  const { traceIndex, layout, stretch } = view;
-  const from = timeAt(layout, stretch, at.x - reach);
-  const to = timeAt(layout, stretch, at.x + reach);
+  const { traceIndex, layout, range } = view;
+  const from = xToTime(layout, range, at.x - reach);
+  const to = xToTime(layout, range, at.x + reach);
   let best: Line | null = null;
   let least = reach;
   for (const line of traceIndex.between(from, to)) {

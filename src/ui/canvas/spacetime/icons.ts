@@ -74,7 +74,7 @@ const WAVE: Stroke = [
   [0.25, 0.5],
   [-0.3, 1],
 ];
-const MEND: Stroke = [
+const CHECK_MARK: Stroke = [
   [-0.85, 0.05],
   [-0.25, 0.65],
   [0.85, -0.6],
@@ -126,8 +126,8 @@ const ICONS: Readonly<Record<string, readonly Stroke[]>> = {
   cut: CUT,
   stall: [HOURGLASS],
   drop: CUT,
-  heal: [MEND],
-  release: [MEND],
+  heal: [CHECK_MARK],
+  release: [CHECK_MARK],
   hold: PAUSE,
   partition: [WAVE],
   set: SETTINGS,
@@ -141,10 +141,10 @@ const ICONS: Readonly<Record<string, readonly Stroke[]>> = {
   slow: CLOCK,
 };
 
-const MENDING: ReadonlySet<string> = new Set(["heal", "restart", "resume", "release"]);
+const REPAIR_VERBS: ReadonlySet<string> = new Set(["heal", "restart", "resume", "release"]);
 
-export function mends(verb: string): boolean {
-  return MENDING.has(verb);
+export function isRepair(verb: string): boolean {
+  return REPAIR_VERBS.has(verb);
 }
 
 /** Draws the icon for a script verb, centered on (`x`, `y`) with radius `r`. */

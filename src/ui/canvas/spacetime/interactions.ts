@@ -2,7 +2,7 @@
 import type { Point } from "../geometry.ts";
 
 /** The callbacks for pointer input. Positions are in the diagram's pixels. */
-export interface HandUses {
+export interface PointerCallbacks {
   /** Whether a drag that begins here moves the playhead. */
   seeks(at: Point, touch: boolean): boolean;
   seek(x: number): void;
@@ -17,84 +17,87 @@ export interface HandUses {
 }
 
 /** A press that moves less than this, in pixels, is a click. */
-const SLACK = 4;
+const DRAG_THRESHOLD = 4;
 
 interface Finger extends Point {
   readonly began: Point;
 }
 
 /** Listens for pointer and wheel input until `stop` is aborted. */
-export function listen(element: HTMLElement, uses: HandUses, stop: AbortSignal): void {
+export function listen(element: HTMLElement, callbacks: PointerCallbacks, stop: AbortSignal): void {
   const fingers = new Map<number, Finger>();
-  let doing: "nothing" | "press" | "pan" | "seek" | "pinch" = "nothing";
+  let gesture: "nothing" | "press" | "pan" | "seek" | "pinch" = "nothing";
   const on = <K extends keyof HTMLElementEventMap>(
     type: K,
-    heard: (event: HTMLElementEventMap[K]) => void,
-  ): void => element.addEventListener(type, heard, { signal: stop, passive: false });
-  const place = (event: MouseEvent): Point => {
+    listener: (event: HTMLElementEventMap[K]) => void,
+  ): void => element.addEventListener(type, listener, { signal: stop, passive: false });
+  const toLocalPoint = (event: MouseEvent): Point => {
     const box = element.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   };
 
   on("pointerdown", (event) => {
     if (event.button !== 0) return;
-    const at = place(event);
+    const at = toLocalPoint(event);
     element.setPointerCapture(event.pointerId);
     fingers.set(event.pointerId, { ...at, began: at });
-    if (fingers.size === 2) doing = "pinch";
+    if (fingers.size === 2) gesture = "pinch";
     else if (fingers.size === 1) {
-      doing = uses.seeks(at, event.pointerType !== "mouse") ? "seek" : "press";
-      if (doing === "seek") uses.seek(at.x);
+      gesture = callbacks.seeks(at, event.pointerType !== "mouse") ? "seek" : "press";
+      if (gesture === "seek") callbacks.seek(at.x);
     }
   });
   on("pointermove", (event) => {
-    const at = place(event);
+    const at = toLocalPoint(event);
     const finger = fingers.get(event.pointerId);
     if (!finger) {
-      if (event.pointerType === "mouse") uses.hover(at);
+      if (event.pointerType === "mouse") callbacks.hover(at);
       return;
     }
     const before = span(fingers);
     fingers.set(event.pointerId, { ...at, began: finger.began });
     const after = span(fingers);
-    if (doing === "press" && Math.hypot(at.x - finger.began.x, at.y - finger.began.y) > SLACK) {
-      doing = "pan";
-      uses.hover(null);
-      uses.pan(at.x - finger.began.x);
-    } else if (doing === "pan") uses.pan(at.x - finger.x);
-    else if (doing === "seek") uses.seek(at.x);
-    else if (doing === "pinch" && before && after) {
-      uses.pan(after.middle - before.middle);
+    if (
+      gesture === "press" &&
+      Math.hypot(at.x - finger.began.x, at.y - finger.began.y) > DRAG_THRESHOLD
+    ) {
+      gesture = "pan";
+      callbacks.hover(null);
+      callbacks.pan(at.x - finger.began.x);
+    } else if (gesture === "pan") callbacks.pan(at.x - finger.x);
+    else if (gesture === "seek") callbacks.seek(at.x);
+    else if (gesture === "pinch" && before && after) {
+      callbacks.pan(after.middle - before.middle);
       if (before.length > 0 && after.length > 0)
-        uses.zoom(before.length / after.length, after.middle);
+        callbacks.zoom(before.length / after.length, after.middle);
     }
   });
   const up = (event: PointerEvent): void => {
     const finger = fingers.get(event.pointerId);
     if (!finger) return;
     fingers.delete(event.pointerId);
-    if (doing === "press" && event.type === "pointerup")
-      uses.click(place(event), event.pointerType !== "mouse");
-    if (doing === "seek") uses.rest();
+    if (gesture === "press" && event.type === "pointerup")
+      callbacks.click(toLocalPoint(event), event.pointerType !== "mouse");
+    if (gesture === "seek") callbacks.rest();
     // If one finger of a pinch stays down, it continues as a drag.
-    doing = fingers.size === 1 && doing === "pinch" ? "pan" : "nothing";
+    gesture = fingers.size === 1 && gesture === "pinch" ? "pan" : "nothing";
   };
   on("pointerup", up);
   on("pointercancel", up);
   on("pointerleave", () => {
-    if (fingers.size === 0) uses.hover(null);
+    if (fingers.size === 0) callbacks.hover(null);
   });
-  on("dblclick", (event) => uses.open(place(event)));
+  on("dblclick", (event) => callbacks.open(toLocalPoint(event)));
   on("wheel", (event) => {
     event.preventDefault();
     const by = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
     const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
-    if (sideways) uses.pan(-(event.deltaX || event.deltaY) * by);
+    if (sideways) callbacks.pan(-(event.deltaX || event.deltaY) * by);
     // A touchpad pinch arrives as many small wheel events, and a notch of a mouse wheel as one large event.
     else
-      uses.zoom(
+      callbacks.zoom(
         Math.exp(event.deltaY * by * (Math.abs(event.deltaY) < 30 ? 0.01 : 0.002)),
-        place(event).x,
+        toLocalPoint(event).x,
       );
   });
 }

@@ -8,7 +8,7 @@ export interface Layout {
   readonly left: number;
   readonly right: number;
   /** The y-coordinate of the row of interventions and verdicts. */
-  readonly handsY: number;
+  readonly interventionsY: number;
   /** The top and bottom edges of the area that holds the timelines. */
   readonly top: number;
   readonly bottom: number;
@@ -20,18 +20,18 @@ export interface Layout {
 }
 
 export const AXIS = 24;
-const HANDS = 22;
-const LEAST_PITCH = 15;
+const INTERVENTIONS_HEIGHT = 22;
+const MIN_PITCH = 15;
 const MAX_PITCH = 56;
 
 /** Returns the minimum height, in pixels, at which this many timelines can be told apart. */
-export function leastHeight(nodes: number): number {
-  return HANDS + AXIS + nodes * LEAST_PITCH;
+export function minHeight(nodes: number): number {
+  return INTERVENTIONS_HEIGHT + AXIS + nodes * MIN_PITCH;
 }
 
 export function layOut(ids: readonly string[], width: number, height: number): Layout {
   const longest = ids.reduce((most, id) => Math.max(most, id.length), 2);
-  const top = HANDS;
+  const top = INTERVENTIONS_HEIGHT;
   const bottom = height - AXIS;
   const pitch = Math.min(MAX_PITCH, (bottom - top) / (Math.max(1, ids.length) + 0.2));
   // If there is spare room, center the timelines instead of spreading them out.
@@ -41,7 +41,7 @@ export function layOut(ids: readonly string[], width: number, height: number): L
     height,
     left: Math.min(width * 0.3, 26 + longest * 8.5),
     right: width - 14,
-    handsY: HANDS / 2 + 1,
+    interventionsY: INTERVENTIONS_HEIGHT / 2 + 1,
     top,
     bottom,
     tracks: ids.map((_, i) => first + pitch * i),
@@ -51,10 +51,10 @@ export function layOut(ids: readonly string[], width: number, height: number): L
 }
 
 /** Returns the x-coordinate of a time in simulated µs. */
-export function xOf(layout: Layout, stretch: TimeRange, time: number): number {
-  return layout.left + ((time - stretch.from) / stretch.span) * (layout.right - layout.left);
+export function timeToX(layout: Layout, range: TimeRange, time: number): number {
+  return layout.left + ((time - range.from) / range.span) * (layout.right - layout.left);
 }
 
-export function timeAt(layout: Layout, stretch: TimeRange, x: number): number {
-  return stretch.from + ((x - layout.left) / (layout.right - layout.left)) * stretch.span;
+export function xToTime(layout: Layout, range: TimeRange, x: number): number {
+  return range.from + ((x - layout.left) / (layout.right - layout.left)) * range.span;
 }

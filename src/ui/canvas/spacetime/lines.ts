@@ -7,15 +7,15 @@ import { CONCURRENT, FUTURE, ITSELF, PAST } from "../../../worker/messages/happe
 import type { Glyph, Tone } from "../colors.ts";
 import { glyph } from "../messages.ts";
 import type { Line } from "./trace-index.ts";
-import { xOf } from "./layout.ts";
+import { timeToX } from "./layout.ts";
 import type { Side, View } from "./view.ts";
 
 /** With more lines than this, they are drawn as ribbons. */
-const MANY = 900;
+const MAX_LINES = 900;
 /** With more lines than this, glyphs aren't drawn. */
-const GLYPHS = 450;
+const MAX_GLYPHS = 450;
 /** With up to this many lines, they are labeled. */
-const NAMED = 36;
+const MAX_LABELS = 36;
 /** Lines whose ends are nearer than this, in pixels, become one ribbon. */
 const NEAR = 2;
 
@@ -30,25 +30,25 @@ export interface Ends {
  * Returns the endpoints of a message's line, in pixels. The line of a message that is still in flight ends at the
  * playhead.
  */
-export function endsOf(line: Line, { layout, stretch, scene }: View): Ends {
+export function endsOf(line: Line, { layout, range, scene }: View): Ends {
   const from = layout.tracks[line.from]!;
   const to = layout.tracks[line.to]!;
   const now = Math.max(scene.time, scene.end);
   // A duplicate made in flight starts where the original was at that time.
-  const began = line.of ? shareAt(line.of, line.sent, now) : 0;
+  const began = line.of ? progressAt(line.of, line.sent, now) : 0;
   const end = line.end ?? now;
   // A message that waits for the user is drawn just beside its receiver's timeline.
   const beside = Math.sign(from - to) * (layout.band / 2 + 3);
   const left = departureOf(line);
   if (left === null) {
-    const [x, y] = [xOf(layout, stretch, end), from - beside];
+    const [x, y] = [timeToX(layout, range, end), from - beside];
     return { x0: x, y0: y, x1: x, y1: y };
   }
-  const y1 = line.held === null ? from + (to - from) * shareAt(line, end, now) : to + beside;
+  const y1 = line.held === null ? from + (to - from) * progressAt(line, end, now) : to + beside;
   return {
-    x0: xOf(layout, stretch, left),
+    x0: timeToX(layout, range, left),
     y0: line.stalls.length > 0 ? from - beside : from + (to - from) * began,
-    x1: xOf(layout, stretch, line.held ?? end),
+    x1: timeToX(layout, range, line.held ?? end),
     y1,
   };
 }
@@ -59,17 +59,17 @@ function departureOf({ stalls, sent }: Line): number | null {
 }
 
 /** Returns the x-coordinate at which a message's line ends, including any time that it spent waiting. */
-function endX(line: Line, { layout, stretch, scene }: View): number {
-  return xOf(layout, stretch, line.end ?? Math.max(scene.time, scene.end));
+function endX(line: Line, { layout, range, scene }: View): number {
+  return timeToX(layout, range, line.end ?? Math.max(scene.time, scene.end));
 }
 
 /** Returns how far a message had traveled at a given time, from 0 to 1. */
-function shareAt(line: Line, time: number, now: number): number {
+function progressAt(line: Line, time: number, now: number): number {
   const left = departureOf(line);
   if (left === null || time < left) return 0;
   if (line.end !== null) {
-    if (time >= line.end || line.end === left) return line.share;
-    return (line.share * (time - left)) / (line.end - left);
+    if (time >= line.end || line.end === left) return line.progress;
+    return (line.progress * (time - left)) / (line.end - left);
   }
   const arrives = line.arrives ?? now;
   return arrives <= left ? 1 : Math.min(1, (time - left) / (arrives - left));
@@ -79,9 +79,9 @@ function shareAt(line: Line, time: number, now: number): number {
 export function sideOf(line: Line, { cone }: View): Side {
   if (!cone) return "none";
   const { sides } = cone;
-  const end = line.endPlace < 0 ? CONCURRENT : sides[line.endPlace]!;
+  const end = line.endRowIndex < 0 ? CONCURRENT : sides[line.endRowIndex]!;
   if (end === PAST || end === ITSELF) return "past";
-  const start = sides[line.place]!;
+  const start = sides[line.rowIndex]!;
   return start === FUTURE || start === ITSELF ? "future" : "aside";
 }
 
@@ -92,10 +92,10 @@ export interface Drawn extends Ends {
 }
 
 /** Returns every message line in the visible time range. */
-export function linesInSight(view: View): Drawn[] {
-  const { traceIndex, stretch, layout } = view;
+export function visibleLines(view: View): Drawn[] {
+  const { traceIndex, range, layout } = view;
   const all: Drawn[] = [];
-  for (const line of traceIndex.between(stretch.from, stretch.from + stretch.span)) {
+  for (const line of traceIndex.between(range.from, range.from + range.span)) {
     const { x0, y0, x1, y1 } = endsOf(line, view);
     if (x1 < layout.left && x0 < layout.left && line.held === null) continue;
     // Allocate just one plain object per line, because this can run for every message of a long run, 60 times per second.
@@ -105,8 +105,8 @@ export function linesInSight(view: View): Drawn[] {
 }
 
 /** Returns whether there are enough lines to draw them as ribbons. */
-export function areMany(all: readonly Drawn[]): boolean {
-  return all.length > MANY;
+export function needsRibbons(all: readonly Drawn[]): boolean {
+  return all.length > MAX_LINES;
 }
 
 export function drawLines(ctx: DrawContext, view: View, all: readonly Drawn[]): void {
@@ -117,23 +117,24 @@ export function drawLines(ctx: DrawContext, view: View, all: readonly Drawn[]): 
     const same = cone ? all.filter((drawn) => drawn.side === side) : all;
     if (same.length === 0) continue;
     ctx.globalAlpha = side === "aside" ? 0.2 : 1;
-    if (areMany(all)) drawRibbons(ctx, view, same);
+    if (needsRibbons(all)) drawRibbons(ctx, view, same);
     else strokeLines(ctx, view, same, side);
-    if (all.length <= GLYPHS) drawGlyphs(ctx, view, same, all.length > GLYPHS / 3 ? 2.8 : 3.8);
+    if (all.length <= MAX_GLYPHS)
+      drawGlyphs(ctx, view, same, all.length > MAX_GLYPHS / 3 ? 2.8 : 3.8);
   }
   drawHeld(ctx, view, held);
   drawStalled(ctx, view, all);
   drawCrosses(ctx, view, lost);
   ctx.globalAlpha = 1;
-  if (all.length <= NAMED && layout.pitch >= 26) nameLines(ctx, view, all);
+  if (all.length <= MAX_LABELS && layout.pitch >= 26) labelLines(ctx, view, all);
 }
 
 function byTone(drawn: readonly Drawn[]): Map<Tone, Drawn[]> {
   const tones = new Map<Tone, Drawn[]>();
-  for (const other of drawn) {
-    const same = tones.get(other.line.tone);
-    if (same) same.push(other);
-    else tones.set(other.line.tone, [other]);
+  for (const entry of drawn) {
+    const same = tones.get(entry.line.tone);
+    if (same) same.push(entry);
+    else tones.set(entry.line.tone, [entry]);
   }
   return tones;
 }
@@ -145,7 +146,7 @@ function strokeLines(
   side: Side,
 ): void {
   ctx.lineWidth = side === "past" ? 2 : side === "future" ? 1.8 : 1.4;
-  if (side === "future" && drawn.length <= GLYPHS) ctx.setLineDash([6, 3]);
+  if (side === "future" && drawn.length <= MAX_GLYPHS) ctx.setLineDash([6, 3]);
   for (const [tone, same] of byTone(drawn)) {
     ctx.beginPath();
     for (const { x0, y0, x1, y1 } of same) {
@@ -177,8 +178,8 @@ function drawRibbons(ctx: DrawContext, { palette, layout }: View, drawn: readonl
     ctx.beginPath();
     const open = new Map<number, Ribbon>();
     for (const { line, x0, y0, x1, y1 } of same) {
-      const way = line.lost ? -1 - line.place : line.from * layout.tracks.length + line.to;
-      const ribbon = open.get(way);
+      const routeKey = line.lost ? -1 - line.rowIndex : line.from * layout.tracks.length + line.to;
+      const ribbon = open.get(routeKey);
       if (
         ribbon &&
         x0 - ribbon.to <= NEAR &&
@@ -191,7 +192,7 @@ function drawRibbons(ctx: DrawContext, { palette, layout }: View, drawn: readonl
         continue;
       }
       if (ribbon) area(ctx, ribbon);
-      open.set(way, { from: x0, to: x0, end0: x1, end1: x1, y0, y1 });
+      open.set(routeKey, { from: x0, to: x0, end0: x1, end1: x1, y0, y1 });
     }
     for (const ribbon of open.values()) area(ctx, ribbon);
     ctx.fillStyle = palette.tone[tone];
@@ -217,12 +218,12 @@ function area(ctx: DrawContext, { from, to, end0, end1, y0, y1 }: Ribbon): void 
 function drawGlyphs(ctx: DrawContext, view: View, drawn: readonly Drawn[], size: number): void {
   const { palette, layout } = view;
   const kinds = new Map<string, Drawn[]>();
-  for (const other of drawn) {
-    if (other.line.end === null || other.line.lost) continue;
-    const key = `${other.line.glyph} ${other.line.tone}`;
+  for (const entry of drawn) {
+    if (entry.line.end === null || entry.line.lost) continue;
+    const key = `${entry.line.glyph} ${entry.line.tone}`;
     const same = kinds.get(key);
-    if (same) same.push(other);
-    else kinds.set(key, [other]);
+    if (same) same.push(entry);
+    else kinds.set(key, [entry]);
   }
   for (const [key, same] of kinds) {
     const [kind, tone] = key.split(" ") as [Glyph, Tone];
@@ -276,22 +277,22 @@ function drawHeld(ctx: DrawContext, view: View, held: readonly Drawn[]): void {
 
 /** Draws each stalled message as a line beside its sender's timeline, from a dot at the send event until it leaves. */
 function drawStalled(ctx: DrawContext, view: View, all: readonly Drawn[]): void {
-  const { palette, layout, stretch } = view;
-  const kept = all.filter(({ line }) => line.stalls.length > 0);
-  if (kept.length === 0) return;
+  const { palette, layout, range } = view;
+  const stalled = all.filter(({ line }) => line.stalls.length > 0);
+  if (stalled.length === 0) return;
   ctx.globalAlpha = 1;
   ctx.beginPath();
-  for (const { line, x0, y0 } of kept) {
-    ctx.moveTo(xOf(layout, stretch, line.sent), y0);
+  for (const { line, x0, y0 } of stalled) {
+    ctx.moveTo(timeToX(layout, range, line.sent), y0);
     ctx.lineTo(x0, y0);
   }
   ctx.strokeStyle = palette.unknown;
   ctx.lineWidth = 1.4;
   ctx.stroke();
-  if (kept.length > GLYPHS) return;
-  for (const [tone, same] of byTone(kept)) {
+  if (stalled.length > MAX_GLYPHS) return;
+  for (const [tone, same] of byTone(stalled)) {
     ctx.beginPath();
-    for (const { line, y0 } of same) circle(ctx, xOf(layout, stretch, line.sent), y0, 2.2);
+    for (const { line, y0 } of same) circle(ctx, timeToX(layout, range, line.sent), y0, 2.2);
     ctx.fillStyle = palette.tone[tone];
     ctx.fill();
   }
@@ -306,10 +307,10 @@ function drawCrosses(ctx: DrawContext, view: View, lost: readonly Drawn[]): void
     for (const { line, x1: arrived, y1, side } of lost) {
       const x1 = line.held === null ? arrived : endX(line, view);
       if ((side === "aside") !== aside) continue;
-      if (lost.length > GLYPHS) {
-        const spot = Math.round(x1 / 3) * 4096 + Math.round(y1 / 3);
-        if (taken.has(spot)) continue;
-        taken.add(spot);
+      if (lost.length > MAX_GLYPHS) {
+        const cell = Math.round(x1 / 3) * 4096 + Math.round(y1 / 3);
+        if (taken.has(cell)) continue;
+        taken.add(cell);
       }
       const r = line.held === null ? 3.8 : 3.2;
       ctx.moveTo(x1 - r, y1 - r);
@@ -325,7 +326,7 @@ function drawCrosses(ctx: DrawContext, view: View, lost: readonly Drawn[]): void
 }
 
 /** Labels messages where they arrive, skipping any label that would overlap the previous one. */
-function nameLines(
+function labelLines(
   ctx: DrawContext,
   { layout, palette, scene }: View,
   drawn: readonly Drawn[],

@@ -2,48 +2,48 @@
 import type { DrawContext } from "../draw-context.ts";
 import { CONCURRENT } from "../../../worker/messages/happened-before.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import { firstFrom, type Span } from "./trace-index.ts";
-import { labelFont, labelY, NAMED_PITCH, type BandLabel } from "./bands.ts";
-import { drawIcon, mends } from "./icons.ts";
-import { timeAt, xOf } from "./layout.ts";
+import { findFirstIndex, type Span } from "./trace-index.ts";
+import { labelFont, labelY, MIN_LABEL_PITCH, type BandLabel } from "./bands.ts";
+import { drawIcon, isRepair } from "./icons.ts";
+import { xToTime, timeToX } from "./layout.ts";
 import type { View } from "./view.ts";
 
 /** Timer marks closer together than this on a timeline, in pixels, are drawn as one. */
-const NEAR = 2.5;
+const MIN_TIMER_GAP = 2.5;
 /** The minimum width of a label, in pixels. */
-const LEAST_NAME = 20;
+const MIN_LABEL_WIDTH = 20;
 /** With more timer marks than this, they are drawn faintly. */
-const CROWD = 90;
+const MANY_TIMERS = 90;
 
 /** Draws fired timers, key log events, crashes, and errors on each node's timeline. */
 export function drawMarks(ctx: DrawContext, view: View): void {
-  const { traceIndex, layout, stretch, palette, cone } = view;
-  const to = stretch.from + stretch.span;
+  const { traceIndex, layout, range, palette, cone } = view;
+  const to = range.from + range.span;
   const timers: [x: number, y: number][] = [];
-  const turns: [x: number, y: number][] = [];
-  const breaks: [x: number, y: number][] = [];
+  const keyEvents: [x: number, y: number][] = [];
+  const failures: [x: number, y: number][] = [];
   traceIndex.tracks.forEach(({ marks }, i) => {
     const y = layout.tracks[i]!;
-    const timeOf = (place: number): number => traceIndex.rows[place]!.time;
+    const timeOf = (rowIndex: number): number => traceIndex.rows[rowIndex]!.time;
     let lastTimer = -Infinity;
-    let at = firstFrom(marks.length, (k) => timeOf(marks[k]!) >= stretch.from);
+    let at = findFirstIndex(marks.length, (k) => timeOf(marks[k]!) >= range.from);
     for (; at < marks.length; at++) {
       const row = traceIndex.rows[marks[at]!]!;
       if (row.time > to) break;
       if (cone && cone.sides[marks[at]!] === CONCURRENT) continue;
-      const x = xOf(layout, stretch, row.time);
+      const x = timeToX(layout, range, row.time);
       if (row.type === "timer") {
-        if (x - lastTimer < NEAR) continue;
+        if (x - lastTimer < MIN_TIMER_GAP) continue;
         lastTimer = x;
         timers.push([x, y]);
-      } else if (row.type === "log") turns.push([x, y]);
-      else if (row.type === "crash" || row.type === "error") breaks.push([x, y]);
+      } else if (row.type === "log") keyEvents.push([x, y]);
+      else if (row.type === "crash" || row.type === "error") failures.push([x, y]);
     }
   });
   const half = layout.band / 2;
   drawTimers(ctx, view, timers, half);
   ctx.beginPath();
-  for (const [x, y] of turns) {
+  for (const [x, y] of keyEvents) {
     const r = half + 2.5;
     ctx.moveTo(x, y - r);
     ctx.lineTo(x + r * 0.8, y);
@@ -57,7 +57,7 @@ export function drawMarks(ctx: DrawContext, view: View): void {
   ctx.lineWidth = 1.5;
   ctx.stroke();
   ctx.beginPath();
-  for (const [x, y] of breaks) {
+  for (const [x, y] of failures) {
     ctx.moveTo(x, y - half - 5);
     ctx.lineTo(x, y + half + 5);
   }
@@ -73,18 +73,18 @@ function drawTimers(
   timers: readonly (readonly [x: number, y: number])[],
   half: number,
 ): void {
-  const crowd = timers.length > CROWD;
-  ctx.globalAlpha = crowd ? 0.4 : 1;
+  const isDense = timers.length > MANY_TIMERS;
+  ctx.globalAlpha = isDense ? 0.4 : 1;
   ctx.beginPath();
   for (const [x, y] of timers) {
     ctx.moveTo(x, y + half);
     ctx.lineTo(x, y - half - 3);
   }
   ctx.strokeStyle = palette.ink2;
-  ctx.lineWidth = crowd ? 1 : 1.2;
+  ctx.lineWidth = isDense ? 1 : 1.2;
   ctx.stroke();
   ctx.globalAlpha = 1;
-  if (crowd) return;
+  if (isDense) return;
   ctx.beginPath();
   for (const [x, y] of timers) {
     ctx.moveTo(x + 1.9, y - half - 4);
@@ -99,38 +99,38 @@ function drawTimers(
  * failed. Returns the labels that fit.
  */
 export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
-  const { traceIndex, layout, stretch, palette, scene, cone } = view;
-  const to = stretch.from + stretch.span;
+  const { traceIndex, layout, range, palette, scene, cone } = view;
+  const to = range.from + range.span;
   const brackets: Bracket[] = [];
   ctx.globalAlpha = cone ? 0.4 : 1;
   ctx.font = labelFont(palette);
   const labels: BandLabel[] = [];
   traceIndex.tracks.forEach(({ spans }, i) => {
     const y = layout.tracks[i]! + layout.band / 2 + 4;
-    const begins = (k: number): number => traceIndex.rows[spans[k]!.place]!.time;
-    const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= stretch.from;
+    const begins = (k: number): number => traceIndex.rows[spans[k]!.rowIndex]!.time;
+    const isSeen = (k: number): boolean => (spans[k]!.end ?? Infinity) >= range.from;
     // A recording's spans can be nested, so binary search doesn't work for them.
-    const first = scene.manifest.recording ? 0 : firstFrom(spans.length, isSeen);
-    let worded = -Infinity;
+    const first = scene.manifest.recording ? 0 : findFirstIndex(spans.length, isSeen);
+    let labelEnd = -Infinity;
     let last = -Infinity;
     for (let k = first; k < spans.length && begins(k) <= to; k++) {
       const span = spans[k]!;
-      const x0 = xOf(layout, stretch, begins(k));
-      const x1 = xOf(layout, stretch, span.end ?? Math.max(scene.time, scene.end));
+      const x0 = timeToX(layout, range, begins(k));
+      const x1 = timeToX(layout, range, span.end ?? Math.max(scene.time, scene.end));
       if (!isSeen(k) || Math.abs(x1 - last) < 1) continue;
       last = x1;
       brackets.push({ x0, x1, y, outcome: span.outcome });
-      const next = k + 1 < spans.length ? xOf(layout, stretch, begins(k + 1)) : Infinity;
+      const next = k + 1 < spans.length ? timeToX(layout, range, begins(k + 1)) : Infinity;
       // A pending operation ends at the playhead, and its label must too.
       const room = span.end === null ? x1 : Math.min(next - 4, layout.right);
-      if (layout.pitch < NAMED_PITCH || room - x0 < LEAST_NAME) continue;
-      const row = traceIndex.rows[span.endPlace < 0 ? span.place : span.endPlace]!;
+      if (layout.pitch < MIN_LABEL_PITCH || room - x0 < MIN_LABEL_WIDTH) continue;
+      const row = traceIndex.rows[span.endRowIndex < 0 ? span.rowIndex : span.endRowIndex]!;
       const text = row.label.replace(/^requests /, "");
       const x = Math.max(x0, layout.left) + 1;
       const wide = ctx.measureText(text).width;
-      if (x < worded || x + wide > room) continue;
+      if (x < labelEnd || x + wide > room) continue;
       labels.push({ text, x: x + 3, y: labelY(layout, layout.tracks[i]!) });
-      worded = x + wide + 8;
+      labelEnd = x + wide + 8;
     }
   });
   drawBrackets(ctx, view, brackets);
@@ -139,15 +139,15 @@ export function drawSpans(ctx: DrawContext, view: View): BandLabel[] {
 }
 
 /** Returns labels for a recording's log lines, each truncated to fit before the next mark. */
-function logLines(ctx: DrawContext, { traceIndex, layout, stretch }: View): BandLabel[] {
-  if (layout.pitch < NAMED_PITCH) return [];
+function logLines(ctx: DrawContext, { traceIndex, layout, range }: View): BandLabel[] {
+  if (layout.pitch < MIN_LABEL_PITCH) return [];
   return traceIndex.tracks.flatMap(({ marks, bands, spans }, i) => {
     // A timeline with bands or spans already has labels.
     if (bands.length + spans.length > 0) return [];
-    const places = marks.map((place) => xOf(layout, stretch, traceIndex.rows[place]!.time));
-    return places.flatMap((x, k) => {
-      const room = Math.min(places[k + 1] ?? Infinity, layout.right) - x - 8;
-      if (x < layout.left || room < 2 * LEAST_NAME) return [];
+    const xs = marks.map((rowIndex) => timeToX(layout, range, traceIndex.rows[rowIndex]!.time));
+    return xs.flatMap((x, k) => {
+      const room = Math.min(xs[k + 1] ?? Infinity, layout.right) - x - 8;
+      if (x < layout.left || room < 2 * MIN_LABEL_WIDTH) return [];
       const { label } = traceIndex.rows[marks[k]!]!;
       const fits = Math.floor((label.length * room) / ctx.measureText(label).width);
       const text = fits >= label.length ? label : `${label.slice(0, fits - 1)}…`;
@@ -189,28 +189,28 @@ function drawBrackets(ctx: DrawContext, { palette }: View, brackets: readonly Br
 }
 
 /** A mark in the row of interventions. It represents one event, or several that are close together. */
-export interface HandMark {
+export interface InterventionMark {
   readonly x: number;
   readonly rows: readonly TraceRow[];
 }
 
-const APART = 17;
+const MIN_MARK_GAP = 17;
 
 /** Returns marks for the visible interventions and verdicts, grouping those that are too close to tell apart. */
-export function handsInSight(view: View): HandMark[] {
-  const { traceIndex, layout, stretch } = view;
-  const to = timeAt(layout, stretch, layout.right);
+export function visibleInterventions(view: View): InterventionMark[] {
+  const { traceIndex, layout, range } = view;
+  const to = xToTime(layout, range, layout.right);
   const gathered: { x: number; rows: TraceRow[] }[] = [];
-  const places = [traceIndex.hands, traceIndex.verdicts].flatMap((list) => {
-    const first = firstFrom(list.length, (k) => traceIndex.rows[list[k]!]!.time >= stretch.from);
-    const end = firstFrom(list.length, (k) => traceIndex.rows[list[k]!]!.time > to);
+  const rowIndexes = [traceIndex.interventions, traceIndex.verdicts].flatMap((list) => {
+    const first = findFirstIndex(list.length, (k) => traceIndex.rows[list[k]!]!.time >= range.from);
+    const end = findFirstIndex(list.length, (k) => traceIndex.rows[list[k]!]!.time > to);
     return list.slice(first, end);
   });
-  for (const place of places.sort((a, b) => a - b)) {
-    const row = traceIndex.rows[place]!;
-    const x = xOf(layout, stretch, row.time);
+  for (const rowIndex of rowIndexes.sort((a, b) => a - b)) {
+    const row = traceIndex.rows[rowIndex]!;
+    const x = timeToX(layout, range, row.time);
     const last = gathered.at(-1);
-    if (last && x - last.x < APART) last.rows.push(row);
+    if (last && x - last.x < MIN_MARK_GAP) last.rows.push(row);
     else gathered.push({ x, rows: [row] });
   }
   return gathered;
@@ -220,10 +220,10 @@ function isViolation(row: TraceRow): boolean {
   return row.type === "verdict" && row.verdict === "violated";
 }
 
-export function drawHands(ctx: DrawContext, view: View): void {
+export function drawInterventions(ctx: DrawContext, view: View): void {
   const { layout, palette } = view;
-  const marks = handsInSight(view);
-  const y = layout.handsY;
+  const marks = visibleInterventions(view);
+  const y = layout.interventionsY;
   for (const { x, rows } of marks) {
     const violation = rows.some(isViolation);
     ctx.beginPath();
@@ -238,9 +238,9 @@ export function drawHands(ctx: DrawContext, view: View): void {
       drawFlag(ctx, x, y, palette.broken);
       continue;
     }
-    const hands = rows.filter((row) => row.type === "intervention");
-    const calm = hands.every((row) => mends(row.intervention ?? ""));
-    const color = calm ? palette.act : palette.broken;
+    const interventions = rows.filter((row) => row.type === "intervention");
+    const isRecovery = interventions.every((row) => isRepair(row.intervention ?? ""));
+    const color = isRecovery ? palette.act : palette.broken;
     ctx.beginPath();
     ctx.moveTo(x + 8, y);
     ctx.arc(x, y, 8, 0, 2 * Math.PI);
@@ -249,7 +249,7 @@ export function drawHands(ctx: DrawContext, view: View): void {
     ctx.strokeStyle = color;
     ctx.lineWidth = 1.5;
     ctx.stroke();
-    if (rows.length === 1 && hands.length === 1) {
+    if (rows.length === 1 && interventions.length === 1) {
       ctx.lineCap = "round";
       ctx.lineJoin = "round";
       drawIcon(ctx, rows[0]!.intervention ?? "", x, y, 4.4);

@@ -10,10 +10,10 @@ import type { Cone } from "../../../worker/messages/happened-before.ts";
 import { TraceIndex } from "./trace-index.ts";
 import { listen } from "./interactions.ts";
 import { Handles } from "./handles.ts";
-import { layOut, leastHeight, timeAt, xOf, type Layout } from "./layout.ts";
-import { paint, paintAlone } from "./renderer.ts";
+import { layOut, minHeight, xToTime, timeToX, type Layout } from "./layout.ts";
+import { paint, paintForExport } from "./renderer.ts";
 import styles from "./spacetime.module.css";
-import { FINGER, hit, MOUSE, spotOf } from "./hit-points.ts";
+import { FINGER, hit, MOUSE, eventPosition } from "./hit-points.ts";
 import {
   bounded,
   following,
@@ -27,9 +27,9 @@ import type { Spacetime, SpacetimeHandlers, SpacetimeScene, View } from "./view.
 import { lastBefore, walk } from "./walk.ts";
 
 /** The length of the initial time range, in wall seconds at the lesson's default speed. */
-const SIGHT = 14;
+const INITIAL_SPAN = 14;
 /** The minimum interval between updates of the handles and the causal counts during playback, in wall ms. */
-const PACE = 200;
+const NOTIFY_INTERVAL = 200;
 
 /** Mounts a diagram that fills the element. */
 export function mountSpacetime(element: HTMLElement, handlers: SpacetimeHandlers): Spacetime {
@@ -47,12 +47,12 @@ class MountedSpacetime implements Spacetime {
   #cone: Cone | null = null;
   #palette: Palette | null = null;
   #layout: Layout | null = null;
-  #stretch: TimeRange = { from: 0, span: 1 };
+  #range: TimeRange = { from: 0, span: 1 };
   #follow = true;
   #frame: number | null = null;
   #draws = 0;
-  #told = -Infinity;
-  #toldCone = "";
+  #notifiedAt = -Infinity;
+  #notifiedCone = "";
 
   constructor(
     element: HTMLElement,
@@ -72,7 +72,7 @@ class MountedSpacetime implements Spacetime {
     this.#observer = new ResizeObserver(() => this.#resize());
     this.#observer.observe(this.#root);
     // Text is measured and drawn with the page's fonts, which may load after the first frame.
-    document.fonts.addEventListener("loadingdone", () => this.#wake(), {
+    document.fonts.addEventListener("loadingdone", () => this.#requestDraw(), {
       signal: this.#stop.signal,
     });
   }
@@ -83,10 +83,9 @@ class MountedSpacetime implements Spacetime {
     if (!this.#palette || before?.dark !== scene.dark)
       this.#palette = readPalette(this.#root, scene.dark);
     if (!this.#traceIndex || before?.manifest !== scene.manifest) this.#begin(scene);
-    const grown = this.#take(scene);
-    if (before?.selected !== scene.selected || grown) this.#light(before, scene);
-    if (this.#follow && before?.time !== scene.time)
-      this.#show(following(this.#stretch, scene.time));
+    const grown = this.#indexRows(scene);
+    if (before?.selected !== scene.selected || grown) this.#updateCone(before, scene);
+    if (this.#follow && before?.time !== scene.time) this.#show(following(this.#range, scene.time));
     const changed =
       grown ||
       before?.time !== scene.time ||
@@ -95,7 +94,7 @@ class MountedSpacetime implements Spacetime {
       before.manifest !== scene.manifest ||
       !sameTarget(before.selected, scene.selected) ||
       !sameTarget(before.pointed, scene.pointed);
-    if (changed) this.#wake();
+    if (changed) this.#requestDraw();
   }
 
   destroy(): void {
@@ -106,9 +105,9 @@ class MountedSpacetime implements Spacetime {
   }
 
   zoomBy(factor: number): void {
-    const { scene, layout } = this.#shown() ?? {};
+    const { scene, layout } = this.#view() ?? {};
     if (!scene || !layout) return;
-    const { from, span } = this.#stretch;
+    const { from, span } = this.#range;
     const playhead = scene.time >= from && scene.time <= from + span;
     this.#zoom(factor, playhead ? scene.time : from + span / 2);
   }
@@ -123,15 +122,15 @@ class MountedSpacetime implements Spacetime {
     if (on === this.#follow) return;
     this.#follow = on;
     this.handlers.follows(on);
-    if (on && this.#scene) this.#show(following(this.#stretch, this.#scene.time));
+    if (on && this.#scene) this.#show(following(this.#range, this.#scene.time));
   }
 
   async svg(): Promise<string> {
     const { Context } = await import("svgcanvas");
-    const view = this.#shown();
+    const view = this.#view();
     if (!view) return "";
     const drawContext = new Context(view.layout.width, view.layout.height);
-    paintAlone(drawContext, { ...view, scene: { ...view.scene, pointed: null } });
+    paintForExport(drawContext, { ...view, scene: { ...view.scene, pointed: null } });
     return drawContext.getSerializedSvg();
   }
 
@@ -143,14 +142,17 @@ class MountedSpacetime implements Spacetime {
     this.setFollow(true);
     const { pace, recording } = scene.manifest;
     // Show a short recording in full, with room for the playhead at its end.
-    const span = Math.min(SIGHT * pace * 1_000_000, (recording?.duration || Infinity) * 1.25);
-    this.#stretch = following({ from: 0, span }, scene.time);
+    const span = Math.min(
+      INITIAL_SPAN * pace * 1_000_000,
+      (recording?.duration || Infinity) * 1.25,
+    );
+    this.#range = following({ from: 0, span }, scene.time);
     this.#handles.nodes(scene.manifest.nodes.map((node) => node.id));
     this.#layout = null;
   }
 
   /** Indexes any new trace rows. Returns whether the rows changed. */
-  #take(scene: SpacetimeScene): boolean {
+  #indexRows(scene: SpacetimeScene): boolean {
     const traceIndex = this.#traceIndex;
     if (!traceIndex) return false;
     const length = traceIndex.rows.length;
@@ -163,27 +165,27 @@ class MountedSpacetime implements Spacetime {
     return grown;
   }
 
-  #light(before: SpacetimeScene | null, scene: SpacetimeScene): void {
+  #updateCone(before: SpacetimeScene | null, scene: SpacetimeScene): void {
     const { order, rows } = this.#traceIndex ?? {};
     if (!order || !rows) return;
     const { selected } = scene;
-    const place = selected?.type === "event" ? order.placeOf(selected.id) : -1;
-    if (place < 0) this.#cone = null;
-    else if (this.#cone?.at === place) order.widen(this.#cone);
-    else this.#cone = order.cone(place);
-    const row = rows[place];
+    const rowIndex = selected?.type === "event" ? order.placeOf(selected.id) : -1;
+    if (rowIndex < 0) this.#cone = null;
+    else if (this.#cone?.at === rowIndex) order.widen(this.#cone);
+    else this.#cone = order.cone(rowIndex);
+    const row = rows[rowIndex];
     if (row && !sameTarget(before?.selected ?? null, selected)) {
-      this.#show(showing(this.#stretch, row.time));
-      this.#handles.stand(row);
+      this.#show(showing(this.#range, row.time));
+      this.#handles.setTabStop(row);
     }
   }
 
-  #shown(): View | null {
+  #view(): View | null {
     const [scene, traceIndex, palette] = [this.#scene, this.#traceIndex, this.#palette];
     if (!scene || !traceIndex || !palette) return null;
     const layout = this.#layOut(scene);
     if (!layout) return null;
-    return { scene, traceIndex, palette, layout, stretch: this.#stretch, cone: this.#cone };
+    return { scene, traceIndex, palette, layout, range: this.#range, cone: this.#cone };
   }
 
   #layOut(scene: SpacetimeScene): Layout | null {
@@ -191,9 +193,9 @@ class MountedSpacetime implements Spacetime {
     const { clientWidth, clientHeight } = this.#root;
     if (clientWidth === 0 || clientHeight === 0) return null;
     const ids = scene.manifest.nodes.map((node) => node.id);
-    this.#layout = layOut(ids, clientWidth, Math.max(clientHeight, leastHeight(ids.length)));
+    this.#layout = layOut(ids, clientWidth, Math.max(clientHeight, minHeight(ids.length)));
     this.#canvas.style.height = `${this.#layout.height}px`;
-    this.#handles.place(this.#layout);
+    this.#handles.setLayout(this.#layout);
     return this.#layout;
   }
 
@@ -203,29 +205,29 @@ class MountedSpacetime implements Spacetime {
     this.#draw();
   }
 
-  #show(stretch: TimeRange): void {
-    const { scene } = this.#shown() ?? {};
-    this.#stretch = scene ? bounded(stretch, Math.max(scene.end, scene.time)) : stretch;
-    this.#wake();
+  #show(range: TimeRange): void {
+    const { scene } = this.#view() ?? {};
+    this.#range = scene ? bounded(range, Math.max(scene.end, scene.time)) : range;
+    this.#requestDraw();
   }
 
   #zoom(factor: number, about: number): void {
-    this.#show(zoomed(this.#stretch, factor, about));
+    this.#show(zoomed(this.#range, factor, about));
   }
 
   // Input
 
   #listen(): void {
-    const view = (): View | null => this.#shown();
+    const view = (): View | null => this.#view();
     listen(
       this.#canvas,
       {
         seeks: (at, touch) => {
           const shown = view();
           if (!shown) return false;
-          const { layout, stretch, scene } = shown;
+          const { layout, range, scene } = shown;
           const reach = touch ? 14 : 5;
-          const head = Math.abs(xOf(layout, stretch, scene.time) - at.x) <= reach;
+          const head = Math.abs(timeToX(layout, range, scene.time) - at.x) <= reach;
           // A touch on the playhead's line may be aimed at an event under it, so touches seek only above or below the
           // timelines.
           return at.y > layout.bottom - 2 || (head && (!touch || at.y < layout.top));
@@ -233,9 +235,9 @@ class MountedSpacetime implements Spacetime {
         seek: (x) => {
           const shown = view();
           if (!shown) return;
-          const { layout, stretch, scene } = shown;
+          const { layout, range, scene } = shown;
           const inside = Math.max(layout.left, Math.min(layout.right, x));
-          const time = Math.round(timeAt(layout, stretch, inside));
+          const time = Math.round(xToTime(layout, range, inside));
           this.handlers.seek(Math.max(0, Math.min(time, Math.max(scene.end, scene.time))));
         },
         rest: () => this.handlers.rest(),
@@ -244,13 +246,13 @@ class MountedSpacetime implements Spacetime {
           if (!shown || by === 0) return;
           this.setFollow(false);
           const { left, right } = shown.layout;
-          this.#show(panned(this.#stretch, (-by / (right - left)) * this.#stretch.span));
+          this.#show(panned(this.#range, (-by / (right - left)) * this.#range.span));
         },
         zoom: (factor, x) => {
           const shown = view();
           if (!shown) return;
           const inside = Math.max(shown.layout.left, x);
-          this.#zoom(factor, timeAt(shown.layout, this.#stretch, inside));
+          this.#zoom(factor, xToTime(shown.layout, this.#range, inside));
         },
         hover: (at) => this.#hover(at),
         click: (at, touch) => this.handlers.select(this.#under(at, touch)),
@@ -264,16 +266,16 @@ class MountedSpacetime implements Spacetime {
   }
 
   #under(at: Point, touch: boolean): Target | null {
-    const view = this.#shown();
+    const view = this.#view();
     return view && hit(at, view, touch ? FINGER : MOUSE);
   }
 
   #hover(at: Point | null): void {
-    const view = this.#shown();
+    const view = this.#view();
     const target = at && this.#under(at, false);
     if (view && at) {
-      const { layout, stretch, scene } = view;
-      const head = Math.abs(xOf(layout, stretch, scene.time) - at.x) <= 5;
+      const { layout, range, scene } = view;
+      const head = Math.abs(timeToX(layout, range, scene.time) - at.x) <= 5;
       const seeks = at.y > layout.bottom - 2 || head;
       this.#canvas.style.cursor = seeks ? "ew-resize" : target ? "pointer" : "";
     }
@@ -292,7 +294,7 @@ class MountedSpacetime implements Spacetime {
       step: (from, step) => (this.#traceIndex ? walk(this.#traceIndex, from, step) : null),
       focus: (row) => {
         this.setFollow(false);
-        this.#show(showing(this.#stretch, row.time));
+        this.#show(showing(this.#range, row.time));
         this.#point({ type: "event", id: row.id });
       },
       leave: () => this.#point(null),
@@ -305,9 +307,9 @@ class MountedSpacetime implements Spacetime {
         this.handlers.seek(Math.max(0, to));
         this.handlers.rest();
       },
-      pan: (share) => {
+      pan: (fraction) => {
         this.setFollow(false);
-        this.#show(panned(this.#stretch, share * this.#stretch.span));
+        this.#show(panned(this.#range, fraction * this.#range.span));
       },
       zoom: (factor) => this.zoomBy(factor),
       fit: () => this.fit(),
@@ -316,7 +318,7 @@ class MountedSpacetime implements Spacetime {
 
   // Drawing
 
-  #wake(): void {
+  #requestDraw(): void {
     this.#frame ??= requestAnimationFrame(() => {
       this.#frame = null;
       this.#draw();
@@ -324,7 +326,7 @@ class MountedSpacetime implements Spacetime {
   }
 
   #draw(): void {
-    const view = this.#shown();
+    const view = this.#view();
     const ctx = this.#canvas.getContext("2d", { alpha: false });
     if (!view || !ctx) return;
     const { layout, palette } = view;
@@ -339,38 +341,38 @@ class MountedSpacetime implements Spacetime {
     const { dataset } = this.#canvas;
     dataset["spacetime"] = String(++this.#draws);
     for (const [name, count] of Object.entries(counts)) dataset[name] = String(count);
-    this.#tell(view);
+    this.#notify(view);
   }
 
   /** Updates the handles and notifies the listeners: immediately while paused, and throttled during playback. */
-  #tell(view: View): void {
-    const { scene, layout, stretch, traceIndex } = view;
+  #notify(view: View): void {
+    const { scene, layout, range, traceIndex } = view;
     const now = performance.now();
-    if (scene.playing && now - this.#told < PACE) return;
-    this.#told = now;
-    const x = xOf(layout, stretch, scene.time);
-    const inSight = x >= layout.left && x <= layout.right;
-    this.#handles.time(inSight ? x : null, layout, scene.time, scene.end);
-    this.#handles.light(scene.selected, scene.pointed);
+    if (scene.playing && now - this.#notifiedAt < NOTIFY_INTERVAL) return;
+    this.#notifiedAt = now;
+    const x = timeToX(layout, range, scene.time);
+    const visible = x >= layout.left && x <= layout.right;
+    this.#handles.time(visible ? x : null, layout, scene.time, scene.end);
+    this.#handles.highlight(scene.selected, scene.pointed);
     const row = this.#handles.focused;
-    if (row) this.#handles.put(spotOf(row, view));
+    if (row) this.#handles.moveEventButton(eventPosition(row, view));
     const { dataset } = this.#canvas;
-    dataset["from"] = String(Math.round(stretch.from));
-    dataset["span"] = String(Math.round(stretch.span));
+    dataset["from"] = String(Math.round(range.from));
+    dataset["span"] = String(Math.round(range.span));
     dataset["left"] = String(Math.round(layout.left));
     dataset["right"] = String(Math.round(layout.right));
-    this.#tellCone(traceIndex);
+    this.#notifyCone(traceIndex);
   }
 
-  #tellCone({ rows }: TraceIndex): void {
+  #notifyCone({ rows }: TraceIndex): void {
     const cone = this.#cone;
     const row = cone && rows[cone.at];
     const counts = row
       ? { event: row.id, past: cone.past, future: cone.future, concurrent: cone.concurrent }
       : null;
-    const told = JSON.stringify(counts);
-    if (told === this.#toldCone) return;
-    this.#toldCone = told;
+    const serialized = JSON.stringify(counts);
+    if (serialized === this.#notifiedCone) return;
+    this.#notifiedCone = serialized;
     this.handlers.cone(counts);
   }
 }

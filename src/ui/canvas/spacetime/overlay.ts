@@ -2,42 +2,42 @@
 import { drawLabel, type DrawContext } from "../draw-context.ts";
 import { glyph } from "../messages.ts";
 import type { Target } from "../scene.ts";
-import { axisTime } from "./axis.ts";
+import { formatAxisTime } from "./axis.ts";
 import type { Line } from "./trace-index.ts";
 import { endsOf } from "./lines.ts";
-import { spotOf } from "./hit-points.ts";
+import { eventPosition } from "./hit-points.ts";
 import type { View } from "./view.ts";
 
 export function drawOverlay(ctx: DrawContext, view: View): void {
   const { scene } = view;
-  if (scene.selected) light(ctx, view, scene.selected, true);
-  if (scene.pointed) light(ctx, view, scene.pointed, false);
+  if (scene.selected) highlight(ctx, view, scene.selected, true);
+  if (scene.pointed) highlight(ctx, view, scene.pointed, false);
 }
 
-function light(ctx: DrawContext, view: View, target: Target, selected: boolean): void {
+function highlight(ctx: DrawContext, view: View, target: Target, selected: boolean): void {
   const { traceIndex } = view;
   switch (target.type) {
     case "node":
-      lightTrack(ctx, view, traceIndex.trackOf(target.id), selected);
+      highlightTrack(ctx, view, traceIndex.trackOf(target.id), selected);
       break;
     case "link":
-      lightLink(ctx, view, target);
+      highlightLink(ctx, view, target);
       break;
     case "message": {
       const line = traceIndex.line(target.id);
       if (line) {
-        const { top, x } = lightLine(ctx, view, line, selected);
-        plateAbove(ctx, view, `${line.label}  m${line.id}`, x, top);
+        const { top, x } = highlightLine(ctx, view, line, selected);
+        drawLabelAbove(ctx, view, `${line.label}  m${line.id}`, x, top);
       }
       break;
     }
     case "event":
-      lightEvent(ctx, view, target.id, selected);
+      highlightEvent(ctx, view, target.id, selected);
       break;
   }
 }
 
-function lightTrack(
+function highlightTrack(
   ctx: DrawContext,
   { layout, palette }: View,
   track: number,
@@ -53,11 +53,15 @@ function lightTrack(
   ctx.stroke();
 }
 
-function lightLink(ctx: DrawContext, view: View, { from, to }: Target & { type: "link" }): void {
-  const { traceIndex, stretch, palette } = view;
+function highlightLink(
+  ctx: DrawContext,
+  view: View,
+  { from, to }: Target & { type: "link" },
+): void {
+  const { traceIndex, range, palette } = view;
   const [a, b] = [traceIndex.trackOf(from), traceIndex.trackOf(to)];
   ctx.beginPath();
-  for (const line of traceIndex.between(stretch.from, stretch.from + stretch.span)) {
+  for (const line of traceIndex.between(range.from, range.from + range.span)) {
     if (!((line.from === a && line.to === b) || (line.from === b && line.to === a))) continue;
     const { x0, y0, x1, y1 } = endsOf(line, view);
     ctx.moveTo(x0, y0);
@@ -69,7 +73,7 @@ function lightLink(ctx: DrawContext, view: View, { from, to }: Target & { type: 
 }
 
 /** Highlights a message's line, and returns a position for its label. */
-function lightLine(
+function highlightLine(
   ctx: DrawContext,
   view: View,
   line: Line,
@@ -102,14 +106,14 @@ function lightLine(
   return { x: (x0 + x1) / 2, top: Math.min(y0, y1) - 4 };
 }
 
-function lightEvent(ctx: DrawContext, view: View, id: number, selected: boolean): void {
-  const { traceIndex, palette, layout, cone, stretch } = view;
+function highlightEvent(ctx: DrawContext, view: View, id: number, selected: boolean): void {
+  const { traceIndex, palette, layout, cone, range } = view;
   const row = traceIndex.rows[traceIndex.order.placeOf(id)];
-  const spot = row && spotOf(row, view);
-  if (!row || !spot) return;
+  const point = row && eventPosition(row, view);
+  if (!row || !point) return;
   if (row.message > 0 && !selected) {
     const line = traceIndex.line(row.message);
-    if (line) lightLine(ctx, view, line, false);
+    if (line) highlightLine(ctx, view, line, false);
   }
   const r = row.node === null ? 11 : layout.band / 2 + 4;
   for (const [color, width] of [
@@ -117,25 +121,25 @@ function lightEvent(ctx: DrawContext, view: View, id: number, selected: boolean)
     [palette.act, selected ? 3 : 2],
   ] as const) {
     ctx.beginPath();
-    ctx.moveTo(spot.x + r, spot.y);
-    ctx.arc(spot.x, spot.y, r, 0, 2 * Math.PI);
+    ctx.moveTo(point.x + r, point.y);
+    ctx.arc(point.x, point.y, r, 0, 2 * Math.PI);
     ctx.strokeStyle = color;
     ctx.lineWidth = width;
     ctx.stroke();
   }
-  if (selected && cone) nameSides(ctx, view, spot.x);
+  if (selected && cone) labelSides(ctx, view, point.x);
   if (!selected || !cone)
-    plateAbove(
+    drawLabelAbove(
       ctx,
       view,
-      `${row.label}  ${axisTime(row.time, stretch.span / 400)}`,
-      spot.x,
-      spot.y - r,
+      `${row.label}  ${formatAxisTime(row.time, range.span / 400)}`,
+      point.x,
+      point.y - r,
     );
 }
 
 /** Draws the “Happened before” and “Happened after” labels on either side of the selected event. */
-function nameSides(ctx: DrawContext, { layout, palette }: View, x: number): void {
+function labelSides(ctx: DrawContext, { layout, palette }: View, x: number): void {
   if (x < layout.left || x > layout.right) return;
   ctx.font = `600 11px ${palette.text}`;
   ctx.textBaseline = "middle";
@@ -155,7 +159,7 @@ function nameSides(ctx: DrawContext, { layout, palette }: View, x: number): void
 }
 
 /** Draws a label above a point, keeping it inside the diagram. */
-function plateAbove(
+function drawLabelAbove(
   ctx: DrawContext,
   { layout, palette }: View,
   text: string,

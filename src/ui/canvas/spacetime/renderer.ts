@@ -1,9 +1,9 @@
 /** Paints the layers of the space-time diagram into any drawing context. */
 import type { DrawContext } from "../draw-context.ts";
-import { drawAxis, drawPlayhead, drawVeil } from "./axis.ts";
+import { drawAxis, drawPlayhead, dimFuture } from "./axis.ts";
 import { drawBands, drawLabels } from "./bands.ts";
-import { areMany, drawLines, linesInSight } from "./lines.ts";
-import { drawHands, drawMarks, drawSpans } from "./marks.ts";
+import { needsRibbons, drawLines, visibleLines } from "./lines.ts";
+import { drawInterventions, drawMarks, drawSpans } from "./marks.ts";
 import { drawOverlay } from "./overlay.ts";
 import type { View } from "./view.ts";
 
@@ -22,30 +22,30 @@ export function paint(ctx: DrawContext, view: View): Counts {
   ctx.beginPath();
   ctx.rect(layout.left - 3, 0, layout.right - layout.left + 14, layout.bottom);
   ctx.clip();
-  drawHands(ctx, view);
-  const inSight = linesInSight(view);
-  const many = areMany(inSight);
+  drawInterventions(ctx, view);
+  const visible = visibleLines(view);
+  const many = needsRibbons(visible);
   // When zoomed out on a long run, the states matter most, so draw the messages behind them.
-  if (many) drawLines(ctx, view, inSight);
+  if (many) drawLines(ctx, view, visible);
   const { count: bands, labels } = drawBands(ctx, view);
-  if (!many) drawLines(ctx, view, inSight);
+  if (!many) drawLines(ctx, view, visible);
   const operations = drawSpans(ctx, view);
   drawMarks(ctx, view);
   drawLabels(ctx, view.palette, [...labels, ...operations]);
-  drawVeil(ctx, view);
+  dimFuture(ctx, view);
   drawOverlay(ctx, view);
   ctx.restore();
   drawPlayhead(ctx, view);
   let [lost, held] = [0, 0];
-  for (const { line } of inSight) {
+  for (const { line } of visible) {
     if (line.lost) lost++;
     if (line.held !== null) held++;
   }
-  return { bands, messages: inSight.length, lost, held };
+  return { bands, messages: visible.length, lost, held };
 }
 
 /** Paints the diagram for export. Adds the background and the node names, which are HTML elements on the page. */
-export function paintAlone(ctx: DrawContext, view: View): void {
+export function paintForExport(ctx: DrawContext, view: View): void {
   const { layout, palette, traceIndex } = view;
   ctx.fillStyle = palette.surface;
   ctx.fillRect(0, 0, layout.width, layout.height);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bounded, following, panned, showing, whole, zoomed } from "./time-range.ts";
 
-const stretch = fc.record({
+const range = fc.record({
   from: fc.integer({ min: 0, max: 1e9 }),
   span: fc.integer({ min: 2_000, max: 1e8 }),
 });
@@ -11,13 +11,13 @@ describe("a time range", () => {
   test("keeps the zoom's center in place", () => {
     fc.assert(
       fc.property(
-        stretch,
+        range,
         fc.double({ min: 0.6, max: 3, noNaN: true }),
         fc.double({ min: 0, max: 1, noNaN: true }),
-        (before, factor, share) => {
-          const about = before.from + share * before.span;
+        (before, factor, fraction) => {
+          const about = before.from + fraction * before.span;
           const after = zoomed(before, factor, about);
-          expect((about - after.from) / after.span).toBeCloseTo(share, 6);
+          expect((about - after.from) / after.span).toBeCloseTo(fraction, 6);
         },
       ),
     );
@@ -26,7 +26,7 @@ describe("a time range", () => {
   test("never leaves the run", () => {
     fc.assert(
       fc.property(
-        stretch,
+        range,
         fc.integer({ min: -1e9, max: 1e9 }),
         fc.integer({ min: 0, max: 1e9 }),
         (before, by, end) => {

@@ -18,38 +18,38 @@ export function whole(end: number): TimeRange {
 }
 
 /** Clamps a range to the zoom limits, and so that it starts no earlier than 0 and no later than the end of the run. */
-export function bounded(stretch: TimeRange, end: number): TimeRange {
+export function bounded(range: TimeRange, end: number): TimeRange {
   const span = Math.min(
-    Math.max(stretch.span, SHORTEST),
+    Math.max(range.span, SHORTEST),
     Math.max(whole(end).span, LEAST_WHOLE) * 1.1,
   );
   const latest = Math.max(0, end - span * 0.2);
-  return { from: Math.min(Math.max(0, stretch.from), latest), span };
+  return { from: Math.min(Math.max(0, range.from), latest), span };
 }
 
 /** Scales a range by `factor`, keeping the time `about` in place. A factor above 1 zooms out. */
-export function zoomed(stretch: TimeRange, factor: number, about: number): TimeRange {
-  const share = (about - stretch.from) / stretch.span;
-  const span = Math.max(stretch.span * factor, SHORTEST);
-  return { from: about - share * span, span };
+export function zoomed(range: TimeRange, factor: number, about: number): TimeRange {
+  const fraction = (about - range.from) / range.span;
+  const span = Math.max(range.span * factor, SHORTEST);
+  return { from: about - fraction * span, span };
 }
 
-export function panned(stretch: TimeRange, by: number): TimeRange {
-  return { from: stretch.from + by, span: stretch.span };
+export function panned(range: TimeRange, by: number): TimeRange {
+  return { from: range.from + by, span: range.span };
 }
 
 /** Shifts a range only as far as needed to keep the playhead in view. During playback, it stays near the right edge. */
-export function following(stretch: TimeRange, time: number): TimeRange {
-  const share = (time - stretch.from) / stretch.span;
-  if (share > NEAR_RIGHT) return { ...stretch, from: time - NEAR_RIGHT * stretch.span };
-  if (share < 0) return { ...stretch, from: Math.max(0, time - 0.3 * stretch.span) };
-  return stretch;
+export function following(range: TimeRange, time: number): TimeRange {
+  const fraction = (time - range.from) / range.span;
+  if (fraction > NEAR_RIGHT) return { ...range, from: time - NEAR_RIGHT * range.span };
+  if (fraction < 0) return { ...range, from: Math.max(0, time - 0.3 * range.span) };
+  return range;
 }
 
 /** Centers a range on a time, unless that time is already comfortably in view. */
-export function showing(stretch: TimeRange, time: number): TimeRange {
-  const share = (time - stretch.from) / stretch.span;
-  return share >= 0.04 && share <= 0.96
-    ? stretch
-    : { ...stretch, from: Math.max(0, time - 0.5 * stretch.span) };
+export function showing(range: TimeRange, time: number): TimeRange {
+  const fraction = (time - range.from) / range.span;
+  return fraction >= 0.04 && fraction <= 0.96
+    ? range
+    : { ...range, from: Math.max(0, time - 0.5 * range.span) };
 }

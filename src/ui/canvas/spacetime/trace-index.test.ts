@@ -51,26 +51,26 @@ const runs: fc.Arbitrary<TraceRow[]> = fc
   )
   .map((steps) => {
     const rows: TraceRow[] = [];
-    const flying: TraceRow[] = [];
+    const inFlight: TraceRow[] = [];
     let [time, messages] = [0, 0];
     for (const { kind, node, pick, wait } of steps) {
       time += wait;
       const peer = node === "n1" ? "n2" : "n1";
-      const one = flying[flying.length === 0 ? 0 : pick % flying.length];
+      const one = inFlight[inFlight.length === 0 ? 0 : pick % inFlight.length];
       const next = (more: Partial<TraceRow> = {}): TraceRow => {
         const made = row(rows.length + 1, kind, { time, node, ...more });
         rows.push(made);
         return made;
       };
-      if (kind === "send") flying.push(next({ peer, message: ++messages }));
+      if (kind === "send") inFlight.push(next({ peer, message: ++messages }));
       else if (kind === "duplicate") {
         if (one)
-          flying.push(
+          inFlight.push(
             next({ node: one.node, peer: one.peer, message: ++messages, of: one.message }),
           );
       } else if (kind === "deliver" || kind === "drop" || kind === "held") {
         if (!one) continue;
-        if (kind !== "held") flying.splice(flying.indexOf(one), 1);
+        if (kind !== "held") inFlight.splice(inFlight.indexOf(one), 1);
         const ends = kind === "deliver" ? { node: one.peer, peer: one.node } : one;
         next({ node: ends.node, peer: ends.peer, message: one.message, at: 0.5 });
       } else if (kind === "intervention" || kind === "verdict") next({ node: null });
@@ -81,15 +81,15 @@ const runs: fc.Arbitrary<TraceRow[]> = fc
     return rows;
   });
 
-function told(rows: readonly TraceRow[]): TraceIndex {
+function buildIndex(rows: readonly TraceRow[]): TraceIndex {
   const traceIndex = new TraceIndex(MANIFEST);
   traceIndex.follow(rows, 1);
   return traceIndex;
 }
 
 /** Returns the index's contents as plain data. */
-function plain({ rows, tracks, lines, hands, verdicts, order }: TraceIndex) {
-  return { rows, tracks, lines, hands, verdicts, length: order.length };
+function plain({ rows, tracks, lines, interventions, verdicts, order }: TraceIndex) {
+  return { rows, tracks, lines, interventions, verdicts, length: order.length };
 }
 
 describe("a trace index", () => {
@@ -117,7 +117,7 @@ describe("a trace index", () => {
             })),
         );
         traceIndex.follow(rows, ++revision);
-        expect(plain(traceIndex)).toEqual(plain(told(rows)));
+        expect(plain(traceIndex)).toEqual(plain(buildIndex(rows)));
       }),
     );
   });
@@ -129,7 +129,7 @@ describe("a trace index", () => {
         fc.nat({ max: 20_000_000 }),
         fc.nat({ max: 4_000_000 }),
         (rows, from, by) => {
-          const traceIndex = told(rows);
+          const traceIndex = buildIndex(rows);
           const to = from + by;
           const expected = traceIndex.lines.filter(
             (line) => line.sent <= to && (line.end === null || line.end >= from),
@@ -148,7 +148,7 @@ describe("a trace index", () => {
       row(2, "timer"),
       row(3, "stateName", { stateName: { from: "up.idle", to: "up.leader" } }),
     ];
-    const traceIndex = told(rows);
+    const traceIndex = buildIndex(rows);
     traceIndex.follow(rows.slice(2), 2);
     expect(traceIndex.tracks[0]!.bands).toMatchObject([
       { time: 0, name: "idle", tone: "follower" },
@@ -163,7 +163,7 @@ describe("a trace index", () => {
         stateName: { from: "up.idle+hints.none", to: "up.leader+hints.kept" },
       }),
     ];
-    expect(told(rows).tracks[0]!.bands).toMatchObject([
+    expect(buildIndex(rows).tracks[0]!.bands).toMatchObject([
       { name: "idle+none", tone: "follower" },
       { name: "leader+kept", tone: "leader" },
     ]);
@@ -178,7 +178,7 @@ describe("a trace index", () => {
 
   test("pairs calls with returns, and records their outcomes", () => {
     const on = { node: "c1" };
-    const { tracks } = told([
+    const { tracks } = buildIndex([
       row(1, "call", on),
       row(2, "return", { ...on, outcome: "ok" }),
       row(3, "call", on),
@@ -191,7 +191,7 @@ describe("a trace index", () => {
   });
 
   test("shows a crashed node as down until it restarts, and keeps a paused node's state", () => {
-    const { tracks } = told([
+    const { tracks } = buildIndex([
       row(1, "stateName", { stateName: { from: "", to: "up.leader" } }),
       row(2, "pause"),
       row(3, "resume"),

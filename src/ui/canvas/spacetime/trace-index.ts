@@ -9,7 +9,7 @@ import type { Glyph, Tone } from "../colors.ts";
 
 /** A period that a node spent in one state, from `time` until the next band. */
 export interface Band {
-  readonly place: number;
+  readonly rowIndex: number;
   /** Simulated µs. */
   readonly time: number;
   readonly status: "up" | "paused" | "crashed";
@@ -21,12 +21,12 @@ export interface Band {
 
 /** A client's operation from its call to its return. */
 export interface Span {
-  readonly place: number;
+  readonly rowIndex: number;
   /** The ID of its `call` event. */
   readonly call: number;
   /** When it returned, in simulated µs, or null while it's pending. */
   end: number | null;
-  endPlace: number;
+  endRowIndex: number;
   outcome: "ok" | "fail" | "unknown" | null;
 }
 
@@ -42,7 +42,7 @@ export interface Track {
   readonly spans: Span[];
 }
 
-const NEVER: Line["stalls"] = [];
+const NO_STALLS: Line["stalls"] = [];
 
 /** A message, from its send event to its delivery or drop. */
 export interface Line {
@@ -54,35 +54,35 @@ export interface Line {
   readonly tone: Tone;
   readonly glyph: Glyph;
   /** The row index of the send or duplicate event. `sent` is its time, in simulated µs. */
-  readonly place: number;
+  readonly rowIndex: number;
   readonly sent: number;
   /** The original message, if this one was duplicated in flight. */
   readonly of: Line | null;
   /** Alternating entries for when the message stalled at its sender and when it was resent. */
-  stalls: readonly { readonly place: number; readonly time: number }[];
+  stalls: readonly { readonly rowIndex: number; readonly time: number }[];
   /** When the message began to wait for the user to deliver it, in simulated µs. */
   held: number | null;
-  heldPlace: number;
+  heldRowIndex: number;
   /** When the message was delivered or dropped, in simulated µs, or null while it's in flight. */
   end: number | null;
-  endPlace: number;
+  endRowIndex: number;
   /** How far the message got, from 0 to 1. */
-  share: number;
+  progress: number;
   lost: boolean;
   /** The latest expected arrival time while the message is in flight, in simulated µs. */
   arrives: number | null;
 }
 
-const NOWHERE = -1;
+const NOT_FOUND = -1;
 /** Lines that last longer than this, in simulated µs, are stored separately so that the rest can be found by start time. */
-const LONG = 1_500_000;
+const LONG_DURATION = 1_500_000;
 
 export class TraceIndex {
   readonly rows: TraceRow[] = [];
   readonly tracks: readonly Track[];
   readonly lines: Line[] = [];
   /** The row indexes of the interventions, and of the verdicts. */
-  readonly hands: number[] = [];
+  readonly interventions: number[] = [];
   readonly verdicts: number[] = [];
   readonly order: HappenedBefore = new HappenedBefore();
   readonly #index: ReadonlyMap<string, number>;
@@ -111,9 +111,10 @@ export class TraceIndex {
     if (rows === this.#source && revision === this.#revision) return false;
     this.#source = rows;
     this.#revision = revision;
-    const kept = this.#shared(rows);
+    const kept = this.#commonPrefix(rows);
     if (kept < this.rows.length) this.#truncate(kept);
-    for (let place = kept; place < rows.length; place++) this.#take(rows[place]!, place);
+    for (let rowIndex = kept; rowIndex < rows.length; rowIndex++)
+      this.#addRow(rows[rowIndex]!, rowIndex);
     return true;
   }
 
@@ -126,7 +127,7 @@ export class TraceIndex {
   }
 
   trackOf(node: string | null): number {
-    return node === null ? NOWHERE : (this.#index.get(node) ?? NOWHERE);
+    return node === null ? NOT_FOUND : (this.#index.get(node) ?? NOT_FOUND);
   }
 
   line(message: number): Line | undefined {
@@ -136,80 +137,84 @@ export class TraceIndex {
   /** Yields every line that may be visible between two times, in no particular order. */
   *between(from: number, to: number): Generator<Line> {
     const { lines } = this;
-    for (let i = firstFrom(lines.length, (at) => lines[at]!.sent >= from - LONG); ; i++) {
+    for (
+      let i = findFirstIndex(lines.length, (at) => lines[at]!.sent >= from - LONG_DURATION);
+      ;
+      i++
+    ) {
       const line = lines[i];
       if (!line || line.sent > to) break;
-      if (line.end === null ? line.sent >= from - LONG : line.end >= from) yield line;
+      if (line.end === null ? line.sent >= from - LONG_DURATION : line.end >= from) yield line;
     }
     for (const line of this.#long)
-      if (line.sent < from - LONG && line.end !== null && line.end >= from) yield line;
-    for (const line of this.#open.values()) if (line.sent < from - LONG) yield line;
+      if (line.sent < from - LONG_DURATION && line.end !== null && line.end >= from) yield line;
+    for (const line of this.#open.values()) if (line.sent < from - LONG_DURATION) yield line;
   }
 
   /** Returns how many leading rows are already indexed. */
-  #shared(rows: readonly TraceRow[]): number {
+  #commonPrefix(rows: readonly TraceRow[]): number {
     const most = Math.min(rows.length, this.rows.length);
     if (most === 0 || rows[0] !== this.rows[0]) return 0;
     if (rows[most - 1] === this.rows[most - 1]) return most;
-    return firstFrom(most, (place) => rows[place] !== this.rows[place]);
+    return findFirstIndex(most, (rowIndex) => rows[rowIndex] !== this.rows[rowIndex]);
   }
 
   #truncate(length: number): void {
-    const beyond = (place: number): boolean => place >= length;
+    const beyond = (rowIndex: number): boolean => rowIndex >= length;
     this.rows.length = length;
     this.order.truncate(length);
-    for (const list of [this.hands, this.verdicts]) cut(list, beyond);
+    for (const list of [this.interventions, this.verdicts]) truncateWhere(list, beyond);
     for (const { bands, events, marks, spans } of this.tracks) {
-      cut(events, beyond);
-      cut(marks, beyond);
-      cut(bands, (band) => beyond(band.place));
-      cut(spans, (span) => beyond(span.place));
+      truncateWhere(events, beyond);
+      truncateWhere(marks, beyond);
+      truncateWhere(bands, (band) => beyond(band.rowIndex));
+      truncateWhere(spans, (span) => beyond(span.rowIndex));
       for (const span of spans)
-        if (beyond(span.endPlace))
-          Object.assign(span, { end: null, endPlace: NOWHERE, outcome: null });
+        if (beyond(span.endRowIndex))
+          Object.assign(span, { end: null, endRowIndex: NOT_FOUND, outcome: null });
     }
     for (const line of this.lines) {
-      if (beyond(line.place)) {
+      if (beyond(line.rowIndex)) {
         this.#messages.delete(line.id);
         this.#open.delete(line.id);
       } else {
         if (line.stalls.length > 0)
-          line.stalls = line.stalls.filter((stall) => !beyond(stall.place));
-        if (beyond(line.heldPlace)) Object.assign(line, { held: null, heldPlace: NOWHERE });
-        if (beyond(line.endPlace)) {
-          Object.assign(line, { end: null, endPlace: NOWHERE, share: 1, lost: false });
+          line.stalls = line.stalls.filter((stall) => !beyond(stall.rowIndex));
+        if (beyond(line.heldRowIndex)) Object.assign(line, { held: null, heldRowIndex: NOT_FOUND });
+        if (beyond(line.endRowIndex)) {
+          Object.assign(line, { end: null, endRowIndex: NOT_FOUND, progress: 1, lost: false });
           this.#open.set(line.id, line);
         }
       }
     }
-    cut(this.lines, (line) => beyond(line.place));
-    this.#long = this.#long.filter((line) => line.end !== null && !beyond(line.place));
+    truncateWhere(this.lines, (line) => beyond(line.rowIndex));
+    this.#long = this.#long.filter((line) => line.end !== null && !beyond(line.rowIndex));
   }
 
-  #take(row: TraceRow, place: number): void {
+  #addRow(row: TraceRow, rowIndex: number): void {
     this.rows.push(row);
     this.order.push(row);
     const track = this.tracks[this.trackOf(row.node)];
     switch (row.type) {
       case "intervention":
-        this.hands.push(place);
+        this.interventions.push(rowIndex);
         return;
       case "verdict":
-        this.verdicts.push(place);
+        this.verdicts.push(rowIndex);
         return;
       case "send":
       case "duplicate":
-        this.#depart(row, place);
+        this.#depart(row, rowIndex);
         break;
       case "held":
       case "deliver":
       case "drop":
-        this.#arrive(row, place);
+        this.#arrive(row, rowIndex);
         break;
       case "stalled":
       case "resent": {
         const line = this.#messages.get(row.message);
-        if (line) line.stalls = [...line.stalls, { place, time: row.time }];
+        if (line) line.stalls = [...line.stalls, { rowIndex, time: row.time }];
         break;
       }
       case "stateName":
@@ -217,86 +222,102 @@ export class TraceIndex {
       case "restart":
       case "pause":
       case "resume":
-        if (track) this.#turn(track, row, place);
+        if (track) this.#addBand(track, row, rowIndex);
         break;
       case "call":
-        track?.spans.push({ place, call: row.id, end: null, endPlace: NOWHERE, outcome: null });
+        track?.spans.push({
+          rowIndex,
+          call: row.id,
+          end: null,
+          endRowIndex: NOT_FOUND,
+          outcome: null,
+        });
         break;
       case "return":
-        if (track) answer(track, row, place);
+        if (track) closeSpan(track, row, rowIndex);
         break;
       default:
         break;
     }
     // Events that happen to a message in flight belong to the message's line, not to the sender's timeline.
-    if (track && (processOf(row) !== null || row.type === "retransmit")) track.events.push(place);
-    if (track && (MARKED.has(row.type) || (row.type === "log" && row.weight === "turn")))
-      track.marks.push(place);
+    if (track && (processOf(row) !== null || row.type === "retransmit"))
+      track.events.push(rowIndex);
+    if (track && (MARKED_TYPES.has(row.type) || (row.type === "log" && row.weight === "turn")))
+      track.marks.push(rowIndex);
   }
 
-  #depart(row: TraceRow, place: number): void {
+  #depart(row: TraceRow, rowIndex: number): void {
     const from = this.trackOf(row.node);
     const to = this.trackOf(row.peer);
-    if (from === NOWHERE || to === NOWHERE) return;
+    if (from === NOT_FOUND || to === NOT_FOUND) return;
     const { message: id, label, tone = "plain", glyph = "circle", time: sent } = row;
     const of = row.of === undefined ? null : (this.#messages.get(row.of) ?? null);
     const line: Line = {
-      ...{ id, from, to, label, tone, glyph, place, sent, of },
-      ...{ held: null, heldPlace: NOWHERE, end: null, endPlace: NOWHERE, share: 1, lost: false },
+      ...{ id, from, to, label, tone, glyph, rowIndex, sent, of },
+      ...{
+        held: null,
+        heldRowIndex: NOT_FOUND,
+        end: null,
+        endRowIndex: NOT_FOUND,
+        progress: 1,
+        lost: false,
+      },
       arrives: null,
-      stalls: NEVER,
+      stalls: NO_STALLS,
     };
     this.lines.push(line);
     this.#messages.set(id, line);
     this.#open.set(id, line);
   }
 
-  #arrive(row: TraceRow, place: number): void {
+  #arrive(row: TraceRow, rowIndex: number): void {
     const line = this.#messages.get(row.message);
     if (!line) return;
     if (row.type === "held") {
       line.held = row.time;
-      line.heldPlace = place;
+      line.heldRowIndex = rowIndex;
       return;
     }
     line.end = row.time;
-    line.endPlace = place;
+    line.endRowIndex = rowIndex;
     line.lost = row.type === "drop";
-    line.share = row.type === "drop" ? (row.at ?? 1) : 1;
+    line.progress = row.type === "drop" ? (row.at ?? 1) : 1;
     this.#open.delete(line.id);
-    if (line.end - line.sent > LONG) this.#long.push(line);
+    if (line.end - line.sent > LONG_DURATION) this.#long.push(line);
   }
 
-  #turn(track: Track, row: TraceRow, place: number): void {
+  #addBand(track: Track, row: TraceRow, rowIndex: number): void {
     const { bands } = track;
     const last = bands.at(-1);
     const { time } = row;
     if (row.type === "stateName") {
       const { from, to } = row.stateName ?? { from: "", to: "" };
       // The earlier rows have been discarded, but this transition tells us which state they led to.
-      if (!last && from !== "") bands.push(this.#band(track, place, 0, "up", from));
-      bands.push(this.#band(track, place, time, last?.status === "paused" ? "paused" : "up", to));
+      if (!last && from !== "") bands.push(this.#band(track, rowIndex, 0, "up", from));
+      bands.push(
+        this.#band(track, rowIndex, time, last?.status === "paused" ? "paused" : "up", to),
+      );
     } else {
       const status = STATUS[row.type as keyof typeof STATUS];
       const stateName =
         row.type === "crash" || row.type === "restart" ? "" : (last?.stateName ?? "");
-      bands.push(this.#band(track, place, time, status, stateName));
+      bands.push(this.#band(track, rowIndex, time, status, stateName));
     }
   }
 
   #band(
     track: Track,
-    place: number,
+    rowIndex: number,
     time: number,
     status: Band["status"],
     stateName: string,
   ): Band {
     return {
-      place,
+      rowIndex,
       time,
       status,
       stateName,
-      name: nameOf(stateName),
+      name: shortStateName(stateName),
       tone: this.#toneOf(track.kind, stateName),
     };
   }
@@ -318,7 +339,7 @@ export class TraceIndex {
   }
 }
 
-const MARKED: ReadonlySet<TraceRow["type"]> = new Set([
+const MARKED_TYPES: ReadonlySet<TraceRow["type"]> = new Set([
   ...(["timer", "crash", "restart", "pause", "resume", "error", "remark"] as const),
 ]);
 
@@ -326,7 +347,7 @@ const MARKED: ReadonlySet<TraceRow["type"]> = new Set([
  * Closes the span that a return belongs to. A recording's return names its call, and other clients finish in call
  * order.
  */
-function answer(track: Track, row: TraceRow, place: number): void {
+function closeSpan(track: Track, row: TraceRow, rowIndex: number): void {
   const span =
     track.spans.findLast((candidate) => candidate.call === row.cause && candidate.end === null) ??
     track.spans.findLast(
@@ -334,13 +355,13 @@ function answer(track: Track, row: TraceRow, place: number): void {
     );
   if (!span) return;
   span.end = row.time;
-  span.endPlace = place;
+  span.endRowIndex = rowIndex;
   span.outcome = row.outcome ?? "unknown";
 }
 
 const STATUS = { crash: "crashed", restart: "up", pause: "paused", resume: "up" } as const;
 
-function nameOf(stateName: string): string {
+function shortStateName(stateName: string): string {
   return stateName
     .split("+")
     .map((region) => region.slice(region.lastIndexOf(".") + 1))
@@ -348,12 +369,12 @@ function nameOf(stateName: string): string {
 }
 
 /** Truncates a list at the first item for which `beyond` is true. */
-function cut<T>(list: T[], beyond: (item: T) => boolean): void {
-  list.length = firstFrom(list.length, (at) => beyond(list[at]!));
+function truncateWhere<T>(list: T[], beyond: (item: T) => boolean): void {
+  list.length = findFirstIndex(list.length, (at) => beyond(list[at]!));
 }
 
 /** Binary searches for the first index at which the condition is true. It must also be true at all later indexes. */
-export function firstFrom(length: number, holds: (at: number) => boolean): number {
+export function findFirstIndex(length: number, holds: (at: number) => boolean): number {
   let low = 0;
   let high = length;
   while (low < high) {

@@ -67,7 +67,7 @@ export interface View {
   readonly scene: SpacetimeScene;
   readonly traceIndex: TraceIndex;
   readonly layout: Layout;
-  readonly stretch: TimeRange;
+  readonly range: TimeRange;
   readonly palette: Palette;
   readonly cone: Cone | null;
 }

@@ -1,6 +1,6 @@
 /** Implements keyboard navigation between events, and gives each event an accessible name. */
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import { firstFrom, type TraceIndex } from "./trace-index.ts";
+import { findFirstIndex, type TraceIndex } from "./trace-index.ts";
 
 export type Step = "back" | "on" | "up" | "down" | "first" | "last";
 
@@ -13,16 +13,20 @@ export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow
   const track = traceIndex.trackOf(here.node ?? rows[order.placeOf(here.cause)]?.node ?? null);
   const at = track < 0 ? 0 : track;
   const events = tracks[at]?.events ?? [];
-  const place = order.placeOf(from);
+  const rowIndex = order.placeOf(from);
   switch (step) {
     case "on":
       return rowAt(
         traceIndex,
         events,
-        firstFrom(events.length, (k) => events[k]! > place),
+        findFirstIndex(events.length, (k) => events[k]! > rowIndex),
       );
     case "back":
-      return rowAt(traceIndex, events, firstFrom(events.length, (k) => events[k]! >= place) - 1);
+      return rowAt(
+        traceIndex,
+        events,
+        findFirstIndex(events.length, (k) => events[k]! >= rowIndex) - 1,
+      );
     case "first":
       return rowAt(traceIndex, events, 0);
     case "last":
@@ -42,14 +46,18 @@ export function walk(traceIndex: TraceIndex, from: number, step: Step): TraceRow
 /** Returns the last event on any node's timeline whose ID is at most `id`. */
 export function lastBefore(traceIndex: TraceIndex, id: number): TraceRow | null {
   const { rows } = traceIndex;
-  for (let place = firstFrom(rows.length, (k) => rows[k]!.id > id) - 1; place >= 0; place--)
-    if (rows[place]!.node !== null && rows[place]!.type !== "drop") return rows[place]!;
+  for (
+    let rowIndex = findFirstIndex(rows.length, (k) => rows[k]!.id > id) - 1;
+    rowIndex >= 0;
+    rowIndex--
+  )
+    if (rows[rowIndex]!.node !== null && rows[rowIndex]!.type !== "drop") return rows[rowIndex]!;
   return null;
 }
 
 function rowAt(traceIndex: TraceIndex, events: readonly number[], at: number): TraceRow | null {
-  const place = events[at];
-  return place === undefined ? null : (traceIndex.rows[place] ?? null);
+  const rowIndex = events[at];
+  return rowIndex === undefined ? null : (traceIndex.rows[rowIndex] ?? null);
 }
 
 function nearestTo(
@@ -58,7 +66,7 @@ function nearestTo(
   time: number,
 ): TraceRow | null {
   const timeOf = (k: number): number => traceIndex.rows[events[k]!]!.time;
-  const after = firstFrom(events.length, (k) => timeOf(k) >= time);
+  const after = findFirstIndex(events.length, (k) => timeOf(k) >= time);
   const before = after - 1;
   const later = after < events.length ? timeOf(after) - time : Infinity;
   const earlier = before >= 0 ? time - timeOf(before) : Infinity;

@@ -1,23 +1,23 @@
 import { useLab } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./Lecture.module.css";
-import { addressOf, QrCode } from "./QrCode.tsx";
+import { fullUrl, QrCode } from "./QrCode.tsx";
 import { useLink } from "./use-link.ts";
 
 /** The longest URL to show as text, in characters. Nobody would type a longer one from a projector screen. */
-const TYPED = 80;
+const MAX_TYPED_LENGTH = 80;
 
 /** Shows a link to the current view as a QR code that is as large as the screen allows. */
 export function JoinDialog() {
   const lab = useLab();
   const { hash, error } = useLink("class");
-  const address = addressOf(hash ?? "").replace(/^https?:\/\//, "");
+  const address = fullUrl(hash ?? "").replace(/^https?:\/\//, "");
   return (
     <Dialog title="Open this on your phone" onClose={() => lab.overlays.setOverlay(null)}>
       <div className={styles.join}>
         {error !== null && <p role="alert">{error}</p>}
         {hash !== null && <QrCode hash={hash} label="QR code for the current view" />}
-        {hash !== null && address.length <= TYPED && <p>{address}</p>}
+        {hash !== null && address.length <= MAX_TYPED_LENGTH && <p>{address}</p>}
       </div>
     </Dialog>
   );

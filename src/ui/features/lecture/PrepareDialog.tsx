@@ -10,20 +10,20 @@ import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import styles from "./Lecture.module.css";
-import { addressOf } from "./QrCode.tsx";
+import { fullUrl } from "./QrCode.tsx";
 import { useLink } from "./use-link.ts";
 
 /** Lets a lecturer write a caption for this step and copy a link to the presentation in its current state. */
 export function PrepareDialog() {
   const lab = useLab();
-  const reading = readingOf(lab);
+  const player = readingOf(lab);
   const inScenes = usePage((page) => page.place.type === "scenes");
-  const playList = useStore(reading.state, (state) => state.playList);
+  const playList = useStore(player.state, (state) => state.playList);
   const [status, setStatus] = useState(
     "This link opens the presentation at this step, with your captions. You can also bookmark it.",
   );
   const { hash, error } = useLink("lecturer");
-  const address = hash === null ? "" : addressOf(hash);
+  const address = hash === null ? "" : fullUrl(hash);
   const caption = ownCaption(lab);
   const close = (): void => lab.overlays.setOverlay(null);
   return (
@@ -47,7 +47,7 @@ export function PrepareDialog() {
           </label>
         )}
         {inScenes && (
-          <Switch on={playList} onChange={(on) => reading.state.setState({ playList: on })}>
+          <Switch on={playList} onChange={(on) => player.state.setState({ playList: on })}>
             Play only the steps in the teaching notes
           </Switch>
         )}

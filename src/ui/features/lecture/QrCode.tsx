@@ -5,14 +5,14 @@ import { encode } from "uqr";
 const CAPACITY = 2_953;
 
 /** Returns the full URL of this page with the given hash. */
-export function addressOf(hash: string): string {
+export function fullUrl(hash: string): string {
   return location.href.replace(/#.*$/, "") + hash;
 }
 
 /** Shows a link within this app as a QR code. It's black on white in every theme, which is what cameras expect. */
 export function QrCode({ hash, label }: { readonly hash: string; readonly label: string }) {
   const code = useMemo(() => {
-    const address = addressOf(hash);
+    const address = fullUrl(hash);
     if (address.length > CAPACITY) return null;
     const { data, size } = encode(address, { ecc: "L", boostEcc: true, border: 4 });
     const squares = data.flatMap((row, y) =>

@@ -13,17 +13,17 @@ export function useLink(audience: "lecturer" | "class") {
   useEffect(() => {
     let latest = 0;
     const make = (): void => {
-      const turn = ++latest;
+      const request = ++latest;
       void linkToScreen(lab, audience)
         .then(
           (hash) => ({ hash, error: null }),
           ({ message }: Error) => ({ hash: null, error: message }),
         )
-        .then((made) => turn === latest && setLink(made));
+        .then((made) => request === latest && setLink(made));
     };
     make();
-    const listening = [lab.page.subscribe(make), readingOf(lab).state.subscribe(make)];
-    return () => listening.forEach((quit) => quit());
+    const subscriptions = [lab.page.subscribe(make), readingOf(lab).state.subscribe(make)];
+    return () => subscriptions.forEach((unsubscribe) => unsubscribe());
   }, [lab, audience]);
   return link;
 }

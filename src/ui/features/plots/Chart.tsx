@@ -1,6 +1,6 @@
 import type { CSSProperties, PointerEvent } from "react";
 import type { Plot, Series } from "../../../worker/messages/plots.ts";
-import { axisTitle, chartOf, endLabels, FRAMES, type Variant } from "./chart.ts";
+import { axisTitle, layOutChart, endLabels, FRAMES, type Variant } from "./chart.ts";
 import styles from "./Chart.module.css";
 
 /** Markers alternate between these heights above the plot area, so that close neighbors stay legible. */
@@ -32,7 +32,7 @@ interface ChartProps {
 /** Draws a plot's axes and series as SVG. */
 export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: ChartProps) {
   const { width, height, area, maxTicks } = FRAMES[variant];
-  const chart = chartOf(plot, area);
+  const chart = layOutChart(plot, area);
   const isFigure = variant === "figure";
   // A figure's time axis has the unit on every tick instead of a title.
   const unitOnTicks = isFigure && plot.x.unit === "s";

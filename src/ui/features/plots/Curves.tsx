@@ -5,25 +5,25 @@ import { Chart, seriesStyle } from "./Chart.tsx";
 import styles from "./Plots.module.css";
 
 /** A chart in the Charts view, with a legend that shows the values under the pointer, and a data table. */
-export function Curves({ plot }: { readonly plot: Plot }) {
+export function ChartPanel({ plot }: { readonly plot: Plot }) {
   const [pointed, setPointed] = useState<number | null>(null);
   return (
     <figure className={styles.plot}>
       <figcaption>{plot.title}</figcaption>
-      <Key plot={plot} pointed={pointed} />
+      <Legend plot={plot} pointed={pointed} />
       <Chart plot={plot} variant="panel" pointed={pointed} onPoint={setPointed} />
-      <Numbers plot={plot} />
+      <DataTable plot={plot} />
     </figure>
   );
 }
 
-interface KeyProps {
+interface LegendProps {
   readonly plot: Plot;
   readonly pointed: number | null;
 }
 
 /** The legend, which names each series and shows its value under the pointer. */
-function Key({ plot, pointed }: KeyProps) {
+function Legend({ plot, pointed }: LegendProps) {
   return (
     <ul className={styles.key}>
       {plot.series.map((series, i) => {
@@ -50,7 +50,7 @@ function Key({ plot, pointed }: KeyProps) {
   );
 }
 
-function Numbers({ plot }: { readonly plot: Plot }) {
+function DataTable({ plot }: { readonly plot: Plot }) {
   const [open, setOpen] = useState(false);
   const xs = [...new Set(plot.series.flatMap(({ points }) => points.map(([x]) => x)))].sort(
     (a, b) => a - b,

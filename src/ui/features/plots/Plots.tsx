@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import type { Plot } from "../../../worker/messages/plots.ts";
 import { useLab, useRun } from "../../components/lab-context.ts";
-import { Curves } from "./Curves.tsx";
+import { ChartPanel } from "./Curves.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Plots.module.css";
 
@@ -13,7 +13,7 @@ export function Plots() {
   return (
     <ScrollRegion label="Charts" className={styles.plots}>
       {plots.map((plot) => (
-        <Curves key={plot.id} plot={plot} />
+        <ChartPanel key={plot.id} plot={plot} />
       ))}
     </ScrollRegion>
   );

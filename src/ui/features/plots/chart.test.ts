@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Plot, Series } from "../../../worker/messages/plots.ts";
-import { chartOf, formatNumber, FRAMES, valueAt } from "./chart.ts";
+import { layOutChart, formatNumber, FRAMES, valueAt } from "./chart.ts";
 
 const AREA = FRAMES.panel.area;
 
@@ -29,7 +29,7 @@ test("every data point is drawn inside the plot area", () => {
   const any = fc.array(fc.tuple(shape, fc.array(point, { maxLength: 20 })), { maxLength: 4 });
   fc.assert(
     fc.property(any, (all) => {
-      const chart = chartOf(
+      const chart = layOutChart(
         plot(...all.map(([of, points]) => series(of, ...points.sort((a, b) => a[0] - b[0])))),
         AREA,
       );
@@ -49,7 +49,7 @@ test("every data point is drawn inside the plot area", () => {
 test("a categorical axis shows each name at its position", () => {
   const names = ["n1", "n2", "n3"];
   const bars = series("bars", [0, 3], [1, 5], [2, 1]);
-  const chart = chartOf({ ...plot(bars), x: { label: "server", unit: "", names } }, AREA);
+  const chart = layOutChart({ ...plot(bars), x: { label: "server", unit: "", names } }, AREA);
   expect(chart.xTicks.map(({ text }) => text)).toEqual(names);
   expect(chart.xTicks.map(({ at }) => at)).toEqual([chart.x(0), chart.x(1), chart.x(2)]);
   const [first] = chart.series[0]!.bars;
@@ -58,7 +58,7 @@ test("a categorical axis shows each name at its position", () => {
 });
 
 test("a value beyond the end of a bounded axis is drawn at that end", () => {
-  const chart = chartOf(
+  const chart = layOutChart(
     {
       ...plot(series("points", [0, 120])),
       y: { label: "share", unit: "%", from: 0, to: 100 },

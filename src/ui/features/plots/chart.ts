@@ -68,14 +68,14 @@ interface ChartLayout {
   readonly series: readonly Drawn[];
   /** Maps an x value to its position. `nearest` maps a position to the closest x value in any series. */
   readonly x: (value: number) => number;
-  readonly nearest: (place: number) => number | null;
+  readonly nearest: (position: number) => number | null;
 }
 
 /** The maximum number of category names that fit below the x-axis. */
 const MAX_NAMES = 14;
 
 /** Computes the ticks and the series geometry for a plot. `area` is the region between the axes. */
-export function chartOf(plot: Plot, area: Area): ChartLayout {
+export function layOutChart(plot: Plot, area: Area): ChartLayout {
   const xs = plot.series.flatMap(({ points }) => points.map(([x]) => x));
   const ys = plot.series.flatMap(({ points }) => points.map(([, y]) => y));
   const barred = plot.series.filter(({ shape }) => shape === "bars");
@@ -84,21 +84,21 @@ export function chartOf(plot: Plot, area: Area): ChartLayout {
   if (plot.y.to === undefined) y.nice(4);
   const step = barred.length > 0 ? Math.abs(x(1) - x(0)) : 0;
   const width = Math.max(2, (step * 0.72) / Math.max(1, barred.length));
-  const series = plot.series.map((other): Drawn => {
-    const drawn = other.points.map(([a, b]) => ({ x: x(a), y: y(clamped(b, y.domain())) }));
-    const nth = barred.indexOf(other);
-    const curve = other.shape === "steps" ? curveStepAfter : curveLinear;
-    const lined = other.shape === "line" || other.shape === "steps";
+  const series = plot.series.map((entry): Drawn => {
+    const drawn = entry.points.map(([a, b]) => ({ x: x(a), y: y(clamped(b, y.domain())) }));
+    const nth = barred.indexOf(entry);
+    const curve = entry.shape === "steps" ? curveStepAfter : curveLinear;
+    const lined = entry.shape === "line" || entry.shape === "steps";
     const path = line<Mark>(
       (mark) => mark.x,
       (mark) => mark.y,
     ).curve(curve)(drawn);
     return {
-      series: other,
+      series: entry,
       path: lined && drawn.length > 1 ? path : null,
       // A line with only one point would be invisible, so `points` draws it as a dot.
       end: drawn.at(-1) ?? null,
-      points: other.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
+      points: entry.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
       bars:
         nth < 0
           ? []
@@ -116,13 +116,13 @@ export function chartOf(plot: Plot, area: Area): ChartLayout {
   const known = [...new Set(xs)].sort((a, b) => a - b);
   return {
     xTicks: plot.x.names
-      ? namesOf(plot.x.names).map(({ at, text }) => ({ at: x(at), text }))
+      ? categoryTicks(plot.x.names).map(({ at, text }) => ({ at: x(at), text }))
       : x.ticks(6).map((value) => ({ at: x(value), text: formatNumber(value) })),
     yTicks: y.ticks(4).map((value) => ({ at: y(value), text: formatNumber(value) })),
     series,
     x: (value) => x(value),
-    nearest: (place) => {
-      const value = x.invert(place);
+    nearest: (position) => {
+      const value = x.invert(position);
       return known.reduce<number | null>(
         (best, other) =>
           best === null || Math.abs(other - value) < Math.abs(best - value) ? other : best,
@@ -191,7 +191,7 @@ function extent(axis: Axis, values: readonly number[], room: number): [number, n
   return low < high ? [low, high] : [low, low + 1];
 }
 
-function namesOf(names: readonly string[]): { readonly at: number; readonly text: string }[] {
+function categoryTicks(names: readonly string[]): { readonly at: number; readonly text: string }[] {
   const every = Math.ceil(names.length / MAX_NAMES);
   return names.map((text, at) => ({ at, text })).filter(({ at }) => at % every === 0);
 }

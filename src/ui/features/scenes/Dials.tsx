@@ -9,24 +9,28 @@ export function Dials({ tools }: { readonly tools: readonly string[] }) {
   const chosen = usePage((page) => page.selected);
   const links = usePage((page) => page.manifest?.links) ?? [];
   const node = useRun((run) => (chosen?.type === "node" ? run.nodes.get(chosen.id) : undefined));
-  const may = (verb: string): boolean => tools.includes(verb);
-  if (node && (may("clock") || may("drift")))
+  const allows = (verb: string): boolean => tools.includes(verb);
+  if (node && (allows("clock") || allows("drift")))
     return (
       <div className={inspect.amounts} role="group" aria-label={node.id}>
-        {may("clock") && <ClockOffset node={node} label={`Clock offset for ${node.id}`} />}
-        {may("drift") && <ClockSpeed node={node} label={`Clock rate for ${node.id}`} />}
+        {allows("clock") && <ClockOffset node={node} label={`Clock offset for ${node.id}`} />}
+        {allows("drift") && <ClockSpeed node={node} label={`Clock rate for ${node.id}`} />}
       </div>
     );
-  if (chosen?.type !== "link" || !may("latency")) return null;
+  if (chosen?.type !== "link" || !allows("latency")) return null;
   const { from, to } = chosen;
-  const ways = [
+  const directions = [
     { from, to },
     { from: to, to: from },
-  ].filter((way) => linked({ links }, way.from, way.to));
+  ].filter((direction) => linked({ links }, direction.from, direction.to));
   return (
     <div className={inspect.amounts} role="group" aria-label={`${from} – ${to}`}>
-      {ways.map((way) => (
-        <Latency key={way.from} {...way} label={`Latency ${way.from} → ${way.to}`} />
+      {directions.map((direction) => (
+        <Latency
+          key={direction.from}
+          {...direction}
+          label={`Latency ${direction.from} → ${direction.to}`}
+        />
       ))}
     </div>
   );

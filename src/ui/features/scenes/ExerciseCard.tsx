@@ -11,7 +11,7 @@ import { Parameters } from "../controls/Parameters.tsx";
 import { Part } from "../../components/LazyBoundary.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
-import { useReading } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-reading.ts";
 import { clickWord } from "./click-word.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
@@ -20,7 +20,7 @@ const LieForm = lazy(() =>
 );
 
 /** The instruction for each tool that is used on the canvas. */
-const HOW: Readonly<Record<string, string>> = {
+const INSTRUCTIONS: Readonly<Record<string, string>> = {
   cut: "Click a link to cut it.",
   stall: "Click a link to stall it.",
   "stall |": "Drag between nodes to stall the links you cross.",
@@ -43,10 +43,10 @@ const HOW: Readonly<Record<string, string>> = {
 };
 
 /** Shows an exercise: its task, and the tools that the learner needs to solve it. */
-export function TurnCard({ turn }: { readonly turn: Exercise }) {
-  const reading = useReading();
-  const state = useStore(reading.state, (all) => all.turn);
-  const opening = usePage((page) => page.staged === null);
+export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
+  const player = useLessonPlayer();
+  const state = useStore(player.state, (all) => all.turn);
+  const loading = usePage((page) => page.staged === null);
   const met = state?.standing?.met ?? null;
   if (state === null)
     return (
@@ -56,29 +56,29 @@ export function TurnCard({ turn }: { readonly turn: Exercise }) {
           <button
             type="button"
             className={styles.try}
-            disabled={opening}
+            disabled={loading}
             aria-keyshortcuts="T"
-            onClick={() => void reading.takeTurn()}
+            onClick={() => void player.takeTurn()}
           >
             Try it <kbd aria-hidden="true">T</kbd>
           </button>
         </div>
-        <Text html={turn.task} />
+        <Text html={exercise.task} />
       </section>
     );
   return (
-    <section className={styles.turn} aria-label="Your turn">
+    <section className={styles.exercise} aria-label="Your turn">
       <p className={styles.where}>
         Your turn <Clock />
       </p>
-      <h2>{turn.title}</h2>
-      <Text html={turn.task} />
-      {met === null && <Tools key={state.attempt} turn={turn} />}
+      <h2>{exercise.title}</h2>
+      <Text html={exercise.task} />
+      {met === null && <Tools key={state.attempt} exercise={exercise} />}
       <div role="status">
         {met !== null && (
           <div className={styles.done}>
             <Check aria-hidden="true" />
-            <Text html={turn.done} />
+            <Text html={exercise.done} />
           </div>
         )}
       </div>
@@ -96,28 +96,28 @@ function Clock() {
   );
 }
 
-function Tools({ turn: { tools, solution } }: { readonly turn: Exercise }) {
+function Tools({ exercise: { tools, solution } }: { readonly exercise: Exercise }) {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
   const places = usePage((page) => page.staged?.places);
   const rules = useRun((run) => run.settings.rules);
   const box = useRef<HTMLDivElement>(null);
-  const onStage = tools.some((tool) => tool.split(" ")[0]! in HOW);
+  const usesCanvas = tools.some((tool) => tool.split(" ")[0]! in INSTRUCTIONS);
   // Move the focus so that the next Tab press reaches the first tool.
   useEffect(() => {
-    (onStage ? document.getElementById("stage") : box.current)?.focus({ preventScroll: true });
-  }, [onStage]);
+    (usesCanvas ? document.getElementById("stage") : box.current)?.focus({ preventScroll: true });
+  }, [usesCanvas]);
   if (!manifest) return null;
   const named = (verb: string): readonly string[] =>
     tools.flatMap((tool) => (tool.startsWith(`${verb} `) ? [tool.slice(verb.length + 1)] : []));
-  const asks = tools.some((tool) => tool.startsWith("client"));
+  const sendsRequests = tools.some((tool) => tool.startsWith("client"));
   const operations = named("client");
   const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
   const clients = manifest.nodes.filter(({ id, kind }) => kind === "client" && shown.has(id));
   const hints = tools.flatMap((tool) => {
-    const chance = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
-    if (chance) return `Click a node to have it ${chance.action}.`;
-    return HOW[tool] ?? HOW[tool.split(" ")[0]!] ?? [];
+    const trigger = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
+    if (trigger) return `Click a node to have it ${trigger.action}.`;
+    return INSTRUCTIONS[tool] ?? INSTRUCTIONS[tool.split(" ")[0]!] ?? [];
   });
   return (
     <div ref={box} tabIndex={-1} role="group" aria-label="Tools" className={styles.tools}>
@@ -137,7 +137,7 @@ function Tools({ turn: { tools, solution } }: { readonly turn: Exercise }) {
             {label}
           </Switch>
         ))}
-      {asks && (
+      {sendsRequests && (
         <ClientForm
           clients={clients.map(({ id }) => id)}
           only={operations.length > 0 ? operations : null}

@@ -3,7 +3,7 @@ import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
 import styles from "./SceneCaption.module.css";
-import { useReading } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-reading.ts";
 import { clickWord } from "./click-word.ts";
 import { Text } from "./Text.tsx";
 
@@ -15,28 +15,28 @@ interface SceneCaptionProps {
 /** Shows the caption for the current beat, and the buttons that move through the lesson. */
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const { taps } = useLab();
-  const reading = useReading();
-  const { lesson, scene, part, settled, answer, turn } = useStore(reading.state);
+  const player = useLessonPlayer();
+  const { lesson, scene, part, settled, answer, turn } = useStore(player.state);
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
-  if (turn) return <TurnSteps />;
+  if (turn) return <ExerciseControls />;
   const here = parts?.[part];
-  const asks = here?.type === "question" && answer === null;
-  const over = !parts;
+  const awaitsAnswer = here?.type === "question" && answer === null;
+  const finished = !parts;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
     // The learner may have navigated away by the time the tap's feedback is painted.
-    taps.after(() => location.hash === hash && void reading[way]());
+    taps.after(() => location.hash === hash && void player[way]());
   };
   const next = step("next");
   return (
     <div className={styles.under}>
       {/* A question doesn't change the canvas or its caption, so announce it to screen readers here. */}
       <p className="hidden" role="status">
-        {asks ? `Question: ${here.ask}` : ""}
+        {awaitsAnswer ? `Question: ${here.ask}` : ""}
       </p>
       <p className={styles.caption} role="status" aria-busy={!settled}>
-        {reading.caption}
+        {player.caption}
       </p>
       <div className={styles.steps}>
         <button
@@ -48,16 +48,16 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           <ChevronLeft aria-hidden="true" />
           Back
         </button>
-        {!over && (
-          <button type="button" className={styles.again} onClick={() => void reading.again()}>
+        {!finished && (
+          <button type="button" className={styles.again} onClick={() => void player.again()}>
             Replay slowly
           </button>
         )}
-        {over ? (
-          <button type="button" className={styles.again} onClick={() => void reading.goTo(0)}>
+        {finished ? (
+          <button type="button" className={styles.again} onClick={() => void player.goTo(0)}>
             Restart lesson
           </button>
-        ) : asks ? (
+        ) : awaitsAnswer ? (
           <button type="button" className={styles.back} onClick={next}>
             Show answer
           </button>
@@ -77,23 +77,23 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
 }
 
 /** The controls for an exercise, where the learner plays, pauses, and restarts the run. Also reports success or failure. */
-function TurnSteps() {
+function ExerciseControls() {
   const lab = useLab();
-  const reading = useReading();
-  const standing = useStore(reading.state, ({ turn }) => turn?.standing ?? null);
-  const ends = useStore(reading.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
-  const task = useStore(reading.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.task);
-  const began = useStore(reading.state, ({ turn }) => turn?.began ?? 0);
+  const player = useLessonPlayer();
+  const status = useStore(player.state, ({ turn }) => turn?.standing ?? null);
+  const ends = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
+  const task = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.task);
+  const began = useStore(player.state, ({ turn }) => turn?.began ?? 0);
   const late = useRun((run) => ends !== undefined && run.time > ends);
   const passed = useRun((run) => Math.min(1, (run.time - began) / ((ends ?? run.end) - began)));
   const playing = usePhase() === "playing";
-  const met = standing?.met != null;
+  const met = status?.met != null;
   const failed = late && !met;
   useEffect(() => {
     if (failed) lab.transport.pause();
   }, [failed, lab]);
-  const acted = failed && reading.lastAction !== null;
-  const told = met
+  const acted = failed && player.lastAction !== null;
+  const message = met
     ? "Solved!"
     : failed
       ? acted
@@ -110,32 +110,32 @@ function TurnSteps() {
         </div>
       )}
       <p className={met || failed ? styles.caption : styles.prompt} role="status">
-        {told}
+        {message}
       </p>
       <div className={styles.left} data-done={met} aria-hidden="true">
         <span style={{ width: `${100 * (1 - passed)}%` }} />
       </div>
       <div className={styles.steps}>
-        <button type="button" className={styles.back} onClick={() => void reading.restore()}>
+        <button type="button" className={styles.back} onClick={() => void player.restore()}>
           <ChevronLeft aria-hidden="true" />
           Back to lesson
         </button>
         {failed ? (
-          <button type="button" className={styles.again} onClick={() => void reading.showHow()}>
+          <button type="button" className={styles.again} onClick={() => void player.showHow()}>
             Show solution
           </button>
         ) : (
-          <button type="button" className={styles.again} onClick={() => void reading.takeTurn()}>
+          <button type="button" className={styles.again} onClick={() => void player.takeTurn()}>
             <RotateCcw aria-hidden="true" />
             Try again
           </button>
         )}
         {met ? (
-          <button type="button" className={styles.next} onClick={() => void reading.next()}>
+          <button type="button" className={styles.next} onClick={() => void player.next()}>
             Next
           </button>
         ) : failed ? (
-          <button type="button" className={styles.next} onClick={() => void reading.goBack()}>
+          <button type="button" className={styles.next} onClick={() => void player.goBack()}>
             <RotateCcw aria-hidden="true" />
             {acted ? "Rewind" : "Try again"}
           </button>

@@ -6,14 +6,14 @@ import { Logo } from "../header/Logo.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { LEVEL_LABELS, LevelSwitch } from "../explain/LevelSwitch.tsx";
 import styles from "./SceneHeader.module.css";
-import { useReading } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-reading.ts";
 
 /** Shows the lesson's progress, the explanation level, and a button for the lab. On a phone, the controls are in a menu. */
 export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
   const lab = useLab();
-  const reading = useReading();
+  const player = useLessonPlayer();
   const menu = useId();
-  const { lesson } = useStore(reading.state);
+  const { lesson } = useStore(player.state);
   const level = usePage((page) => page.level);
   const title = usePage((page) => page.card?.title);
   const close = (): void => {
@@ -46,15 +46,15 @@ export function SceneHeader({ onPresent }: { readonly onPresent: () => void }) {
 
 /** Shows a progress bar for each scene. Scenes that the learner has completed stay marked. */
 function SceneBars() {
-  const reading = useReading();
-  const { id, lesson, scene, part } = useStore(reading.state);
+  const player = useLessonPlayer();
+  const { id, lesson, scene, part } = useStore(player.state);
   const list = useStore(progress.list);
   if (!lesson || id === null) return null;
-  const done = new Set(doneIn(list, id, "scene").map((other) => other.id));
+  const done = new Set(doneIn(list, id, "scene").map((entry) => entry.id));
   return (
     <ol className={styles.bars} aria-label="Scenes">
       {lesson.scenes.map(({ title, parts }, i) => {
-        const share = i < scene ? 1 : i > scene ? 0 : (part + 1) / parts.length;
+        const fraction = i < scene ? 1 : i > scene ? 0 : (part + 1) / parts.length;
         const finished = done.has(String(i + 1));
         return (
           <li key={title}>
@@ -64,9 +64,9 @@ function SceneBars() {
               aria-label={`Scene ${i + 1}: ${title}${finished ? ", finished" : ""}`}
               aria-current={i === scene ? "step" : undefined}
               data-done={finished}
-              onClick={() => void reading.goTo(i)}
+              onClick={() => void player.goTo(i)}
             >
-              <span style={{ width: `${100 * share}%` }} />
+              <span style={{ width: `${100 * fraction}%` }} />
             </button>
           </li>
         );

@@ -7,9 +7,9 @@ import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
-import { TurnCard } from "./ExerciseCard.tsx";
+import { ExerciseCard } from "./ExerciseCard.tsx";
 import { useFit } from "./use-fit.ts";
-import { useReading } from "./use-reading.ts";
+import { useLessonPlayer } from "./use-reading.ts";
 import type { Level } from "../../../worker/messages/level.ts";
 import { usePage } from "../../components/lab-context.ts";
 
@@ -20,18 +20,18 @@ interface ScenePaneProps {
 
 /** The pane beside the canvas. It shows the explanation at the learner's level, a question, or an exercise. */
 export function ScenePane({ brief }: ScenePaneProps) {
-  const reading = useReading();
-  const { id, lesson, scene, part, turn, settled } = useStore(reading.state);
+  const player = useLessonPlayer();
+  const { id, lesson, scene, part, turn, settled } = useStore(player.state);
   const level = usePage((page) => page.level);
   const pane = useRef<HTMLElement>(null);
   useEffect(() => {
     pane.current?.scrollTo(0, 0);
   }, [scene, part]);
   useFit(pane, brief && lesson !== null);
-  const whole = lesson?.scenes[scene];
-  const here = whole?.parts[part];
+  const currentScene = lesson?.scenes[scene];
+  const currentPart = currentScene?.parts[part];
   if (!lesson) return <aside className={styles.pane} />;
-  if (!whole || !here)
+  if (!currentScene || !currentPart)
     return (
       <aside ref={pane} className={styles.pane} aria-label="Explanation">
         {brief ? (
@@ -44,32 +44,32 @@ export function ScenePane({ brief }: ScenePaneProps) {
         )}
       </aside>
     );
-  const last = part === whole.parts.length - 1;
-  if (brief && !turn && here.type === "beat")
+  const last = part === currentScene.parts.length - 1;
+  if (brief && !turn && currentPart.type === "beat")
     return (
       <aside ref={pane} className={styles.pane} aria-label="Explanation" data-brief="true">
-        <Text html={here.texts.student ?? ""} />
+        <Text html={currentPart.texts.student ?? ""} />
         <Figures />
       </aside>
     );
   return (
     <aside ref={pane} className={styles.pane} aria-label="Explanation">
-      {turn ? null : here.type === "question" ? (
-        <QuestionCard question={here} />
+      {turn ? null : currentPart.type === "question" ? (
+        <QuestionCard question={currentPart} />
       ) : (
         <>
           <p className={styles.where}>
             Scene {scene + 1} of {lesson.scenes.length}
           </p>
-          <h2>{whole.title}</h2>
+          <h2>{currentScene.title}</h2>
           <div className={styles.meaning} aria-busy={!settled}>
-            <BeatText texts={here.texts} level={level} />
+            <BeatText texts={currentPart.texts} level={level} />
           </div>
         </>
       )}
       {!turn && <Figures />}
-      {whole.turn && (turn || (last && !brief)) && (
-        <TurnCard key={whole.turn.title} turn={whole.turn} />
+      {currentScene.turn && (turn || (last && !brief)) && (
+        <ExerciseCard key={currentScene.turn.title} exercise={currentScene.turn} />
       )}
       {turn && <NodePeek acts={false} />}
       {turn && <Figures />}
@@ -98,8 +98,8 @@ function BeatText({ texts, level }: { readonly texts: Beat["texts"]; readonly le
 }
 
 function QuestionCard({ question }: { readonly question: Question }) {
-  const reading = useReading();
-  const answer = useStore(reading.state, (state) => state.answer);
+  const player = useLessonPlayer();
+  const answer = useStore(player.state, (state) => state.answer);
   const chosen = answer && question.answers[answer.option];
   const settled = chosen?.right === true;
   return (
@@ -117,7 +117,7 @@ function QuestionCard({ question }: { readonly question: Question }) {
                 aria-pressed={mine}
                 disabled={settled && !mine}
                 data-right={mine ? right : undefined}
-                onClick={() => reading.choose(i)}
+                onClick={() => player.choose(i)}
               >
                 <kbd aria-hidden="true">{i + 1}</kbd>
                 {text}

@@ -4,7 +4,7 @@ import { plural } from "../../../sim/text/plural.ts";
 import { draw } from "../diagrams/draw.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import { MAX_ARROWS, rowsOf, sequenceText } from "./sequence-text.ts";
+import { MAX_ARROWS, rowsInRange, sequenceText } from "./sequence-text.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Sequence.module.css";
 
@@ -19,13 +19,13 @@ export function Sequence() {
   // The range doesn't follow the playhead, because a diagram that keeps changing is unreadable.
   const [from, setFrom] = useState(() => Math.max(0, time - DEFAULT));
   const [to, setTo] = useState(time);
-  const stretch = { from, to: Math.max(from, to) };
+  const range = { from, to: Math.max(from, to) };
   const text = sequenceText(
     nodes.map((node) => node.id),
     rows.all,
-    stretch,
+    range,
   );
-  const count = rowsOf(rows.all, stretch).length;
+  const count = rowsInRange(rows.all, range).length;
   const latest = (): void => {
     setFrom(Math.max(0, time - DEFAULT));
     setTo(time);
@@ -43,8 +43,8 @@ export function Sequence() {
   return (
     <div className={styles.sequence}>
       <div className={styles.bar}>
-        <Moment label="From" value={from} onSet={setFrom} />
-        <Moment label="to" value={to} onSet={setTo} />
+        <TimeInput label="From" value={from} onSet={setFrom} />
+        <TimeInput label="to" value={to} onSet={setTo} />
         <Button small onClick={latest}>
           Last 3 seconds
         </Button>
@@ -62,7 +62,7 @@ export function Sequence() {
         {count === 0 ? (
           <p className={styles.quiet}>No messages were delivered or lost in this time range.</p>
         ) : (
-          <Picture text={text} />
+          <RenderedDiagram text={text} />
         )}
         <details>
           <summary>Text</summary>
@@ -73,15 +73,15 @@ export function Sequence() {
   );
 }
 
-interface MomentProps {
+interface TimeInputProps {
   readonly label: string;
   readonly value: number;
   readonly onSet: (micros: number) => void;
 }
 
-function Moment({ label, value, onSet }: MomentProps) {
+function TimeInput({ label, value, onSet }: TimeInputProps) {
   return (
-    <label className={styles.moment}>
+    <label className={styles.timeInput}>
       <span>{label}</span>
       <input
         type="number"
@@ -95,7 +95,7 @@ function Moment({ label, value, onSet }: MomentProps) {
   );
 }
 
-function Picture({ text }: { readonly text: string }) {
+function RenderedDiagram({ text }: { readonly text: string }) {
   const dark = usePage((page) => page.dark);
   const [svg, setSvg] = useState<string | null>(null);
   useEffect(() => {
@@ -117,7 +117,7 @@ function Picture({ text }: { readonly text: string }) {
     <div
       role="img"
       aria-label="Sequence diagram"
-      className={styles.picture}
+      className={styles.diagram}
       // This is Mermaid's own output, generated in its strict mode.
       // oxlint-disable-next-line react/no-danger
       dangerouslySetInnerHTML={{ __html: svg }}

@@ -13,7 +13,10 @@ export interface TimeRange {
  * Returns the rows in a time range that a sequence diagram shows: deliveries, drops, node status changes, and key
  * events.
  */
-export function rowsOf(rows: readonly TraceRow[], { from, to }: TimeRange): readonly TraceRow[] {
+export function rowsInRange(
+  rows: readonly TraceRow[],
+  { from, to }: TimeRange,
+): readonly TraceRow[] {
   return rows.filter((row) => row.time >= from && row.time <= to && isDrawn(row));
 }
 
@@ -33,9 +36,9 @@ function isDrawn(row: TraceRow): boolean {
 export function sequenceText(
   nodes: readonly string[],
   rows: readonly TraceRow[],
-  stretch: TimeRange,
+  range: TimeRange,
 ): string {
-  const drawn = rowsOf(rows, stretch).slice(0, MAX_ARROWS);
+  const drawn = rowsInRange(rows, range).slice(0, MAX_ARROWS);
   const present = new Set(drawn.flatMap((row) => [row.node, row.peer]));
   const lines = ["sequenceDiagram"];
   for (const node of nodes) if (present.has(node)) lines.push(`  participant ${node}`);
@@ -44,7 +47,7 @@ export function sequenceText(
 }
 
 function line(row: TraceRow): string {
-  const label = clean(row.label);
+  const label = escapeLabel(row.label);
   // A delivery row belongs to the receiver, but a drop row belongs to the sender.
   if (row.type === "deliver") return `${row.peer}->>${row.node}: ${label}`;
   if (row.type === "drop") return `${row.node}-x${row.peer}: ${label}`;
@@ -55,7 +58,7 @@ function line(row: TraceRow): string {
  * Escapes a label for Mermaid, where `;` ends a line, and `#`, `%%`, `$$`, and `<` start an entity, directive,
  * formula, or tag.
  */
-function clean(text: string): string {
+function escapeLabel(text: string): string {
   const plain = text
     .replaceAll(";", ",")
     .replaceAll("#", "")

@@ -38,7 +38,7 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
       )}
       <h2>Scene by scene</h2>
       {lesson.scenes.map((scene, i) => (
-        <SceneOnPaper key={scene.title} scene={scene} number={i + 1} id={id} />
+        <PrintedScene key={scene.title} scene={scene} number={i + 1} id={id} />
       ))}
       <section data-answer>
         <h2>Key takeaways</h2>
@@ -61,30 +61,30 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
   );
 }
 
-interface SceneOnPaperProps {
+interface PrintedSceneProps {
   readonly scene: LessonScene;
   readonly number: number;
   readonly id: string;
 }
 
-function SceneOnPaper({ scene: { title, parts, turn }, number, id }: SceneOnPaperProps) {
+function PrintedScene({ scene: { title, parts, turn }, number, id }: PrintedSceneProps) {
   let beats = 0;
   return (
     <section className={styles.scene}>
       <QrCode hash={linkToScene(id, `${number}.1`)} label={`QR code for scene ${number}`} />
       <h3>{`${number}. ${title}`}</h3>
       {parts.map((part) => {
-        if (part.type === "question") return <Asked key={part.ask} question={part} />;
-        const place = `${number}.${++beats}`;
+        if (part.type === "question") return <PrintedQuestion key={part.ask} question={part} />;
+        const step = `${number}.${++beats}`;
         return (
-          <p key={place} className={styles.beat}>
-            <a href={linkToScene(id, place)}>{place}</a>
+          <p key={step} className={styles.beat}>
+            <a href={linkToScene(id, step)}>{step}</a>
             <span>{part.caption}</span>
           </p>
         );
       })}
       {turn && (
-        <div className={styles.turn}>
+        <div className={styles.exercise}>
           <strong>Your turn</strong>
           <Text html={turn.task} />
           <div data-answer>
@@ -96,7 +96,7 @@ function SceneOnPaper({ scene: { title, parts, turn }, number, id }: SceneOnPape
   );
 }
 
-function Asked({ question: { ask, text, answers } }: { readonly question: Question }) {
+function PrintedQuestion({ question: { ask, text, answers } }: { readonly question: Question }) {
   return (
     <div className={styles.question}>
       <strong>{ask}</strong>

@@ -11,10 +11,10 @@ import styles from "./SheetView.module.css";
 
 /** A lesson's printable teaching notes: its goal, a script, questions with answers, and links to each step. */
 export function SheetView({ lesson }: { readonly lesson: string }) {
-  const card = lessonOf(lesson);
+  const info = lessonOf(lesson);
   const [scenes] = useState(() => scenesOf(lesson)?.() ?? null);
   const [answers, setAnswers] = useState(true);
-  if (!card || !scenes) {
+  if (!info || !scenes) {
     return (
       <main className={styles.sheet}>
         <div className={styles.page}>
@@ -27,16 +27,16 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
       </main>
     );
   }
-  const before = card.prerequisites.flatMap((id) => lessonOf(id) ?? []);
+  const before = info.prerequisites.flatMap((id) => lessonOf(id) ?? []);
   const after = lessons.filter((candidate) => candidate.prerequisites.includes(lesson));
   return (
     <main className={styles.sheet} data-answers={answers}>
       <div className={styles.page}>
         <header className={styles.head}>
           <div>
-            <p className={styles.small}>{`Teaching notes · ${card.chapter}`}</p>
-            <h1>{card.title}</h1>
-            <p>{card.summary}</p>
+            <p className={styles.small}>{`Teaching notes · ${info.chapter}`}</p>
+            <h1>{info.title}</h1>
+            <p>{info.summary}</p>
           </div>
           <div className={styles.acts}>
             <a href={linkTo(lesson, null)}>Open lesson</a>
@@ -52,7 +52,7 @@ export function SheetView({ lesson }: { readonly lesson: string }) {
         <p className={styles.small}>
           {before.length > 0 &&
             `${`Prerequisites: ${before.map(({ title }) => title).join(", ")}.`} `}
-          {card.realWorld.length > 0 && `Used in: ${card.realWorld.join(", ")}. `}
+          {info.realWorld.length > 0 && `Used in: ${info.realWorld.join(", ")}. `}
           Each link opens the lesson at that step. Press F5 to present in full screen, and use a
           clicker to advance.
         </p>

@@ -10,8 +10,8 @@ export function playList(
   { scenes }: Pick<SceneLesson, "scenes">,
   lesson: string,
 ): Html {
-  const stands = (place: string): boolean => {
-    const [scene = 0, beat = 0] = place.split(".").map(Number);
+  const exists = (step: string): boolean => {
+    const [scene = 0, beat = 0] = step.split(".").map(Number);
     const beats = scenes[scene - 1]?.parts.filter(({ type }) => type === "beat").length ?? 0;
     return beat >= 1 && beat <= beats;
   };
@@ -19,8 +19,8 @@ export function playList(
     /(<tr>\s*<td[^>]*>.*?<\/td>\s*<td[^>]*>)(.*?)(<\/td>)/gs,
     (_, before: string, play: string, after: string) =>
       before +
-      play.replace(/\b\d+\.\d+\b/g, (place) =>
-        stands(place) ? `<a href="${linkToScene(lesson, place)}">${place}</a>` : place,
+      play.replace(/\b\d+\.\d+\b/g, (step) =>
+        exists(step) ? `<a href="${linkToScene(lesson, step)}">${step}</a>` : step,
       ) +
       after,
   );

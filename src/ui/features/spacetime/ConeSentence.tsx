@@ -1,7 +1,7 @@
 import { useLab, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./Spacetime.module.css";
-import { coneSentence, nameOf } from "./cone-sentence.ts";
+import { describeCone, eventName } from "./cone-sentence.ts";
 
 /** The selected event, and how many node events happened before it, happened after it, or are concurrent with it. */
 export interface ConeCounts {
@@ -12,7 +12,7 @@ export interface ConeCounts {
 }
 
 /** Summarizes the selected event's causal past and future in a sentence. */
-export function ConeSentence({ counts }: { readonly counts: ConeCounts | null }) {
+export function CausalSummary({ counts }: { readonly counts: ConeCounts | null }) {
   const lab = useLab();
   const row = useRun((run) => (counts ? run.rows.find(counts.event) : null));
   return (
@@ -20,7 +20,7 @@ export function ConeSentence({ counts }: { readonly counts: ConeCounts | null })
       <p role="status">
         {counts && row ? (
           <>
-            <strong>{nameOf(row)}</strong>: {coneSentence(counts)}
+            <strong>{eventName(row)}</strong>: {describeCone(counts)}
           </>
         ) : (
           <span className={styles.quiet}>Select an event to see its causal history.</span>

@@ -7,7 +7,7 @@ import { fewOf } from "../../store/sample-nodes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { OfCrowd } from "../NodeSample.tsx";
 import { Button } from "../../components/Button.tsx";
-import { ConeSentence, type ConeCounts } from "./ConeSentence.tsx";
+import { CausalSummary, type ConeCounts } from "./ConeSentence.tsx";
 import styles from "./Spacetime.module.css";
 
 /** The methods of the diagram that its toolbar uses. */
@@ -38,21 +38,21 @@ const STEP = 1.6;
 /** Shows the run's space-time (Lamport) diagram, with a toolbar and a summary of the selected event. */
 export function Spacetime({ mount, most }: SpacetimeProps) {
   const lab = useLab();
-  const cards = usePage((page) => page.manifest?.nodes) ?? [];
-  const place = useRef<HTMLDivElement>(null);
+  const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
+  const container = useRef<HTMLDivElement>(null);
   const diagram = useRef<Diagram | null>(null);
   const [follow, setFollow] = useState(true);
   const [cone, setCone] = useState<ConeCounts | null>(null);
   useEffect(() => {
-    if (!place.current) return;
-    const mounted = mount(place.current, lab, { cone: setCone, follows: setFollow });
+    if (!container.current) return;
+    const mounted = mount(container.current, lab, { cone: setCone, follows: setFollow });
     diagram.current = mounted;
     return () => {
       diagram.current = null;
       mounted.destroy();
     };
   }, [lab, mount]);
-  const take = async (): Promise<void> => {
+  const exportSvg = async (): Promise<void> => {
     if (!diagram.current) return;
     const svg = await diagram.current.svg();
     const { svgFile } = await import("../export/svg-file.ts");
@@ -101,14 +101,14 @@ export function Spacetime({ mount, most }: SpacetimeProps) {
             Follow
           </Button>
         </div>
-        <ConeSentence counts={cone} />
-        <OfCrowd shown={fewOf(cards, most, null).length} all={cards.length} />
-        <Button small look="plain" className={styles.save ?? ""} onClick={() => void take()}>
+        <CausalSummary counts={cone} />
+        <OfCrowd shown={fewOf(nodeInfos, most, null).length} all={nodeInfos.length} />
+        <Button small look="plain" className={styles.save ?? ""} onClick={() => void exportSvg()}>
           <Download aria-hidden="true" />
           Export SVG
         </Button>
       </div>
-      <div ref={place} className={styles.place} />
+      <div ref={container} className={styles.place} />
     </div>
   );
 }

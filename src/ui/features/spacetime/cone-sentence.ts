@@ -4,7 +4,7 @@ import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { ConeCounts } from "./ConeSentence.tsx";
 
 /** Returns a sentence such as `34 events happened before, 120 happened after, 18 are concurrent.` */
-export function coneSentence({ past, future, concurrent }: ConeCounts): string {
+export function describeCone({ past, future, concurrent }: ConeCounts): string {
   return [
     past === 0
       ? "nothing happened before"
@@ -20,7 +20,11 @@ export function coneSentence({ past, future, concurrent }: ConeCounts): string {
  * Returns an event's name, such as `n2’s RequestVote 4`. Interventions and verdicts have no node, so they use only a
  * label.
  */
-export function nameOf({ node, type, label }: Pick<TraceRow, "node" | "type" | "label">): string {
+export function eventName({
+  node,
+  type,
+  label,
+}: Pick<TraceRow, "node" | "type" | "label">): string {
   if (node === null) return label;
   return type === "deliver" ? `${label} at ${node}` : `${node}’s ${label}`;
 }

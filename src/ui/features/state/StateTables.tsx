@@ -5,24 +5,30 @@ import { OfCrowd } from "../NodeSample.tsx";
 
 import { brief } from "../times.ts";
 import styles from "./StateTables.module.css";
-import { tablesOf, type Held, type HeldCell, type Row, type Table } from "./tables.ts";
+import {
+  buildTables,
+  type TrackedValue,
+  type TrackedCell,
+  type Row,
+  type Table,
+} from "./tables.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
-import { useBefore } from "./use-before.ts";
+import { usePreviousNodes } from "./use-before.ts";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
 /** Shows every node's state side by side, and highlights what the last step changed. */
 export function StateTables() {
-  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const nodes = useRun((run) => run.nodes);
   const chosen = usePage((page) => (page.selected?.type === "node" ? page.selected.id : null));
-  const few = fewOf(cards, 50, chosen);
-  const before = useBefore();
+  const sample = fewOf(nodeInfos, 50, chosen);
+  const before = usePreviousNodes();
   return (
     <ScrollRegion label="Node state" className={styles.state}>
-      {tablesOf(few, nodes, before).map((table) => (
+      {buildTables(sample, nodes, before).map((table) => (
         <KindTable key={table.kind} table={table} />
       ))}
-      <OfCrowd shown={few.length} all={cards.length} />
+      <OfCrowd shown={sample.length} all={nodeInfos.length} />
     </ScrollRegion>
   );
 }
@@ -119,7 +125,7 @@ function NodeRow({ row, table }: { readonly row: Row; readonly table: Table }) {
         >
           {node.id}
         </button>
-        <Mark held={row.role}>
+        <Mark tracked={row.role}>
           <span className={styles.role} data-tone={node.view.tone}>
             {node.view.role}
           </span>
@@ -132,16 +138,16 @@ function NodeRow({ row, table }: { readonly row: Row; readonly table: Table }) {
       </th>
       {table.contents.map((column, i) => (
         <td key={column} className={`${styles.index} ${i === 0 ? styles.first : ""}`}>
-          <Entry held={row.cells.get(column)} lost={row.lost.has(column)} />
+          <Entry tracked={row.cells.get(column)} lost={row.lost.has(column)} />
         </td>
       ))}
       {[table.durable, table.volatile].flatMap((names) =>
         names.map((name, i) => {
-          const held = row.fields.get(name);
+          const tracked = row.fields.get(name);
           return (
             <td key={name} className={i === 0 ? styles.first : undefined}>
-              {held ? (
-                <Mark held={held}>{held.value}</Mark>
+              {tracked ? (
+                <Mark tracked={tracked}>{tracked.value}</Mark>
               ) : (
                 <span className={styles.none}>–</span>
               )}
@@ -160,9 +166,15 @@ function NodeRow({ row, table }: { readonly row: Row; readonly table: Table }) {
 }
 
 /** Shows one log entry or one key of a store, in its term's color. */
-function Entry({ held, lost }: { readonly held: HeldCell | undefined; readonly lost: boolean }) {
-  if (!held) return lost ? <Mark held={{ value: "", was: "there" }}>gone</Mark> : null;
-  const { cell, was } = held;
+function Entry({
+  tracked,
+  lost,
+}: {
+  readonly tracked: TrackedCell | undefined;
+  readonly lost: boolean;
+}) {
+  if (!tracked) return lost ? <Mark tracked={{ value: "", was: "there" }}>gone</Mark> : null;
+  const { cell, was } = tracked;
   const epoch = cell.epoch === undefined ? null : ((cell.epoch - 1 + 8) % 8) + 1;
   return (
     <span
@@ -190,12 +202,18 @@ function Entry({ held, lost }: { readonly held: HeldCell | undefined; readonly l
 }
 
 /** Shows a value. If the last step changed it, highlights it and gives the previous value. */
-function Mark({ held, children }: { readonly held: Held; readonly children: React.ReactNode }) {
-  if (held.was === undefined) return <>{children}</>;
+function Mark({
+  tracked,
+  children,
+}: {
+  readonly tracked: TrackedValue;
+  readonly children: React.ReactNode;
+}) {
+  if (tracked.was === undefined) return <>{children}</>;
   return (
-    <mark title={wasText(held.was)}>
+    <mark title={wasText(tracked.was)}>
       {children}
-      <span className="hidden">{` (${`just changed, ${wasText(held.was)}`})`}</span>
+      <span className="hidden">{` (${`just changed, ${wasText(tracked.was)}`})`}</span>
     </mark>
   );
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
-import { tablesOf } from "./tables.ts";
+import { buildTables } from "./tables.ts";
 
-const CARDS = [
+const NODE_INFOS = [
   { id: "n1", kind: "server", place: { x: 0, y: 0 } },
   { id: "n2", kind: "server", place: { x: 0, y: 0 } },
   { id: "c1", kind: "client", place: { x: 0, y: 0 } },
@@ -42,7 +42,7 @@ function node(
   };
 }
 
-const mapOf = (...nodes: readonly NodeFrame[]) => new Map(nodes.map((other) => [other.id, other]));
+const mapOf = (...nodes: readonly NodeFrame[]) => new Map(nodes.map((frame) => [frame.id, frame]));
 
 describe("state tables", () => {
   test("align logs by index, and separate durable fields from volatile ones", () => {
@@ -51,7 +51,7 @@ describe("state tables", () => {
       node("n2", [1], { term: "2" }),
       node("c1", []),
     );
-    const [servers, clients] = tablesOf(CARDS, nodes, null);
+    const [servers, clients] = buildTables(NODE_INFOS, nodes, null);
     expect(servers?.contents).toEqual(["9", "10"]);
     expect([servers?.durable, servers?.volatile]).toEqual([["term"], ["votes"]]);
     expect(servers?.rows.map((row) => [...row.cells.keys()])).toEqual([["9", "10"], ["9"]]);
@@ -64,7 +64,7 @@ describe("state tables", () => {
       node("n1", [1, 2], { term: "2", votes: "1" }),
       node("n2", [1], { term: "2" }),
     );
-    const [{ rows } = { rows: [] }] = tablesOf(CARDS, now, before);
+    const [{ rows } = { rows: [] }] = buildTables(NODE_INFOS, now, before);
     const [first, second] = rows;
     expect(first?.cells.get("9")?.was).toBeUndefined();
     expect(first?.cells.get("10")?.was).toBe("entry 10, term 1");
@@ -74,8 +74,8 @@ describe("state tables", () => {
   });
 
   test("list the entries that the last step removed", () => {
-    const [{ rows } = { rows: [] }] = tablesOf(
-      CARDS,
+    const [{ rows } = { rows: [] }] = buildTables(
+      NODE_INFOS,
       mapOf(node("n1", [1])),
       mapOf(node("n1", [1, 1])),
     );

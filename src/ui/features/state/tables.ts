@@ -4,7 +4,7 @@ import type { NodeInfo } from "../../../worker/messages/manifest.ts";
 type Cell = NodeFrame["view"]["cells"][number];
 
 /** A value, along with its previous value if the last step changed it. */
-export interface Held {
+export interface TrackedValue {
   readonly value: string;
   /**
    * The previous value. It's undefined if the value is unchanged or no earlier state is known, and null if the value
@@ -13,18 +13,18 @@ export interface Held {
   readonly was: string | null | undefined;
 }
 
-export interface HeldCell {
+export interface TrackedCell {
   readonly cell: Cell;
-  readonly was: Held["was"];
+  readonly was: TrackedValue["was"];
 }
 
 /** One node's row in a table. */
 export interface Row {
   readonly node: NodeFrame;
   /** The node's role, and its previous role if the last step changed it. */
-  readonly role: Held;
-  readonly cells: ReadonlyMap<string, HeldCell>;
-  readonly fields: ReadonlyMap<string, Held>;
+  readonly role: TrackedValue;
+  readonly cells: ReadonlyMap<string, TrackedCell>;
+  readonly fields: ReadonlyMap<string, TrackedValue>;
   /** The columns whose cells the last step removed. */
   readonly lost: ReadonlySet<string>;
 }
@@ -44,16 +44,16 @@ export interface Table {
  * Returns the state of all nodes as tables, one for each kind of node.
  * @param before The nodes one step earlier, or null to mark no changes.
  */
-export function tablesOf(
-  cards: readonly NodeInfo[],
+export function buildTables(
+  nodeInfos: readonly NodeInfo[],
   nodes: ReadonlyMap<string, NodeFrame>,
   before: ReadonlyMap<string, NodeFrame> | null,
 ): readonly Table[] {
-  const kinds = [...new Set(cards.map((card) => card.kind))];
+  const kinds = [...new Set(nodeInfos.map((info) => info.kind))];
   return kinds.map((kind) => {
-    const members = cards
-      .filter((card) => card.kind === kind)
-      .flatMap((card) => nodes.get(card.id) ?? []);
+    const members = nodeInfos
+      .filter((info) => info.kind === kind)
+      .flatMap((info) => nodes.get(info.id) ?? []);
     const fields = members.flatMap((node) => node.view.fields);
     const named = (durable: boolean): string[] => [
       ...new Set(fields.filter((field) => field.durable === durable).map((field) => field.name)),
@@ -75,8 +75,8 @@ function columnsOf(nodes: readonly NodeFrame[]): string[] {
   return [...columns].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
 }
 
-function columnOf(cell: Cell, place: number): string {
-  return cell.column ?? String(place + 1);
+function columnOf(cell: Cell, index: number): string {
+  return cell.column ?? String(index + 1);
 }
 
 function rowOf(node: NodeFrame, before: NodeFrame | null): Row {
@@ -90,7 +90,7 @@ function rowOf(node: NodeFrame, before: NodeFrame | null): Row {
     cells: new Map(
       [...cells].map(([column, cell]) => {
         const old = cellsBefore?.get(column);
-        const same = !cellsBefore || (old && lookOf(old) === lookOf(cell));
+        const same = !cellsBefore || (old && fingerprint(old) === fingerprint(cell));
         return [column, { cell, was: same ? undefined : (old?.title ?? null) }];
       }),
     ),
@@ -104,14 +104,14 @@ function rowOf(node: NodeFrame, before: NodeFrame | null): Row {
   };
 }
 
-function changed(before: string | null, now: string, known = before !== null): Held["was"] {
+function changed(before: string | null, now: string, known = before !== null): TrackedValue["was"] {
   return !known || before === now ? undefined : before;
 }
 
 function byColumn(node: NodeFrame): Map<string, Cell> {
-  return new Map(node.view.cells.map((cell, place) => [columnOf(cell, place), cell]));
+  return new Map(node.view.cells.map((cell, index) => [columnOf(cell, index), cell]));
 }
 
-function lookOf(cell: Cell): string {
+function fingerprint(cell: Cell): string {
   return `${cell.text} ${cell.epoch} ${cell.settled} ${cell.conflict} ${cell.title}`;
 }

@@ -6,9 +6,9 @@ import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
  * Returns the nodes as they were one step before the playhead. Returns null during playback, when steps go by too
  * fast to read.
  */
-export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
+export function usePreviousNodes(): ReadonlyMap<string, NodeFrame> | null {
   const lab = useLab();
-  const still = usePhase() !== "playing";
+  const paused = usePhase() !== "playing";
   // Two branches can have the same run hash but different private state, so the key includes the branch.
   const hash = useRun(
     (run) => `${run.hash} ${run.step} ${run.branches.find(({ current }) => current)?.id}`,
@@ -18,7 +18,7 @@ export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
     readonly nodes: ReadonlyMap<string, NodeFrame>;
   } | null>(null);
   useEffect(() => {
-    if (!still) return;
+    if (!paused) return;
     let wanted = true;
     void lab.queries.before().then((nodes) => {
       if (wanted) setFound({ hash, nodes: new Map(nodes.map((node) => [node.id, node])) });
@@ -26,6 +26,6 @@ export function useBefore(): ReadonlyMap<string, NodeFrame> | null {
     return () => {
       wanted = false;
     };
-  }, [lab, still, hash]);
-  return still && found?.hash === hash && found.nodes.size > 0 ? found.nodes : null;
+  }, [lab, paused, hash]);
+  return paused && found?.hash === hash && found.nodes.size > 0 ? found.nodes : null;
 }

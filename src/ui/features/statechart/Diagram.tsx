@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { draw } from "../diagrams/draw.ts";
 import { usePage } from "../../components/lab-context.ts";
-import { nameOf } from "./chart-text.ts";
+import { mermaidId } from "./chart-text.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import styles from "./Statechart.module.css";
 
@@ -14,7 +14,7 @@ interface DiagramProps {
 /** Draws a statechart and highlights the current state. */
 export function Diagram({ text, stateName, name }: DiagramProps) {
   const dark = usePage((page) => page.dark);
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const [svg, setSvg] = useState<string | null>(null);
   const [failed, setFailed] = useState(false);
   useEffect(() => {
@@ -29,24 +29,24 @@ export function Diagram({ text, stateName, name }: DiagramProps) {
   }, [text, dark]);
   // The SVG is rendered only once. The current state is highlighted by adding a class to its group.
   useEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (!element || stateName === "") return;
     // Only the leaf state is matched, so `up.leader` doesn't highlight `up`. The regions of a parallel state are
     // joined by `+`.
-    const states = stateName.split("+").map((state) => `-state-${nameOf(state)}-`);
-    const lit = [...element.querySelectorAll("g[id]")].filter(({ id }) =>
+    const states = stateName.split("+").map((state) => `-state-${mermaidId(state)}-`);
+    const active = [...element.querySelectorAll("g[id]")].filter(({ id }) =>
       states.some((state) => id.includes(state)),
     );
-    for (const group of lit) group.classList.add(styles.live ?? "");
-    show(element, lit[0]);
+    for (const group of active) group.classList.add(styles.live ?? "");
+    scrollIntoView(element, active[0]);
     return () => {
-      for (const group of lit) group.classList.remove(styles.live ?? "");
+      for (const group of active) group.classList.remove(styles.live ?? "");
     };
   }, [stateName, svg]);
   if (failed) return <p className={styles.quiet}>Couldn’t draw this diagram.</p>;
   if (svg === null) return <p className={styles.quiet}>Drawing…</p>;
   return (
-    <ScrollRegion ref={place} label="State machine" className={styles.picture}>
+    <ScrollRegion ref={container} label="State machine" className={styles.diagram}>
       <div
         role="img"
         aria-label={name}
@@ -59,7 +59,7 @@ export function Diagram({ text, stateName, name }: DiagramProps) {
 }
 
 /** Scrolls the current state into view if it isn't fully visible. */
-function show(scroller: HTMLElement, group: Element | undefined): void {
+function scrollIntoView(scroller: HTMLElement, group: Element | undefined): void {
   if (!group) return;
   const box = group.getBoundingClientRect();
   const around = scroller.getBoundingClientRect();

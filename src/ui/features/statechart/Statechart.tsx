@@ -6,27 +6,27 @@ import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
 import { brief, seconds } from "../times.ts";
 import { Part } from "../../components/LazyBoundary.tsx";
-import { chartText, modeName } from "./chart-text.ts";
+import { chartText, displayStateName } from "./chart-text.ts";
 import { Diagram } from "./Diagram.tsx";
 import styles from "./Statechart.module.css";
 import { timerName } from "../../../sim/text/timer-name.ts";
 
-const TryMachine = lazy(() =>
-  import("./TryMachine.tsx").then((file) => ({ default: file.TryMachine })),
+const MachineTester = lazy(() =>
+  import("./TryMachine.tsx").then((file) => ({ default: file.MachineTester })),
 );
 
 /** Shows the selected node's state machine with its current state highlighted, and offers to test it in isolation. */
 export function Statechart() {
   const lab = useLab();
-  const cards = usePage((page) => page.manifest?.nodes) ?? [];
+  const nodeInfos = usePage((page) => page.manifest?.nodes) ?? [];
   const charts = usePage((page) => page.manifest?.charts) ?? {};
   const chosen = usePage((page) => nodeOf(page.shown, page.selected));
-  const drawn = cards.filter((card) => charts[card.kind]);
-  const card = drawn.find((info) => info.id === chosen) ?? drawn[0];
-  const chart = card && charts[card.kind];
-  const node = useRun((run) => (card ? run.nodes.get(card.id) : undefined));
+  const drawn = nodeInfos.filter((nodeInfo) => charts[nodeInfo.kind]);
+  const nodeInfo = drawn.find((info) => info.id === chosen) ?? drawn[0];
+  const chart = nodeInfo && charts[nodeInfo.kind];
+  const node = useRun((run) => (nodeInfo ? run.nodes.get(nodeInfo.id) : undefined));
   const [trying, setTrying] = useState(false);
-  if (!card || !chart)
+  if (!nodeInfo || !chart)
     return <p className={styles.quiet}>No node in this lab has a state machine diagram.</p>;
   const stateName = node?.stateName ?? "";
   return (
@@ -35,7 +35,7 @@ export function Statechart() {
         <label>
           <span>State machine for</span>
           <select
-            value={card.id}
+            value={nodeInfo.id}
             onChange={(event) => lab.selection.select({ type: "node", id: event.target.value })}
           >
             {drawn.map((info) => (
@@ -46,7 +46,7 @@ export function Statechart() {
         <span>
           is in{" "}
           <strong>
-            {node && (stateName === "" ? "no state (crashed)" : modeName(chart, stateName))}
+            {node && (stateName === "" ? "no state (crashed)" : displayStateName(chart, stateName))}
           </strong>
         </span>
         <Button
@@ -58,19 +58,19 @@ export function Statechart() {
         >
           Test in isolation
         </Button>
-        <LastTransition node={card.id} />
+        <LastTransition node={nodeInfo.id} />
         {node && <RunningTimers node={node} />}
       </div>
       <Diagram
-        key={card.kind}
+        key={nodeInfo.kind}
         text={chartText(chart)}
         stateName={stateName}
-        name={`State machine, now in ${stateName === "" ? "no state" : modeName(chart, stateName)}`}
+        name={`State machine, now in ${stateName === "" ? "no state" : displayStateName(chart, stateName)}`}
       />
       {trying && (
-        <Dialog title={`${card.id} in isolation`} from="wide" onClose={() => setTrying(false)}>
+        <Dialog title={`${nodeInfo.id} in isolation`} from="wide" onClose={() => setTrying(false)}>
           <Part fallback={<p className={styles.quiet}>Loading…</p>}>
-            <TryMachine node={card.id} chart={chart} />
+            <MachineTester node={nodeInfo.id} chart={chart} />
           </Part>
         </Dialog>
       )}

@@ -12,30 +12,37 @@ import type {
 } from "../../../lessons/playground/playground.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
-import { chartText, modeName } from "./chart-text.ts";
+import { chartText, displayStateName } from "./chart-text.ts";
 import { Diagram } from "./Diagram.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Part } from "../../components/LazyBoundary.tsx";
 import styles from "./TryMachine.module.css";
 
-interface Tried {
-  readonly alone: MachinePlayground;
-  readonly trial: PlaygroundState;
+interface TesterState {
+  readonly playground: MachinePlayground;
+  readonly state: PlaygroundState;
 }
 
-type Hand = { readonly type: "begin" } | { readonly type: "press"; readonly offer: Offer };
+type TesterEvent = { readonly type: "begin" } | { readonly type: "press"; readonly offer: Offer };
 
 /** An actor that runs a node's machine on the user's inputs. It ignores XState's own events, such as the stop event. */
-const tried = fromTransition<Tried, Hand, ActorSystem<ActorSystemInfo>, MachinePlayground>(
+const testerLogic = fromTransition<
+  TesterState,
+  TesterEvent,
+  ActorSystem<ActorSystemInfo>,
+  MachinePlayground
+>(
   (now, event) => {
-    const { alone, trial } = now;
-    if (event.type === "begin") return { alone, trial: alone.begin() };
-    return event.type === "press" ? { alone, trial: alone.press(trial, event.offer) } : now;
+    const { playground, state } = now;
+    if (event.type === "begin") return { playground, state: playground.begin() };
+    return event.type === "press"
+      ? { playground, state: playground.press(state, event.offer) }
+      : now;
   },
-  ({ input }) => ({ alone: input, trial: input.begin() }),
+  ({ input }) => ({ playground: input, state: input.begin() }),
 );
 
-interface TryMachineProps {
+interface MachineTesterProps {
   readonly node: string;
   readonly chart: Chart;
 }
@@ -44,7 +51,7 @@ interface TryMachineProps {
  * Runs a node's machine in isolation, with the run's rules and parameters. The user supplies messages, timers, and
  * requests.
  */
-export function TryMachine(props: TryMachineProps) {
+export function MachineTester(props: MachineTesterProps) {
   const lab = useLab();
   const lesson = usePage((page) => page.manifest?.scenario) ?? "";
   const [fetched] = useState(() =>
@@ -52,7 +59,7 @@ export function TryMachine(props: TryMachineProps) {
   );
   return (
     <Part fallback={<p className={styles.wait}>Loading…</p>}>
-      <Bench fetched={fetched} {...props} />
+      <Tester fetched={fetched} {...props} />
     </Part>
   );
 }
@@ -63,17 +70,17 @@ const GROUPS: readonly { readonly by: Offer["by"]; readonly title: string }[] = 
   { by: "message", title: "Deliver a message" },
 ];
 
-interface BenchProps extends TryMachineProps {
+interface TesterProps extends MachineTesterProps {
   readonly fetched: Promise<MachinePlayground>;
 }
 
-function Bench({ fetched, node, chart }: BenchProps) {
-  const actor = useActorRef(tried, { input: use(fetched) });
+function Tester({ fetched, node, chart }: TesterProps) {
+  const actor = useActorRef(testerLogic, { input: use(fetched) });
   const { stateName, knows, offers, reactions } = useSelector(
     actor,
-    ({ context }) => context.trial,
+    ({ context }) => context.state,
   );
-  const state = modeName(chart, stateName);
+  const state = displayStateName(chart, stateName);
   return (
     <section aria-label={`State machine for ${node}, in isolation`} className={styles.trial}>
       <div className={styles.bar}>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { chartText, modeName } from "./chart-text.ts";
+import { chartText, displayStateName } from "./chart-text.ts";
 
 const state = (id: string, parent: string | null, initial = false) => ({
   id,
@@ -16,10 +16,10 @@ const arrow = (from: string, to: string, event: string, guard: string | null = n
 });
 
 test("a state path is displayed with the names from the chart", () => {
-  const named = { ...state("up.calm", "up"), name: "ruhig" };
+  const named = { ...state("up.calm", "up"), name: "relaxed" };
   const chart = { states: [state("up", null, true), named], transitions: [] };
-  expect(modeName(chart, "up.calm")).toBe("up.ruhig");
-  expect(modeName(chart, "up.calm+held")).toBe("up.ruhig+held");
+  expect(displayStateName(chart, "up.calm")).toBe("up.relaxed");
+  expect(displayStateName(chart, "up.calm+held")).toBe("up.relaxed+held");
 });
 
 describe("a statechart's text", () => {

@@ -1,12 +1,12 @@
 import type { Chart, ChartState } from "../../../worker/messages/manifest.ts";
 
 /** Converts a state's path to a valid Mermaid identifier. */
-export function nameOf(state: string): string {
+export function mermaidId(state: string): string {
   return state.replaceAll(/\W/g, "_");
 }
 
 /** Converts a state path to the chart's display names, such as `up.leader`. */
-export function modeName({ states }: Chart, stateName: string): string {
+export function displayStateName({ states }: Chart, stateName: string): string {
   const names = new Map(states.map(({ id, name }) => [id.split(".").at(-1), name]));
   return stateName.replaceAll(/[^.+]+/g, (state) => names.get(state) ?? state);
 }
@@ -20,10 +20,10 @@ export function chartText(chart: Chart): string {
   const write = (parent: string | null, indent: string): void => {
     const children = chart.states.filter((state) => state.parent === parent);
     for (const state of children) {
-      if (state.initial) lines.push(`${indent}[*] --> ${nameOf(state.id)}`);
-      lines.push(`${indent}state "${escape(state.name)}" as ${nameOf(state.id)}`);
+      if (state.initial) lines.push(`${indent}[*] --> ${mermaidId(state.id)}`);
+      lines.push(`${indent}state "${escape(state.name)}" as ${mermaidId(state.id)}`);
       if (hasChildren(chart, state)) {
-        lines.push(`${indent}state ${nameOf(state.id)} {`);
+        lines.push(`${indent}state ${mermaidId(state.id)} {`);
         write(state.id, `${indent}  `);
         lines.push(`${indent}}`);
       }
@@ -47,7 +47,7 @@ function hasChildren(chart: Chart, state: ChartState): boolean {
  */
 function arrows(chart: Chart): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
-  const end = (state: string): string => (state === "" ? ANYWHERE : nameOf(state));
+  const end = (state: string): string => (state === "" ? ANYWHERE : mermaidId(state));
   for (const { from, to, event, guard, internal } of chart.transitions) {
     if (internal || from === to) continue;
     const ends = `${end(from)} --> ${end(to)}`;

@@ -13,20 +13,20 @@ const HIGH = 2.5;
 const GAP = 0.7;
 const LINE = 0.95;
 /** The font can shrink to this fraction of its size before the oldest blocks are omitted. */
-const SMALLEST = 0.82;
+const MIN_FONT_SCALE = 0.82;
 
 /** Draws a block tree with a column for each height and a row for each branch. Each tip lists the nodes that follow it. */
 export function Branches({ figure }: { readonly figure: Tree }) {
-  const place = useRef<HTMLDivElement>(null);
-  const [{ width, letter }, setSize] = useState({ width: 360, letter: 15 });
-  const cast = usePage((page) => page.staged?.places ?? null);
+  const container = useRef<HTMLDivElement>(null);
+  const [{ width, fontSize }, setSize] = useState({ width: 360, fontSize: 15 });
+  const members = usePage((page) => page.staged?.places ?? null);
   useLayoutEffect(() => {
-    const element = place.current;
+    const element = container.current;
     if (!element) return;
     const measure = new ResizeObserver(() =>
       setSize({
         width: element.clientWidth,
-        letter: Number.parseFloat(getComputedStyle(element).fontSize),
+        fontSize: Number.parseFloat(getComputedStyle(element).fontSize),
       }),
     );
     measure.observe(element);
@@ -35,19 +35,22 @@ export function Branches({ figure }: { readonly figure: Tree }) {
 
   const heights = figure.blocks.map(({ height }) => height);
   const all = Math.max(...heights) - Math.min(...heights) + 1;
-  const em = Math.min(letter, Math.max(SMALLEST * letter, width / (NARROW * all)));
+  const em = Math.min(fontSize, Math.max(MIN_FONT_SCALE * fontSize, width / (NARROW * all)));
   const { placed, columns, rows, before } = layOut(
     figure.blocks,
     Math.max(2, Math.floor(width / (NARROW * em))),
   );
   const pitch = Math.min(width / columns, WIDE * em);
   const names = new Map(
-    placed.map(({ block }) => [block.id, linesOf(followersOf(block, figure, cast), pitch / em)]),
+    placed.map(({ block }) => [
+      block.id,
+      wrapNames(followersOf(block, figure, members), pitch / em),
+    ]),
   );
   const tops = [before > 0 ? 1.3 * em : 1];
   for (let row = 0; row < rows; row++) {
-    const lines = placed.map((other) =>
-      other.row === row ? names.get(other.block.id)!.length : 0,
+    const lines = placed.map((entry) =>
+      entry.row === row ? names.get(entry.block.id)!.length : 0,
     );
     const most = Math.max(...lines);
     tops.push(tops[row]! + (HIGH + GAP + (most > 0 ? 0.5 + most * LINE : 0)) * em);
@@ -56,11 +59,11 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   const left = ({ column }: Placed): number => column * pitch + 0.6 * em;
   const middle = ({ row }: Placed): number => tops[row]! + box.high / 2;
   const best = longest(figure.blocks);
-  const standing = new Map(placed.map((other) => [other.block.id, other]));
-  const lookOf = ({ id, state }: TreeBlock) => state ?? (best.has(id) ? "longest" : undefined);
+  const placedById = new Map(placed.map((entry) => [entry.block.id, entry]));
+  const styleOf = ({ id, state }: TreeBlock) => state ?? (best.has(id) ? "longest" : undefined);
 
   return (
-    <div ref={place} className={styles.tree}>
+    <div ref={container} className={styles.tree}>
       <svg
         width={columns * pitch + 2}
         height={tops[rows]! - GAP * em + 2}
@@ -72,31 +75,31 @@ export function Branches({ figure }: { readonly figure: Tree }) {
             ← {before} earlier
           </text>
         )}
-        {placed.map((other) => {
-          const parent = standing.get(other.block.parent ?? "");
-          if (other.block.parent === null) return null;
+        {placed.map((entry) => {
+          const parent = placedById.get(entry.block.parent ?? "");
+          if (entry.block.parent === null) return null;
           const from = parent ? left(parent) + box.wide : 0;
-          const turn = left(other) - 0.32 * em;
+          const bendX = left(entry) - 0.32 * em;
           return (
             <path
-              key={other.block.id}
+              key={entry.block.id}
               className={styles.link}
-              data-look={lookOf(other.block)}
-              d={`M${from} ${middle(parent ?? other)}H${turn}V${middle(other)}H${left(other)}`}
+              data-look={styleOf(entry.block)}
+              d={`M${from} ${middle(parent ?? entry)}H${bendX}V${middle(entry)}H${left(entry)}`}
             />
           );
         })}
-        {placed.map((other) => {
-          const { id, height, by, mark } = other.block;
-          const center = left(other) + box.wide / 2;
+        {placed.map((entry) => {
+          const { id, height, by, mark } = entry.block;
+          const center = left(entry) + box.wide / 2;
           const lines = names.get(id)!;
-          const under = tops[other.row]! + box.high;
+          const under = tops[entry.row]! + box.high;
           return (
-            <g key={id} data-look={lookOf(other.block)} style={colors(other.block)}>
+            <g key={id} data-look={styleOf(entry.block)} style={colors(entry.block)}>
               <rect
                 className={styles.block}
-                x={left(other)}
-                y={tops[other.row]}
+                x={left(entry)}
+                y={tops[entry.row]}
                 width={box.wide}
                 height={box.high}
                 rx={0.35 * em}
@@ -104,7 +107,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
               <text
                 className={styles.height}
                 x={center}
-                y={tops[other.row]! + (by ? 1.12 : 1.6) * em}
+                y={tops[entry.row]! + (by ? 1.12 : 1.6) * em}
               >
                 {height}
                 {mark !== undefined && ` ${mark}`}
@@ -112,7 +115,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
               <text
                 className={styles.by}
                 x={center}
-                y={tops[other.row]! + 2.05 * em}
+                y={tops[entry.row]! + 2.05 * em}
                 fontSize={Math.min(0.8 * em, (1.75 * box.wide) / by.length)}
               >
                 {by}
@@ -139,7 +142,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
       </svg>
       <ul className="hidden">
         {placed.map(({ block }) => (
-          <li key={block.id}>{sentenceOf(block, figure)}</li>
+          <li key={block.id}>{describeBlock(block, figure)}</li>
         ))}
       </ul>
       {figure.key !== undefined && <small>{figure.key}</small>}
@@ -151,16 +154,17 @@ export function Branches({ figure }: { readonly figure: Tree }) {
 function followersOf(
   { followers }: TreeBlock,
   { blocks }: Tree,
-  cast: readonly { readonly id: string }[] | null,
+  members: readonly { readonly id: string }[] | null,
 ): readonly string[] {
-  const seen = (id: string): boolean => cast === null || cast.some((item) => item.id === id);
+  const seen = (id: string): boolean =>
+    members === null || members.some((member) => member.id === id);
   const here = followers.filter(seen);
   const everybody = blocks.flatMap((block) => block.followers.filter(seen));
   return here.length > 1 && here.length === everybody.length ? ["all"] : here;
 }
 
 /** Wraps names into lines that are at most `width` ems wide. */
-function linesOf(names: readonly string[], width: number): readonly string[] {
+function wrapNames(names: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
   for (const name of names) {
     const longer = `${lines.at(-1) ?? ""} ${name}`;
@@ -172,7 +176,7 @@ function linesOf(names: readonly string[], width: number): readonly string[] {
 
 const STATES = { open: ", secret", gone: ", abandoned" } as const;
 
-function sentenceOf(block: TreeBlock, { blocks }: Tree): string {
+function describeBlock(block: TreeBlock, { blocks }: Tree): string {
   const parent = blocks.find(({ id }) => id === block.parent);
   const { height, by, mark = "", state, followers } = block;
   const found = by === "" ? "" : ` by ${by}`;

@@ -3,7 +3,7 @@ import { usePage, useRun } from "../../../components/lab-context.ts";
 import { Chart } from "../../plots/Chart.tsx";
 import { usePlots } from "../../plots/Plots.tsx";
 import styles from "./Curve.module.css";
-import { inSpan, marksIn } from "./curve.ts";
+import { clipToSpan, interventionMarkers } from "./curve.ts";
 
 interface CurveProps {
   /** The plot's id. */
@@ -31,6 +31,10 @@ function SceneChart({ plot }: { readonly plot: Plot }) {
   const span = usePage((page) => page.staged!.span);
   if (plot.x.unit !== "s") return <Chart plot={plot} variant="figure" />;
   return (
-    <Chart plot={inSpan(plot, span, run.time)} variant="figure" markers={marksIn(run, span)} />
+    <Chart
+      plot={clipToSpan(plot, span, run.time)}
+      variant="figure"
+      markers={interventionMarkers(run, span)}
+    />
   );
 }

@@ -1,6 +1,6 @@
 import type { Figure } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
-import { figureOf } from "./any-figure.ts";
+import { getFigure } from "./any-figure.ts";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";
 import { Curve } from "./Curve.tsx";
@@ -22,16 +22,16 @@ export function Figures() {
   const names = usePage((page) => page.staged?.figures ?? NONE);
   const shown = usePage((page) => page.staged?.shows);
   const others = names.filter((name) => name !== shown);
-  return <Named names={others} className={styles.figure} />;
+  return <NamedFigures names={others} className={styles.figure} />;
 }
 
 /** Shows the large figure that replaces the canvas, if the scene has one. */
 export function ShownFigure() {
   const name = usePage((page) => page.staged?.shows ?? null);
-  return name === null ? null : <Named names={[name]} className={styles.shown} />;
+  return name === null ? null : <NamedFigures names={[name]} className={styles.shown} />;
 }
 
-function Named({
+function NamedFigures({
   names,
   className,
 }: {
@@ -43,7 +43,7 @@ function Named({
   const run = usePage((page) => page.shown);
   if (!staged || !manifest) return null;
   return names.map((name) => {
-    const figure = figureOf(name, run, manifest, staged);
+    const figure = getFigure(name, run, manifest, staged);
     if (figure === undefined) return <Curve key={name} name={name} className={className} />;
     return <Captioned key={name} figure={figure} className={className} />;
   });
@@ -57,24 +57,24 @@ export function Captioned({
   readonly figure: Figure | null;
   readonly className: string | undefined;
 }) {
-  return figure === null || isOnStage(figure) ? null : (
+  return figure === null || isCanvasFigure(figure) ? null : (
     <figure className={className}>
       <figcaption className={figure.type === "ring" ? "hidden" : undefined}>
         {figure.title}
       </figcaption>
-      {drawn(figure)}
+      {renderFigure(figure)}
       {"below" in figure && <p>{figure.below}</p>}
     </figure>
   );
 }
 
-type OnStage = Extract<Figure, { readonly type: "outlines" | "arrows" }>;
+type CanvasFigure = Extract<Figure, { readonly type: "outlines" | "arrows" }>;
 
-function isOnStage(figure: Figure): figure is OnStage {
+function isCanvasFigure(figure: Figure): figure is CanvasFigure {
   return figure.type === "outlines" || figure.type === "arrows";
 }
 
-function drawn(figure: Exclude<Figure, OnStage>) {
+function renderFigure(figure: Exclude<Figure, CanvasFigure>) {
   switch (figure.type) {
     case "table":
       return <Cells figure={figure} />;

@@ -2,17 +2,17 @@ import { useId, useState } from "react";
 import type { Ring } from "../../../../worker/messages/frame.ts";
 import { colors } from "./colors.ts";
 import styles from "./HashRing.module.css";
-import { arcPath, clockwise, rowsOf, SIZE, spotAt } from "./ring-places.ts";
+import { arcPath, clockwise, assignRows, SIZE, pointAt } from "./ring-places.ts";
 import { RingMessages } from "./RingMessages.tsx";
 
 /**
- * With up to this many points on the ring, each is labeled with its node's name. `NAMED_KEYS` is the same limit for
+ * With up to this many points on the ring, each is labeled with its node's name. `MAX_LABELED_KEYS` is the same limit for
  * keys.
  */
-const NAMED_PLACES = 12;
+const MAX_LABELED_POINTS = 12;
 /** With up to this many points, each gets a tick mark. More would hide the arcs. */
-const MARKED_PLACES = 120;
-const NAMED_KEYS = 24;
+const MAX_MARKED_POINTS = 120;
+const MAX_LABELED_KEYS = 24;
 
 /** Half the width of a node, of a labeled key, and of an unlabeled key. */
 const NODE = 48;
@@ -32,15 +32,15 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
     const node = nodes.find((candidate) => candidate.id === id);
     return node?.state === "down" ? DOWN : colors(node ?? {});
   };
-  const half = keys.length > NAMED_KEYS ? DOT : KEY;
-  const rows = rowsOf(
+  const half = keys.length > MAX_LABELED_KEYS ? DOT : KEY;
+  const rows = assignRows(
     keys.map(({ at }) => at),
     (2 * half + 4) / (2 * Math.PI * 400),
   );
   const row = 2 * half + 4;
   const outside = SIZE / 2 - half - 6 - Math.max(...rows) * row;
   const radius = outside - half - NODE - 4;
-  const named = points.length <= NAMED_PLACES;
+  const named = points.length <= MAX_LABELED_POINTS;
   const shown = keys.find(({ id }) => id === (pointed ?? figure.key));
   return (
     <div className={styles.room}>
@@ -57,9 +57,9 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
             />
           ))}
           {!named &&
-            points.length <= MARKED_PLACES &&
+            points.length <= MAX_MARKED_POINTS &&
             points.map(({ at, node }) => {
-              const [from, to] = [spotAt(at, radius - 24), spotAt(at, radius + 24)];
+              const [from, to] = [pointAt(at, radius - 24), pointAt(at, radius + 24)];
               return (
                 <path
                   key={at}
@@ -69,10 +69,10 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
                 />
               );
             })}
-          {shown && <Way of={shown} points={points} radius={radius} node={named ? NODE : 0} />}
+          {shown && <KeyPath of={shown} points={points} radius={radius} node={named ? NODE : 0} />}
           {named &&
             points.map(({ at, node }) => {
-              const { x, y } = spotAt(at, radius);
+              const { x, y } = pointAt(at, radius);
               return (
                 <g
                   key={at}
@@ -93,7 +93,7 @@ export function HashRing({ figure }: { readonly figure: Ring }) {
         </svg>
         <ul className={styles.keys} aria-label="Keys" data-named={half === KEY}>
           {keys.map((key, i) => {
-            const { x, y } = spotAt(key.at, outside + rows[i]! * row);
+            const { x, y } = pointAt(key.at, outside + rows[i]! * row);
             return (
               <li key={key.id} style={{ left: `${x / 10}%`, top: `${y / 10}%` }}>
                 <button
@@ -152,7 +152,7 @@ const DOWN: React.CSSProperties = { ["--colour" as string]: "var(--crashed)" };
 /** Converts a ring position to the number shown for it: hundredths of the circle, starting from 0 at the top. */
 const hundredths = (at: number): number => Math.floor(100 * at);
 
-interface WayProps {
+interface KeyPathProps {
   readonly of: Ring["keys"][number];
   readonly points: Ring["points"];
   readonly radius: number;
@@ -161,11 +161,11 @@ interface WayProps {
 }
 
 /** Draws an arrow from a key clockwise to its node, or on to the last node that holds a replica. */
-function Way({ of: { at, to }, points, radius, node: half }: WayProps) {
+function KeyPath({ of: { at, to }, points, radius, node: half }: KeyPathProps) {
   const tip = useId();
   const ahead = points.toSorted((a, b) => clockwise(at, a.at) - clockwise(at, b.at));
-  const places = to.flatMap((id) => ahead.find(({ node }) => node === id)?.at ?? []);
-  const end = places.at(-1);
+  const positions = to.flatMap((id) => ahead.find(({ node }) => node === id)?.at ?? []);
+  const end = positions.at(-1);
   if (end === undefined) return null;
   const inside = radius - BAND;
   const around = 2 * Math.PI * inside;
@@ -174,8 +174,8 @@ function Way({ of: { at, to }, points, radius, node: half }: WayProps) {
   const past = (1.7 * half) / around - clockwise(ahead.at(-1)!.at, at);
   const room = clockwise(at, ahead[0]!.at) - before - half / 2 / around;
   const from = at + Math.min(Math.max(0, past), room);
-  const [key, start] = [spotAt(at, radius + NODE), spotAt(from, inside)];
-  const told = spotAt(from, inside - 34);
+  const [key, start] = [pointAt(at, radius + NODE), pointAt(from, inside)];
+  const labelPoint = pointAt(from, inside - 34);
   return (
     <g className={styles.way}>
       <marker id={tip} viewBox="0 0 10 10" refX="5" refY="5" markerWidth="5" orient="auto">
@@ -183,14 +183,14 @@ function Way({ of: { at, to }, points, radius, node: half }: WayProps) {
       </marker>
       <path d={`M${key.x} ${key.y}L${start.x} ${start.y}`} />
       <path d={arcPath(from, end - before, inside)} markerEnd={`url(#${tip})`} />
-      <text x={told.x} y={told.y}>
+      <text x={labelPoint.x} y={labelPoint.y}>
         {hundredths(at)}
       </text>
       {to.length > 1 &&
-        places.map((place, i) => {
-          const { x, y } = spotAt(place, radius - NODE - 30);
+        positions.map((position, i) => {
+          const { x, y } = pointAt(position, radius - NODE - 30);
           return (
-            <g key={place} className={styles.copy}>
+            <g key={position} className={styles.copy}>
               <circle cx={x} cy={y} r="24" />
               <text x={x} y={y}>
                 {i + 1}

@@ -18,19 +18,19 @@ const MARGIN = 22;
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;
   const high = owners.length * LINE + 6;
-  const center = (level: number, place: number) =>
-    MARGIN + ((place + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
+  const center = (level: number, index: number) =>
+    MARGIN + ((index + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
   const nodes = levels.flatMap((row, level) =>
-    row.map((node, place) => ({
+    row.map((node, index) => ({
       ...node,
       level,
-      place,
-      x: center(level, place),
+      index,
+      x: center(level, index),
       y: 6 + level * LEVEL,
     })),
   );
   const bottom = 6 + (levels.length - 1) * LEVEL;
-  const differing = leaves.filter((_, place) => levels.at(-1)![place]!.differs);
+  const differing = leaves.filter((_, index) => levels.at(-1)![index]!.differs);
   const label = `The trees ${differing.length === 0 ? "are equal" : `differ from the root down to: ${differing.join(", ")}`}.`;
 
   return (
@@ -39,16 +39,16 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
         viewBox={`0 0 ${MARGIN + leaves.length * COLUMN} ${bottom + high + 22}`}
         aria-hidden="true"
       >
-        {nodes.slice(1).map(({ level, place, x, y, differs }) => (
+        {nodes.slice(1).map(({ level, index, x, y, differs }) => (
           <path
-            key={`${level} ${place}`}
+            key={`${level} ${index}`}
             className={styles.edge}
             data-differs={differs}
-            d={`M${center(level - 1, place >> 1)} ${y - LEVEL + high}L${x} ${y}`}
+            d={`M${center(level - 1, index >> 1)} ${y - LEVEL + high}L${x} ${y}`}
           />
         ))}
-        {nodes.map(({ level, place, x, y, hashes, differs, compared }) => (
-          <g key={`${level} ${place}`} data-differs={differs} data-compared={compared}>
+        {nodes.map(({ level, index, x, y, hashes, differs, compared }) => (
+          <g key={`${level} ${index}`} data-differs={differs} data-compared={compared}>
             <rect x={x - WIDE / 2} y={y} width={WIDE} height={high} rx={6} />
             {owners.map((owner, i) => (
               <text key={owner} className={styles.hash} x={x} y={y + (i + 1) * LINE}>
@@ -68,8 +68,8 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
             {owner}
           </text>
         ))}
-        {leaves.map((leaf, place) => (
-          <text key={leaf} x={center(levels.length - 1, place)} y={bottom + high + 17}>
+        {leaves.map((leaf, index) => (
+          <text key={leaf} x={center(levels.length - 1, index)} y={bottom + high + 17}>
             {leaf}
           </text>
         ))}

@@ -4,26 +4,26 @@ import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
 import { colors } from "./colors.ts";
 import styles from "./Lines.module.css";
-import { placeWords } from "./words.ts";
+import { placeLabels } from "./words.ts";
 
 /** Draws a timeline for each label, with spans that show how long things lasted. */
 export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLines }) {
   const now = useRun((run) => run.time);
-  const { ref, letters } = useLetters();
-  const place = (time: number): number =>
+  const { ref, letters } = useCharacterCapacity();
+  const toPercent = (time: number): number =>
     (100 * (Math.min(to, Math.max(from, time)) - from)) / (to - from);
   const placed = lines.map(({ spans }) =>
-    placeWords(
+    placeLabels(
       spans.map(({ text = "", ...span }) => ({
         text,
-        from: place(span.from) / 100,
-        to: place(span.to ?? now) / 100,
+        from: toPercent(span.from) / 100,
+        to: toPercent(span.to ?? now) / 100,
       })),
       letters,
     ),
   );
   // Labels that don't fit on their timeline are listed once, in a legend below.
-  const untold = new Map(
+  const omitted = new Map(
     lines.flatMap(({ spans }, i) =>
       spans.flatMap((span, k) =>
         placed[i]![k] === "none" && span.text ? [[span.text, span] as const] : [],
@@ -44,8 +44,8 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
                   data-words={placed[i]![k]}
                   title={`${span.text ?? ""} ${seconds(span.from)} to ${span.to === null ? "now" : seconds(span.to)}`.trim()}
                   style={{
-                    left: `${place(span.from)}%`,
-                    width: `${place(span.to ?? now) - place(span.from)}%`,
+                    left: `${toPercent(span.from)}%`,
+                    width: `${toPercent(span.to ?? now) - toPercent(span.from)}%`,
                     ...colors(span),
                   }}
                 >
@@ -57,7 +57,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
                   key={`${mark.at} ${mark.text}`}
                   className={styles.mark}
                   title={seconds(mark.at)}
-                  style={{ left: `${place(mark.at)}%`, ...colors(mark) }}
+                  style={{ left: `${toPercent(mark.at)}%`, ...colors(mark) }}
                 >
                   {mark.text}
                 </li>
@@ -65,11 +65,11 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
             </ol>
           </div>
         ))}
-        <div className={styles.now} style={{ ["--at" as string]: `${place(now) / 100}` }} />
+        <div className={styles.now} style={{ ["--at" as string]: `${toPercent(now) / 100}` }} />
       </div>
-      {untold.size > 0 && (
-        <ul className={styles.untold} aria-hidden="true">
-          {[...untold].map(([text, span]) => (
+      {omitted.size > 0 && (
+        <ul className={styles.omitted} aria-hidden="true">
+          {[...omitted].map(([text, span]) => (
             <li key={text} style={colors(span)}>
               {text}
             </li>
@@ -81,7 +81,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: TimeLi
 }
 
 /** Measures how many characters fit across a timeline. */
-function useLetters() {
+function useCharacterCapacity() {
   const ref = useRef<HTMLOListElement>(null);
   const [letters, setLetters] = useState(40);
   useEffect(() => {
@@ -89,7 +89,7 @@ function useLetters() {
     if (!line) return;
     const observer = new ResizeObserver(() => {
       const size = Number.parseFloat(getComputedStyle(line.firstElementChild ?? line).fontSize);
-      setLetters(line.clientWidth / (size * LETTER));
+      setLetters(line.clientWidth / (size * CHARACTER_WIDTH));
     });
     observer.observe(line);
     return () => observer.disconnect();
@@ -98,4 +98,4 @@ function useLetters() {
 }
 
 /** The average width of a character, in ems. */
-const LETTER = 0.54;
+const CHARACTER_WIDTH = 0.54;

@@ -3,7 +3,7 @@ import type { Ring } from "../../../../worker/messages/frame.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
 import { colors } from "./colors.ts";
 import styles from "./HashRing.module.css";
-import { SIZE, spotAt, type Spot } from "./ring-places.ts";
+import { SIZE, pointAt, type Point } from "./ring-places.ts";
 
 interface RingMessagesProps {
   /** The nodes on the ring that messages travel between. */
@@ -22,30 +22,30 @@ export function RingMessages({ points, radius }: RingMessagesProps) {
   const places = usePage((page) => page.staged?.places);
   const clients = (places ?? []).flatMap(({ id, x, y }) => {
     const node = run.nodes.get(id);
-    const stands = points.some((point) => point.node === id);
-    return node && !stands && node.view.shape === "rounded"
+    const isOnRing = points.some((point) => point.node === id);
+    return node && !isOnRing && node.view.shape === "rounded"
       ? [{ id, x: x * SIZE, y: Math.min(y * SIZE, LOWEST), caption: node.view.caption }]
       : [];
   });
-  const spotOf = (id: string): Spot | undefined => {
+  const nodePoint = (id: string): Point | undefined => {
     const point = points.find(({ node }) => node === id);
-    return point ? spotAt(point.at, radius) : clients.find((client) => client.id === id);
+    return point ? pointAt(point.at, radius) : clients.find((client) => client.id === id);
   };
   return (
     <svg viewBox={`0 0 ${SIZE} ${SIZE}`} aria-hidden="true" className={styles.over}>
       {[...run.packets.values()].map(({ id, from, to, view, since, progress, arrives, waits }) => {
-        const [start, end] = [spotOf(from), spotOf(to)];
+        const [start, end] = [nodePoint(from), nodePoint(to)];
         if (!start || !end) return null;
-        const gone = waits === "retransmission" ? 0 : (run.time - since) / (arrives - since);
-        const share = Math.min(1, progress + (1 - progress) * gone);
+        const elapsed = waits === "retransmission" ? 0 : (run.time - since) / (arrives - since);
+        const fraction = Math.min(1, progress + (1 - progress) * elapsed);
         // Travel from edge to edge so that the message doesn't cover the node names.
         const edge = EDGE / Math.hypot(end.x - start.x, end.y - start.y);
-        const on = (part: number): Spot => ({
+        const on = (part: number): Point => ({
           x: start.x + part * (end.x - start.x),
           y: start.y + part * (end.y - start.y),
         });
         const left = on(edge);
-        const { x, y } = on(edge + share * (1 - 2 * edge));
+        const { x, y } = on(edge + fraction * (1 - 2 * edge));
         const width = 30 + 16 * view.label.length;
         return (
           <g key={id} className={styles.message} style={colors(view)}>

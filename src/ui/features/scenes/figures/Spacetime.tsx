@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from "react";
 import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
 import { useRun } from "../../../components/lab-context.ts";
 import { seconds } from "../../times.ts";
-import { placesOf } from "./places.ts";
+import { layOutSpacetime } from "./places.ts";
 import styles from "./Spacetime.module.css";
 
 /** Draws a textbook-style space-time diagram of the run up to the current time. */
@@ -22,12 +22,12 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
     return () => watch.disconnect();
   }, []);
   const { processes, events, messages } = figure;
-  const { height, ...places } = placesOf(figure, now, width, em);
+  const { height, ...layout } = layOutSpacetime(figure, now, width, em);
   return (
     <div ref={box} className={styles.spacetime}>
       <svg width={width} height={height} aria-hidden>
-        <path className={styles.cut} d={places.cut} />
-        {places.lines.map(({ y, left, right, downs }, i) => (
+        <path className={styles.cut} d={layout.cut} />
+        {layout.lines.map(({ y, left, right, downs }, i) => (
           <g key={processes[i]!.id} className={styles.process}>
             <text x={0} y={y} dy="0.35em">
               {processes[i]!.id}
@@ -38,7 +38,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
             ))}
           </g>
         ))}
-        {places.messages.map(({ start, end }, i) => {
+        {layout.messages.map(({ start, end }, i) => {
           const { progress, lit, lost, control, label, sending } = messages[i]!;
           const [dx, dy] = [end.x - start.x, end.y - start.y];
           const angle = (Math.atan2(dy, dx) * 180) / Math.PI;
@@ -74,7 +74,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
             </g>
           );
         })}
-        {places.events.map(({ x, y, above }, i) => (
+        {layout.events.map(({ x, y, above }, i) => (
           <g key={i} className={styles.event} data-lit={events[i]!.lit}>
             <circle cx={x} cy={y} r={0.32 * em} />
             <text x={x} y={y} dy={above ? "-0.7em" : "1.4em"}>

@@ -4,14 +4,14 @@ import styles from "./Spans.module.css";
 
 /** Draws a trace as a waterfall, with a bar for each span and its name indented below its parent's. */
 export function Spans({ figure: { spans, length } }: { readonly figure: Waterfall }) {
-  const share = (time: number): string => `${(100 * time) / length}%`;
+  const fraction = (time: number): string => `${(100 * time) / length}%`;
   return (
     <ol className={styles.spans}>
       {spans.map(({ label, depth, start, duration, failed }, i) => (
         <li key={i} style={colors({ tone: failed ? "traitor" : "follower" })}>
           <b style={{ paddingLeft: `${0.7 * depth}em` }}>{label}</b>
           <span className={styles.track}>
-            <span style={{ left: share(start), width: share(duration) }} />
+            <span style={{ left: fraction(start), width: fraction(duration) }} />
           </span>
           <span className={styles.took}>
             {failed && <b>error </b>}

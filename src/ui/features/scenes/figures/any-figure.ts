@@ -4,13 +4,13 @@ import type { Run } from "../../../store/run.ts";
 import type { Figure, Table, TimeLines } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
-import { castOf, past } from "./cast.ts";
+import { sceneNodes, rowsSoFar } from "./cast.ts";
 import { clocks, events, spacetime } from "./spacetime.ts";
 
-type Maker = (run: Run, manifest: Manifest, staged: Staged) => Figure;
+type FigureBuilder = (run: Run, manifest: Manifest, staged: Staged) => Figure;
 
 /** The built-in figures, keyed by the names that scenes use for them. */
-const MAKERS: Readonly<Record<string, Maker>> = {
+const BUILDERS: Readonly<Record<string, FigureBuilder>> = {
   contents,
   roles,
   operations,
@@ -23,27 +23,27 @@ const MAKERS: Readonly<Record<string, Maker>> = {
  * Returns the named figure for the run's current state. Returns null if there is nothing to draw yet, and undefined
  * if the name refers to a plot.
  */
-export function figureOf(
+export function getFigure(
   name: string,
   run: Run,
   manifest: Manifest,
   staged: Staged,
 ): Figure | null | undefined {
-  const make = Object.hasOwn(MAKERS, name) ? MAKERS[name] : undefined;
+  const make = Object.hasOwn(BUILDERS, name) ? BUILDERS[name] : undefined;
   return make ? make(run, manifest, staged) : run.figures[name];
 }
 
 /** Builds a table of each node's data, with logs aligned by index and stores by key. */
 function contents(run: Run, manifest: Manifest, staged: Staged): Table {
-  const cast = castOf(manifest, staged).flatMap(({ id, kind }) => {
+  const members = sceneNodes(manifest, staged).flatMap(({ id, kind }) => {
     const node = run.nodes.get(id);
     return node ? [{ ...node, kind }] : [];
   });
-  const holds = ({ view }: (typeof cast)[number]): boolean =>
+  const holds = ({ view }: (typeof members)[number]): boolean =>
     view.cells.some(({ column }) => column !== undefined);
   // Include an empty node if others of its kind have data, because its emptiness is what the figure should show.
-  const kinds = new Set(cast.filter(holds).map(({ kind }) => kind));
-  const holding = cast.filter(({ kind }) => kinds.has(kind));
+  const kinds = new Set(members.filter(holds).map(({ kind }) => kind));
+  const holding = members.filter(({ kind }) => kinds.has(kind));
   const found = new Set(
     holding.flatMap(({ view }) => view.cells.flatMap(({ column }) => column ?? [])),
   );
@@ -74,7 +74,7 @@ function contents(run: Run, manifest: Manifest, staged: Staged): Table {
 
 /** Builds a timeline of each node's roles. */
 function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
-  const nodes = castOf(manifest, staged).filter(({ kind }) => kind !== "client");
+  const nodes = sceneNodes(manifest, staged).filter(({ kind }) => kind !== "client");
   const { from, to } = staged.span;
   return {
     type: "times",
@@ -83,13 +83,13 @@ function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
     to,
     lines: nodes.map(({ id, kind }) => {
       const states = manifest.charts[kind]?.states ?? [];
-      const turns = past(run).filter(
+      const transitions = rowsSoFar(run).filter(
         (row) => row.node === id && (row.type === "stateName" || row.type === "crash"),
       );
       return {
         label: id,
-        spans: turns.flatMap((row, i) => {
-          const end = turns[i + 1]?.time ?? null;
+        spans: transitions.flatMap((row, i) => {
+          const end = transitions[i + 1]?.time ?? null;
           if (row.type === "crash" || (end ?? run.time) <= from || row.time >= to) return [];
           const tone = states.find((state) => state.id === row.stateName!.to)?.tone ?? "plain";
           const text = row.stateName!.to.split(".").at(-1)!;
@@ -102,9 +102,9 @@ function roles(run: Run, manifest: Manifest, staged: Staged): TimeLines {
 
 /** Builds a timeline of each client's operations, from request to response. */
 function operations(run: Run, manifest: Manifest, staged: Staged): TimeLines {
-  const clients = castOf(manifest, staged).filter(({ kind }) => kind === "client");
+  const clients = sceneNodes(manifest, staged).filter(({ kind }) => kind === "client");
   const { from, to } = staged.span;
-  const rows = past(run);
+  const rows = rowsSoFar(run);
   return {
     type: "times",
     title: "Request timeline",

@@ -4,7 +4,7 @@ import type { Run } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 
 /** Returns the nodes that appear in the scene. */
-export function castOf<N extends { readonly id: string }>(
+export function sceneNodes<N extends { readonly id: string }>(
   { nodes }: { readonly nodes: readonly N[] },
   { places }: Pick<Staged, "places">,
 ): readonly N[] {
@@ -13,6 +13,6 @@ export function castOf<N extends { readonly id: string }>(
 }
 
 /** Returns the trace rows up to the playhead. */
-export function past({ rows, event }: Run): readonly TraceRow[] {
+export function rowsSoFar({ rows, event }: Run): readonly TraceRow[] {
   return rows.all.filter(({ id }) => id <= event);
 }

@@ -12,7 +12,7 @@ interface Span {
 }
 
 /** Clips a plot to the scene's time range, in seconds. A step series is extended to the current time. */
-export function inSpan(plot: Plot, span: Span, time: number): Plot {
+export function clipToSpan(plot: Plot, span: Span, time: number): Plot {
   const [from, to, now] = [span.from, Math.max(span.to, time), time].map((at) => at / SECOND);
   const cut = (series: Series): Series => {
     const before = series.points.findLast(([x]) => x <= from!);
@@ -31,7 +31,7 @@ export function inSpan(plot: Plot, span: Span, time: number): Plot {
 }
 
 /** Returns a marker for each intervention in the scene so far, such as `speed 25%` or `crash n1`. */
-export function marksIn({ rows, event }: Run, span: Span): readonly Marker[] {
+export function interventionMarkers({ rows, event }: Run, span: Span): readonly Marker[] {
   return rows.all
     .filter((row) => row.type === "intervention" && row.id <= event && row.time >= span.from)
     .map(({ time, label }) => ({ at: time / SECOND, text: label.replace(/^you: (set )?/, "") }));

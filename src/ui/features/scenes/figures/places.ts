@@ -6,7 +6,7 @@ interface Point {
   readonly y: number;
 }
 
-export interface Places {
+export interface SpacetimeLayout {
   readonly height: number;
   /** Each process's line: its y-coordinate, where it starts, how far it extends so far, and the ranges when it was down. */
   readonly lines: readonly {
@@ -29,7 +29,12 @@ export interface Places {
 const CHARACTER = 0.56;
 
 /** Lays out the figure at time `now`, in simulated µs. All distances are relative to `em`, the font size in pixels. */
-export function placesOf(figure: Spacetime, now: number, width: number, em: number): Places {
+export function layOutSpacetime(
+  figure: Spacetime,
+  now: number,
+  width: number,
+  em: number,
+): SpacetimeLayout {
   const { processes, events, messages, from, to } = figure;
   const wide = (text = ""): number => text.length * CHARACTER * em;
   const row = (processes.length > 4 ? 3.6 : 5.6) * em;
@@ -87,12 +92,14 @@ export function placesOf(figure: Spacetime, now: number, width: number, em: numb
         x(now),
         ...placed.filter((_, i) => events[i]!.node === id).map((event) => event.x),
       ),
-      downs: down.map((turn) => [x(Math.max(from, turn.from)), x(turn.to ?? now)] as const),
+      downs: down.map(
+        (downtime) => [x(Math.max(from, downtime.from)), x(downtime.to ?? now)] as const,
+      ),
     })),
     events: placed,
-    messages: messages.map(({ sending, receipt, to: reader, arrives }) => ({
+    messages: messages.map(({ sending, receipt, to: receiver, arrives }) => ({
       start: placed[sending]!,
-      end: receipt === null ? { x: x(arrives), y: y(reader) } : placed[receipt]!,
+      end: receipt === null ? { x: x(arrives), y: y(receiver) } : placed[receipt]!,
     })),
   };
 }

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { arcPath, rowsOf, spotAt } from "./ring-places.ts";
+import { arcPath, assignRows, pointAt } from "./ring-places.ts";
 
 test("positions run clockwise from the top", () => {
-  expect(spotAt(0, 100)).toEqual({ x: 500, y: 400 });
-  expect(spotAt(0.25, 100).x).toBeCloseTo(600);
+  expect(pointAt(0, 100)).toEqual({ x: 500, y: 400 });
+  expect(pointAt(0.25, 100).x).toBeCloseTo(600);
 });
 
 test("an arc across the top takes the short way, and an arc over half the circle takes the long way", () => {
@@ -12,6 +12,6 @@ test("an arc across the top takes the short way, and an arc over half the circle
 });
 
 test("an item that would cover another moves to the next row, even across the top", () => {
-  expect(rowsOf([0.1, 0.11, 0.12, 0.5], 0.015)).toEqual([0, 1, 0, 0]);
-  expect(rowsOf([0.995, 0.003], 0.015)).toEqual([0, 1]);
+  expect(assignRows([0.1, 0.11, 0.12, 0.5], 0.015)).toEqual([0, 1, 0, 0]);
+  expect(assignRows([0.995, 0.003], 0.015)).toEqual([0, 1]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { emptyRun } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
-import { placesOf } from "./places.ts";
+import { layOutSpacetime } from "./places.ts";
 import { spacetime } from "./spacetime.ts";
 
 const manifest = { nodes: ["p", "q", "r"].map((id) => ({ id })) };
@@ -42,7 +42,7 @@ test("a multicast is one event, but a receive and its reply are two", () => {
 });
 
 test("simultaneous events are drawn side by side", () => {
-  const { events } = placesOf(figure, run.time, 800, 20);
+  const { events } = layOutSpacetime(figure, run.time, 800, 20);
   expect(events[2]!.x).toBeGreaterThan(events[1]!.x);
 });
 
@@ -56,6 +56,6 @@ test("markers leave from the recording event, and the cut joins the processes th
   const snapshot = spacetime(runOf(rows), manifest, staged);
   expect(snapshot.events.map(({ mark }) => mark)).toEqual(["records 5", "records 7"]);
   expect(snapshot.messages).toMatchObject([{ sending: 0, receipt: 1, control: true }]);
-  expect(placesOf(snapshot, 250, 800, 20).cut.replaceAll(/[^MLv]/g, "")).toBe("MLLv");
-  expect(placesOf(figure, 250, 800, 20).cut).toBe("");
+  expect(layOutSpacetime(snapshot, 250, 800, 20).cut.replaceAll(/[^MLv]/g, "")).toBe("MLLv");
+  expect(layOutSpacetime(figure, 250, 800, 20).cut).toBe("");
 });

@@ -4,7 +4,7 @@ import type { Staged } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { Spacetime, TraceRow } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
-import { castOf, past } from "./cast.ts";
+import { sceneNodes, rowsSoFar } from "./cast.ts";
 
 type Event = { -readonly [K in keyof Spacetime["events"][number]]: Spacetime["events"][number][K] };
 type Message = Spacetime["messages"][number];
@@ -16,26 +16,26 @@ export function spacetime(
   staged: Pick<Staged, "places" | "light" | "span">,
 ): Spacetime {
   const { light, span } = staged;
-  const cast = castOf(manifest, staged).map(({ id }) => id);
-  const rows = past(run).filter(
-    ({ node, time }) => time >= span.from && node !== null && cast.includes(node),
+  const members = sceneNodes(manifest, staged).map(({ id }) => id);
+  const rows = rowsSoFar(run).filter(
+    ({ node, time }) => time >= span.from && node !== null && members.includes(node),
   );
   const events: Event[] = [];
   const messages = new Map<number, Message>();
   for (const row of rows) {
-    const flying = messages.get(row.message);
-    if (row.type === "send" && cast.includes(row.peer!))
-      messages.set(row.message, setsOut(row, eventOf(events, row), run, light));
+    const inFlight = messages.get(row.message);
+    if (row.type === "send" && members.includes(row.peer!))
+      messages.set(row.message, toMessage(row, findOrAddEvent(events, row), run, light));
     else if (row.type === "duplicate" && messages.has(row.of!))
-      messages.set(row.message, setsOut(row, messages.get(row.of!)!.sending, run, light));
-    else if (row.type === "deliver" && flying) {
-      const receipt = eventOf(events, row);
-      messages.set(row.message, { ...flying, receipt, arrives: row.time, progress: 1 });
-    } else if (row.type === "drop" && flying) {
-      const { at } = events[flying.sending]!;
+      messages.set(row.message, toMessage(row, messages.get(row.of!)!.sending, run, light));
+    else if (row.type === "deliver" && inFlight) {
+      const receipt = findOrAddEvent(events, row);
+      messages.set(row.message, { ...inFlight, receipt, arrives: row.time, progress: 1 });
+    } else if (row.type === "drop" && inFlight) {
+      const { at } = events[inFlight.sending]!;
       const arrives = row.at ? at + (row.time - at) / row.at : row.time;
-      messages.set(row.message, { ...flying, lost: true, progress: row.at ?? 1, arrives });
-    } else if (row.type === "log" && row.mark !== undefined) eventOf(events, row);
+      messages.set(row.message, { ...inFlight, lost: true, progress: row.at ?? 1, arrives });
+    } else if (row.type === "log" && row.mark !== undefined) findOrAddEvent(events, row);
   }
   for (const { lit, sending, receipt } of messages.values())
     if (lit) for (const end of [sending, receipt]) if (end !== null) events[end]!.lit = true;
@@ -44,7 +44,7 @@ export function spacetime(
     type: "spacetime",
     title: "Dots are events, and arrows are messages",
     ...span,
-    processes: cast.map((id) => ({ id, down: downtimes(past(run), id) })),
+    processes: members.map((id) => ({ id, down: downtimes(rowsSoFar(run), id) })),
     events,
     messages: [...messages.values()],
   };
@@ -81,20 +81,23 @@ export function clocks(run: Run, manifest: Manifest, staged: Staged): Spacetime 
  * Returns the index of a row's event. It reuses the node's previous event if the time and label match, or adds a new
  * one.
  */
-function eventOf(events: Event[], { node, time: at, type, mark, cut, control }: TraceRow): number {
+function findOrAddEvent(
+  events: Event[],
+  { node, time: at, type, mark, cut, control }: TraceRow,
+): number {
   const last = events.findLastIndex((event) => event.node === node);
   const event = events[last];
-  const told = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
+  const fields = { ...(mark !== undefined && { mark }), ...(cut && { cut }) };
   // Snapshot markers leave from the event at which the state is recorded.
   const joins = type === "log" ? event?.mark === undefined : control && event?.cut;
   if (event?.at === at && (event.mark === mark || joins)) {
-    Object.assign(event, told);
+    Object.assign(event, fields);
     return last;
   }
-  return events.push({ node: node!, at, lit: false, ...told }) - 1;
+  return events.push({ node: node!, at, lit: false, ...fields }) - 1;
 }
 
-function setsOut(row: TraceRow, sending: number, run: Run, light: Light | null): Message {
+function toMessage(row: TraceRow, sending: number, run: Run, light: Light | null): Message {
   const from = row.node!;
   const to = row.peer!;
   const packet = run.packets.get(row.message);
@@ -118,10 +121,10 @@ function setsOut(row: TraceRow, sending: number, run: Run, light: Light | null):
 }
 
 function downtimes(rows: readonly TraceRow[], id: string): Spacetime["processes"][number]["down"] {
-  const turns = rows.filter(
+  const changes = rows.filter(
     ({ node, type }) => node === id && (type === "crash" || type === "restart"),
   );
-  return turns.flatMap(({ type, time }, i) =>
-    type === "crash" ? [{ from: time, to: turns[i + 1]?.time ?? null }] : [],
+  return changes.flatMap(({ type, time }, i) =>
+    type === "crash" ? [{ from: time, to: changes[i + 1]?.time ?? null }] : [],
   );
 }

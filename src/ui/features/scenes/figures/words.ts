@@ -1,23 +1,26 @@
 /** Positions the labels of a timeline's spans so that they don't overlap. */
 
 /** A span on a timeline. `from` and `to` are fractions of the timeline's width. */
-export interface Worded {
+export interface LabeledSpan {
   readonly text: string;
   readonly from: number;
   readonly to: number;
 }
 
-export type Place = "inside" | "after" | "before" | "none";
+export type LabelPlacement = "inside" | "after" | "before" | "none";
 
 /** The padding around a label, in characters. */
-const AROUND = 1.8;
+const PADDING = 1.8;
 
 /**
  * Puts each label inside its span if it fits, and otherwise beside the span if its neighbors leave room.
  * @param letters The number of characters that fit across the timeline.
  */
-export function placeWords(spans: readonly Worded[], letters: number): readonly Place[] {
-  const needs = spans.map(({ text }) => (text.length + AROUND) / letters);
+export function placeLabels(
+  spans: readonly LabeledSpan[],
+  letters: number,
+): readonly LabelPlacement[] {
+  const needs = spans.map(({ text }) => (text.length + PADDING) / letters);
   // The right edge of the previous span, including its label.
   let taken = 0;
   return spans.map(({ from, to, text }, i) => {
