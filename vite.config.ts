@@ -13,7 +13,7 @@ const SLOW = "{src,tools}/**/*.slow.test.ts";
 const NOT_TESTS = ["tools/template/**", "**/node_modules/**"];
 
 export default defineConfig({
-  // Relative: the same files work at /, at /netsplit/ and at /any/sub/path/.
+  // A relative base lets the same build work at /, /netsplit/, or any other path.
   base: "./",
   // No fallback page: a missing file is a 404 in `vite preview` too, as it is on GitHub Pages.
   appType: "mpa",
@@ -27,17 +27,17 @@ export default defineConfig({
   worker: { format: "es" },
   build: {
     target: "es2022",
-    // All that the first load needs is one file: forty small ones compress worse, and each is a request.
+    // Bundle the first load into one file. Forty small files would compress worse and cost a request each.
     rolldownOptions: {
       output: { codeSplitting: { groups: [{ name: "page", tags: ["$initial"] }] } },
     },
-    // mermaid's largest lazy chunk is above 500 kB; what counts is checked by tools/scripts/budget.mjs.
+    // Mermaid's largest lazy chunk is over 500 kB. tools/scripts/budget.mjs checks the size that matters.
     chunkSizeWarningLimit: 1_500,
   },
   test: {
     environment: "node",
     env: { NETSPLIT_TIER: "fast" },
-    // A process for each file costs more than most files' tests. Files that replace a module need their own.
+    // Starting a process per file takes longer than most files' tests, so only files that mock a module are isolated.
     projects: [
       {
         extends: true,
@@ -61,12 +61,12 @@ export default defineConfig({
       },
     ],
     reporters: ["default", noSkips()],
-    // Simulations make much short-lived garbage; in a large young generation it dies before it is copied.
+    // Simulations create a lot of short-lived garbage. In a large young generation, it dies before it has to be copied.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
     setupFiles: ["tools/vite/property-seed.ts"],
-    // Left to itself it keeps one core free for a watcher; here every core may work.
+    // Use every core. By default, Vitest leaves one free.
     maxWorkers: "100%",
-    // No test is timed; this only ends one that hangs.
+    // No test depends on wall time. This timeout only stops a test that hangs.
     testTimeout: 240_000,
   },
 });

@@ -1,21 +1,25 @@
-/** The page as it is built for people, in the browser in which all page benchmarks measure: headless, without a GPU. */
+/** Serves a production build and opens it in headless Chromium without a GPU. All page benchmarks use this setup. */
 import { chromium, type CDPSession, type Page } from "@playwright/test";
 import { build, preview, type PluginOption } from "vite";
 import { installedBrowser } from "../scripts/browser.mjs";
 
-/** The project's folder, with a slash at its end: `npm run bench` starts every benchmark there. */
+/** The repository root, with a trailing slash. `npm run bench` starts every benchmark there. */
 export const root = `${process.cwd()}/`;
 
-/** A built page, served, and a tab of 1280×720 that tells what it costs. */
-export interface Measured {
+/** A served build and a 1280×720 browser tab with performance metrics enabled. */
+export interface BenchPage {
   readonly address: string;
   readonly page: Page;
   readonly session: CDPSession;
   close(): Promise<void>;
 }
 
-/** @param name of the folder for the build. @param plugins further ones, for the page and its workers. */
-export async function openBuilt(name: string, plugins: PluginOption[] = []): Promise<Measured> {
+/**
+ * Builds the page, serves it, and opens a blank tab.
+ * @param name The output folder in `dist-bench`.
+ * @param plugins Extra Vite plugins for the page and its workers.
+ */
+export async function openBuilt(name: string, plugins: PluginOption[] = []): Promise<BenchPage> {
   const configFile = `${root}vite.config.ts`;
   const outDir = `${root}dist-bench/${name}`;
   await build({

@@ -1,7 +1,8 @@
 /**
- * Verdicts on whole histories, reading and proof included, in operations for each second of processor time: Jepsen's etcd
- * histories and Porcupine's key–value ones if NETSPLIT_CASES names their folder, then generated ones. A history that is not decided
- * in time counts as 0. Porcupine, compiled Go, needs well under 1 s for 102 etcd histories, and 0.3 s for the hardest.
+ * Measures how fast the checker handles whole histories, including parsing and finding evidence, in operations per CPU
+ * second. It uses Jepsen's etcd histories and Porcupine's key-value histories if NETSPLIT_CASES is set, and then
+ * generated ones. A history that times out counts as 0 operations. For comparison, Porcupine (compiled Go) takes well
+ * under 1 s for the 102 etcd histories, and 0.3 s for the hardest one.
  */
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
@@ -12,10 +13,10 @@ import type { ParseOptions } from "../../src/checker/parse-options.ts";
 import { report } from "./figures.ts";
 import { historyText, type Workload } from "./histories.ts";
 
-/** In seconds of processor time. */
+/** The time limit per history, in CPU seconds. */
 const TIMEOUT = 5;
-/** The argument with which it starts itself. */
-const CHILD = "--judge-input";
+/** The argument that this script passes when it runs itself as a child process. */
+const CHILD = "--check-stdin";
 /** The absolute path of the external suites, as described in docs/testing.md. */
 const CASES = process.env["NETSPLIT_CASES"];
 
@@ -48,9 +49,9 @@ function now(): number {
   return (user + system) / 1e6;
 }
 
-function measure(text: string, reading: ParseOptions = { failedCas: "mismatch" }) {
+function measure(text: string, options: ParseOptions = { failedCas: "mismatch" }) {
   const start = now();
-  const { history } = readHistory(text, reading);
+  const { history } = readHistory(text, options);
   const verdict = check(history, {
     budget: { states: Infinity, stop: () => now() > start + TIMEOUT },
   });
@@ -71,11 +72,14 @@ function reportAll(name: string, rows: readonly Row[]): void {
   report(name, sum("decided") / sum("seconds"), "operations/s");
 }
 
-/** Judges some histories in a process of their own, whose start counts: that is how people use the judge, and how Porcupine was measured. */
+/**
+ * Checks histories in a new process and includes its startup time. That's how people use the checker, and how Porcupine
+ * was measured.
+ */
 function inProcess(texts: readonly string[]): Row {
   const args = [fileURLToPath(import.meta.url), CHILD];
   const input = JSON.stringify(texts);
-  // Node reads extra certificates before anything else, which takes longer than most verdicts.
+  // Node loads extra certificates at startup, which takes longer than most checks.
   const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
   return JSON.parse(execFileSync(process.execPath, args, { input, env, encoding: "utf8" })) as Row;
 }
@@ -101,14 +105,14 @@ else console.log("Set NETSPLIT_CASES to also measure the external histories.");
 for (const [name, workload] of Object.entries(GENERATED))
   reportAll(name, [inProcess([historyText(workload)])]);
 
-// The rest is not compared with an older build.
+// The remaining measurements are skipped when comparing against an older build.
 if (!process.send) {
   for (const object of ["set", "counter", "bank", "lists"] as const)
     reportAll(`${object}, 20,000`, [
       measure(historyText({ object, operations: 20_000, clients: 5 })),
     ]);
   console.log(
-    "Operations in the proof of one falsified read, register of five values (goal: median 8):",
+    "Operations in the evidence for one corrupted read of a five-value register (goal: median 8):",
   );
   for (let operations = 40; operations <= 1_280; operations *= 2) {
     const sizes: number[] = [];
@@ -125,7 +129,5 @@ if (!process.send) {
       `  of ${String(operations).padStart(4)}: median ${sizes[10]}, largest ${sizes[20]}`,
     );
   }
-  console.log(
-    `Largest memory: ${Math.round(process.resourceUsage().maxRSS / 1_000)} MB (goal 1,000)`,
-  );
+  console.log(`Peak memory: ${Math.round(process.resourceUsage().maxRSS / 1_000)} MB (goal 1,000)`);
 }

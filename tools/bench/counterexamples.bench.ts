@@ -1,7 +1,10 @@
 /**
- * How long “Find me a bad run” takes: each rule of each lesson is switched off, and two fresh workers search until one of them has found
- * a bad run and made it short. Seconds are processor seconds a worker, so other work on the machine counts little. It takes a long time;
- * `NETSPLIT_LESSONS=cap,paxos` and `NETSPLIT_SEARCH_SEEDS=1,2` choose less, and `NETSPLIT_UNAIDED=1` hides the lessons' records.
+ * Measures how long “Find a counterexample” takes. For each rule of each lesson, it turns the rule off and runs two new
+ * workers until one has found and shrunk a counterexample. Times are CPU seconds per worker, so other load on the
+ * machine has little effect.
+ *
+ * A full run is slow. `NETSPLIT_LESSONS=cap,paxos` and `NETSPLIT_SEARCH_SEEDS=1,2` select a subset, and
+ * `NETSPLIT_UNAIDED=1` turns off the hints from the lessons' saved counterexamples.
  */
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
 import { listLessons, scenarioNamed } from "../../src/cli/lessons.ts";
@@ -10,17 +13,17 @@ import { search } from "../../src/search/search.ts";
 import { report } from "./figures.ts";
 
 const WORKERS = 2;
-/** A search that has taken so many seconds counts as missed. */
+/** A search that takes this many seconds counts as a miss. */
 const MAX_SECONDS = 30;
 
-interface Order {
+interface SearchJob {
   readonly lesson: string;
   readonly rule: string;
   readonly seed: number;
   readonly index: number;
 }
 
-async function work({ lesson, rule, seed, index }: Order): Promise<void> {
+async function work({ lesson, rule, seed, index }: SearchJob): Promise<void> {
   const scenario = await scenarioNamed(lesson);
   const request = {
     script: { ...emptyScript(lesson, 1), rules: { [rule]: false } },
@@ -39,8 +42,8 @@ async function work({ lesson, rule, seed, index }: Order): Promise<void> {
   parentPort!.postMessage("found");
 }
 
-/** The seconds that one search takes; `MOST` when it finds nothing. */
-async function secondsOf(order: Omit<Order, "index">): Promise<number> {
+/** Returns the CPU seconds per worker that one search takes, or `MAX_SECONDS` if it finds nothing. */
+async function timeSearch(job: Omit<SearchJob, "index">): Promise<number> {
   const before = process.cpuUsage();
   const spent = (): number => {
     const { user, system } = process.cpuUsage(before);
@@ -48,7 +51,7 @@ async function secondsOf(order: Omit<Order, "index">): Promise<number> {
   };
   const workers = Array.from(
     { length: WORKERS },
-    (_, index) => new Worker(new URL(import.meta.url), { workerData: { ...order, index } }),
+    (_, index) => new Worker(new URL(import.meta.url), { workerData: { ...job, index } }),
   );
   let watch: NodeJS.Timeout | undefined;
   const seconds = await new Promise<number>((resolve) => {
@@ -72,10 +75,10 @@ async function measure(): Promise<void> {
   const times: number[] = [];
   for (const lesson of lessons) {
     for (const { id: rule } of (await scenarioNamed(lesson)).rules) {
-      const own: number[] = [];
-      for (const seed of seeds) own.push(await secondsOf({ lesson, rule, seed }));
-      times.push(...own);
-      const columns = own.map((seconds) => seconds.toFixed(1).padStart(6)).join("");
+      const ruleTimes: number[] = [];
+      for (const seed of seeds) ruleTimes.push(await timeSearch({ lesson, rule, seed }));
+      times.push(...ruleTimes);
+      const columns = ruleTimes.map((seconds) => seconds.toFixed(1).padStart(6)).join("");
       console.log(`  ${`${lesson}/${rule}`.padEnd(48)}${columns}`);
     }
   }
@@ -87,4 +90,4 @@ async function measure(): Promise<void> {
   report("bad runs found and made short", (3_600 * times.length) / total, "an hour");
 }
 
-await (isMainThread ? measure() : work(workerData as Order));
+await (isMainThread ? measure() : work(workerData as SearchJob));

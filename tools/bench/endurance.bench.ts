@@ -1,6 +1,7 @@
 /**
- * A long lecture: ten minutes at the highest speed. The page's memory and what a frame costs its main thread, minute by minute.
- * Baseline: the first minute. Memory levels off once the page has begun to let old events go.
+ * Simulates a long lecture by playing for ten minutes at top speed. Each minute, it prints the page's memory use and
+ * the main-thread time per frame. The baseline is the first minute. Memory levels off once the page starts discarding
+ * old events.
  */
 import { openBuilt } from "./browser.ts";
 
@@ -25,7 +26,7 @@ for (let minute = 1; minute <= MINUTES; minute++) {
   const now = await sample();
   const frame = (now.busy - before.busy) / (now.draws - before.draws);
   console.log(
-    `  minute ${minute}: ${now.event} events, ${now.heap.toFixed(0)} MB, ${frame.toFixed(1)} ms a frame`,
+    `  minute ${minute}: ${now.event} events, ${now.heap.toFixed(0)} MB, ${frame.toFixed(1)} ms per frame`,
   );
   before = now;
 }

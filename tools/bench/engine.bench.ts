@@ -1,4 +1,7 @@
-/** The engine on five Raft servers and a client: some 60,000 messages a round. Its baseline is an older build: `--against COMMIT`. */
+/**
+ * Measures the engine on five Raft servers and a client, about 60,000 messages per round. Use `--against COMMIT` for a
+ * baseline.
+ */
 import { SECOND } from "../../src/sim/time.ts";
 import { script, steady } from "./steady-raft.ts";
 import { reportThroughput } from "./throughput.ts";

@@ -1,6 +1,7 @@
 /**
- * The search's core alone: states a second on Gray & Lamport's TwoPhase with six resource managers (goal 50,000; the interpreter of
- * TLA+ that people use in the browser reaches about 100). A round takes some 30 ms, so it needs many to warm up.
+ * Measures the core search algorithm in states per second, on Gray and Lamport's TwoPhase with six resource managers.
+ * The goal is 50,000, and the browser-based TLA+ interpreter reaches about 100. A round takes only about 30 ms, so
+ * warming up takes many rounds.
  */
 import { exploreAll } from "../../src/search/breadth-first.ts";
 import { twoPhaseCommit } from "../../src/search/testing/commit-models.ts";

@@ -1,6 +1,6 @@
-/** How a benchmark tells its figures: as a line for people, and as data for `npm run bench -- --against COMMIT`. */
+/** Reports benchmark results, either as text or as data for `npm run bench -- --against COMMIT`. */
 
-/** Tells a rate: more is better. */
+/** Reports a rate, where higher is better. `--against` matches results across commits by name and unit. */
 export function report(name: string, rate: number, unit: string): void {
   if (process.send) process.send({ name, rate, unit });
   else
@@ -10,9 +10,9 @@ export function report(name: string, rate: number, unit: string): void {
 }
 
 /**
- * Things a second in the best of some rounds; the others warm up, or met other work on the machine.
+ * Returns the best rate over several rounds, in items per wall second. Slower rounds reflect warm-up or other load.
  *
- * @param work does one round and answers how many things it did.
+ * @param work Runs one round and returns the number of items that it processed.
  */
 export function bestRate(work: () => number, rounds = 5): number {
   let rate = 0;

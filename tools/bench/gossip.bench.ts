@@ -1,4 +1,7 @@
-/** The engine on a thousand members who never lose interest in news: some 30,000 messages a round. Baseline: `--against COMMIT`. */
+/**
+ * Measures the engine on 1,000 members that never stop spreading a rumor, about 30,000 messages per round. Use
+ * `--against COMMIT` for a baseline.
+ */
 import { emptyScript } from "../../src/sim/intervention.ts";
 import { SECOND } from "../../src/sim/time.ts";
 import { scenario } from "../../src/lessons/gossip/scenario.ts";

@@ -1,66 +1,69 @@
-/** Long histories in Jepsen's EDN, of a correct store: each operation takes effect once between its call and its return. */
+/**
+ * Generates long Jepsen EDN histories of a correct store, where each operation takes effect once between its call and
+ * its return.
+ */
 import { between, drawAgain, streamOf } from "../../src/sim/random.ts";
 
-/** A whole number below `n`. */
+/** Returns a random nonnegative integer less than `n`. */
 type Draw = (n: number) => number;
 
-/** One operation: its function and argument, and what it answers when it takes effect; undefined: it fails. */
+/** An operation's name, its argument, and a function that applies it and returns the result (undefined if it fails). */
 type Request = readonly [f: string, value: unknown, apply: () => unknown];
 
-/** Each makes an object, and then its nth request. */
+/** One factory per data type. Each creates an object and returns a function that generates its nth request. */
 const OBJECTS = {
   register(draw: Draw) {
-    let held: number | null = null;
+    let state: number | null = null;
     return (): Request => {
       const [kind, old, next] = [draw(3), draw(5), draw(5)];
-      if (kind === 0) return ["read", null, () => held];
-      if (kind === 1) return ["write", next, () => (held = next)];
-      return ["cas", [old, next], () => (held === old ? [old, (held = next)] : undefined)];
+      if (kind === 0) return ["read", null, () => state];
+      if (kind === 1) return ["write", next, () => (state = next)];
+      return ["cas", [old, next], () => (state === old ? [old, (state = next)] : undefined)];
     };
   },
   text(draw: Draw) {
-    let held = "";
+    let state = "";
     return (n: number): Request => {
       const [kind, piece] = [draw(20), `x ${n} y`];
-      if (kind === 0) return ["put", piece, () => (held = piece)];
+      if (kind === 0) return ["put", piece, () => (state = piece)];
       return kind < 10
-        ? ["get", null, () => held]
-        : ["append", piece, () => (held += piece) && piece];
+        ? ["get", null, () => state]
+        : ["append", piece, () => (state += piece) && piece];
     };
   },
   set() {
-    const held: number[] = [];
+    const state: number[] = [];
     return (n: number): Request =>
-      n % 2_000 === 1_999 ? ["read", null, () => [...held]] : ["add", n, () => held.push(n) && n];
+      n % 2_000 === 1_999 ? ["read", null, () => [...state]] : ["add", n, () => state.push(n) && n];
   },
   counter(draw: Draw) {
-    let held = 0;
+    let state = 0;
     return (): Request => {
       const amount = draw(5);
       return amount === 0
-        ? ["read", null, () => held]
-        : ["add", amount, () => (held += amount) && amount];
+        ? ["read", null, () => state]
+        : ["add", amount, () => (state += amount) && amount];
     };
   },
   bank(draw: Draw) {
-    const held = Array.from({ length: 8 }, () => 20);
+    const state = Array.from({ length: 8 }, () => 20);
     return (): Request => {
       const [from, to, amount] = [draw(8), draw(8), 1 + draw(5)];
-      if (draw(2) === 0) return ["read", null, () => Object.fromEntries(held.entries())];
+      if (draw(2) === 0) return ["read", null, () => Object.fromEntries(state.entries())];
       return [
         "transfer",
         { from, to, amount },
         () => {
-          if (held[from]! < amount) return undefined;
-          held[from]! -= amount;
-          held[to]! += amount;
+          if (state[from]! < amount) return undefined;
+          state[from]! -= amount;
+          state[to]! += amount;
           return { from, to, amount };
         },
       ];
     };
   },
   lists(draw: Draw) {
-    const held: number[][] = [];
+    const state: number[][] = [];
     return (n: number): Request => {
       const [read, changed] = [(n >> 4) + draw(5), (n >> 4) + draw(5)];
       const append = ["append", changed, n];
@@ -68,8 +71,8 @@ const OBJECTS = {
         "txn",
         [["r", read, null], append],
         () => {
-          const seen = [...(held[read] ?? [])];
-          (held[changed] ??= []).push(n);
+          const seen = [...(state[read] ?? [])];
+          (state[changed] ??= []).push(n);
           return [["r", read, seen], append];
         },
       ];
@@ -82,9 +85,9 @@ export interface Workload {
   readonly operations: number;
   readonly clients: number;
   readonly keys?: number;
-  /** Per cent of the operations whose client crashes; half of them take effect. */
+  /** The percentage of operations whose client crashes. Half of those operations take effect. */
   readonly crashed?: number;
-  /** Changes the answer of the first read in the last tenth of the history. */
+  /** Corrupts the result of the first read in the last tenth of the history. */
   readonly falsify?: (answer: unknown) => unknown;
   readonly seed?: number;
 }
@@ -99,7 +102,7 @@ export function historyText({
   seed = 1,
 }: Workload): string {
   const stream = streamOf(seed, object);
-  let [draws, called, lie] = [0, 0, falsify];
+  let [draws, called, corrupt] = [0, 0, falsify];
   const draw: Draw = (n) => between(drawAgain(stream, ++draws), 0, 1_000_000) % n;
   const objects = Array.from({ length: keys }, () => OBJECTS[object](draw));
   const lines: string[] = [];
@@ -107,17 +110,17 @@ export function historyText({
     for (let process = name; called < operations; yield) {
       const key = draw(keys);
       const [f, value, apply] = objects[key]!(called++);
-      const log = (type: string, told: unknown) =>
+      const log = (type: string, payload: unknown) =>
         lines.push(
-          `{:process ${process}, :type :${type}, :f :${f}, ${keys > 1 ? `:key ${key}, ` : ""}:value ${ednOf(told)}}`,
+          `{:process ${process}, :type :${type}, :f :${f}, ${keys > 1 ? `:key ${key}, ` : ""}:value ${toEdn(payload)}}`,
         );
       log("invoke", value);
       yield;
       const crashes = draw(100) < crashed;
       let answer = crashes && draw(2) === 0 ? undefined : apply();
       yield;
-      if (lie && value === null && !crashes && called >= 0.9 * operations)
-        [answer, lie] = [lie(answer), undefined];
+      if (corrupt && value === null && !crashes && called >= 0.9 * operations)
+        [answer, corrupt] = [corrupt(answer), undefined];
       log(
         crashes ? "info" : answer === undefined ? "fail" : "ok",
         crashes ? value : (answer ?? value),
@@ -133,6 +136,6 @@ export function historyText({
   return lines.join("\n");
 }
 
-function ednOf(value: unknown): string {
+function toEdn(value: unknown): string {
   return JSON.stringify(value).replaceAll("null", "nil").replace(/[:,]/g, " ");
 }

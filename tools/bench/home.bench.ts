@@ -1,6 +1,6 @@
 /**
- * How soon one can act: the beginning on a warm cache until a lesson can be chosen, and from choosing one on the map until
- * it plays. Wall ms, several visits, each in a fresh document; the goal is a second for each.
+ * Measures how long the home page takes to become usable with a warm cache, and how long a lesson takes to start
+ * playing after it's clicked on the map. Times are wall ms over several page loads. The goal is one second for each.
  */
 import { openBuilt } from "./browser.ts";
 
@@ -18,36 +18,37 @@ for (let visit = 0; visit <= VISITS; visit++) {
   const lesson = page.locator('[data-lesson="raft-election"]');
   await lesson.waitFor();
   const seen = await page.evaluate(() => performance.now());
-  // Nobody chooses within the same moment; the first lesson has been opened behind by then.
+  // A real user doesn't click instantly, and by then the first lesson has loaded in the background.
   await page.waitForTimeout(700);
   const began = await page.evaluate(() => performance.now());
   await lesson.click();
   const played = await page.evaluate(
     () =>
-      new Promise<number>((tell) => {
-        const look = (): void => {
+      new Promise<number>((resolve) => {
+        const poll = (): void => {
           const { scenario, playing, time } = window.netsplit.state();
           const drawn = document.querySelector('[data-node="n1"]') !== null;
-          if (scenario === "raft-election" && playing && time > 0 && drawn) tell(performance.now());
-          else requestAnimationFrame(look);
+          if (scenario === "raft-election" && playing && time > 0 && drawn)
+            resolve(performance.now());
+          else requestAnimationFrame(poll);
         };
-        look();
+        poll();
       }),
   );
   if (visit === 0) continue;
   ready.push(seen);
   plays.push(played - began);
 }
-row("the beginning, ready to act on", ready);
+row("home page, ready for input", ready);
 row("a lesson from the map, playing", plays);
 await measured.close();
 
 function row(name: string, times: readonly number[]): void {
   const sorted = times.toSorted((a, b) => a - b);
-  const middle = sorted[Math.floor(sorted.length / 2)]!;
+  const median = sorted[Math.floor(sorted.length / 2)]!;
   const worst = sorted.at(-1)!;
-  const told = worst > GOAL ? "  MISSED" : "";
+  const warning = worst > GOAL ? "  MISSED" : "";
   console.log(
-    `  ${name.padEnd(32)} median ${middle.toFixed(0)} ms, worst ${worst.toFixed(0)} ms of ${times.length}; goal ${GOAL} ms${told}`,
+    `  ${name.padEnd(32)} median ${median.toFixed(0)} ms, worst ${worst.toFixed(0)} ms of ${times.length}; goal ${GOAL} ms${warning}`,
   );
 }

@@ -1,6 +1,8 @@
 /**
- * 13,000 damaged inputs, the same in every run: scripts, links, files, histories, recordings, other programs' traces, and messages from other windows. Each must be
- * taken, or refused in a sentence. A crash is any other error, a protocol's program that throws included. Goal: none, and no hang.
+ * Fuzzes the app with 13,000 corrupted inputs, the same ones on every run: scripts, links, files, histories,
+ * recordings, traces from other tools, and messages from other windows. Each input must be either accepted or rejected
+ * with an error message. Any other exception counts as a crash, including one from protocol code. The goal is no
+ * crashes and no hangs.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { readMessage } from "../../src/ui/app/messages/calls.ts";
@@ -24,11 +26,11 @@ import type { Request } from "../../src/worker/messages/index.ts";
 import { Host } from "../../src/worker/host.ts";
 import { loadScenario, scenarioIds } from "../../src/worker/scenarios.ts";
 
-/** An input that keeps its thread for longer hangs, in wall ms. */
-const HANGS = 5_000;
-/** A run is stopped after so many times 64 steps, as a reader would stop it. */
-const SLICE = 8;
-const REFUSALS = [FileError, HistoryError, LinkError, ProgressFileError];
+/** An input that blocks the thread for longer than this counts as a hang, in wall ms. */
+const HANG_THRESHOLD = 5_000;
+/** A run is stopped after this many batches of 64 steps, as a user would stop a long run. */
+const MAX_BATCHES = 8;
+const REJECTION_ERRORS = [FileError, HistoryError, LinkError, ProgressFileError];
 const WORDS = [
   ..."0 -1 1e999 NaN 0s 1us 86400s 100% __proto__ constructor toString null nil all n1 c1".split(
     " ",
@@ -60,8 +62,8 @@ let draws = 0;
 const random = (): number => drawAgain(2026, draws++);
 const any = <T>(items: readonly T[]): T => pick(random(), items);
 
-/** A text with a word or two replaced, and now and then cut short. */
-function damaged(text: string): string {
+/** Replaces one or two words of the text, and sometimes truncates it. */
+function corrupt(text: string): string {
   const parts = text.split(/([\s&=?,:]+)/);
   const words = parts.filter((_, i) => i % 2 === 0);
   for (let left = any([1, 1, 2]); left > 0; left--)
@@ -72,13 +74,13 @@ function damaged(text: string): string {
 }
 
 function slice(): () => boolean {
-  let asked = 0;
-  return () => ++asked > SLICE;
+  let batches = 0;
+  return () => ++batches > MAX_BATCHES;
 }
 const host = new Host({ ids: scenarioIds, load: loadScenario }, slice, async () => false);
 
-/** Answers whether the worker took it. */
-async function ask(request: Request): Promise<boolean> {
+/** Sends a request to the worker host and returns whether it was accepted. Throws if the simulation crashes. */
+async function send(request: Request): Promise<boolean> {
   const reply = await host.answer(request);
   if (reply.type === "refused" && reply.why.startsWith("the simulation failed"))
     throw new Error(reply.why);
@@ -87,21 +89,24 @@ async function ask(request: Request): Promise<boolean> {
   return reply.type !== "refused";
 }
 
-/** @param take answers whether the input was taken, or throws its refusal. */
-async function attack<T>(
+/**
+ * Tries `count` inputs and prints the totals. @param accept Returns whether the input was accepted, or throws a
+ * rejection.
+ */
+async function fuzz<T>(
   name: string,
   count: number,
   make: () => T | Promise<T>,
-  take: (input: T) => unknown,
+  accept: (input: T) => unknown,
 ): Promise<void> {
-  let [taken, crashes, hangs] = [0, 0, 0];
+  let [accepted, crashes, hangs] = [0, 0, 0];
   for (let i = 0; i < count; i++) {
     const input = await make();
     const start = performance.now();
     try {
-      if (await take(input)) taken++;
+      if (await accept(input)) accepted++;
     } catch (error) {
-      if (!REFUSALS.some((kind) => error instanceof kind)) {
+      if (!REJECTION_ERRORS.some((kind) => error instanceof kind)) {
         crashes++;
         console.log(
           String(error).slice(0, 200),
@@ -109,65 +114,65 @@ async function attack<T>(
         );
       }
     }
-    if (performance.now() - start > HANGS) hangs++;
+    if (performance.now() - start > HANG_THRESHOLD) hangs++;
   }
-  console.log(`  ${count} ${name}: ${taken} taken, ${crashes} crashes, ${hangs} hangs`);
+  console.log(`  ${count} ${name}: ${accepted} accepted, ${crashes} crashes, ${hangs} hangs`);
   if (crashes + hangs > 0) process.exitCode = 1;
 }
 
-await attack(
+await fuzz(
   "clients' requests",
   1_500,
   () =>
     any(SCRIPTS.filter((script) => script.includes(" client "))).replaceAll(
       /(?<= client \S+ \S+ )(?!via)\S+.*/g,
-      damaged,
+      corrupt,
     ),
-  (script) => ask({ type: "open", script }),
+  (script) => send({ type: "open", script }),
 );
-await attack(
+await fuzz(
   "scripts",
   2_500,
-  () => damaged(any(SCRIPTS)),
-  (script) => ask({ type: "open", script }),
+  () => corrupt(any(SCRIPTS)),
+  (script) => send({ type: "open", script }),
 );
-await attack(
+await fuzz(
   "links",
   1_500,
   async () =>
-    damaged(
+    corrupt(
       `#/cap?run=${await pack(any(SCRIPTS))}&present=1&beside=${any(["set:mode:AP", "seed:2", "lesson:cap", "rule:pre-vote:off"])}&caption.1=x`,
     ),
   async (hash) => {
     const address = readAddress(hash);
     const beside = readPresentation(hash).compared?.beside;
     if (placeOf(address).type !== "lesson" || address.run === null) return false;
-    return ask({
+    return send({
       type: "open",
       script: await unpack(address.run),
       ...(beside && "changes" in beside && beside),
     });
   },
 );
-await attack(
+await fuzz(
   "trace files",
   1_000,
-  () => damaged(JSON.stringify({ netsplit: "trace", version: 1, script: any(SCRIPTS) })),
-  async (text) => ask({ type: "open", script: (await scriptIn(new Blob([text]))).script }),
+  () => corrupt(JSON.stringify({ netsplit: "trace", version: 1, script: any(SCRIPTS) })),
+  async (text) => send({ type: "open", script: (await scriptIn(new Blob([text]))).script }),
 );
-await attack(
+await fuzz(
   "progress files",
   500,
-  () => damaged(formatProgress([{ lesson: "cap", what: "turn", id: "1", stars: 2 }])),
+  () => corrupt(formatProgress([{ lesson: "cap", what: "turn", id: "1", stars: 2 }])),
   readProgress,
 );
-await attack(
+await fuzz(
   "histories",
   2_000,
-  () => damaged(any(EXAMPLES).text),
+  () => corrupt(any(EXAMPLES).text),
   (text) => readHistory(text),
 );
-await attack(
+await fuzz(
   "messages",
   1_000,
   () => ({
@@ -179,10 +184,10 @@ await attack(
   (message) => readMessage(message)?.type === "call",
 );
 
-/** A file is dropped on the page, and played to its end. */
+/** Opens the text as a dropped file and plays it to the end. Returns whether it was accepted. */
 async function drop(text: string): Promise<boolean> {
   const { script } = await scriptIn(new Blob([text]));
-  return (await ask({ type: "open", script })) && ask({ type: "seek", to: MAX_TIME });
+  return (await send({ type: "open", script })) && send({ type: "seek", to: MAX_TIME });
 }
 
 const RECORDING = recordingText(SMALL, {
@@ -190,21 +195,21 @@ const RECORDING = recordingText(SMALL, {
   initial: 0,
   roles: { boss: "leader" },
 });
-await attack("recordings", 1_500, () => damaged(RECORDING), drop);
-await attack("recordings as histories", 500, () => damaged(RECORDING), readHistoryOrRecording);
-await ask({ type: "open", script: "scenario vector-clocks\nuntil 3s" });
+await fuzz("recordings", 1_500, () => corrupt(RECORDING), drop);
+await fuzz("recordings as histories", 500, () => corrupt(RECORDING), readHistoryOrRecording);
+await send({ type: "open", script: "scenario vector-clocks\nuntil 3s" });
 const exported = await host.answer({ type: "export", as: "shiviz" });
-await attack(
+await fuzz(
   "ShiViz logs",
   500,
-  () => damaged(exported.type === "export" ? exported.text : ""),
+  () => corrupt(exported.type === "export" ? exported.text : ""),
   drop,
 );
 const SPANS = readFileSync("src/recordings/testing/otlp-spans.jsonl", "utf8");
-await attack("OpenTelemetry spans", 500, () => damaged(SPANS), drop);
+await fuzz("OpenTelemetry spans", 500, () => corrupt(SPANS), drop);
 
-const many = <T>(count: number, each: (i: number) => T): T[] =>
-  Array.from({ length: count }, (_, i) => each(i));
+const many = <T>(count: number, make: (i: number) => T): T[] =>
+  Array.from({ length: count }, (_, i) => make(i));
 const NODES = many(40, (i) => `n${i}`);
 const LARGEST = [
   recordingText(
@@ -236,4 +241,4 @@ const LARGEST = [
   `${'{"'.repeat(4_999)}\n`.repeat(490),
   `{ ${" ".repeat(4_000_000)}`,
 ];
-await attack("files at the limits", LARGEST.length, () => LARGEST.pop()!, drop);
+await fuzz("files at the limits", LARGEST.length, () => LARGEST.pop()!, drop);

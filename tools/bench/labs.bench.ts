@@ -1,6 +1,6 @@
 /**
- * Every lab's first screen at 1440 × 900, and how quickly it answers a fault. The goals are at most 16 controls, a canvas that
- * covers 60% of the window, and an effect on screen within a few simulated seconds.
+ * Measures every lab's first screen at 1440 × 900, and how quickly the lab responds to a fault. The goals are at most
+ * 16 controls, a canvas that covers 60% of the window, and a visible effect within a few simulated seconds.
  *
  * The pane names a fault immediately. What is timed here is the effect: the first measured outcome in the pane, such as a lost
  * message, a failed request, or requests and messages that still get through. If the system falls silent, the figure is Infinity.

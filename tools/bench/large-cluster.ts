@@ -1,4 +1,4 @@
-/** A hundred nodes with a thousand messages on their way: what the page's drawing is measured on. */
+/** A scenario with 100 nodes and 1,000 messages in flight, for measuring the page's rendering. */
 import { between, drawAgain, pick } from "../../src/sim/random.ts";
 import type { Behavior, Effect, NodeId } from "../../src/sim/behavior.ts";
 import type { Position } from "../../src/sdk/view/scenario-view.ts";
@@ -6,7 +6,7 @@ import type { LessonScenario } from "../../src/sdk/lesson-scenario.ts";
 import type { NodeRenderer } from "../../src/sdk/view/view.ts";
 
 const COUNT = 100;
-/** Each message travels about a second, each node sends ten a second: a thousand are on their way. */
+/** Each node sends ten messages per second and each takes about a second, so about 1,000 are in flight. */
 const LATENCY = { type: "uniform", low: 900_000, high: 1_100_000 } as const;
 const tick = (delay: number): Effect => ({
   type: "setTimer",
@@ -62,7 +62,7 @@ const layout: Record<NodeId, Position> = Object.fromEntries(
 );
 
 export const scenario: LessonScenario = {
-  // It stands in for a lesson, so that the page that is measured is the page itself.
+  // This scenario replaces a real lesson, so that the benchmark can measure the real page.
   id: "cap",
   version: 1,
   nodes: ids.map((id) => ({ id, kind: "member", behavior: member })),

@@ -1,7 +1,7 @@
 /**
- * What the live verdict on linearizability costs for each completed operation of a lesson (goal: at most 2 ms over 2,000
- * operations): the CAP lesson with faults, played with its judges and without, and the growth of the cost with the history.
- * Baseline: the same run without that one monitor.
+ * Measures the cost of the live linearizability check per completed operation, and how it grows with the history. The
+ * goal is at most 2 ms over 2,000 operations. It runs the CAP lesson with random faults, and the baseline is the same
+ * run without the linearizability monitor.
  */
 import { randomFaults } from "../../src/sim/random-faults.ts";
 import { emptyScript } from "../../src/sim/intervention.ts";
@@ -13,12 +13,12 @@ import { scenario } from "../../src/lessons/cap/scenario.ts";
 const OPERATIONS = 2_000;
 const WINDOW = 500;
 
-const unjudged: LessonScenario = {
+const unchecked: LessonScenario = {
   ...scenario,
   monitors: scenario.monitors.filter((monitor) => monitor.id !== "linearizable"),
 };
 
-/** Wall ms until each further window of operations had completed. */
+/** Returns the wall ms that each batch of `WINDOW` operations took, and the simulated µs at which the run ended. */
 function windows(
   checked: LessonScenario,
   mode: string,
@@ -43,14 +43,14 @@ function windows(
 
 for (const mode of ["CP", "AP"]) {
   windows(scenario, mode);
-  const [with_, without] = [windows(scenario, mode), windows(unjudged, mode)];
+  const [with_, without] = [windows(scenario, mode), windows(unchecked, mode)];
   const sum = (list: readonly number[]): number => list.reduce((a, b) => a + b, 0);
-  const each = (sum(with_.ms) - sum(without.ms)) / OPERATIONS;
+  const average = (sum(with_.ms) - sum(without.ms)) / OPERATIONS;
   const last = (with_.ms.at(-1)! - without.ms.at(-1)!) / WINDOW;
   console.log(
-    `${mode}: ${OPERATIONS} operations in ${(with_.until / SECOND).toFixed(0)} simulated seconds under faults: ${sum(with_.ms).toFixed(0)} ms judged, ${sum(without.ms).toFixed(0)} ms not (baseline)`,
+    `${mode}: ${OPERATIONS} operations in ${(with_.until / SECOND).toFixed(0)} simulated seconds under faults: ${sum(with_.ms).toFixed(0)} ms with the check, ${sum(without.ms).toFixed(0)} ms without (baseline)`,
   );
   console.log(
-    `  the verdict costs ${(each * 1_000).toFixed(0)} µs an operation, of the last ${WINDOW} ${(last * 1_000).toFixed(0)} µs; goal 2,000 µs`,
+    `  the check costs ${(average * 1_000).toFixed(0)} µs per operation (last ${WINDOW}: ${(last * 1_000).toFixed(0)} µs); goal 2,000 µs`,
   );
 }

@@ -1,19 +1,21 @@
 /**
- * What a drawn frame costs the page's main thread (CDP's TaskDuration, unaccelerated headless Chromium, 1280×720), with the
- * whole page around the stage: five servers (goal 6 ms), a hundred nodes with a thousand messages on their way (goal 9 ms),
- * the same paused (nothing may be drawn), and the lesson on gossip with a thousand members (goal 9 ms). Baseline: a page that
- * does nothing but ask for animation frames. Between two rounds of gossip nothing moves and nothing is drawn, but the page goes on with
- * the clock: there every frame of the display counts.
+ * Measures the main-thread time per frame for the whole page (CDP's TaskDuration, in headless Chromium without a GPU,
+ * at 1280×720). The cases are five servers (goal 6 ms), 100 nodes with 1,000 messages in flight (goal 9 ms), the same
+ * run paused (nothing should be drawn), and the gossip lesson with 1,000 members (goal 9 ms). The baseline is an empty
+ * page that only requests animation frames.
+ *
+ * Between gossip rounds nothing is drawn but the clock keeps running, so that case counts display frames instead of
+ * draws.
  */
 import { deflateRawSync } from "node:zlib";
 import type { CDPSession, Page } from "@playwright/test";
 import { openBuilt, root } from "./browser.ts";
 
-const WALL = 6_000;
+const SAMPLE_DURATION = 6_000;
 
-/** The crowd takes the place of one lesson; everything else is the page as it is built for people. */
-const crowd = {
-  name: "crowd-instead-of-cap",
+/** A Vite plugin that replaces the CAP lesson with the large cluster. The rest of the page is the production build. */
+const largeCluster = {
+  name: "large-cluster-instead-of-cap",
   enforce: "pre" as const,
   load(id: string) {
     if (!id.endsWith("/src/worker/scenarios.ts")) return null;
@@ -25,7 +27,7 @@ const crowd = {
   },
 };
 
-const { address, page, session, ...measured } = await openBuilt("page", [crowd]);
+const { address, page, session, ...measured } = await openBuilt("page", [largeCluster]);
 
 await page.goto("about:blank");
 await countFrames();
@@ -38,10 +40,10 @@ const before = await draws();
 await page.waitForTimeout(2_000);
 console.log(`  ${"the same, paused".padEnd(28)} ${(await draws()) - before} drawn in 2 s; goal 0`);
 
-// None of them loses interest: a thousand rumours a round, some hundred on their way at once.
+// No member stops gossiping, so each round sends 1,000 rumors, with a few hundred in flight at a time.
 await open("gossip", 12, "scenario gossip\nset members 1000\nset k never\n");
 await countFrames();
-row("1,000 members who gossip", await measure(page, session, frames), 9);
+row("1,000 gossiping members", await measure(page, session, frames), 9);
 
 await measured.close();
 
@@ -50,7 +52,7 @@ async function lesson(id: string, from: number) {
   return await measure(page, session, draws);
 }
 
-/** @param run the script that it opens with, if not with its own. */
+/** Opens a lab and plays it from `from` simulated seconds. @param run A script to use instead of the lesson's default. */
 async function open(id: string, from: number, run?: string): Promise<void> {
   const packed = run === undefined ? "" : `?run=${deflateRawSync(run).toString("base64url")}`;
   await page.goto(`${address}#/${id}/lab${packed}`);
@@ -63,7 +65,7 @@ async function open(id: string, from: number, run?: string): Promise<void> {
   await page.waitForTimeout(1_500);
 }
 
-/** From now on the page counts the frames of its display. */
+/** Starts counting display frames in the page. */
 async function countFrames(): Promise<void> {
   await page.evaluate(() => {
     const counting = window as unknown as { displayed: number };
@@ -94,7 +96,7 @@ async function measure(
     return metrics.find((metric) => metric.name === "TaskDuration")!.value;
   };
   const [begun, seconds] = [await count(), await task()];
-  await on.waitForTimeout(WALL);
+  await on.waitForTimeout(SAMPLE_DURATION);
   const drawn = (await count()) - begun;
   return { frames: drawn, task: (1_000 * ((await task()) - seconds)) / drawn };
 }
@@ -104,8 +106,8 @@ function row(
   { frames: seen, task }: { frames: number; task: number },
   goal: number | null,
 ): void {
-  const told = goal === null ? "baseline" : `goal ${goal} ms${task > goal ? "  MISSED" : ""}`;
+  const comparison = goal === null ? "baseline" : `goal ${goal} ms${task > goal ? "  MISSED" : ""}`;
   console.log(
-    `  ${name.padEnd(28)} ${task.toFixed(2).padStart(6)} ms a frame, ${(seen / (WALL / 1_000)).toFixed(0)} frames a second; ${told}`,
+    `  ${name.padEnd(28)} ${task.toFixed(2).padStart(6)} ms per frame, ${(seen / (SAMPLE_DURATION / 1_000)).toFixed(0)} frames per second; ${comparison}`,
   );
 }

@@ -1,5 +1,6 @@
 /**
- * How fast the search is on lessons. Exhaustively: states a second with three servers (goal 5,000). At random: steps a second.
+ * Measures search speed on real lessons: states per second for exhaustive search with three servers (goal 5,000), and
+ * steps per second for random walks.
  */
 import { emptyScript } from "../../src/sim/intervention.ts";
 import type { LessonScenario } from "../../src/sdk/lesson-scenario.ts";
@@ -11,10 +12,10 @@ import { scenario as reads } from "../../src/lessons/raft-reads/scenario.ts";
 import { scenario as replication } from "../../src/lessons/raft-replication/scenario.ts";
 import { report } from "./figures.ts";
 
-/** Wall ms for each lesson. */
+/** How long to search each lesson, in wall ms. */
 const SPAN = 4_000;
 
-/** Searches for a while; what was explored a second. */
+/** Searches for up to `SPAN` ms and returns the statistics, with states and steps converted to rates per second. */
 function rates(scenario: LessonScenario, method: Method): Explored {
   const steps = search(scenario, {
     script: emptyScript(scenario.id, 1),

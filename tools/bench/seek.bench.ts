@@ -1,6 +1,4 @@
-/**
- * Going anywhere in a run of 100,000 events (goal: median under 50 ms), and what a simulated minute costs in memory.
- */
+/** Measures seeking in a run of 100,000 events (goal: a median under 50 ms), and memory use per simulated minute. */
 import { Run } from "../../src/sim/run.ts";
 import { SECOND } from "../../src/sim/time.ts";
 import { report } from "./figures.ts";
@@ -9,7 +7,7 @@ import { script, steady } from "./steady-raft.ts";
 const EVENTS = 100_000;
 const JUMPS = 200;
 
-/** Heap in use after a collection, in MB; `node --expose-gc` makes it exact. */
+/** Returns the heap in use, in MB. With `node --expose-gc`, it collects garbage first, which makes the result exact. */
 function heap(): number {
   globalThis.gc?.();
   return process.memoryUsage().heapUsed / 1e6;
@@ -29,7 +27,7 @@ console.log(
   `${run.trace.last} trace events, ${run.world.steps} steps, ${minutes.toFixed(0)} simulated minutes, ${run.branch.checkpoints.count} checkpoints`,
 );
 console.log(
-  `  memory: ${((heap() - before) / minutes).toFixed(2)} MB a simulated minute (${((heap() - before) / (run.trace.last / 1000)).toFixed(2)} MB a thousand events), ${(heap() - before).toFixed(0)} MB in all`,
+  `  memory: ${((heap() - before) / minutes).toFixed(2)} MB per simulated minute (${((heap() - before) / (run.trace.last / 1000)).toFixed(2)} MB per 1,000 events), ${(heap() - before).toFixed(0)} MB total`,
 );
 
 // The jumps are the same in every run of this benchmark.
@@ -47,7 +45,7 @@ console.log(
   `  seek, ${JUMPS} jumps: median ${at(0.5)} ms, p95 ${at(0.95)} ms, worst ${at(1)} ms; goal 50 ms median; baseline, replay from the start: ${(performance.now() - fromStart).toFixed(0)} ms`,
 );
 
-// Ten times as long: memory must level off.
+// Extend the run to ten times its length. Memory use should level off.
 while (run.trace.last < 10 * EVENTS) run.advance(run.time + 600 * SECOND);
 console.log(
   `  after ${run.trace.last} events: ${(heap() - before).toFixed(0)} MB, ${run.branch.checkpoints.count} checkpoints`,
@@ -57,4 +55,6 @@ const far = Array.from({ length: 50 }, (_, i) => {
   run.seek(Math.floor(((i * 0.618_033_988_75) % 1) * run.branch.end));
   return performance.now() - start;
 }).sort((a, b) => a - b);
-console.log(`  seek there: median ${far[25]!.toFixed(1)} ms, worst ${far.at(-1)!.toFixed(1)} ms`);
+console.log(
+  `  seek in that run: median ${far[25]!.toFixed(1)} ms, worst ${far.at(-1)!.toFixed(1)} ms`,
+);

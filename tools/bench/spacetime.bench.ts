@@ -1,8 +1,10 @@
 /**
- * The space–time diagram of a long run (unaccelerated headless Chromium, 1280×720): from the press on its tab until 10,000
- * events are drawn (goal 0.5 s, index and first picture), and what a frame of panning costs the main thread with nearly all of
- * them in sight (CDP's TaskDuration; 60 frames a second leave 16.7 ms, goal 8 ms). The same with 100,000.
- * Baseline: ShiViz, which needs 4–8 s to draw 10,000 events and pans a document of as many elements.
+ * Measures the space-time diagram on runs of 10,000 and 100,000 events (in headless Chromium without a GPU, at
+ * 1280×720). It times the first draw, including indexing, from the click on the tab (goal 0.5 s for 10,000 events). It
+ * also measures main-thread time per frame while panning with most events in view (CDP's TaskDuration; goal 8 ms of the
+ * 16.7 ms available at 60 fps).
+ *
+ * The baseline is ShiViz, which takes 4–8 s to draw 10,000 events and pans a document with that many elements.
  */
 import { openBuilt } from "./browser.ts";
 
@@ -30,41 +32,41 @@ async function measure(
   const shown = await page.evaluate(() => window.netsplit.state().event);
   const moreTools = page.getByRole("button", { name: "More tools" });
   if ((await moreTools.getAttribute("aria-expanded")) === "false") await moreTools.click();
-  // Code that has been fetched once is there; what is measured is the index and the picture.
+  // Open the tab once to load its code, so that only indexing and drawing are timed.
   await page.getByRole("tab", { name: "Space-time diagram" }).click();
   await page.locator("canvas[data-spacetime]").waitFor();
   await page.getByRole("tab", { name: "Event log" }).click();
   const first = await page.evaluate(async () => {
-    const tab = [...document.querySelectorAll<HTMLElement>("[role=tab]")].find((item) =>
-      item.textContent?.startsWith("Space"),
+    const tab = [...document.querySelectorAll<HTMLElement>("[role=tab]")].find((element) =>
+      element.textContent?.startsWith("Space"),
     );
     const began = performance.now();
     tab?.click();
     while (!document.querySelector("canvas[data-spacetime]"))
       await new Promise(requestAnimationFrame);
-    // The frame after the one that drew begins when that one is on the screen.
+    // The next frame starts once the frame that drew the diagram is on screen.
     await new Promise(requestAnimationFrame);
     return performance.now() - began;
   });
   await page.getByRole("button", { name: "Zoom to fit" }).click();
   await page.getByRole("button", { name: "Zoom in" }).click();
-  const all = await panned();
+  const all = await measurePanning();
   for (let i = 0; i < 8; i++) await page.getByRole("button", { name: "Zoom in" }).click();
-  const some = await panned();
+  const some = await measurePanning();
   const line = (what: string, value: number, most: number): string =>
     `${what} ${value.toFixed(1)} ms, goal ${most} ms${value > most ? "  MISSED" : ""}`;
   console.log(`  ${name} (${shown.toLocaleString("en")})`);
-  console.log(`    ${line("first picture, with the index:", first, goal.draw)}`);
+  console.log(`    ${line("first draw, including indexing:", first, goal.draw)}`);
   console.log(
-    `    ${line("a frame of panning, most in sight:", all.task, goal.pan)}; ${all.rate} frames a second`,
+    `    ${line("panning frame, most events in view:", all.task, goal.pan)}; ${all.rate} frames per second`,
   );
   console.log(
-    `    ${line("a frame of panning, some in sight:", some.task, goal.pan)}; ${some.rate} frames a second`,
+    `    ${line("panning frame, some events in view:", some.task, goal.pan)}; ${some.rate} frames per second`,
   );
 }
 
-/** Pans back and forth, once a frame, for 4 s of wall time. */
-async function panned(): Promise<{ task: number; rate: string }> {
+/** Pans back and forth once per frame for 4 wall seconds. Returns the main-thread ms per frame and the frame rate. */
+async function measurePanning(): Promise<{ task: number; rate: string }> {
   const task = async (): Promise<number> => {
     const { metrics } = await session.send("Performance.getMetrics");
     return metrics.find((metric) => metric.name === "TaskDuration")!.value;

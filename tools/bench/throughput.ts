@@ -7,7 +7,10 @@ import type { Micros } from "../../src/sim/time.ts";
 import { scenarioAt } from "../../src/sim/variant.ts";
 import { bestRate, report } from "./figures.ts";
 
-/** Reports delivered messages a second over a span of simulated µs: by the engine alone, and as a page plays them. */
+/**
+ * Reports messages delivered per wall second while simulating `span` µs, first for the bare engine and then for a full
+ * run as the page plays it.
+ */
 export function reportThroughput(
   name: string,
   lesson: LessonScenario,

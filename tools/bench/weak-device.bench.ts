@@ -1,23 +1,26 @@
 /**
- * The page on a phone whose processor is six times slower (DevTools' throttling, which slows the page's thread and not its workers):
- * how long a lesson takes to open (goal 3 s), frames a second in the lab (goal 30), and how long a tap waits for the next picture
- * (Event Timing, goal 100 ms). During a first visit the caches are empty and the service worker stores every file. Later visits vary
- * much, so there are several. Baselines: the same page at full speed, and a tap on a page that has only a button and a moving square.
+ * Measures the page on an emulated phone with a 6× slower CPU. DevTools throttling slows the main thread but not the
+ * workers. The measurements are the time to open a lesson (goal 3 s), the lab's frame rate (goal 30 fps), and the delay
+ * from a tap to the next paint (Event Timing, goal 100 ms).
+ *
+ * On the first visit, the caches are empty and the service worker stores every file. Later visits vary a lot, so there
+ * are several. The baselines are the same page at full speed, and a tap on a page that has only a button and a moving
+ * square.
  */
 import { devices, type BrowserContext, type Locator, type Page } from "@playwright/test";
 import { openBuilt } from "./browser.ts";
 
 const SLOWDOWN = 6;
 const LATER_VISITS = 5;
-/** In wall ms. */
-const WATCHES = 3_000;
+/** How long to measure the frame rate, in wall ms. */
+const SAMPLE_DURATION = 3_000;
 
 const FIGURES = {
-  opens: { name: "lesson opens, ms", most: 3_000 },
-  frames: { name: "frames a second", least: 30 },
-  next: { name: "tap on “Next”, ms", most: 100 },
-  pause: { name: "tap on “Pause”, ms", most: 100 },
-  node: { name: "tap on a node, ms", most: 100 },
+  opens: { name: "lesson opens, ms", max: 3_000 },
+  frames: { name: "frames per second", min: 30 },
+  next: { name: "tap on “Next”, ms", max: 100 },
+  pause: { name: "tap on “Pause”, ms", max: 100 },
+  node: { name: "tap on a node, ms", max: 100 },
   crash: { name: "until it crashes, ms" },
 } as const;
 
@@ -51,10 +54,10 @@ for (const lesson of ["cap", "raft-election"]) {
     const of = (one: Visit): number => Math.round(one[key as keyof Visit]);
     const checked = [of(first), median(later.map(of))];
     const goal =
-      "most" in figure
-        ? `goal ${figure.most}${Math.max(...checked) > figure.most ? "  MISSED" : ""}`
-        : "least" in figure
-          ? `goal ${figure.least}${Math.min(...checked) < figure.least ? "  MISSED" : ""}`
+      "max" in figure
+        ? `goal ${figure.max}${Math.max(...checked) > figure.max ? "  MISSED" : ""}`
+        : "min" in figure
+          ? `goal ${figure.min}${Math.min(...checked) < figure.min ? "  MISSED" : ""}`
           : "";
     printRow(figure.name, String(of(fast)), String(of(first)), spread(later.map(of)), goal);
   }
@@ -64,7 +67,7 @@ while (bare.length < LATER_VISITS) {
   const phone = await newPhone();
   const page = await newTab(phone, SLOWDOWN);
   await page.setContent(BARE_PAGE);
-  bare.push(await answers(page, page.getByRole("button")));
+  bare.push(await tapLatency(page, page.getByRole("button")));
   await phone.close();
 }
 console.log(`A tap on a bare page, ${SLOWDOWN} times slower: ${spread(bare)} ms`);
@@ -76,11 +79,14 @@ async function newTab(phone: BrowserContext, rate: number): Promise<Page> {
   return page;
 }
 
-/** Opens a lesson in a new tab, taps through to its lab, and leaves when every file is stored. */
+/**
+ * Opens a lesson in a new tab, measures it and its lab, and closes the tab once the service worker has cached every
+ * file.
+ */
 async function visit(phone: BrowserContext, lesson: string, rate: number): Promise<Visit> {
   const page = await newTab(phone, rate);
-  const opened = await opens(page, lesson);
-  const next = await answers(page, page.locator("main").getByRole("button", { name: /^Next/ }));
+  const opened = await timeToOpen(page, lesson);
+  const next = await tapLatency(page, page.locator("main").getByRole("button", { name: /^Next/ }));
 
   await page.goto(`${built.address}#/${lesson}/lab`);
   await page.waitForFunction(() => window.netsplit.state()?.scenario !== undefined);
@@ -90,10 +96,10 @@ async function visit(phone: BrowserContext, lesson: string, rate: number): Promi
     window.netsplit.play();
   });
   await page.waitForTimeout(2_000);
-  const frames = await framesIn(page);
-  const pause = await answers(page, page.getByRole("button", { name: /^Pause\b/ }).first());
+  const frames = await frameRate(page);
+  const pause = await tapLatency(page, page.getByRole("button", { name: /^Pause\b/ }).first());
   const shown = await page.evaluateHandle(watchCrash);
-  const node = await answers(page, page.locator('[data-node="n2"]'));
+  const node = await tapLatency(page, page.locator('[data-node="n2"]'));
   const { crash } = await shown.jsonValue();
 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
@@ -101,7 +107,7 @@ async function visit(phone: BrowserContext, lesson: string, rate: number): Promi
   return { opens: opened, next, frames, pause, node, crash };
 }
 
-/** In the page: notes the wall ms from the next touch until the page shows that n2 has crashed. */
+/** Runs in the page. Records the wall ms from the next touch until the page shows that n2 has crashed. */
 function watchCrash(): { crash: number } {
   const seen = { crash: NaN };
   let touched = NaN;
@@ -114,8 +120,8 @@ function watchCrash(): { crash: number } {
   return seen;
 }
 
-/** Wall ms from the request until the lesson's stage has been drawn with its nodes. */
-async function opens(page: Page, lesson: string): Promise<number> {
+/** Returns the wall ms from navigation until the lesson's canvas is drawn with its nodes. */
+async function timeToOpen(page: Page, lesson: string): Promise<number> {
   await page.goto(`${built.address}#/${lesson}`, { waitUntil: "commit" });
   const drawn = await page.waitForFunction(
     () =>
@@ -126,18 +132,18 @@ async function opens(page: Page, lesson: string): Promise<number> {
   return (await drawn.jsonValue()) as number;
 }
 
-/** Frames that the display has got in a second, on average. */
-async function framesIn(page: Page): Promise<number> {
+/** Returns the average number of display frames per second. */
+async function frameRate(page: Page): Promise<number> {
   return await page.evaluate(async (span) => {
     const start = performance.now();
     let frames = 0;
     for (; performance.now() - start < span; frames++) await new Promise(requestAnimationFrame);
     return (1_000 * frames) / (performance.now() - start);
-  }, WATCHES);
+  }, SAMPLE_DURATION);
 }
 
-/** Wall ms from a tap to the next picture, in steps of 8; the browser tells none under 16. */
-async function answers(page: Page, target: Locator): Promise<number> {
+/** Returns the wall ms from a tap to the next paint. The browser rounds to 8 ms and doesn't report values under 16. */
+async function tapLatency(page: Page, target: Locator): Promise<number> {
   await page.waitForTimeout(1_500);
   const { x, y, width, height } = (await target.boundingBox())!;
   const slowest = await page.evaluateHandle(() => {
@@ -158,7 +164,7 @@ function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1]!;
 }
 
-/** The median, then the least and the most. */
+/** Formats values as “median (min–max)”. */
 function spread(values: readonly number[]): string {
   return `${median(values)} (${Math.min(...values)}–${Math.max(...values)})`;
 }

@@ -1,7 +1,7 @@
 /**
- * Bundles for Node what is not the page: `vite build --config vite.node.config.ts` makes the
- * terminal command (`dist-cli/netsplit.js`), with `--mode bench` the benchmarks (`dist-bench/`).
- * The same globs and texts as the page's build, so the terminal sees the same lessons.
+ * Bundles the code that runs in Node. `vite build --config tools/config/vite.node.config.ts` builds the CLI
+ * (`dist-cli/netsplit.js`), and adding `--mode bench` builds the benchmarks (`dist-bench/`). It uses the same content
+ * plugins as the page's build, so the CLI sees the same lessons.
  */
 import { readdirSync } from "node:fs";
 import { basename } from "node:path";
@@ -9,7 +9,8 @@ import { defineConfig } from "vite";
 import { texts } from "../vite/texts.ts";
 
 function benchmarks(): Record<string, string> {
-  // Two builds that are compared must have the same entries: they decide how the code is split into chunks.
+  // Two builds must have the same entries to be comparable, because the entries determine how code is split into
+  // chunks.
   const files = process.env["NETSPLIT_BENCHMARKS"]?.split(",") ?? readdirSync("tools/bench");
   return Object.fromEntries(
     files
@@ -36,7 +37,7 @@ export default defineConfig(({ mode }) => ({
         mode === "bench"
           ? benchmarks()
           : { netsplit: "src/cli/main.ts", "search-worker": "src/cli/search-worker.ts" },
-      // All in one folder: a command finds its worker beside itself, whichever chunk it has come into.
+      // Keep every file in one folder, so that a command can find its worker next to whichever chunk it ends up in.
       output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
     },
   },

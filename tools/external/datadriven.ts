@@ -1,25 +1,25 @@
-/** One case of a file in the format of cockroachdb/datadriven: a command with its arguments, an input, an expected answer. */
+/** A test case in the cockroachdb/datadriven format: a command with arguments, an input, and the expected output. */
 export interface DataDrivenCase {
-  /** Where the command stands, from 1. */
+  /** The command's line number, starting at 1. */
   readonly line: number;
   readonly command: string;
-  /** `cfg=(1,2)` as `{ cfg: ["1", "2"] }`, `autoleave=true` as `{ autoleave: ["true"] }`. */
+  /** The arguments. `cfg=(1,2)` becomes `{ cfg: ["1", "2"] }`, and `autoleave=true` becomes `{ autoleave: ["true"] }`. */
   readonly given: Readonly<Record<string, readonly string[]>>;
   readonly input: string;
-  /** All lines up to the next empty one. */
+  /** The lines after `----`, up to the next blank line. */
   readonly expected: string;
 }
 
-/** The cases of a file. Lines that begin with `#` and empty lines between cases are skipped. */
-export function casesIn(text: string): DataDrivenCase[] {
+/** Parses a file's test cases, skipping comments and blank lines between them. Throws if a command has no `----` line. */
+export function parseCases(text: string): DataDrivenCase[] {
   const lines = text.split("\n");
   const cases: DataDrivenCase[] = [];
   for (let i = 0; i < lines.length; i++) {
     const head = lines[i]!.trim();
     if (head === "" || head.startsWith("#")) continue;
-    const rule = lines.indexOf("----", i);
-    if (rule < 0) throw new Error(`line ${i + 1}: no “----” follows this command`);
-    const empty = lines.indexOf("", rule);
+    const separator = lines.indexOf("----", i);
+    if (separator < 0) throw new Error(`line ${i + 1}: no “----” follows this command`);
+    const empty = lines.indexOf("", separator);
     const end = empty < 0 ? lines.length : empty;
     cases.push({
       line: i + 1,
@@ -31,10 +31,10 @@ export function casesIn(text: string): DataDrivenCase[] {
         ]),
       ),
       input: lines
-        .slice(i + 1, rule)
+        .slice(i + 1, separator)
         .join(" ")
         .trim(),
-      expected: lines.slice(rule + 1, end).join("\n"),
+      expected: lines.slice(separator + 1, end).join("\n"),
     });
     i = end;
   }

@@ -10,22 +10,22 @@ import {
   type Membership,
 } from "../../src/sdk/structures/configuration.ts";
 import { listCases, readCase } from "./cases.ts";
-import { casesIn } from "./datadriven.ts";
+import { parseCases } from "./datadriven.ts";
 
-const MAKES = { v: "voter", l: "learner", r: "absent", u: "update" } as const;
+const CHANGE_TYPES = { v: "voter", l: "learner", r: "absent", u: "update" } as const;
 
-/** `v1 l2 r3`. etcd replaces the server of a step that was called off by zero. */
-function changesOf(input: string): MemberChange[] {
+/** Parses changes such as `v1 l2 r3`. etcd uses server ID 0 for a change that was canceled. */
+function parseChanges(input: string): MemberChange[] {
   return input.split(/\s+/).flatMap((token) => {
     if (token === "") return [];
-    const make = MAKES[token[0] as keyof typeof MAKES];
+    const make = CHANGE_TYPES[token[0] as keyof typeof CHANGE_TYPES];
     if (make === undefined) throw new Error(`unknown token ${token}`);
     return [{ make, server: token === `${token[0]}0` ? null : token.slice(1) }];
   });
 }
 
-/** As etcd prints a configuration and its progress. */
-function print({ configuration, progress }: Membership): string {
+/** Formats a configuration and its progress the way etcd prints them. */
+function formatMembership({ configuration, progress }: Membership): string {
   const set = (servers: readonly string[]) => `(${servers.join(" ")})`;
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   const first = [
@@ -43,7 +43,7 @@ function print({ configuration, progress }: Membership): string {
   return [first, ...rows].join("\n");
 }
 
-describe("etcd's cases of changed members", () => {
+describe("etcd's membership change cases", () => {
   const files = listCases("raft/confchange");
 
   test("all nine files are read", () => {
@@ -52,11 +52,11 @@ describe("etcd's cases of changed members", () => {
 
   test.each(files)("%s", (file) => {
     let membership = NOBODY;
-    const cases = casesIn(readCase(`raft/confchange/${file}`));
+    const cases = parseCases(readCase(`raft/confchange/${file}`));
     expect(cases.length).toBeGreaterThan(0);
     cases.forEach(({ line, command, given, input, expected }, lastIndex) => {
-      const after = run(membership, command, given, changesOf(input), lastIndex);
-      expect(`line ${line}: ${"refused" in after ? after.refused : print(after)}`).toBe(
+      const after = run(membership, command, given, parseChanges(input), lastIndex);
+      expect(`line ${line}: ${"refused" in after ? after.refused : formatMembership(after)}`).toBe(
         `line ${line}: ${expected}`,
       );
       if (!("refused" in after)) membership = after;

@@ -7,17 +7,20 @@ import {
   majorityVote,
 } from "../../src/sdk/structures/joint-quorum.ts";
 import { readCase } from "./cases.ts";
-import { casesIn, type DataDrivenCase } from "./datadriven.ts";
+import { parseCases, type DataDrivenCase } from "./datadriven.ts";
 
 function cases(file: string): DataDrivenCase[] {
-  return casesIn(readCase(`quorum/etcd/${file}`));
+  return parseCases(readCase(`quorum/etcd/${file}`));
 }
 
-/** The two majorities, and what is told of each voter in the order in which they are named first. */
-function reading({ given }: DataDrivenCase): {
+/**
+ * Parses a case's two voter sets. `byVoter` maps each voter to its index or vote, which the case lists in order of
+ * first mention.
+ */
+function parseQuorum({ given }: DataDrivenCase): {
   voters: string[];
   outgoing: string[];
-  told: (name: "idx" | "votes") => Map<string, string>;
+  byVoter: (name: "idx" | "votes") => Map<string, string>;
 } {
   const named = (name: string) => (given[name] ?? []).filter((id) => id !== "" && id !== "zero");
   const voters = named("cfg");
@@ -26,7 +29,7 @@ function reading({ given }: DataDrivenCase): {
   return {
     voters,
     outgoing,
-    told: (name) => {
+    byVoter: (name) => {
       const given = named(name);
       expect(given).toHaveLength(all.length);
       return new Map(all.map((id, i) => [id, given[i]!]));
@@ -37,13 +40,13 @@ function reading({ given }: DataDrivenCase): {
 const RESULTS = { won: "VoteWon", lost: "VoteLost", pending: "VotePending" };
 const VOTES: Readonly<Record<string, boolean>> = { y: true, n: false };
 
-describe("etcd's cases of quorums", () => {
+describe("etcd's quorum cases", () => {
   test.each(["majority_vote.txt", "joint_vote.txt"])("%s", (file) => {
     const all = cases(file);
     expect(all.length).toBeGreaterThan(10);
-    for (const item of all) {
-      const { voters, outgoing, told } = reading(item);
-      const votes = told("votes");
+    for (const testCase of all) {
+      const { voters, outgoing, byVoter } = parseQuorum(testCase);
+      const votes = byVoter("votes");
       const vote = (id: string) => VOTES[votes.get(id) ?? ""] ?? null;
       const results = [
         jointVote({ voters, outgoing }, vote),
@@ -51,18 +54,20 @@ describe("etcd's cases of quorums", () => {
         ...(outgoing.length === 0 ? [majorityVote(voters, vote)] : []),
       ];
       for (const result of results)
-        expect(`line ${item.line}: ${RESULTS[result]}`).toBe(`line ${item.line}: ${item.expected}`);
+        expect(`line ${testCase.line}: ${RESULTS[result]}`).toBe(
+          `line ${testCase.line}: ${testCase.expected}`,
+        );
     }
   });
 
   test.each(["majority_commit.txt", "joint_commit.txt"])("%s", (file) => {
     const all = cases(file);
     expect(all.length).toBeGreaterThan(10);
-    for (const item of all) {
-      const { voters, outgoing, told } = reading(item);
-      const indexes = told("idx");
+    for (const testCase of all) {
+      const { voters, outgoing, byVoter } = parseQuorum(testCase);
+      const indexes = byVoter("idx");
       const reached = (id: string) => Number(indexes.get(id)?.replace("_", "0") ?? 0);
-      const table = item.expected.split("\n");
+      const table = testCase.expected.split("\n");
       const answer = table.at(-1)!.replace("<empty majority quorum>∞", "Infinity");
       const rows = table.flatMap((row) => {
         const [, index, id] = /(\d+) {4}\(id=(\d+)\)$/.exec(row) ?? [];
@@ -80,7 +85,7 @@ describe("etcd's cases of quorums", () => {
           : []),
       ];
       for (const result of results)
-        expect(`line ${item.line}: ${result}`).toBe(`line ${item.line}: ${answer}`);
+        expect(`line ${testCase.line}: ${result}`).toBe(`line ${testCase.line}: ${answer}`);
     }
   });
 });

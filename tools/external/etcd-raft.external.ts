@@ -79,13 +79,13 @@ interface Tables {
 
 const tables = JSON.parse(readCase("raft/paper_tables.json")) as Tables;
 
-/** Nobody's timer rings by itself: only the hand that fires it. */
+/** Election timeouts are so long that they fire only when a test fires them. */
 const times: RaftConfig = {
   electionLow: 3_000 * SECOND,
   electionHigh: 4_000 * SECOND,
   heartbeat: SECOND,
 };
-const heard = { now: 0, monotonic: 0, random: 1 };
+const eventDefaults = { now: 0, monotonic: 0, random: 1 };
 const NOOP: Command = { is: "noop" };
 
 function entriesOf(terms: readonly number[]): Entry[] {
@@ -100,7 +100,7 @@ function terms(log: Log): number[] {
   return log.entries.map((entry) => entry.term);
 }
 
-function bootOf(size: number, disk: Disk, rules: Record<string, boolean> = {}): Boot {
+function makeBoot(size: number, disk: Disk, rules: Record<string, boolean> = {}): Boot {
   const ids = Array.from({ length: size }, (_, i) => String(i + 1));
   return {
     id: "1",
@@ -115,16 +115,16 @@ function bootOf(size: number, disk: Disk, rules: Record<string, boolean> = {}): 
   };
 }
 
-/** One server by itself, told what to hear. */
+/** Creates a single server outside the simulator, so that a test can deliver events to it directly. */
 function server(size: number, disk: Disk = {}, rules: Record<string, boolean> = {}) {
-  let { state } = raftServer.boot(bootOf(size, disk, rules));
+  let { state } = raftServer.boot(makeBoot(size, disk, rules));
   let effects: readonly Effect[] = [];
   return {
     deliver(event: Record<string, unknown> & { type: string }) {
-      ({ state, effects } = raftServer.react(state, { ...heard, ...event }));
+      ({ state, effects } = raftServer.react(state, { ...eventDefaults, ...event }));
       return this;
     },
-    /** Its election timer rings. */
+    /** Fires the server's election timer. */
     campaign() {
       return this.deliver({
         type: `xstate.after.electionTimeout.raft.${raftServer.stateName(state)}`,
@@ -145,7 +145,7 @@ function server(size: number, disk: Disk = {}, rules: Record<string, boolean> = 
   };
 }
 
-/** A cluster that runs: servers 1 to N with given disks, one client that asks only by hand. */
+/** Creates a scenario with one server per disk and two clients that send requests only when the script says to. */
 function cluster(disks: readonly Disk[]): LessonScenario {
   const config: RaftClientConfig = {
     servers: "server",
@@ -175,8 +175,8 @@ function cluster(disks: readonly Disk[]): LessonScenario {
   });
 }
 
-/** @param until in simulated µs. */
-function playing(
+/** Runs a cluster with the given script lines. @param until The end time, in simulated µs. */
+function runCluster(
   disks: readonly Disk[],
   rules: Record<string, boolean>,
   lines: string,
@@ -187,40 +187,40 @@ function playing(
   return run;
 }
 
-function raftOf(run: Run, id: string): RaftContext {
+function raftContext(run: Run, id: string): RaftContext {
   return (run.world.node(id).state as Snapshot).context as RaftContext;
 }
 
-function endsOf(run: Run): Record<string, [string, number, number]> {
+function finalStates(run: Run): Record<string, [string, number, number]> {
   const servers = run.world.nodes.filter((node) => node.spec.kind === "server");
   return Object.fromEntries(
     servers.map((node) => {
-      const { currentTerm, log } = raftOf(run, node.spec.id);
+      const { currentTerm, log } = raftContext(run, node.spec.id);
       return [node.spec.id.slice(1), [node.stateName, currentTerm, lastIndex(log)]];
     }),
   );
 }
 
-describe("Raft's paper tables", () => {
-  test("an election in one round", () => {
+describe("etcd's tables for the Raft paper", () => {
+  test("an election finishes in one round", () => {
     for (const row of tables.election_one_round) {
-      const one = server(row.size, {}, { "pre-vote": false }).campaign();
+      const node = server(row.size, {}, { "pre-vote": false }).campaign();
       for (const [from, granted] of Object.entries(row.votes))
-        one.deliver({ type: "RequestVoteReply", from, term: 1, voteGranted: granted === 1 });
-      expect([one.mode, one.context.currentTerm], JSON.stringify(row)).toEqual([
+        node.deliver({ type: "RequestVoteReply", from, term: 1, voteGranted: granted === 1 });
+      expect([node.mode, node.context.currentTerm], JSON.stringify(row)).toEqual([
         row.state,
         row.term,
       ]);
     }
   });
 
-  test("a follower's vote", () => {
+  test("a follower votes for at most one candidate per term", () => {
     for (const row of tables.follower_vote) {
-      const one = server(3, {
+      const node = server(3, {
         currentTerm: 1,
         votedFor: row.votedFor === 0 ? null : String(row.votedFor),
       });
-      one.deliver({
+      node.deliver({
         type: "RequestVote",
         from: String(row.candidate),
         term: 1,
@@ -228,16 +228,16 @@ describe("Raft's paper tables", () => {
         lastLogTerm: 0,
       });
       expect(
-        one.sent<{ voteGranted: boolean }>("RequestVoteReply").voteGranted,
+        node.sent<{ voteGranted: boolean }>("RequestVoteReply").voteGranted,
         JSON.stringify(row),
       ).toBe(!row.reject);
     }
   });
 
-  test("a voter's log against the candidate's", () => {
+  test("a voter rejects a candidate whose log is less up to date", () => {
     for (const row of tables.voter_up_to_date) {
-      const one = server(2, { log: logOf(row.voterLogTerms) });
-      one.deliver({
+      const node = server(2, { log: logOf(row.voterLogTerms) });
+      node.deliver({
         type: "RequestVote",
         from: "2",
         term: 3,
@@ -245,7 +245,7 @@ describe("Raft's paper tables", () => {
         lastLogIndex: row.candLastIndex,
       });
       expect(
-        one.sent<{ voteGranted: boolean }>("RequestVoteReply").voteGranted,
+        node.sent<{ voteGranted: boolean }>("RequestVoteReply").voteGranted,
         JSON.stringify(row),
       ).toBe(!row.reject);
     }
@@ -253,18 +253,18 @@ describe("Raft's paper tables", () => {
 
   test("a leader commits what a majority has acknowledged", () => {
     for (const row of tables.leader_acknowledge_commit) {
-      const one = server(row.size, {}, { "pre-vote": false }).campaign();
-      for (let i = 2; one.mode !== "leader"; i++)
-        one.deliver({ type: "RequestVoteReply", from: String(i), term: 1, voteGranted: true });
-      one.deliver({
+      const node = server(row.size, {}, { "pre-vote": false }).campaign();
+      for (let i = 2; node.mode !== "leader"; i++)
+        node.deliver({ type: "RequestVoteReply", from: String(i), term: 1, voteGranted: true });
+      node.deliver({
         type: "ClientRequest",
         from: "c",
         op: 1,
         operation: { f: "write", key: "x", value: "1" },
       });
-      const index = lastIndex(one.context.log);
+      const index = lastIndex(node.context.log);
       for (const from of row.acceptors)
-        one.deliver({
+        node.deliver({
           type: "AppendEntriesReply",
           from: String(from),
           term: 1,
@@ -272,15 +272,15 @@ describe("Raft's paper tables", () => {
           index,
           conflictTerm: 0,
         });
-      expect(one.context.commitIndex >= index, JSON.stringify(row)).toBe(row.committed);
+      expect(node.context.commitIndex >= index, JSON.stringify(row)).toBe(row.committed);
     }
   });
 
-  test("only entries of the present term are committed by counting", () => {
+  test("only entries from the current term are committed by counting replicas", () => {
     const { log, leaderTerm, cases } = tables.only_commit_current_term;
     for (const { ackIndex, commit } of cases) {
       const context: RaftContext = {
-        ...startState(bootOf(2, {})),
+        ...startState(makeBoot(2, {})),
         currentTerm: leaderTerm,
         log: logOf([...log, leaderTerm]),
         matchIndex: { "2": ackIndex },
@@ -289,10 +289,10 @@ describe("Raft's paper tables", () => {
     }
   });
 
-  test("a follower's log after AppendEntries", () => {
+  test("AppendEntries updates a follower's log", () => {
     for (const row of tables.append_entries) {
-      const one = server(3, { currentTerm: 2, log: logOf(row.followerLog) });
-      one.deliver({
+      const node = server(3, { currentTerm: 2, log: logOf(row.followerLog) });
+      node.deliver({
         type: "AppendEntries",
         from: "2",
         term: 2,
@@ -301,17 +301,17 @@ describe("Raft's paper tables", () => {
         entries: entriesOf(row.entries),
         leaderCommit: 0,
       });
-      expect(terms(one.context.log), JSON.stringify(row)).toEqual(row.result);
+      expect(terms(node.context.log), JSON.stringify(row)).toEqual(row.result);
       expect(
         terms(appendAfter(logOf(row.followerLog), row.prevIndex, entriesOf(row.entries))),
       ).toEqual(row.result);
     }
   });
 
-  test("the consistency check", () => {
+  test("the consistency check rejects a mismatched previous entry", () => {
     for (const row of tables.append_check) {
-      const one = server(3, { currentTerm: 2, log: logOf(row.followerLog) });
-      one.deliver({
+      const node = server(3, { currentTerm: 2, log: logOf(row.followerLog) });
+      node.deliver({
         type: "AppendEntries",
         from: "2",
         term: 2,
@@ -321,7 +321,7 @@ describe("Raft's paper tables", () => {
         leaderCommit: row.commit,
       });
       expect(
-        one.sent<{ success: boolean }>("AppendEntriesReply").success,
+        node.sent<{ success: boolean }>("AppendEntriesReply").success,
         JSON.stringify(row),
       ).toBe(!row.reject);
       expect(matches(logOf(row.followerLog), row.prevIndex, row.prevTerm)).toBe(!row.reject);
@@ -342,26 +342,29 @@ describe("Raft's paper tables", () => {
   });
 
   test.each(["followers", "followers_etcd"] as const)(
-    "Figure 7: the leader repairs every one of the six logs (%s)",
+    "Figure 7: the leader repairs all six logs (%s)",
     (which) => {
       const { leaderLog, leaderTermBefore, followers } = {
         ...tables.figure7,
         followers: tables.figure7[which],
       };
       for (const [name, log] of Object.entries(followers)) {
-        // Three servers, as in etcd's test: the third has nothing and lets the leader win.
+        // There are three servers, as in etcd's test. The third has an empty log, so its vote elects the leader.
         const disks = [
           { currentTerm: leaderTermBefore - 1, log: logOf(leaderLog) },
           { currentTerm: leaderTermBefore - 1, log: logOf(log) },
           { currentTerm: 0, log: logOf([]) },
         ];
-        const run = playing(
+        const run = runCluster(
           disks,
           { "pre-vote": false },
           "at 1s fire n1\nat 5s client c1 write x 1",
         );
         expect(run.world.node("n1").stateName, name).toBe("leader");
-        const [own, repaired] = [terms(raftOf(run, "n1").log), terms(raftOf(run, "n2").log)];
+        const [own, repaired] = [
+          terms(raftContext(run, "n1").log),
+          terms(raftContext(run, "n2").log),
+        ];
         expect(own, name).toEqual([...leaderLog, leaderTermBefore, leaderTermBefore]);
         expect(repaired, name).toEqual(own);
       }
@@ -371,16 +374,16 @@ describe("Raft's paper tables", () => {
   test.each([
     [false, "expected"],
     [true, "preVote"],
-  ] as const)("duelling candidates (pre-vote %s)", (preVote, column) => {
+  ] as const)("dueling candidates (pre-vote %s)", (preVote, column) => {
     const rules = { "pre-vote": preVote, "check-quorum": false };
-    const run = playing(
+    const run = runCluster(
       [{}, {}, {}],
       rules,
       "at 1s cut n1-n3\nat 1s fire n1\nat 1s fire n3\nat 5s heal\nat 5s fire n3 electionTimeout",
-      // Before the next heartbeat, which etcd\'s test does not send.
+      // Stop before the next heartbeat, which etcd's test doesn't send.
       5.035 * SECOND,
     );
-    expect(endsOf(run)).toEqual(tables.dueling_candidates[column]);
+    expect(finalStates(run)).toEqual(tables.dueling_candidates[column]);
   });
 
   test("a leader overwrites newer logs that no majority holds", () => {
@@ -392,42 +395,45 @@ describe("Raft's paper tables", () => {
       voter,
       voter,
     ];
-    const run = playing(disks, { "pre-vote": false }, "at 1s fire n1\nat 5s fire n1");
-    expect(endsOf(run)["1"]).toEqual(["leader", 3, 2]);
+    const run = runCluster(disks, { "pre-vote": false }, "at 1s fire n1\nat 5s fire n1");
+    expect(finalStates(run)["1"]).toEqual(["leader", 3, 2]);
     for (const id of ["n1", "n2", "n3", "n4", "n5"])
-      expect(terms(raftOf(run, id).log), id).toEqual([1, 3]);
+      expect(terms(raftContext(run, id).log), id).toEqual([1, 3]);
   });
 
-  test("entries of an older term are committed only with one of the new", () => {
+  test("entries from an older term are committed only along with one from the current term", () => {
     const cuts =
       "at 1s fire n1\nat 2s cut n1-n3\nat 2s cut n1-n4\nat 2s cut n1-n5\nat 3s client c1 write x 1\nat 3s client c2 write x 2";
-    const before = playing(
+    const before = runCluster(
       [{}, {}, {}, {}, {}],
       { "pre-vote": false, "check-quorum": false },
       cuts,
     );
-    expect([raftOf(before, "n1").commitIndex, lastIndex(raftOf(before, "n2").log)]).toEqual([1, 3]);
-    expect(termAt(raftOf(before, "n2").log, 3)).toBe(1);
-    // n2 is elected, but its AppendEntries are lost: its log holds old entries on a majority, and commits none.
-    const deaf = ["n1", "n3", "n4", "n5"].map((id) => `at 10.015s cut n2>${id}`).join("\n");
-    const silent = playing(
+    expect([
+      raftContext(before, "n1").commitIndex,
+      lastIndex(raftContext(before, "n2").log),
+    ]).toEqual([1, 3]);
+    expect(termAt(raftContext(before, "n2").log, 3)).toBe(1);
+    // n2 is elected, but its AppendEntries messages are lost, so it can't commit the old entries in its log.
+    const outboundCuts = ["n1", "n3", "n4", "n5"].map((id) => `at 10.015s cut n2>${id}`).join("\n");
+    const silent = runCluster(
       [{}, {}, {}, {}, {}],
       { "pre-vote": false, "check-quorum": false },
-      `${cuts}\nat 10s heal\nat 10s fire n2\n${deaf}`,
+      `${cuts}\nat 10s heal\nat 10s fire n2\n${outboundCuts}`,
     );
     expect([
       silent.world.node("n2").stateName,
-      raftOf(silent, "n2").currentTerm,
-      raftOf(silent, "n2").commitIndex,
+      raftContext(silent, "n2").currentTerm,
+      raftContext(silent, "n2").commitIndex,
     ]).toEqual(["leader", 2, 1]);
-    const heard = playing(
+    const connected = runCluster(
       [{}, {}, {}, {}, {}],
       { "pre-vote": false, "check-quorum": false },
       `${cuts}\nat 10s heal\nat 10s fire n2`,
     );
-    expect([heard.world.node("n2").stateName, raftOf(heard, "n2").commitIndex]).toEqual([
-      "leader",
-      4,
-    ]);
+    expect([
+      connected.world.node("n2").stateName,
+      raftContext(connected, "n2").commitIndex,
+    ]).toEqual(["leader", 4]);
   });
 });

@@ -33,7 +33,7 @@ describe("external histories", () => {
     const verdict = check(history);
     expect(verdict.answer).toBe(answer);
     if (verdict.answer !== "no") return;
-    // By themselves they have no order either.
+    // The evidence must be nonlinearizable by itself.
     const alone = verdict.evidence!.map((id) => history.operations[id]!);
     expect(alone.length).toBeGreaterThan(0);
     expect(alone.map((op) => op.id)).toContain(verdict.last);
@@ -48,7 +48,7 @@ describe("external histories", () => {
     expect(history.model).toBe("key-value");
     const answer = name.includes("-ok") ? "yes" : "no";
     expect(check(history, { model }).answer).toBe(answer);
-    // All keys at once, which takes its time where there is no order.
+    // Also check all keys together, but only for linearizable histories, because it's slow for the others.
     if (answer === "yes") expect(check(history, { model: allKeys(model) }).answer).toBe(answer);
   });
 });

@@ -1,8 +1,9 @@
 /**
- * `npm run bench`: builds `bench/*.bench.ts` as Vite builds the rest, and runs each in a process of
- * its own, one after the other, so that no measurement warms or disturbs the next.
- * `--only name,…` runs some of them. `--against COMMIT` builds that commit's benchmarks
- * too, runs both in alternating rounds, and prints the best figures side by side.
+ * `npm run bench` builds `tools/bench/*.bench.ts` with Vite and runs the benchmarks one at a time, each in its own
+ * process, so that they can't warm up or disturb each other.
+ *
+ * `--only NAME,…` runs a subset. `--against COMMIT` also builds that commit's benchmarks, runs both builds in
+ * alternating rounds, and prints their best results side by side.
  */
 import { fork, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -22,7 +23,7 @@ const { only, against } = readOptions(
   ["only", "against"],
   "Usage: npm run bench -- [--only NAME,…] [--against COMMIT]",
 );
-/** Only figures that are told as data can be compared. @param {string} file */
+/** Whether a benchmark reports its results as data, which `--against` requires. @param {string} file */
 const isComparable = (file) => /\breport\w*\(/.test(readFileSync(join(folder, file), "utf8"));
 const all = readdirSync(folder)
   .filter((file) => file.endsWith(SUFFIX) && (against === undefined || isComparable(file)))
@@ -31,13 +32,13 @@ const names = only?.split(",") ?? all;
 const unknown = names.find((name) => !all.includes(name));
 if (unknown !== undefined) {
   const kind = against === undefined ? "" : " that can be compared";
-  badUsage(`There is no benchmark '${unknown}'${kind}; there are: ${all.join(", ")}.`);
+  badUsage(`There is no benchmark '${unknown}'${kind}. Choose from: ${all.join(", ")}.`);
 }
 
 ensureInstalled();
 process.env["NETSPLIT_BENCHMARKS"] = names.map((name) => name + SUFFIX).join();
 const old = against === undefined ? null : checkOut(against);
-// Both builds are measured on the lessons that both have.
+// Measure both builds on the older commit's lessons, so that they do the same work.
 if (old !== null) process.env["NETSPLIT_LESSONS"] ??= lessonsIn(old).join();
 for (const cwd of old === null ? [ROOT] : [ROOT, old]) {
   const config = firstThatExists(cwd, ["tools/config/vite.node.config.ts", "vite.node.config.ts"]);
@@ -58,7 +59,11 @@ function exitOnFailure(status) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** Finds a path that older commits keep elsewhere. @param {string} tree @param {string[]} paths */
+/**
+ * Returns the first of `paths` that exists in `tree`, because older commits use a different layout.
+ * @param {string} tree
+ * @param {string[]} paths
+ */
 function firstThatExists(tree, paths) {
   return paths.map((path) => join(tree, path)).find(existsSync) ?? tree;
 }
@@ -69,7 +74,7 @@ function lessonsIn(tree) {
   return readdirSync(lessons).filter((id) => existsSync(join(lessons, id, "scenario.ts")));
 }
 
-/** A temporary folder with a commit's sources and today's packages. @param {string} commit */
+/** Extracts a commit into a temporary folder that shares the current `node_modules`. @param {string} commit */
 function checkOut(commit) {
   const tree = mkdtempSync(join(tmpdir(), "netsplit-bench-"));
   process.on("exit", () => rmSync(tree, { recursive: true, force: true }));
@@ -78,7 +83,7 @@ function checkOut(commit) {
     spawnSync("git", ["archive", "-o", archive, "--end-of-options", commit], { cwd: ROOT })
       .status !== 0
   )
-    badUsage(`--against wants a commit of this repository, such as HEAD~1, not '${commit}'.`);
+    badUsage(`--against must be a commit in this repository, such as HEAD~1, not '${commit}'.`);
   exitOnFailure(spawnSync("tar", ["-xf", archive], { cwd: tree, stdio: "inherit" }).status);
   symlinkSync(join(ROOT, "node_modules"), join(tree, "node_modules"), "junction");
   return tree;

@@ -1,11 +1,12 @@
 /**
- * Finds a Chromium for the tests, and gets one where there is none:
+ * Finds a Chromium for the tests, or installs one. It tries these in order:
  *
- * 1. `CHROMIUM_PATH`, else a Chromium or Chrome that is installed. The shell without windows comes first, which Playwright's own download
- *    is, too: the end-to-end tests take a fifth less time in it;
- * 2. Playwright's own, already downloaded or downloaded now;
- * 3. Debian's package, where this user may install packages;
- * 4. otherwise a sentence that says what to install, and exit code 2.
+ * 1. `CHROMIUM_PATH`, or else an installed Chromium or Chrome. The headless shell (which Playwright also downloads) is
+ *     preferred, because the end-to-end tests take 20% less time in it.
+ * 2. Playwright's own Chromium, which is downloaded if necessary.
+ * 3. Debian's package, if the user is allowed to install packages.
+ *
+ * If they all fail, it prints what to install and exits with code 2.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -22,7 +23,7 @@ const NAMES = [
   "google-chrome",
   "google-chrome-stable",
 ];
-/** Debian's packages, the better first; an older Debian knows the second alone. */
+/** Debian packages in order of preference. Older Debian releases have only the second one. */
 const PACKAGES = ["chromium-headless-shell", "chromium"];
 const DOWNLOAD_LIMIT = 5 * 60_000;
 
@@ -33,18 +34,18 @@ const onPath = (names) =>
     .find((path) => existsSync(path));
 
 /**
- * The browser to hand to Playwright as `executablePath`; undefined means its own.
+ * Returns the path to pass to Playwright as `executablePath`, or undefined to use Playwright's own browser.
  * @returns {string | undefined}
  */
 export function installedBrowser() {
   const chosen = process.env.CHROMIUM_PATH;
   if (chosen === undefined || chosen === "") return onPath(NAMES);
-  if (!existsSync(chosen)) badUsage(`CHROMIUM_PATH names ${chosen}, and there is no such file.`);
+  if (!existsSync(chosen)) badUsage(`CHROMIUM_PATH is set to ${chosen}, which doesn't exist.`);
   return chosen;
 }
 
-/** Whether Playwright has downloaded the browser that belongs to it. */
-function playwrightHasItsOwn() {
+/** Whether Playwright has already downloaded its own Chromium. */
+function hasPlaywrightChromium() {
   try {
     const { chromium } = createRequire(join(ROOT, "package.json"))("@playwright/test");
     return existsSync(chromium.executablePath());
@@ -67,7 +68,7 @@ const download = () =>
     process.execPath,
     [join(ROOT, "node_modules/@playwright/test/cli.js"), "install", "chromium"],
     DOWNLOAD_LIMIT,
-  ) && playwrightHasItsOwn();
+  ) && hasPlaywrightChromium();
 
 function installDebianPackage() {
   if (!onPath(["apt-get"])) return false;
@@ -86,15 +87,15 @@ function installDebianPackage() {
   );
 }
 
-/** Makes sure that there is a browser to test with. */
+/** Installs a browser for the tests if there isn't one. Exits with code 2 if that fails. */
 export function ensureBrowser() {
-  if (installedBrowser() || playwrightHasItsOwn()) return;
-  console.error("No Chromium here yet: asking Playwright for its own…");
+  if (installedBrowser() || hasPlaywrightChromium()) return;
+  console.error("Chromium wasn't found. Downloading it with Playwright…");
   if (download()) return;
-  console.error("That failed; trying the system's package…");
+  console.error("The download failed. Trying the system package…");
   if (installDebianPackage()) return;
   badUsage(
-    "The tests need a browser: install Chromium or Chrome (Debian: apt-get install chromium-headless-shell), or set CHROMIUM_PATH to one.",
+    "The tests need a browser: install Chromium or Chrome (Debian: apt-get install chromium-headless-shell), or set CHROMIUM_PATH.",
   );
 }
 

@@ -1,7 +1,7 @@
 /**
- * The first page load has a budget, and this holds the build to it: the entry of `index.html` with
- * all that it imports statically, and the simulation worker's entry with all that it does. Lazy
- * chunks (texts, scenarios' code, mermaid) are not part of it, and mermaid must not become one.
+ * Checks the build against the size budget for the first page load. The first load is the entry of `index.html`, the
+ * simulation worker's entry, and everything that they import statically. Lazy chunks (lesson text, scenario code, and
+ * Mermaid) don't count, and Mermaid must stay lazy.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -12,28 +12,28 @@ import { ROOT } from "./install.mjs";
 const LIMIT_KB = 200;
 const WORKER = /^simulation\.worker-[\w-]+\.js$/;
 
-/** `import a from "./b.js"`, `import"./b.js"`, `export * from "./b.js"`, minified or not. */
+/** Matches `import a from "./b.js"`, `import"./b.js"`, and `export * from "./b.js"`, minified or not. */
 const STATIC_IMPORT =
   /(?:^|[;}\s])(?:import|export)\s*(?:[\w$*\s{},]+?from\s*)?["'](\.{1,2}\/[^"']+\.js)["']/g;
 
 /**
- * The files that a module imports statically, as it names them.
+ * Returns the relative paths of a module's static imports, as written in its code.
  * @param {string} code
  */
 export const staticImports = (code) =>
   [...code.matchAll(STATIC_IMPORT)].flatMap(([, path]) => path ?? []);
 
 /**
- * A page's scripts: its module scripts and what it preloads.
+ * Returns the URLs of a page's module scripts and module preloads.
  * @param {string} html
  */
-export const scriptsOf = (html) =>
+export const pageScripts = (html) =>
   [...html.matchAll(/<(?:script|link)\b[^>]*>/g)]
     .filter(([tag]) => /type="module"|rel="modulepreload"/.test(tag))
     .flatMap(([tag]) => /(?:src|href)="([^"]+)"/.exec(tag)?.[1] ?? []);
 
 /**
- * All files that some entries need before the first of their lines runs.
+ * Returns the entry files plus everything that they import statically, directly or indirectly.
  * @param {string[]} entries
  */
 function closure(entries) {
@@ -46,10 +46,10 @@ function closure(entries) {
   return [...files];
 }
 
-/** Measures `dist`, prints the table, and returns whether the budget holds. */
+/** Prints the gzipped size of each file in the first load, and returns whether the build is within budget. */
 export function checkBudget(dist = join(ROOT, "dist")) {
   const page = closure(
-    scriptsOf(readFileSync(join(dist, "index.html"), "utf8")).map((path) => join(dist, path)),
+    pageScripts(readFileSync(join(dist, "index.html"), "utf8")).map((path) => join(dist, path)),
   );
   const workers = readdirSync(join(dist, "assets")).filter((file) => WORKER.test(file));
   const worker = closure(workers.map((file) => join(dist, "assets", file)));
@@ -69,17 +69,18 @@ export function checkBudget(dist = join(ROOT, "dist")) {
   }
   console.log(`${total.toFixed(1).padStart(8)} kB  gzip, of ${LIMIT_KB} kB for the first load`);
 
-  const faults = [];
-  if (page.length === 0) faults.push("index.html loads no script: is dist whole?");
-  if (worker.length === 0) faults.push("dist/assets holds no simulation worker: is dist whole?");
+  const errors = [];
+  if (page.length === 0) errors.push("index.html doesn't load a script. Is the build complete?");
+  if (worker.length === 0)
+    errors.push("dist/assets has no simulation worker. Is the build complete?");
   const mermaid = rows.filter(({ file }) => /mermaid/i.test(file));
   if (mermaid.length > 0)
-    faults.push(`The first load carries ${mermaid[0]?.file}: load it lazily.`);
+    errors.push(`The first load includes ${mermaid[0]?.file}. Load it lazily.`);
   if (total > LIMIT_KB) {
-    faults.push(`The first load is ${(total - LIMIT_KB).toFixed(1)} kB above its budget.`);
+    errors.push(`The first load is ${(total - LIMIT_KB).toFixed(1)} kB over budget.`);
   }
-  for (const fault of faults) console.error(fault);
-  return faults.length === 0;
+  for (const error of errors) console.error(error);
+  return errors.length === 0;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) process.exit(checkBudget() ? 0 : 1);

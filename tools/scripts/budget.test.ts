@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { checkBudget, scriptsOf, staticImports } from "./budget.mjs";
+import { checkBudget, pageScripts, staticImports } from "./budget.mjs";
 
 describe("staticImports", () => {
   it.each([
@@ -18,17 +18,17 @@ describe("staticImports", () => {
   ])("%s", (code, expected) => expect(staticImports(code)).toEqual(expected));
 });
 
-it("takes module scripts and preloads from a page, and nothing else", () => {
+it("finds only a page's module scripts and preloads", () => {
   const html = `<link rel="icon" href="./favicon.svg"><link rel="stylesheet" href="./a.css">
     <script type="module" crossorigin src="./assets/index-1.js"></script>
     <link rel="modulepreload" crossorigin href="./assets/vendor-2.js">`;
-  expect(scriptsOf(html)).toEqual(["./assets/index-1.js", "./assets/vendor-2.js"]);
+  expect(pageScripts(html)).toEqual(["./assets/index-1.js", "./assets/vendor-2.js"]);
 });
 
 describe("checkBudget", () => {
   let dist: string;
   const write = (file: string, text: string) => writeFileSync(join(dist, file), text);
-  /** Does not compress. */
+  /** Returns pseudorandom text that compresses poorly. */
   const noise = (bytes: number) => {
     let state = 1;
     const next = () => (state = (state * 48_271) % 2_147_483_647);
@@ -51,10 +51,10 @@ describe("checkBudget", () => {
     vi.restoreAllMocks();
   });
 
-  it("passes a small first load, whatever the lazy chunks weigh", () =>
+  it("accepts a small first load, no matter how large the lazy chunks are", () =>
     expect(checkBudget(dist)).toBe(true));
 
-  it("refuses what is imported statically beyond the limit", () => {
+  it("rejects static imports that exceed the limit", () => {
     write("assets/vendor-2.js", noise(400_000));
     expect(checkBudget(dist)).toBe(false);
   });
@@ -64,13 +64,13 @@ describe("checkBudget", () => {
     expect(checkBudget(dist)).toBe(false);
   });
 
-  it("refuses mermaid, however small", () => {
+  it("rejects Mermaid in the first load, even if it's small", () => {
     write("assets/index-1.js", `import"./mermaid-3.js"`);
     write("assets/mermaid-3.js", "3");
     expect(checkBudget(dist)).toBe(false);
   });
 
-  it("refuses a build without a worker", () => {
+  it("rejects a build without a worker", () => {
     rmSync(join(dist, "assets/simulation.worker-4.js"));
     expect(checkBudget(dist)).toBe(false);
   });

@@ -1,14 +1,13 @@
 /**
- * Builds the page, the terminal command or the recorder when it is older than its sources, and only then. A build
- * goes into a folder of its own and takes the old one's place when it is whole, so two commands
- * started at once do not trip over each other's half-written files.
+ * Builds the page, the CLI, or the recorder if its sources have changed. Each build goes into a temporary folder and
+ * replaces the previous build only when it's complete, so concurrent commands never see half-written files.
  */
 import { existsSync, readdirSync, renameSync, rmSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./install.mjs";
 import { runTool } from "./tool.mjs";
 
-/** Where a build goes, by which configuration, and the file whose time is the build's. */
+/** Each target's Vite config, its output folder, and the file whose modification time dates the build. */
 const TARGETS = {
   page: { config: "vite.config.ts", folder: "dist", entry: "index.html" },
   cli: { config: "tools/config/vite.node.config.ts", folder: "dist-cli", entry: "netsplit.js" },
@@ -19,7 +18,7 @@ const TARGETS = {
   },
 };
 
-/** Everything that decides what a build holds. */
+/** The files and folders that affect a build's output. */
 const SOURCES = [
   "src",
   "public",
@@ -34,16 +33,16 @@ const SOURCES = [
 ];
 
 /**
- * The newest time of a file, or of anything in a folder; a folder's own time tells of deletions.
+ * Returns the latest modification time of a file, or of anything in a folder. A folder's own time reveals deletions.
  * @param {string} path
  * @returns {number}
  */
-function newest(path) {
+function latestModified(path) {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (!stat) return 0;
   if (!stat.isDirectory()) return stat.mtimeMs;
   return readdirSync(path).reduce(
-    (latest, name) => Math.max(latest, newest(join(path, name))),
+    (latest, name) => Math.max(latest, latestModified(join(path, name))),
     stat.mtimeMs,
   );
 }
@@ -53,16 +52,17 @@ function isFresh(target) {
   const { folder, entry } = TARGETS[target];
   const built = statSync(join(ROOT, folder, entry), { throwIfNoEntry: false });
   return (
-    built !== undefined && SOURCES.every((source) => newest(join(ROOT, source)) < built.mtimeMs)
+    built !== undefined &&
+    SOURCES.every((source) => latestModified(join(ROOT, source)) < built.mtimeMs)
   );
 }
 
 /**
- * Puts a whole build in the old one's place; when another build got there first, theirs stands.
+ * Replaces the previous build with a finished one. If a concurrent build gets there first, that one is kept.
  * @param {string} fresh
  * @param {string} folder
  */
-function takePlace(fresh, folder) {
+function replaceBuild(fresh, folder) {
   const old = `${fresh}-old`;
   if (existsSync(folder)) renameSync(folder, old);
   try {
@@ -74,14 +74,15 @@ function takePlace(fresh, folder) {
 }
 
 /**
+ * Builds a target, even if it's up to date.
  * @param {keyof typeof TARGETS} target
- * @param {{ quiet?: boolean }} [options] quiet: only what goes wrong, on standard error
- * @returns {number} the exit code; 0 when there was nothing to do
+ * @param {{ quiet?: boolean }} [options] With `quiet`, prints only errors, to standard error.
+ * @returns {number} Vite's exit code
  */
 export function build(target, { quiet = false } = {}) {
   const { config, folder, entry } = TARGETS[target];
   const fresh = `${folder}-${process.pid}`;
-  // A source that changes while we build must count as newer than the build.
+  // Date the build by its start, so that a source that changes during the build counts as newer.
   const started = new Date();
   const status = runTool(
     "vite",
@@ -93,11 +94,12 @@ export function build(target, { quiet = false } = {}) {
     return status;
   }
   utimesSync(join(ROOT, fresh, entry), started, started);
-  takePlace(join(ROOT, fresh), join(ROOT, folder));
+  replaceBuild(join(ROOT, fresh), join(ROOT, folder));
   return 0;
 }
 
 /**
+ * Builds a target if it's out of date. Returns the exit code, which is 0 if there was nothing to do.
  * @param {keyof typeof TARGETS} target
  * @param {{ quiet?: boolean }} [options]
  */

@@ -1,8 +1,10 @@
 /**
- * `npm run counterexamples`: asks the search for a bad run under each rule switched off, and writes what it found to
- * each lesson's `counterexamples.json`. `--only RULE,…` or `--only LESSON/RULE,…` asks for some anew and keeps the others; `--budget 60s`, `--seed N`, `--set K=V` and `--invariant ID` as for `netsplit search`.
+ * `npm run counterexamples` turns off each rule in turn, searches for a counterexample, and saves it in the lesson's
+ * `counterexamples.json`. `--only RULE,…` or `--only LESSON/RULE,…` updates some rules and keeps the rest. `--budget
+ * 60s`, `--seed N`, `--set K=V`, and `--invariant ID` work as they do for `netsplit search`.
  *
- * After a change to a protocol's behavior, `--budget 0s` suffices: what stands is played again, and written with its new hash.
+ * After a change to a protocol's behavior, `--budget 0s` is enough: it replays the saved counterexamples and updates
+ * their hashes.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
@@ -14,8 +16,8 @@ import { runTool } from "./tool.mjs";
 import { readOptions } from "./usage.mjs";
 
 const MODES = [
-  { lesson: "cap", what: "mode AP", flags: ["--set", "mode=AP"] },
-  { lesson: "cap", what: "mode CA", flags: ["--set", "mode=CA"] },
+  { lesson: "cap", name: "mode AP", flags: ["--set", "mode=AP"] },
+  { lesson: "cap", name: "mode CA", flags: ["--set", "mode=CA"] },
 ];
 
 const options = readOptions(
@@ -24,11 +26,11 @@ const options = readOptions(
 );
 const budget = options.budget ?? "60s";
 const seed = options.seed ?? "1";
-/** A knob that is turned from the start, to look in one corner. */
+/** Sets a parameter from the start of each run, to focus the search on one configuration. */
 const setOptions = options.set === undefined ? [] : ["--set", options.set];
 /** The invariant to violate, for a rule that protects several. `--promise` is the option's former name. */
 const invariant = options["invariant"] ?? options["promise"];
-const wanted = invariant === undefined ? [] : ["--invariant", invariant];
+const invariantOptions = invariant === undefined ? [] : ["--invariant", invariant];
 
 /** @param {readonly string[]} args */
 function netsplit(args) {
@@ -48,37 +50,39 @@ if (ensureBuilt("cli", { quiet: true }) !== 0) process.exit(3);
 const lessons = netsplit(["list"]);
 const cases = [
   ...lessons.flatMap(({ id, rules }) =>
-    rules.map((rule) => ({ lesson: id, what: rule, flags: ["--rule-off", rule] })),
+    rules.map((rule) => ({ lesson: id, name: rule, flags: ["--rule-off", rule] })),
   ),
   ...MODES,
 ];
 
 /**
- * What the search has found, as a lesson's `counterexamples.json` keeps it.
+ * A counterexample as it's stored in a lesson's `counterexamples.json`.
  * @typedef {{ off: string, breaks: string, guaranteed: boolean, seed: number, interventions: number,
  *   events: number, walks: number, seconds: number, sentence: string, script: string[] }} Counterexample
  */
 
-/** By lesson, what stands there already. @type {Map<string, Counterexample[]>} */
-const known = new Map(
+/** The saved counterexamples, by lesson ID. @type {Map<string, Counterexample[]>} */
+const saved = new Map(
   lessons.map(({ id }) => [
     id,
-    existsSync(fileOf(id)) ? JSON.parse(readFileSync(fileOf(id), "utf8")) : [],
+    existsSync(counterexamplesPath(id))
+      ? JSON.parse(readFileSync(counterexamplesPath(id), "utf8"))
+      : [],
   ]),
 );
 
 const only = options.only?.split(",") ?? null;
 let missed = 0;
-for (const { lesson, what, flags } of cases) {
-  const heading = `${lesson}: ${what}`;
-  if (only && !only.includes(what) && !only.includes(`${lesson}/${what}`)) continue;
-  const before = known.get(lesson)?.find(({ off }) => off === what);
-  const again = before && playAgain(before);
-  if (again) replace(lesson, again);
+for (const { lesson, name, flags } of cases) {
+  const heading = `${lesson}: ${name}`;
+  if (only && !only.includes(name) && !only.includes(`${lesson}/${name}`)) continue;
+  const before = saved.get(lesson)?.find(({ off }) => off === name);
+  const replayed = before && replay(before);
+  if (replayed) replace(lesson, replayed);
   if (budget === "0s") {
-    if (again) continue;
+    if (replayed) continue;
     missed++;
-    console.log(`${heading}: ${before ? `no longer breaks ${before.breaks}` : "not found yet"}`);
+    console.log(`${heading}: ${before ? `no longer violates ${before.breaks}` : "not found yet"}`);
     continue;
   }
   const outcome = netsplit([
@@ -86,7 +90,7 @@ for (const { lesson, what, flags } of cases) {
     lesson,
     ...flags,
     ...setOptions,
-    ...wanted,
+    ...invariantOptions,
     "--no-hints",
     "--budget",
     budget,
@@ -105,7 +109,7 @@ for (const { lesson, what, flags } of cases) {
   const script = outcome.script.trimEnd().split("\n");
   /** @type {Counterexample} */
   const found = {
-    off: what,
+    off: name,
     breaks: outcome.violated,
     guaranteed: outcome.guaranteed,
     seed: Number(/^seed (\d+)$/m.exec(outcome.script)?.[1]),
@@ -116,55 +120,59 @@ for (const { lesson, what, flags } of cases) {
     sentence: outcome.message,
     script,
   };
-  // People try to do with fewer: of two runs the shorter one stays, as long as it breaks what it broke.
-  const isAlike = again && (wanted.length === 0 || again.breaks === found.breaks);
-  if (isAlike && again.interventions < found.interventions)
-    console.log(`  ${again.interventions} interventions were enough before: that run stays`);
+  // Learners try to beat the saved run's intervention count, so keep that run if it's shorter and still valid.
+  const isComparable =
+    replayed && (invariantOptions.length === 0 || replayed.breaks === found.breaks);
+  if (isComparable && replayed.interventions < found.interventions)
+    console.log(
+      `  ${replayed.interventions} interventions were enough before, so the saved run is kept`,
+    );
   else replace(lesson, found);
   write();
 }
 write();
 runTool(
   "oxfmt",
-  lessons.map(({ id }) => fileOf(id)),
+  lessons.map(({ id }) => counterexamplesPath(id)),
 );
 if (missed > 0) process.exitCode = 1;
 
 /** @param {string} lesson @param {Counterexample} counterexample */
 function replace(lesson, counterexample) {
-  const others = (known.get(lesson) ?? []).filter(({ off }) => off !== counterexample.off);
-  known.set(lesson, [...others, counterexample]);
+  const others = (saved.get(lesson) ?? []).filter(({ off }) => off !== counterexample.off);
+  saved.set(lesson, [...others, counterexample]);
 }
 
 /**
- * The same script with the hash and the sentence that it ends with now; null when it no longer breaks its promise.
+ * Replays a saved counterexample and returns it with its current hash and violation message. Returns null if it no
+ * longer violates its invariant.
  * @param {Counterexample} counterexample
  */
-function playAgain(counterexample) {
+function replay(counterexample) {
   const script = counterexample.script.filter((line) => !line.startsWith("hash "));
   const file = join(mkdtempSync(join(tmpdir(), "netsplit-")), "run.netsplit");
   writeFileSync(file, `${script.join("\n")}\n`);
   const { hash, verdicts } = netsplit(["replay", file]);
   /** @type {{ name: string, verdict: string, evidence?: { message: string } } | undefined} */
-  const broken = verdicts.find(
+  const violation = verdicts.find(
     (/** @type {{ name: string, verdict: string }} */ { name, verdict }) =>
       name === counterexample.breaks && verdict === "violated",
   );
-  if (!broken) return null;
-  const sentence = broken.evidence?.message ?? counterexample.sentence;
+  if (!violation) return null;
+  const sentence = violation.evidence?.message ?? counterexample.sentence;
   return { ...counterexample, sentence, script: [...script, `hash ${hash}`] };
 }
 
 /** @param {string} lesson */
-function fileOf(lesson) {
+function counterexamplesPath(lesson) {
   return join(ROOT, "src", "lessons", lesson, "counterexamples.json");
 }
 
-/** Writes each lesson's file, in the order of its rules. */
+/** Writes each lesson's file, with the counterexamples in the same order as the rules. */
 function write() {
-  const order = cases.map(({ what }) => what);
-  for (const [lesson, found] of known) {
+  const order = cases.map(({ name }) => name);
+  for (const [lesson, found] of saved) {
     found.sort((a, b) => order.indexOf(a.off) - order.indexOf(b.off));
-    writeFileSync(fileOf(lesson), `${JSON.stringify(found, null, 2)}\n`);
+    writeFileSync(counterexamplesPath(lesson), `${JSON.stringify(found, null, 2)}\n`);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Installs what the lock file names, once. A stamp in `node_modules` holds the lock file's hash, so a
- * second run costs nothing and a changed lock file is never missed. Node's built-ins only: this runs
- * before anything is installed.
+ * Installs the packages in the lock file if they aren't installed yet. A stamp file in `node_modules` holds the lock
+ * file's hash, so repeated runs are free and a changed lock file is always noticed. This module runs before anything is
+ * installed, so it can import only Node built-ins.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -11,11 +11,11 @@ import { fileURLToPath } from "node:url";
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 
-/** The recorder has packages of its own, which the page does not need. */
+/** The recorder's folder. It has its own dependencies, which the page doesn't need. */
 export const RECORDER = join(ROOT, "tools", "recorder");
 
 /**
- * Whether npm's own account of what it put into `node_modules` agrees with the lock file, no matter who ran npm.
+ * Whether npm's record of the installed packages matches the lock file. This also detects a manual `npm ci`.
  * @param {string} folder
  * @param {string} lock the lock file's text
  */
@@ -31,8 +31,9 @@ function matchesLock(folder, lock) {
 }
 
 /**
- * @param {{ quiet?: boolean, folder?: string }} [options] quiet: nothing on standard output, a line on
- * standard error; folder: where the lock file is
+ * Runs `npm ci` if needed, and exits with code 1 if it fails.
+ * @param {{ quiet?: boolean, folder?: string }} [options] `quiet` keeps standard output empty. `folder` is the folder
+ * that contains the lock file.
  */
 export function ensureInstalled({ quiet = false, folder = ROOT } = {}) {
   const lock = readFileSync(join(folder, "package-lock.json"), "utf8");
@@ -40,14 +41,16 @@ export function ensureInstalled({ quiet = false, folder = ROOT } = {}) {
   const stamp = join(folder, "node_modules", ".netsplit-lock-hash");
   if (existsSync(stamp) && readFileSync(stamp, "utf8") === hash) return;
   if (!matchesLock(folder, lock)) {
-    console.error("Installing what package-lock.json names (npm ci)…");
+    console.error("Installing dependencies (npm ci)…");
     const { status } = spawnSync("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
       cwd: folder,
       stdio: ["ignore", quiet ? "ignore" : "inherit", "inherit"],
       shell: process.platform === "win32",
     });
     if (status !== 0) {
-      console.error("npm ci failed: is the package registry reachable? Its own words are above.");
+      console.error(
+        "npm ci failed. See the error above, and check that the registry is reachable.",
+      );
       process.exit(1);
     }
   }

@@ -1,4 +1,7 @@
-/** A lesson that has just been made passes all that is tested of lessons. It is made in a copy of the tree, so that no other test sees it. */
+/**
+ * Checks that a newly generated lesson passes the lesson tests. It uses a copy of the repository, so that other tests
+ * don't see the lesson.
+ */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +17,7 @@ test("a new lesson passes its tests", () => {
       encoding: "utf8",
       env: { ...process.env, NETSPLIT_SEEDS: "40" },
     });
-    return { status, said: stdout + stderr };
+    return { status, output: stdout + stderr };
   };
   try {
     for (const part of ["src", "tools", "package.json", "vite.config.ts"])
@@ -27,10 +30,10 @@ test("a new lesson passes its tests", () => {
     expect(run("tools/scripts/new-lesson.mjs", "token-ring")).toMatchObject({ status: 0 });
     const vitest = join(ROOT, "node_modules", "vitest", "vitest.mjs");
     const tested = run(vitest, "run", "src/lessons/token-ring");
-    expect(tested.status, tested.said).toBe(0);
+    expect(tested.status, tested.output).toBe(0);
     expect(run("tools/scripts/new-lesson.mjs", "token-ring")).toMatchObject({
       status: 2,
-      said: expect.stringContaining("already exists"),
+      output: expect.stringContaining("already exists"),
     });
   } finally {
     rmSync(tree, { recursive: true });

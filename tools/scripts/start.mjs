@@ -1,7 +1,6 @@
 /**
- * `npm start`: installs, builds and serves the page, each only where it is needed, and prints the
- * address. `--port N` starts looking for a free port elsewhere than at 4173, `--host ADDRESS` serves
- * other machines too.
+ * `npm start` installs and builds if needed, then serves the page and prints its URL. It uses the first free port from
+ * 4173, or from `--port N`. `--host ADDRESS` makes the page available to other machines.
  */
 import { ensureBuilt } from "./build.mjs";
 import { ensureInstalled, ROOT } from "./install.mjs";
@@ -12,7 +11,7 @@ const USAGE = "Usage: npm start -- [--port N] [--host ADDRESS]";
 const { port: wanted = "4173", host = "localhost" } = readOptions(["port", "host"], USAGE);
 const port = Number(wanted);
 if (!Number.isInteger(port) || port < 1 || port > 65_535) {
-  badUsage(`--port wants a number between 1 and 65535, not '${wanted}'. ${USAGE}`);
+  badUsage(`--port must be a number between 1 and 65535, not '${wanted}'. ${USAGE}`);
 }
 
 ensureInstalled();
@@ -32,7 +31,7 @@ const server = await preview({
 const [address] = server.resolvedUrls?.network.length
   ? server.resolvedUrls.network
   : (server.resolvedUrls?.local ?? []);
-console.log(`Netsplit is at ${address}  (Ctrl-C stops it)`);
+console.log(`Netsplit is running at ${address}  (press Ctrl-C to stop)`);
 
 for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM"])) {
   process.once(signal, () => {

@@ -1,20 +1,21 @@
-/** Bad usage is one clear sentence on standard error and exit code 2, in every script. */
+/** Usage errors for all scripts: a one-line message on standard error, and exit code 2. */
 import { parseArgs } from "node:util";
 
 /**
- * @param {string} sentence
+ * Prints a usage error and exits with code 2.
+ * @param {string} message
  * @returns {never}
  */
-export function badUsage(sentence) {
-  console.error(sentence);
+export function badUsage(message) {
+  console.error(message);
   process.exit(2);
 }
 
 /**
- * The command line's options, each of which takes a value.
+ * Parses the command-line options, each of which takes a value. Exits with code 2 if they're invalid.
  * @template {string} Name
  * @param {readonly Name[]} names
- * @param {string} usage what to say after what is wrong
+ * @param {string} usage The usage text to print after an error.
  * @returns {Partial<Record<Name, string>>}
  */
 export function readOptions(names, usage) {
@@ -24,7 +25,7 @@ export function readOptions(names, usage) {
   try {
     return /** @type {Partial<Record<Name, string>>} */ (parseArgs({ options }).values);
   } catch (error) {
-    const [sentence] = String(error instanceof Error ? error.message : error).split(". ");
-    return badUsage(`${sentence}. ${usage}`);
+    const [message] = String(error instanceof Error ? error.message : error).split(". ");
+    return badUsage(`${message}. ${usage}`);
   }
 }

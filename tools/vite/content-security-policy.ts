@@ -1,9 +1,10 @@
 /**
- * The page may load its own files and nothing else. GitHub Pages sets no headers, so the policy is a
- * `<meta>`, and it must be the first thing in `<head>`. Build only: the dev server injects inline
- * scripts and a websocket.
+ * Adds a content security policy that lets the page load only its own files. GitHub Pages can't set headers, so the
+ * policy is a `<meta>` tag, which must come first in `<head>`. It applies only to builds, because the dev server
+ * injects inline scripts and a WebSocket.
  *
- * `style-src` needs 'unsafe-inline': mermaid draws with `<style>` and `style=""`, all black without.
+ * `style-src` needs 'unsafe-inline' because Mermaid uses `<style>` and `style=""`. Without it, diagrams are solid
+ * black.
  */
 import type { Plugin } from "vite";
 

@@ -1,6 +1,7 @@
 /**
- * Reads a lesson that is written as scenes: `lesson.md`. It is Markdown that anybody can mend, with one small strict notation in
- * it: a line of `code` right under a heading says what is played, where it stops and what is lit.
+ * Parses `lesson.md`, a lesson written as a sequence of scenes. The file is ordinary Markdown with one strict
+ * addition: a line of `code` spans directly under a heading holds directives, which say what to play, where to stop,
+ * and what to highlight.
  *
  *     ## Two groups that must meet
  *     `run 2-overlap` `opens 1.45s` `stage n1 20 40, n2 50 20, n3 80 40` `figure quorums`
@@ -8,7 +9,7 @@
  *     ### c2 asks n3, the only replica that still has Rome.
  *     `to c2>n3 arrives` `light c2 n3`
  *
- * A mistake stops the build and names its line. CONTRIBUTING.md has the whole notation.
+ * An error fails the build and reports its line number. CONTRIBUTING.md describes the full notation.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -39,9 +40,9 @@ import type {
   Exercise,
 } from "../../src/sdk/teaching/scenes.ts";
 import { parseDuration, formatDuration, type Micros } from "../../src/sim/time.ts";
-import { rehypeMaths } from "./maths.ts";
+import { rehypeMath } from "./maths.ts";
 
-/** As much of a Markdown node as is looked at here. */
+/** The fields of a Markdown (mdast) node that this parser uses. */
 interface Node {
   readonly type: string;
   readonly depth?: number;
@@ -51,7 +52,7 @@ interface Node {
   readonly position?: { readonly start: { readonly line: number } };
 }
 
-/** A mistake in a lesson, at its line. */
+/** An error in a lesson file, with its line number. */
 export class LessonError extends Error {
   constructor(
     readonly line: number,
@@ -61,17 +62,17 @@ export class LessonError extends Error {
   }
 }
 
-/** How fast a scene plays where it does not say so: a hop of 0.1 s takes a second. */
-const PACE = 0.1;
-/** How fast a wait plays. */
-const FAST = 1;
+/** A scene's default playback speed, in simulated seconds per wall second. A 0.1 s network hop takes one second. */
+const DEFAULT_PACE = 0.1;
+/** The default playback speed of a `fast` directive, which skips through a wait. */
+const FAST_PACE = 1;
 
 const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkMath);
 const html = unified()
   .use(remarkRehype)
   .use(linkTerms as never)
   .use(displayFormulas as never)
-  .use(rehypeMaths as never)
+  .use(rehypeMath as never)
   .use(rehypeStringify);
 
 /**
@@ -100,7 +101,7 @@ function linkTerms() {
   return walk;
 }
 
-/** A formula that is a paragraph of its own is displayed, also where it is written in one line. */
+/** Renders a formula that is alone in its paragraph as display math, even if it's written with the inline syntax. */
 function displayFormulas() {
   interface Part {
     readonly tagName?: string;
@@ -122,24 +123,27 @@ function displayFormulas() {
   return walk;
 }
 
-function htmlOf(children: readonly Node[]): Html {
+function renderHtml(children: readonly Node[]): Html {
   const tree = html.runSync({ type: "root", children } as never);
-  // A line never breaks between a number and its unit.
+  // Use a nonbreaking space between a number and its unit.
   return html
     .stringify(tree as never)
     .trim()
     .replaceAll(/(?<=\d) (?=%|m?s\b)/g, "\u00A0");
 }
 
-/** `[both](run:5-split?beside=set:mode:AP)` leads to that run in the laboratory, with these words in its address. */
+/**
+ * Rewrites links such as `[both](run:5-split?beside=set:mode:AP)` to open that run in the lab, keeping the query
+ * string.
+ */
 function linkRuns(node: Node & { url?: string }, readRun: ReadRun): void {
-  const [, name, words] = /^run:([^?]*)(?:\?(.*))?$/.exec(node.url ?? "") ?? [];
+  const [, name, query] = /^run:([^?]*)(?:\?(.*))?$/.exec(node.url ?? "") ?? [];
   if (name !== undefined) {
     const script = readRun(name);
     if (script === null) throw new LessonError(lineOf(node), `there is no run “${name}”`);
     const [, lesson] = /^scenario (\S+)/m.exec(script) ?? [];
     const packed = deflateRawSync(script).toString("base64url");
-    node.url = `#/${lesson}?run=${packed}${words ? `&${words}` : ""}`;
+    node.url = `#/${lesson}?run=${packed}${query ? `&${query}` : ""}`;
   }
   for (const child of node.children ?? []) linkRuns(child, readRun);
 }
@@ -150,38 +154,38 @@ function textOf(node: Node): string {
 
 const lineOf = (node: Node): number => node.position?.start.line ?? 0;
 
-/** A heading and what stands under it, up to the next heading of its depth. */
+/** A heading and its content, up to the next heading of the same depth. */
 interface Section {
   readonly heading: Node;
   readonly title: string;
-  readonly directions: readonly Direction[];
+  readonly directives: readonly Directive[];
   readonly body: readonly Node[];
 }
 
-interface Direction {
+interface Directive {
   readonly word: string;
   readonly rest: string;
   readonly line: number;
 }
 
-function sectionsOf(nodes: readonly Node[], depth: number): readonly Section[] {
+function splitSections(nodes: readonly Node[], depth: number): readonly Section[] {
   const starts = nodes.flatMap((node, i) =>
     node.type === "heading" && node.depth === depth ? [i] : [],
   );
   return starts.map((start, i) => {
     const heading = nodes[start]!;
     const inner = nodes.slice(start + 1, starts[i + 1] ?? nodes.length);
-    const directed = inner[0] !== undefined && isDirections(inner[0]);
+    const hasDirectives = inner[0] !== undefined && isDirectiveLine(inner[0]);
     return {
       heading,
       title: textOf(heading),
-      directions: directed ? directionsOf(inner[0]!) : [],
-      body: inner.slice(directed ? 1 : 0),
+      directives: hasDirectives ? parseDirectives(inner[0]!) : [],
+      body: inner.slice(hasDirectives ? 1 : 0),
     };
   });
 }
 
-function isDirections({ type, children = [] }: Node): boolean {
+function isDirectiveLine({ type, children = [] }: Node): boolean {
   return (
     type === "paragraph" &&
     children.some((child) => child.type === "inlineCode") &&
@@ -189,7 +193,7 @@ function isDirections({ type, children = [] }: Node): boolean {
   );
 }
 
-function directionsOf(paragraph: Node): readonly Direction[] {
+function parseDirectives(paragraph: Node): readonly Directive[] {
   return paragraph
     .children!.filter(({ type }) => type === "inlineCode")
     .map((code) => {
@@ -198,46 +202,47 @@ function directionsOf(paragraph: Node): readonly Direction[] {
     });
 }
 
-/** Takes the directions that are known here; any other is a mistake. */
-function known(
-  { directions }: Section,
-  words: Readonly<Record<string, (rest: string, line: number) => void>>,
+/** Calls the handler for each of a section's directives. Throws a `LessonError` if a directive has no handler. */
+function applyDirectives(
+  { directives }: Section,
+  handlers: Readonly<Record<string, (rest: string, line: number) => void>>,
 ): void {
-  for (const { word, rest, line } of directions) {
-    const take = Object.hasOwn(words, word) ? words[word] : undefined;
-    if (!take) {
-      const list = Object.keys(words).join(", ");
-      throw new LessonError(line, `“${word}” means nothing here; known are: ${list}`);
+  for (const { word, rest, line } of directives) {
+    const handler = Object.hasOwn(handlers, word) ? handlers[word] : undefined;
+    if (!handler) {
+      const list = Object.keys(handlers).join(", ");
+      throw new LessonError(line, `“${word}” isn’t a valid directive here; use one of: ${list}`);
     }
-    take(rest, line);
+    handler(rest, line);
   }
 }
 
 function duration(text: string, line: number): number {
   const value = parseDuration(text);
-  if (value === null) throw new LessonError(line, `“${text}” is no time; write it like 1.45s`);
+  if (value === null) throw new LessonError(line, `“${text}” isn’t a time; write it like 1.45s`);
   return value;
 }
 
 function number(text: string, line: number): number {
   const value = Number(text);
-  if (text === "" || !Number.isFinite(value)) throw new LessonError(line, `“${text}” is no number`);
+  if (text === "" || !Number.isFinite(value))
+    throw new LessonError(line, `“${text}” isn’t a number`);
   return value;
 }
 
-/** `n1 20 40, n2 50 20`: places in per cent of the stage's width and height. */
-function places(text: string, line: number): readonly ScenePlace[] {
+/** Parses node positions such as `n1 20 40, n2 50 20`, given as percentages of the canvas width and height. */
+function parsePositions(text: string, line: number): readonly ScenePlace[] {
   return text.split(",").map((one) => {
     const [id = "", x = "", y = "", ...more] = one.trim().split(/\s+/);
     if (y === "" || more.length > 0)
-      throw new LessonError(line, `“${one.trim()}” is no place; write it like n1 20 40`);
+      throw new LessonError(line, `“${one.trim()}” isn’t a position; write it like n1 20 40`);
     return { id, x: number(x, line) / 100, y: number(y, line) / 100 };
   });
 }
 
 const WAYS = ["leaves", "half-way", "arrives"] as const;
 
-/** `1.4s`, `c1 returns`, `n5 becomes leader`, `n1>n2 half-way`, `n1>n2 arrives write x`. */
+/** Parses a stopping point: `1.4s`, `c1 returns`, `n5 becomes leader`, `n1>n2 half-way`, or `n1>n2 arrives write x`. */
 function stop(text: string, line: number): Stop {
   const at = parseDuration(text);
   if (at !== null) return { at };
@@ -245,18 +250,21 @@ function stop(text: string, line: number): Stop {
   if (what === "returns" && rest.length === 0) return { returns: who };
   if (what === "becomes" && rest.length > 0) return { becomes: rest.join(" "), node: who };
   const [from = "", to = ""] = who.split(">");
-  const way = WAYS.find((candidate) => candidate === what);
+  const way = WAYS.find((name) => name === what);
   if (way && from !== "" && to !== "")
     return { from, to, way, label: rest.length === 0 ? null : rest.join(" ") };
   throw new LessonError(
     line,
-    `“${text}” is nothing to stop at; write a time (1.4s), c1 returns, n5 becomes leader, or n1>n2 leaves, half-way or arrives`,
+    `“${text}” isn’t a stopping point; write a time (1.4s), c1 returns, n5 becomes leader, or n1>n2 leaves, half-way or arrives`,
   );
 }
 
-/** `n1 n2 n1>n3`; `n1 n2 only` leaves the messages between them faint. */
-function lights(text: string, line: number): Light {
-  if (text === "") throw new LessonError(line, "nothing is lit; name nodes and ways: n1 n1>n2");
+/**
+ * Parses the nodes and links to highlight, such as `n1 n2 n1>n3`. With `n1 n2 only`, messages between the nodes stay
+ * dimmed.
+ */
+function parseHighlight(text: string, line: number): Light {
+  if (text === "") throw new LessonError(line, "“light” needs nodes or links, such as n1 n1>n2");
   const words = text.split(" ");
   return {
     nodes: words.filter((word) => !word.includes(">") && word !== "only"),
@@ -265,54 +273,57 @@ function lights(text: string, line: number): Light {
   };
 }
 
-const READERS: Readonly<Record<string, Level>> = {
+const LEVEL_LABELS: Readonly<Record<string, Level>> = {
   "Student:": "student",
   "Like I’m five:": "five",
   "Like I'm five:": "five",
   "Expert:": "expert",
 };
 
-/** The text of a beat for each reader. A paragraph that begins with `**Expert:**` and what follows it is for experts. */
-function textsOf(body: readonly Node[]): Beat["texts"] {
+/**
+ * Splits a beat's text by explanation level. A label such as `**Expert:**` applies to its paragraph and the ones after
+ * it.
+ */
+function textsByLevel(body: readonly Node[]): Beat["texts"] {
   const found = new Map<Level, Node[]>();
-  let reader: Level = "student";
+  let level: Level = "student";
   for (const node of body) {
     const [first, next, ...more] = node.type === "paragraph" ? node.children! : [];
-    const label = first?.type === "strong" ? READERS[textOf(first)] : undefined;
+    const label = first?.type === "strong" ? LEVEL_LABELS[textOf(first)] : undefined;
     let own = node;
     if (label) {
-      reader = label;
+      level = label;
       const start = next && { ...next, ...(next.value && { value: next.value.trimStart() }) };
       own = { ...node, children: start ? [start, ...more] : [] };
     }
-    found.set(reader, [...(found.get(reader) ?? []), own]);
+    found.set(level, [...(found.get(level) ?? []), own]);
   }
-  return Object.fromEntries([...found].map(([name, nodes]) => [name, htmlOf(nodes)]));
+  return Object.fromEntries([...found].map(([name, nodes]) => [name, renderHtml(nodes)]));
 }
 
-function beatOf(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
+function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   let run: SceneRun | null = null;
   const moves: Move[] = [];
   let light: Light | null = null;
   let figures: readonly string[] | null = null;
   let shows: { readonly shows?: string | null } = {};
-  known(section, {
+  applyDirectives(section, {
     run: (name, line) => void (run = { script: runNamed(name, line, runs), opens }),
     opens: (rest, line) => {
       if (!run)
-        throw new LessonError(line, "a beat opens a run of its own only: run NAME opens 1s");
+        throw new LessonError(line, "in a beat, “opens” must follow “run”: run NAME opens 1s");
       run = { ...run, opens: duration(rest, line) };
     },
     to: (rest, line) => void moves.push({ to: stop(rest, line), pace: null }),
     fast: (rest, line) => {
-      const [, pace = FAST, end] = /^(?:(\d+) )?to (.+)$/.exec(rest) ?? [];
+      const [, pace = FAST_PACE, end] = /^(?:(\d+) )?to (.+)$/.exec(rest) ?? [];
       if (end === undefined)
         throw new LessonError(line, "write it like: fast to 3.3s, or fast 4 to 40s");
       moves.push({ to: stop(end, line), pace: Number(pace) });
     },
     halt: () => void moves.push({ halt: true }),
     light: (rest, line) => {
-      light = lights(rest, line);
+      light = parseHighlight(rest, line);
     },
     figure: (rest) => {
       figures = rest === "none" ? [] : rest.split(" ");
@@ -329,36 +340,39 @@ function beatOf(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
     light,
     figures,
     ...shows,
-    texts: textsOf(section.body),
+    texts: textsByLevel(section.body),
   };
 }
 
-function questionOf(section: Section): Question {
-  known(section, {});
+function parseQuestion(section: Section): Question {
+  applyDirectives(section, {});
   const list = section.body.find(({ type }) => type === "list");
-  const answers = (list?.children ?? []).map(answerOf);
+  const answers = (list?.children ?? []).map(parseAnswer);
   const line = lineOf(section.heading);
   if (answers.length < 2) throw new LessonError(line, "a question needs at least two answers");
   if (answers.filter(({ right }) => right).length !== 1)
-    throw new LessonError(line, "exactly one answer is right; mark it with [x]");
-  const text = htmlOf(section.body.filter((node) => node !== list));
+    throw new LessonError(line, "exactly one answer must be correct; mark it with [x]");
+  const text = renderHtml(section.body.filter((node) => node !== list));
   const ask = section.title.replace(/^\?\s*/, "");
-  return { type: "question", ask, text, answers: mixed(answers, ask) };
+  return { type: "question", ask, text, answers: shuffleAnswers(answers, ask) };
 }
 
-/** Authors write the right answer first; readers find it anywhere, and always in the same place. */
-function mixed(answers: readonly Answer[], ask: string): readonly Answer[] {
+/**
+ * Moves the correct answer, which authors write first, to a position that varies by question but is the same on every
+ * build.
+ */
+function shuffleAnswers(answers: readonly Answer[], question: string): readonly Answer[] {
   const wrong = answers.filter(({ right }) => !right);
-  const place = ask.length % answers.length;
+  const index = question.length % answers.length;
   return wrong.toSpliced(
-    place,
+    index,
     0,
     answers.find(({ right }) => right)!,
   );
 }
 
-/** `- [x] *Oslo.* Yes. Both have it.` */
-function answerOf(item: Node): Answer {
+/** Parses an answer and its feedback, such as `- [x] *Oslo.* Yes. Both have it.` */
+function parseAnswer(item: Node): Answer {
   const [paragraph, ...more] = item.children ?? [];
   const [answer, next, ...rest] = paragraph?.children ?? [];
   if (typeof item.checked !== "boolean" || answer?.type !== "emphasis" || !next)
@@ -367,31 +381,36 @@ function answerOf(item: Node): Answer {
   return {
     text: textOf(answer),
     right: item.checked,
-    reply: htmlOf([{ type: "paragraph", children: [reply, ...rest] }, ...more]),
+    reply: renderHtml([{ type: "paragraph", children: [reply, ...rest] }, ...more]),
   };
 }
 
-const TURN = "Your turn: ";
+const EXERCISE_PREFIX = "Your turn: ";
 
-/** A turn without an end of its own is over when its run is. */
-function endOf(script: string): Micros {
-  return (parseDuration(/^until (.+)$/m.exec(script)?.[1] ?? "") ?? LONG) + SPARE;
+/** Returns when an exercise without an `until` directive ends: shortly after the end of its script. */
+function defaultEnd(script: string): Micros {
+  return (
+    (parseDuration(/^until (.+)$/m.exec(script)?.[1] ?? "") ?? DEFAULT_DURATION) + GRACE_PERIOD
+  );
 }
 
-/** What was done late may still work out. */
-const SPARE = 5_000_000;
+/** Extra time for a late intervention to take effect, in simulated µs. */
+const GRACE_PERIOD = 5_000_000;
 
-/** How long a run without an end gives one to try. */
-const LONG = 30_000_000;
+/** How long the learner has if the script has no end time, in simulated µs. */
+const DEFAULT_DURATION = 30_000_000;
 
-/** `after 4.2s c2 RETURNS read: ok`, or without a time; `CALLS write then RETURNS write` for one after the other. */
+/**
+ * Parses a goal such as `after 4.2s c2 RETURNS read: ok`. The time is optional, and `then` separates events in a
+ * sequence.
+ */
 function taskEvent(text: string, line: number): TaskEvent {
   const [, time, event] = /^after (\S+) (.+)$/.exec(text) ?? [];
   const events = (event ?? text).split(" then ");
   return { after: time === undefined ? 0 : duration(time, line), events };
 }
 
-function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
+function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
   const line = lineOf(section.heading);
   let { script, opens } = scene;
   let tools: readonly string[] = [];
@@ -402,7 +421,7 @@ function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
   const never: TaskEvent[] = [];
   const where: string[] = [];
   let figures: Pick<Exercise, "figures"> = {};
-  known(section, {
+  applyDirectives(section, {
     figure: (rest) => void (figures = { figures: rest.split(" ") }),
     run: (name, at) => void (script = runNamed(name, at, runs)),
     opens: (rest, at) => void (opens = duration(rest, at)),
@@ -415,17 +434,17 @@ function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
     solution: (rest) => void (solution = rest.split(/;\s*/)),
   });
   if (tools.length === 0 || solution.length === 0 || goals.length + never.length === 0)
-    throw new LessonError(line, "a turn names its tools, its goal and a solution");
+    throw new LessonError(line, "an exercise needs tools, a goal, and a solution");
   if (never.length > 0 !== (until !== null))
-    throw new LessonError(line, "“never” and “until” belong together: so long it must go well");
+    throw new LessonError(line, "“never” and “until” must be used together");
   const [task, ...done] = section.body;
   if (!task || done.length === 0)
-    throw new LessonError(line, "say what is to be done, and in a second paragraph what it shows");
-  const title = section.title.slice(TURN.length);
+    throw new LessonError(line, "an exercise needs two paragraphs: the task, then what it shows");
+  const title = section.title.slice(EXERCISE_PREFIX.length);
   return {
     title,
-    task: htmlOf([task]),
-    done: htmlOf(done),
+    task: renderHtml([task]),
+    done: renderHtml(done),
     script: `${script.replace(/^until .*\n/m, "")}until ${formatDuration(opens)}\n`,
     tools,
     goals,
@@ -433,14 +452,14 @@ function turnOf(section: Section, scene: SceneRun, runs: ReadRun): Exercise {
     never,
     until,
     ...figures,
-    ends: until ?? endOf(script),
-    acts: Math.max(opens, ...solution.map((item) => duration(item.split(" ")[1] ?? "", line))),
+    ends: until ?? defaultEnd(script),
+    acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),
     pace,
     solution,
   };
 }
 
-/** Reads a run's script, without its comments. */
+/** Returns the named run's script without its comments, or null if there's no such run. */
 export type ReadRun = (name: string) => string | null;
 
 function runNamed(name: string, line: number, readRun: ReadRun): string {
@@ -449,36 +468,37 @@ function runNamed(name: string, line: number, readRun: ReadRun): string {
   return script;
 }
 
-function sceneOf(section: Section, readRun: ReadRun): LessonScene {
+function parseScene(section: Section, readRun: ReadRun): LessonScene {
   const line = lineOf(section.heading);
   let script = "";
   let scene = {
     opens: 0,
-    pace: PACE,
+    pace: DEFAULT_PACE,
     stage: null as LessonScene["stage"],
     rings: [] as LessonScene["rings"],
     figures: [] as readonly string[],
     shows: null as string | null,
   };
-  known(section, {
+  applyDirectives(section, {
     run: (name, at) => void (script = runNamed(name, at, readRun)),
     opens: (rest, at) => void (scene = { ...scene, opens: duration(rest, at) }),
     pace: (rest, at) => void (scene = { ...scene, pace: number(rest, at) }),
-    stage: (rest, at) => void (scene = { ...scene, stage: places(rest, at) }),
+    stage: (rest, at) => void (scene = { ...scene, stage: parsePositions(rest, at) }),
     rings: (rest) => void (scene = { ...scene, rings: rest === "all" ? rest : rest.split(" ") }),
     figure: (rest) => void (scene = { ...scene, figures: rest.split(" ") }),
     show: (rest) => void (scene = { ...scene, shows: rest }),
   });
-  if (script === "") throw new LessonError(line, "the scene names no run; write: run 1-name");
+  if (script === "") throw new LessonError(line, "the scene has no run; add one like: run 1-name");
   if (section.body[0] && section.body[0].type !== "heading")
     throw new LessonError(lineOf(section.body[0]), "text belongs under a beat’s heading (###)");
   const parts: ScenePart[] = [];
   let turn: Exercise | null = null;
   const run = { script, opens: scene.opens };
-  for (const part of sectionsOf(section.body, 3))
-    if (part.title.startsWith(TURN)) turn = turnOf(part, run, readRun);
-    else parts.push(part.title.startsWith("?") ? questionOf(part) : beatOf(part, run, readRun));
-  if (parts.length === 0) throw new LessonError(line, "the scene has no beat");
+  for (const part of splitSections(section.body, 3))
+    if (part.title.startsWith(EXERCISE_PREFIX)) turn = parseExercise(part, run, readRun);
+    else
+      parts.push(part.title.startsWith("?") ? parseQuestion(part) : parseBeat(part, run, readRun));
+  if (parts.length === 0) throw new LessonError(line, "the scene has no beats");
   return { title: section.title, script, ...scene, parts, turn };
 }
 
@@ -486,21 +506,24 @@ const REMEMBER = "Remember this";
 const EXAM = "Exam questions";
 const LECTURE = "For the lecture";
 
-/** A paragraph in bold is a question; what follows it, up to the next, the answer. */
-function examOf({ body }: Section): readonly ExamQuestion[] {
-  const asks = body.flatMap((node, i) =>
+/** Parses the practice questions. A bold paragraph is a question, and everything up to the next one is its answer. */
+function parseExam({ body }: Section): readonly ExamQuestion[] {
+  const starts = body.flatMap((node, i) =>
     node.type === "paragraph" && node.children![0]?.type === "strong" && node.children!.length === 1
       ? [i]
       : [],
   );
-  return asks.map((at, i) => ({
-    question: htmlOf(body[at]!.children![0]!.children!),
-    answer: htmlOf(body.slice(at + 1, asks[i + 1] ?? body.length)),
+  return starts.map((at, i) => ({
+    question: renderHtml(body[at]!.children![0]!.children!),
+    answer: renderHtml(body.slice(at + 1, starts[i + 1] ?? body.length)),
   }));
 }
 
-/** The beats that the column “Play” names: `1.1, 1.3`, `2.1 to 3.2`. */
-function playListOf(
+/**
+ * Returns the beats listed in the lecture table's “Play” column (`1.1, 1.3` or `2.1 to 3.2`), or all beats if there's
+ * no table.
+ */
+function parsePlayList(
   lecture: Section | undefined,
   scenes: readonly LessonScene[],
 ): readonly string[] {
@@ -510,11 +533,11 @@ function playListOf(
   const rows = lecture?.body.find(({ type }) => type === "table")?.children;
   if (!rows) return beats;
   const named = rows.flatMap((row) => {
-    const indexOf = (place: string): number => {
-      if (beats.includes(place)) return beats.indexOf(place);
+    const indexOf = (beat: string): number => {
+      if (beats.includes(beat)) return beats.indexOf(beat);
       throw new LessonError(
         lineOf(row),
-        `there is no beat ${place}; there are ${beats.join(", ")}`,
+        `there is no beat ${beat}; the beats are ${beats.join(", ")}`,
       );
     };
     const ranges = textOf(row.children![1] ?? row).matchAll(/(\d+\.\d+)(?: to (\d+\.\d+))?/g);
@@ -525,13 +548,13 @@ function playListOf(
   return beats.filter((beat) => named.includes(beat));
 }
 
-/** Reads a lesson. @throws LessonError with the line that is wrong */
+/** Parses the text of a `lesson.md`. @throws LessonError if the lesson is malformed. */
 export function readLesson(text: string, readRun: ReadRun): SceneLesson {
   const { children } = markdown.parse(text) as Node as { readonly children: readonly Node[] };
   for (const child of children) linkRuns(child, readRun);
-  const [whole] = sectionsOf(children, 1);
-  if (!whole) throw new LessonError(1, "a lesson begins with its title: # Quorums");
-  const sections = sectionsOf(whole.body, 2);
+  const [whole] = splitSections(children, 1);
+  if (!whole) throw new LessonError(1, "a lesson must begin with its title: # Quorums");
+  const sections = splitSections(whole.body, 2);
   const named = (title: string): Section | undefined =>
     sections.find((section) => section.title === title);
   const others = [REMEMBER, EXAM, LECTURE];
@@ -541,19 +564,19 @@ export function readLesson(text: string, readRun: ReadRun): SceneLesson {
   const start = whole.body.findIndex((node) => node.type === "heading");
   const scenes = sections
     .filter(({ title }) => !others.includes(title))
-    .map((section) => sceneOf(section, readRun));
+    .map((section) => parseScene(section, readRun));
   return {
     title: whole.title,
-    question: htmlOf(whole.body.slice(0, start)),
+    question: renderHtml(whole.body.slice(0, start)),
     scenes,
-    remember: htmlOf(remember.body),
-    exam: examOf(exam),
-    lecture: lecture ? htmlOf(lecture.body) : null,
-    playList: playListOf(lecture, scenes),
+    remember: renderHtml(remember.body),
+    exam: parseExam(exam),
+    lecture: lecture ? renderHtml(lecture.body) : null,
+    playList: parsePlayList(lecture, scenes),
   };
 }
 
-/** Reads runs from the folder beside a lesson. */
+/** Returns a function that reads scripts from the `runs` folder next to a lesson file. */
 export function runsBeside(file: string): ReadRun {
   return (name) => {
     const run = join(dirname(file), "runs", `${name}.txt`);

@@ -1,21 +1,21 @@
 /**
- * Puts `licenses.txt` beside the page. It goes by the lock file: Vite's own list leaves out what only workers, style sheets and the
- * service worker use.
+ * Writes `licenses.txt` next to the page. It reads the lock file, because Vite's own license list omits packages that
+ * are used only by workers, style sheets, or the service worker.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
-interface Locked {
+interface LockedPackage {
   readonly version: string;
   readonly license?: string;
   readonly dev?: boolean;
 }
 
-/** Build tools that put code of their own into the site. */
+/** Dev dependencies that add their own runtime code to the site. */
 const SHIPPED_TOOLS = /\/(workbox-(core|precaching|routing|strategies)|rolldown|vite)$/;
 
-function noticeOf(folder: string, { version, license = "see below" }: Locked): string {
+function formatNotice(folder: string, { version, license = "see below" }: LockedPackage): string {
   const name = folder === "" ? "Netsplit" : `${folder.split("node_modules/").at(-1)} ${version}`;
   const files = readdirSync(join(".", folder)).filter((file) =>
     /^(licen[cs]e|notice|copying)\b/i.test(file),
@@ -29,12 +29,12 @@ export function licenses(): Plugin {
     name: "netsplit:licenses",
     generateBundle() {
       const { packages } = JSON.parse(readFileSync("package-lock.json", "utf8")) as {
-        packages: Record<string, Locked>;
+        packages: Record<string, LockedPackage>;
       };
       const notices = Object.entries(packages)
         .filter(([folder, { dev }]) => !dev || SHIPPED_TOOLS.test(folder))
         .filter(([folder]) => !folder.includes("@types/") && existsSync(join(".", folder)))
-        .map(([folder, locked]) => noticeOf(folder, locked));
+        .map(([folder, locked]) => formatNotice(folder, locked));
       this.emitFile({
         type: "asset",
         fileName: "licenses.txt",

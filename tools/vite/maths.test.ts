@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseMathMl, rehypeMaths } from "./maths.ts";
+import { parseMathMl, rehypeMath } from "./maths.ts";
 
 const text = (value: string) => ({ type: "text", value });
 const element = (tagName: string, className: string[], children: object[]) => ({
@@ -9,7 +9,7 @@ const element = (tagName: string, className: string[], children: object[]) => ({
   children,
 });
 
-it("replaces inline and displayed formulas by MathML and nothing else", () => {
+it("replaces inline and display formulas with MathML and leaves other code alone", () => {
   const plain = element("code", ["language-ts"], [text("x")]);
   const tree = {
     children: [
@@ -17,7 +17,7 @@ it("replaces inline and displayed formulas by MathML and nothing else", () => {
       element("pre", [], [element("code", ["language-math", "math-display"], [text("n^2")])]),
     ],
   };
-  rehypeMaths()(tree as never);
+  rehypeMath()(tree as never);
   const [paragraph, display] = tree.children;
   expect(paragraph?.children[0]).toMatchObject({
     properties: { dataFormula: "inline" },
@@ -31,12 +31,12 @@ it("replaces inline and displayed formulas by MathML and nothing else", () => {
   expect(JSON.stringify(paragraph)).toContain('"<"');
 });
 
-it("stops the build at a formula that does not parse", () => {
+it("fails the build if a formula doesn't parse", () => {
   const broken = element("code", ["language-math"], [text(String.raw`\frac{1`)]);
-  expect(() => rehypeMaths()({ children: [broken] } as never)).toThrow(/frac/);
+  expect(() => rehypeMath()({ children: [broken] } as never)).toThrow(/frac/);
 });
 
-it("reads attributes, nesting, empty elements and entities", () => {
+it("parses attributes, nesting, empty elements, and entities", () => {
   expect(parseMathMl('<math a="1 &amp; 2"><mspace width="1em"/><mo>&lt;</mo></math>')).toEqual({
     type: "element",
     tagName: "math",

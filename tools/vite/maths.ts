@@ -1,7 +1,7 @@
 /**
- * Sets maths at build time: remark-math leaves TeX in `<code class="language-math">`, and this
- * rehype step replaces it by MathML, so that no maths library reaches the reader. A formula that
- * does not parse fails the build, in its file.
+ * Typesets math at build time. remark-math leaves TeX in `<code class="language-math">`, and this rehype plugin
+ * replaces it with MathML, so the page doesn't need a math library. A formula that doesn't parse fails the build with
+ * an error that names its file.
  */
 import temml from "temml";
 
@@ -20,8 +20,8 @@ type Node = Element | Text | { type: string; children?: Node[] };
 const isElement = (node: Node | undefined): node is Element => node?.type === "element";
 const isText = (node: Node): node is Text => node.type === "text";
 
-/** `inline` for `$x$`, `display` for `$$x$$`, nothing for everything else. */
-function mathsOf(node: Node | undefined): "inline" | "display" | undefined {
+/** Returns `inline` for `$x$`, `display` for `$$x$$`, and undefined for any other node. */
+function mathMode(node: Node | undefined): "inline" | "display" | undefined {
   if (!isElement(node) || node.tagName !== "code") return undefined;
   const names = node.properties["className"];
   if (!Array.isArray(names) || !names.includes("language-math")) return undefined;
@@ -39,7 +39,7 @@ const ENTITIES: Record<string, string> = {
 const unescape = (text: string): string =>
   text.replace(/&(#?\w+);/g, (match, name: string) => ENTITIES[name] ?? match);
 
-/** Reads Temml's well-formed output back into a tree. */
+/** Parses Temml's well-formed MathML into a hast element. Throws if the markup has no root element or an unclosed tag. */
 export function parseMathMl(markup: string): Element {
   const root: Element = { type: "element", tagName: "root", properties: {}, children: [] };
   const open = [root];
@@ -62,7 +62,8 @@ export function parseMathMl(markup: string): Element {
     }
   }
   const [math] = root.children;
-  if (!isElement(math) || open.length !== 1) throw new Error(`Not one MathML element: ${markup}`);
+  if (!isElement(math) || open.length !== 1)
+    throw new Error(`Expected one MathML element: ${markup}`);
   return math;
 }
 
@@ -83,12 +84,12 @@ function typeset(tex: string, displayMode: boolean): Element {
   };
 }
 
-export function rehypeMaths() {
+export function rehypeMath() {
   const walk = (parent: { children?: Node[] }): void => {
     parent.children?.forEach((node, at, siblings) => {
-      // A displayed formula comes as <pre><code>: the whole of it is replaced.
+      // A display formula arrives as <pre><code>, so replace the whole <pre>.
       const inner = isElement(node) && node.tagName === "pre" ? node.children[0] : node;
-      const kind = mathsOf(inner);
+      const kind = mathMode(inner);
       if (kind && isElement(inner)) siblings[at] = typeset(textOf(inner), kind === "display");
       else if ("children" in node) walk(node);
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { encodeMomentLinks } from "./moment-links.ts";
+import { encodeDeepLinks } from "./moment-links.ts";
 
-describe("encodeMomentLinks", () => {
+describe("encodeDeepLinks", () => {
   it.each([
     ["[cut](open:cut n1-n2)", "[cut](open:cut%20n1-n2)"],
     [
@@ -12,7 +12,7 @@ describe("encodeMomentLinks", () => {
     ["[wrapped](open:cut\n  n1-n2)", "[wrapped](open:cut%20n1-n2)"],
     ["[encoded](open:cut%20n1-n2)", "[encoded](open:cut%20n1-n2)"],
     ["[a page](https://example.org/a(b))", "[a page](https://example.org/a(b))"],
-  ])("%j", (text, expected) => expect(encodeMomentLinks(text)).toBe(expected));
+  ])("%j", (text, expected) => expect(encodeDeepLinks(text)).toBe(expected));
 
   it.each([
     "Write `[cut](open:cut n1-n2)`.",
@@ -20,19 +20,19 @@ describe("encodeMomentLinks", () => {
     "```md\n[cut](open:cut n1-n2)\n```",
     "~~~\n[cut](open:cut n1-n2)\n~~~",
     "```\n[cut](open:cut n1-n2)",
-  ])("leaves code alone: %j", (text) => expect(encodeMomentLinks(text)).toBe(text));
+  ])("leaves code alone: %j", (text) => expect(encodeDeepLinks(text)).toBe(text));
 
   it("finds links after code", () =>
-    expect(encodeMomentLinks("`x` [a](open:b c)\n\n```\n[n](open:b c)\n```\n\n[a](open:b c)")).toBe(
+    expect(encodeDeepLinks("`x` [a](open:b c)\n\n```\n[n](open:b c)\n```\n\n[a](open:b c)")).toBe(
       "`x` [a](open:b%20c)\n\n```\n[n](open:b c)\n```\n\n[a](open:b%20c)",
     ));
 
-  it("is not misled by a lone backtick", () =>
-    expect(encodeMomentLinks("a ` b\n\n[a](open:b c) ` d")).toBe("a ` b\n\n[a](open:b%20c) ` d"));
+  it("isn't confused by an unmatched backtick", () =>
+    expect(encodeDeepLinks("a ` b\n\n[a](open:b c) ` d")).toBe("a ` b\n\n[a](open:b%20c) ` d"));
 
-  it("comes back through decodeURIComponent", () => {
+  it("round-trips through decodeURIComponent", () => {
     const script = "partition n1 n2 | n3; set rate 50%; cut n2>n3";
-    const [, encoded = ""] = /\(open:(.*)\)/.exec(encodeMomentLinks(`[x](open:${script})`)) ?? [];
+    const [, encoded = ""] = /\(open:(.*)\)/.exec(encodeDeepLinks(`[x](open:${script})`)) ?? [];
     expect(decodeURIComponent(encoded)).toBe(script);
   });
 });

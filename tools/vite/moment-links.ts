@@ -1,5 +1,5 @@
 /**
- * Lets authors write links to moments the way they read best:
+ * Lets authors write deep links into a run as plain, unencoded scripts:
  *
  *     [two leaders](open:seed 1; at 5s partition n1 n2 | n3 n4 n5; until 9s)
  *
@@ -9,14 +9,14 @@
  */
 import type { Plugin } from "vite";
 
-/** A fenced block, an inline code span (both kept as they are), or a link. */
+/** Matches a fenced block or an inline code span (both are left unchanged), or an `open:` link. */
 const CODE_OR_LINK =
   /^[ \t>]*(`{3,}|~{3,})[^\n]*\n[\s\S]*?(?:^[ \t>]*\1[`~]*[ \t]*$|(?![\s\S]))|(?<!`)(`+)(?!`)(?:(?!\n[ \t]*\n)[\s\S])*?(?<!`)\2(?!`)|\]\(open:([^)]*)\)/gm;
 
-/** An author who has already encoded the script is not punished for it: `%20` stays `%20`. */
+/** Matches the characters to encode. Existing escapes aren't encoded twice, so `%20` stays `%20`. */
 const NEEDS_ENCODING = /[^\w%.~-]|%(?![0-9a-f]{2})/giu;
 
-export function encodeMomentLinks(text: string): string {
+export function encodeDeepLinks(text: string): string {
   return text.replace(CODE_OR_LINK, (match, _fence, _ticks, script?: string) => {
     if (script === undefined) return match;
     const oneLine = script.trim().replace(/\s+/g, " ");
@@ -24,13 +24,13 @@ export function encodeMomentLinks(text: string): string {
   });
 }
 
-export function momentLinks(): Plugin {
+export function deepLinks(): Plugin {
   return {
-    name: "netsplit:moment-links",
+    name: "netsplit:deep-links",
     enforce: "pre",
     transform: {
       filter: { id: /\.mdx$/ },
-      handler: (text) => ({ code: encodeMomentLinks(text), map: null }),
+      handler: (text) => ({ code: encodeDeepLinks(text), map: null }),
     },
   };
 }

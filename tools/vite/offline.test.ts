@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { neverFetched, type Emitted } from "./offline.ts";
+import { neverFetched, type EmittedFile } from "./offline.ts";
 
-const chunk = (fileName: string, more: Partial<Emitted> = {}): Emitted => ({
+const chunk = (fileName: string, more: Partial<EmittedFile> = {}): EmittedFile => ({
   type: "chunk",
   fileName,
   moduleIds: [`/src/${fileName}`],
   ...more,
 });
 
-test("of Mermaid, only the diagrams that the page draws are kept", () => {
-  const bundle: Emitted[] = [
+test("only the Mermaid diagram types that the page uses are cached", () => {
+  const bundle: EmittedFile[] = [
     chunk("index.js", {
       isEntry: true,
       imports: ["d3.js"],

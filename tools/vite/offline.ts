@@ -1,14 +1,14 @@
 /**
- * The page opens without a network after one visit: a service worker, made by workbox, keeps everything that a lesson
- * needs (page, simulation worker, lessons, texts, fonts).
+ * Makes the page work offline after one visit. A Workbox service worker caches everything that a lesson needs: the
+ * page, the simulation worker, the lessons and their text, and the fonts.
  *
- * Of Mermaid it keeps what statecharts and sequence diagrams need. The page never asks for its other kinds of diagram.
+ * From Mermaid, it caches only the code for state and sequence diagrams, because the page never loads the other types.
  */
 import type { Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 
-/** What the collector needs to know of an emitted file. */
-export interface Emitted {
+/** The fields of a bundle output file that `neverFetched` uses. */
+export interface EmittedFile {
   readonly type: "chunk" | "asset";
   readonly fileName: string;
   readonly isEntry?: boolean;
@@ -19,11 +19,11 @@ export interface Emitted {
 
 const MERMAID = /[\\/]node_modules[\\/](mermaid|@mermaid-js)[\\/]/;
 
-/** Of what Mermaid fetches by itself: the two kinds of diagram, and their layout. */
-const DRAWN = /\/(stateDiagram-v2|sequenceDiagram|dagre)-/;
+/** The Mermaid lazy chunks that the page needs: the two diagram types and their layout engine. */
+const USED_MERMAID_CHUNKS = /\/(stateDiagram-v2|sequenceDiagram|dagre)-/;
 
-/** The chunks that only the unused parts of Mermaid lead to. */
-export function neverFetched(bundle: readonly Emitted[]): ReadonlySet<string> {
+/** Returns the names of the chunks that are reachable only through unused parts of Mermaid. */
+export function neverFetched(bundle: readonly EmittedFile[]): ReadonlySet<string> {
   const chunks = new Map(
     bundle.filter(({ type }) => type === "chunk").map((emitted) => [emitted.fileName, emitted]),
   );
@@ -33,9 +33,10 @@ export function neverFetched(bundle: readonly Emitted[]): ReadonlySet<string> {
     if (!chunk || reached.has(name)) return;
     reached.add(name);
     const { imports = [], dynamicImports = [], moduleIds = [] } = chunk;
-    const ofMermaid = moduleIds.some((id) => MERMAID.test(id));
+    const isMermaid = moduleIds.some((id) => MERMAID.test(id));
     for (const next of imports) visit(next);
-    for (const next of dynamicImports) if (!ofMermaid || DRAWN.test(next)) visit(next);
+    for (const next of dynamicImports)
+      if (!isMermaid || USED_MERMAID_CHUNKS.test(next)) visit(next);
   };
   for (const chunk of chunks.values()) if (chunk.isEntry) visit(chunk.fileName);
   return new Set([...chunks.keys()].filter((name) => !reached.has(name)));
@@ -45,15 +46,15 @@ export function offline(): Plugin[] {
   let unused: ReadonlySet<string> = new Set();
   return [
     {
-      name: "netsplit:what-is-kept",
+      name: "netsplit:unused-chunks",
       apply: "build",
       generateBundle(_, bundle) {
-        unused = neverFetched(Object.values(bundle) as Emitted[]);
+        unused = neverFetched(Object.values(bundle) as EmittedFile[]);
       },
     },
     ...VitePWA({
       registerType: "prompt",
-      // The page registers it by itself, when it has nothing else to do.
+      // The page registers the service worker itself, once it's idle.
       injectRegister: false,
       manifest: false,
       workbox: {
@@ -61,9 +62,9 @@ export function offline(): Plugin[] {
         manifestTransforms: [
           (entries) => ({ manifest: entries.filter(({ url }) => !unused.has(url)), warnings: [] }),
         ],
-        // Addresses live behind the #: every page that exists is a file that is kept.
+        // Routes are in the URL hash, so every real page is a cached file and no fallback is needed.
         navigateFallback: null,
-        // The first visit is served by it at once; a later version waits until the reader says so.
+        // The first service worker takes control immediately. An update waits until the user accepts it.
         clientsClaim: true,
         skipWaiting: false,
         cleanupOutdatedCaches: true,

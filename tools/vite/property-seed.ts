@@ -1,7 +1,4 @@
-/**
- * Property tests draw from one seed, so that a run of the tests can be repeated to the letter. Another one by
- * NETSPLIT_PROPERTY_SEED.
- */
+/** Gives property tests a fixed seed, so that test runs are repeatable. Set NETSPLIT_PROPERTY_SEED to use another one. */
 import fc from "fast-check";
 
 fc.configureGlobal({ seed: Number(process.env["NETSPLIT_PROPERTY_SEED"] ?? 20_261_121) });

@@ -1,15 +1,18 @@
-/** `name.jsonl?card` is what a list says of a recording, taken from its header: lists cost no recording's download. */
+/**
+ * Importing `name.jsonl?card` yields the title, product, and release from a recording's header, so that the page can
+ * list recordings without downloading them.
+ */
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
-const CARD = ".jsonl?card";
+const INFO_SUFFIX = ".jsonl?card";
 
 export function recordingInfos(): Plugin {
   return {
-    name: "netsplit:recording-cards",
+    name: "netsplit:recording-info",
     enforce: "pre",
     load(id) {
-      if (!id.endsWith(CARD)) return null;
+      if (!id.endsWith(INFO_SUFFIX)) return null;
       const path = id.slice(0, id.lastIndexOf("?"));
       this.addWatchFile(path);
       const [header = ""] = readFileSync(path, "utf8").split("\n", 1);

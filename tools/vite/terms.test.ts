@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { termsIn } from "./terms.ts";
 
-test("the terms of a text are those of its links, each once", () => {
+test("finds the glossary terms that a text links to, without duplicates", () => {
   expect(
     termsIn("A [crown](term:leader), a [**crown**](term:leader) and [a vote](term:vote)."),
   ).toEqual(["leader", "vote"]);

@@ -1,15 +1,15 @@
 /**
- * Which terms of the glossary a text links to, without the text: `import terms from "./expert.mdx?terms"`. A page that
- * shows which lessons use a term need not fetch every lesson's texts.
+ * Importing `./expert.mdx?terms` yields the glossary terms that the file links to, without its text. This lets the page
+ * show which lessons use a term without downloading every lesson.
  */
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
-const ASKED = /\.mdx?\?terms$/;
-// An id of its own, so that what compiles `.mdx` leaves it alone.
-const OWN = "\0terms:";
+const TERMS_QUERY = /\.mdx?\?terms$/;
+// A virtual module ID keeps the MDX plugin from compiling the result.
+const VIRTUAL_PREFIX = "\0terms:";
 
-/** The terms in a text's links, each once: `[crown](term:leader)`. */
+/** Returns the distinct glossary term IDs in links such as `[crown](term:leader)`. */
 export function termsIn(text: string): readonly string[] {
   return [...new Set([...text.matchAll(/\]\(term:([^)]*)\)/g)].map(([, term]) => term!))];
 }
@@ -19,16 +19,16 @@ export function termUses(): Plugin {
     name: "netsplit:terms",
     enforce: "pre",
     resolveId: {
-      filter: { id: ASKED },
+      filter: { id: TERMS_QUERY },
       async handler(source, importer) {
         const file = await this.resolve(source.slice(0, -"?terms".length), importer);
-        return file && `${OWN}${file.id}.js`;
+        return file && `${VIRTUAL_PREFIX}${file.id}.js`;
       },
     },
     load: {
-      filter: { id: new RegExp(`^${OWN}`) },
+      filter: { id: new RegExp(`^${VIRTUAL_PREFIX}`) },
       handler(id) {
-        const file = id.slice(OWN.length, -".js".length);
+        const file = id.slice(VIRTUAL_PREFIX.length, -".js".length);
         this.addWatchFile(file);
         return `export default ${JSON.stringify(termsIn(readFileSync(file, "utf8")))};`;
       },

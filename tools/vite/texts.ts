@@ -1,6 +1,6 @@
 /**
- * How a lesson's `.mdx` becomes a component: GitHub's tables, front matter as an export, formulas
- * as MathML, ids on headings, and links to moments with spaces in them.
+ * The plugins that compile lesson content. An `.mdx` file becomes a component, with support for GitHub tables, front
+ * matter as an export, formulas as MathML, heading IDs, and deep links that contain spaces.
  */
 import mdx from "@mdx-js/rollup";
 import rehypeSlug from "rehype-slug";
@@ -10,8 +10,8 @@ import remarkMath from "remark-math";
 import remarkMdxFrontmatter from "remark-mdx-frontmatter";
 import type { Plugin } from "vite";
 import { lessons } from "./lessons.ts";
-import { momentLinks } from "./moment-links.ts";
-import { rehypeMaths } from "./maths.ts";
+import { deepLinks } from "./moment-links.ts";
+import { rehypeMath } from "./maths.ts";
 import { recordingInfos } from "./recordings.ts";
 
 import { termUses } from "./terms.ts";
@@ -21,13 +21,13 @@ export function texts(): Plugin[] {
     termUses(),
     lessons(),
     recordingInfos(),
-    momentLinks(),
+    deepLinks(),
     {
       ...(mdx({
-        // Markdown of the other kind is a lesson in scenes.
+        // Compile only `.mdx` files. The `lessons` plugin handles `lesson.md`.
         format: "mdx",
         remarkPlugins: [remarkGfm, remarkFrontmatter, remarkMdxFrontmatter, remarkMath],
-        rehypePlugins: [rehypeMaths, rehypeSlug],
+        rehypePlugins: [rehypeMath, rehypeSlug],
       }) as Plugin),
       enforce: "pre",
     },

@@ -1,43 +1,49 @@
-/** Captures what hosts send each other: each packet when it enters the switch, and again if it leaves. */
+/**
+ * Captures traffic between hosts. Each packet is seen when it enters the switch, and again when it leaves unless it's
+ * dropped.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { until } from "./clock.ts";
 import { RECORDER_ADDRESS } from "./switch.ts";
 
-/** An IPv4 packet with TCP or UDP in it. */
+/** An IPv4 packet that carries TCP or UDP. */
 export interface Packet {
-  /** Wall µs. */
+  /** The capture time, in wall µs. */
   readonly time: number;
-  /** True on its way out of the switch, to the receiver; false on its way in. */
+  /** True if the packet is leaving the switch for its receiver, and false if it's entering the switch. */
   readonly arriving: boolean;
   /** Address and port: `10.77.0.1:2380`. */
   readonly from: string;
   readonly to: string;
-  /** Null for UDP. `ack` is null where the segment acknowledges nothing. */
+  /** The TCP header fields, or null for UDP. `ack` is null if the segment doesn't acknowledge anything. */
   readonly tcp: { readonly seq: number; readonly ack: number | null; readonly syn: boolean } | null;
   readonly payload: Buffer;
 }
 
-/** More packets than any script causes; a capture ends there by itself. */
+/** A safety limit at which tcpdump stops. No script produces this many packets. */
 const MAX_PACKETS = 500_000;
 
-/** Begins to capture traffic on these ports. The function that it gives ends the capture. */
+/**
+ * Starts capturing traffic on these ports. The returned function stops the capture and returns the packets, or throws
+ * if any were missed.
+ */
 export async function capture(ports: readonly number[]): Promise<() => Promise<Packet[]>> {
   const filter = `ip and not host ${RECORDER_ADDRESS} and port (${ports.join(" or ")})`;
   const options = `-i any -y LINUX_SLL2 -n -B 65536 -c ${MAX_PACKETS} -w -`;
   const tcpdump = spawn("tcpdump", [...options.split(" "), filter]);
   const closed = once(tcpdump, "close");
   const chunks: Buffer[] = [];
-  let said = "";
+  let stderrText = "";
   tcpdump.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
-  tcpdump.stderr.on("data", (chunk: Buffer) => (said += chunk.toString()));
-  await until("tcpdump listens", () => said.includes("listening on"));
+  tcpdump.stderr.on("data", (chunk: Buffer) => (stderrText += chunk.toString()));
+  await until("tcpdump is listening", () => stderrText.includes("listening on"));
   return async () => {
     const wasRunning = tcpdump.kill("SIGINT");
     await closed;
-    if (!wasRunning || !/^0 packets dropped by kernel/m.test(said))
-      throw new Error(`The capture has gaps. tcpdump says: ${said}`);
-    return [...packetsIn(Buffer.concat(chunks))].sort((a, b) => a.time - b.time);
+    if (!wasRunning || !/^0 packets dropped by kernel/m.test(stderrText))
+      throw new Error(`The capture has gaps. tcpdump reported: ${stderrText}`);
+    return [...parsePcap(Buffer.concat(chunks))].sort((a, b) => a.time - b.time);
   };
 }
 
@@ -46,8 +52,8 @@ const OUTGOING = 4;
 const [TCP, UDP] = [6, 17];
 const [SYN, RST, ACK] = [0x02, 0x04, 0x10];
 
-/** Reads a little-endian pcap file of link type LINUX_SLL2, whose header tells a packet's direction. */
-function* packetsIn(file: Buffer): Generator<Packet> {
+/** Parses a little-endian pcap file with link type LINUX_SLL2, whose header includes each packet's direction. */
+function* parsePcap(file: Buffer): Generator<Packet> {
   for (let at = FILE_HEADER; at < file.length;) {
     const time = file.readUInt32LE(at) * 1e6 + file.readUInt32LE(at + 4);
     const end = at + RECORD_HEADER + file.readUInt32LE(at + 8);

@@ -1,10 +1,13 @@
-/** What a recording holds, as `docs/recordings.md` has it, and the questions that scripts ask of it. Times are µs. */
+/**
+ * The entries of a recording, as specified in `docs/recordings.md`, and the queries that scripts run on them. Times are
+ * in µs.
+ */
 
 export interface Message {
   readonly time: number;
   readonly from: string;
   readonly to: string;
-  /** Null: it never arrived. */
+  /** How long delivery took, or null if the message never arrived. */
   readonly took: number | null;
   readonly type: string;
   readonly term: number | null;
@@ -29,7 +32,7 @@ export interface Operation {
   readonly f: string;
   readonly key?: string;
   value?: unknown;
-  /** Null: it had no answer when the recording ended. */
+  /** How long the operation took, or null if it was still pending when the recording ended. */
   took: number | null;
   outcome: "ok" | "fail" | "unknown";
   error?: string;
@@ -46,23 +49,29 @@ export interface Span {
   readonly to: number;
 }
 
-/** When an operation was answered or a message arrived; Infinity if never. */
+/** Returns when an operation completed or a message arrived, or Infinity if it never did. */
 export const endOf = ({ time, took }: Operation | Message): number => time + (took ?? Infinity);
 
-/** For how long both hold. */
+/** Returns the total time for which two lists of spans overlap. */
 export function overlap(some: readonly Span[], others: readonly Span[]): number {
   return some
     .flatMap((a) => others.map((b) => Math.min(a.to, b.to) - Math.max(a.from, b.from)))
     .reduce((sum, length) => sum + Math.max(0, length), 0);
 }
 
-/** Something without which a script cannot tell its run. @throws if it did not happen */
+/**
+ * Returns a value that a script needs in order to summarize its run. @throws if it's undefined because the event didn't
+ * happen.
+ */
 export function expected<T>(what: string, found: T | undefined): T {
-  if (found === undefined) throw new Error(`This run went otherwise: it lacks ${what}.`);
+  if (found === undefined) throw new Error(`The run didn't go as expected: it's missing ${what}.`);
   return found;
 }
 
-/** A whole run, with no message left out. Times count from its beginning, and lists are in their order. */
+/**
+ * A complete run, before any messages are thinned out. Times are relative to its start, and the lists are sorted by
+ * time.
+ */
 export class Timeline {
   constructor(
     readonly events: readonly Event[],
@@ -70,7 +79,7 @@ export class Timeline {
     readonly duration: number,
   ) {}
 
-  /** The time of the first intervention that begins so. */
+  /** Returns the time of the first intervention that starts with `verb`. Throws if there is none. */
   when(verb: string): number {
     const found = this.events.find((e) => e.kind === "intervention" && e.what.startsWith(verb));
     return expected(`a “${verb}”`, found).time;
@@ -80,11 +89,9 @@ export class Timeline {
     return this.events.filter((e): e is Mode => e.kind === "mode" && nodes.includes(e.node));
   }
 
-  /** The stretches of time that a node spent in a mode, whatever its terms and details. */
+  /** Returns the time ranges that a node spent in a mode, ignoring changes of term or detail. */
   spans(node: string, mode: string): Span[] {
-    const changes = this.modes(node).filter(
-      (candidate, i, all) => candidate.mode !== all[i - 1]?.mode,
-    );
+    const changes = this.modes(node).filter((entry, i, all) => entry.mode !== all[i - 1]?.mode);
     return changes.flatMap((change, i) =>
       change.mode === mode
         ? [{ from: change.time, to: changes[i + 1]?.time ?? this.duration }]
@@ -100,7 +107,7 @@ export class Timeline {
     return this.operations(client).filter(({ outcome }) => outcome === "ok");
   }
 
-  /** Messages that were sent before the heal and arrived after it. */
+  /** Returns the messages that were sent before the heal and arrived after it. */
   kept(): Message[] {
     const heal = this.when("heal");
     return this.messages.filter((m) => m.took !== null && m.time < heal && endOf(m) > heal);

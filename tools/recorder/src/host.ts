@@ -1,24 +1,24 @@
-/** A host: a network namespace with one cable to the switch, and the programs that run in it. */
+/** A host is a network namespace with one link to the switch, plus the programs that run in it. */
 import { execFileSync, spawn } from "node:child_process";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
-/** Runs a program to its end and gives what it printed. @throws if its exit code is not 0 */
+/** Runs a program to completion and returns its standard output. @throws if its exit code isn't 0. */
 export function run(program: string, ...args: string[]): string {
   return execFileSync(program, args, { encoding: "utf8", stdio: "pipe", timeout: 120_000 });
 }
 
-/** The version of an installed Debian package without Debian's own additions: “7.0.15”. */
+/** Returns the upstream version of an installed Debian package, such as “7.0.15”. */
 export function releaseOf(name: string): string {
   const version = run("dpkg-query", "--show", "--showformat=${Version}", name);
   return /^(?:\d+:)?([\d.]+)/.exec(version)?.[1] ?? version;
 }
 
 export class Host {
-  /** For its configuration and data. It is in memory, and goes with the sandbox. */
+  /** The folder for the host's configuration and data. It's in memory and disappears with the sandbox. */
   readonly folder: string;
-  /** The last lines that its programs have printed, to explain a failure. */
+  /** The most recent lines of output from the host's programs, for diagnosing failures. */
   readonly lastLines: string[] = [];
 
   constructor(
@@ -27,18 +27,18 @@ export class Host {
   ) {
     this.folder = `/run/hosts/${name}`;
     mkdirSync(this.folder, { recursive: true });
-    // Some servers refuse to run as root.
+    // Make the folder writable by everyone, because some servers refuse to run as root.
     chmodSync(this.folder, 0o777);
   }
 
-  /** Writes a file into its folder, and gives the path. */
+  /** Writes a file in the host's folder and returns its path. */
   write(file: string, lines: readonly string[]): string {
     const path = join(this.folder, file);
     writeFileSync(path, `${lines.join("\n")}\n`);
     return path;
   }
 
-  /** Starts a program that keeps running. `onLine` gets each line that it prints. */
+  /** Starts a long-running program on this host and returns its process ID. `onLine` receives each line of its output. */
   start(
     command: readonly string[],
     { env, onLine }: { env?: Record<string, string>; onLine?: (line: string) => void } = {},

@@ -1,4 +1,4 @@
-/** What a script works with: hosts, faults, clients and observers. It keeps all that happens. */
+/** The API that scripts use to control hosts, faults, clients, and observers. It records everything that happens. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseActions } from "../../../src/sim/script.ts";
 import { QUERIES } from "../../../src/checker/operation.ts";
@@ -7,14 +7,14 @@ import { MS, now, SECOND, within } from "./clock.ts";
 import { Timeline, type Event, type Operation, type Role } from "./events.ts";
 import type { Host } from "./host.ts";
 import { messagesIn, type Protocol } from "./messages.ts";
-import { sendQueuesOf, type SendQueue } from "./send-queues.ts";
+import { sendQueueSampler, type SendQueue } from "./send-queues.ts";
 import { apply } from "./switch.ts";
 
-/** How often send queues are looked at, in µs. */
+/** How often the send queues are sampled, in µs. */
 export const POLLING = 20 * MS;
 
 export class Lab {
-  /** Times are wall µs until `finish`. */
+  /** The events so far, with times in wall µs. `finish` makes the times relative. */
   private readonly events: Event[] = [];
   private readonly queues: SendQueue[] = [];
   private readonly roles = new Map<string, Role>();
@@ -27,7 +27,10 @@ export class Lab {
     private readonly endCapture: () => Promise<Packet[]>,
   ) {}
 
-  /** The capture begins before any server does: a stream can only be read from its first byte. */
+  /**
+   * Creates a lab and starts the capture. Call it before starting any server, because a stream can only be parsed from
+   * its first byte.
+   */
   static async open(hosts: readonly Host[], protocol: Protocol): Promise<Lab> {
     return new Lab(hosts, protocol, await capture(protocol.ports));
   }
@@ -36,7 +39,7 @@ export class Lab {
     return this.hosts.find((host) => host.name === name)!;
   }
 
-  /** The text with the hosts' names in place of their addresses. */
+  /** Replaces the hosts' IP addresses in the text with their names. */
   named(text: string): string {
     return text.replace(
       /\d+(\.\d+){3}/g,
@@ -44,15 +47,15 @@ export class Lab {
     );
   }
 
-  /** The cluster is ready: this is time 0 of the recording. */
+  /** Marks time 0 of the recording. Call it once the cluster is ready. */
   begin(): void {
     const time = (this.began = now());
     for (const [node, role] of this.roles) this.events.push({ time, kind: "mode", node, ...role });
-    const looks = this.hosts.map(sendQueuesOf);
-    this.every(POLLING, () => this.queues.push(...looks.flatMap((look) => look())));
+    const samplers = this.hosts.map(sendQueueSampler);
+    this.every(POLLING, () => this.queues.push(...samplers.flatMap((sample) => sample())));
   }
 
-  /** Waits until so many seconds of the recording have passed, then does what the lines of script say. */
+  /** Waits until `second` seconds into the recording, then applies the interventions, which are written as script lines. */
   async at(second: number, ...lines: string[]): Promise<void> {
     await sleep(Math.max(0, this.began! + second * SECOND - now()) / MS);
     for (const what of lines) {
@@ -61,7 +64,7 @@ export class Lab {
     }
   }
 
-  /** Does something until the recording ends, with a pause in µs after each time. It is given 1, 2, 3, … */
+  /** Calls `act` with 1, 2, 3, … until the recording ends, and waits `pause` µs after each call. */
   every(pause: number, act: (count: number) => unknown): void {
     void (async () => {
       for (let count = 1; !this.over; count++) {
@@ -71,7 +74,7 @@ export class Lab {
     })();
   }
 
-  /** From now on a node or client is in this role. */
+  /** Records the role of a node or client, if it has changed. */
   mode(node: string, role: Role, time = now()): void {
     if (JSON.stringify(role) === JSON.stringify(this.roles.get(node))) return;
     this.roles.set(node, role);
@@ -82,10 +85,10 @@ export class Lab {
     return this.roles.get(node);
   }
 
-  /** Asks a node for its role every 50 ms. While it gives no answer, its last one stands. */
-  poll(node: string, ask: () => Promise<Role>): void {
+  /** Polls a node's role every 50 ms. If a poll fails, the node keeps its last known role. */
+  poll(node: string, getRole: () => Promise<Role>): void {
     this.every(50 * MS, () =>
-      ask().then(
+      getRole().then(
         (role) => this.mode(node, role),
         () => {},
       ),
@@ -97,14 +100,15 @@ export class Lab {
   }
 
   /**
-   * A client's operation. What a query answers becomes its value. After an error the outcome of anything else
-   * is unknown, unless the error matches `refusal`. The client gives up after `patience` µs, if it has one.
+   * Performs and records a client operation. A query's result becomes the operation's value. After an error, a query
+   * has failed, but any other operation's outcome is unknown unless the error matches `rejection`. If `timeout` is set,
+   * the client gives up after that many µs.
    */
-  async ask(
+  async perform(
     client: string,
     request: Pick<Operation, "f" | "key" | "value">,
     act: () => Promise<unknown>,
-    { timeout, refusal }: { timeout?: number; refusal?: RegExp } = {},
+    { timeout, rejection }: { timeout?: number; rejection?: RegExp } = {},
   ): Promise<Operation> {
     const operation: Operation = {
       time: now(),
@@ -122,24 +126,25 @@ export class Lab {
       if (isQuery) operation.value = answer;
     } catch (error) {
       operation.error = error instanceof Error ? error.message : String(error);
-      if (isQuery || refusal?.test(operation.error)) operation.outcome = "fail";
+      if (isQuery || rejection?.test(operation.error)) operation.outcome = "fail";
     }
     operation.took = now() - operation.time;
     return operation;
   }
 
-  /** Ends the recording. */
+  /** Ends the recording and returns its timeline. */
   async finish(): Promise<Timeline> {
     this.over = true;
     const [began, ended] = [this.began!, now()];
     const events = structuredClone(this.events);
-    // The last messages count as delivered once they are acknowledged, and tcpdump hands packets over late.
+    // Wait for the last messages, which count as delivered only once they're acknowledged. tcpdump also reports packets
+    // late.
     await sleep(1500);
     const messages = messagesIn(await this.endCapture(), this.queues, this.protocol, this.hosts);
     const recorded = <T extends { time: number }>(list: T[]) =>
       list
         .filter(({ time }) => time >= began && time <= ended)
-        .map((item) => ({ ...item, time: item.time - began }))
+        .map((entry) => ({ ...entry, time: entry.time - began }))
         .sort((a, b) => a.time - b.time);
     return new Timeline(recorded(events), recorded(messages), ended - began);
   }

@@ -1,6 +1,6 @@
 /**
- * `npm run record -- [NAME…] [--into FOLDER]`: checks what the scripts need, and runs each in a sandbox.
- * Exit code 0: all are recorded; 1: one failed; 2: bad usage, or something is missing.
+ * `npm run record -- [NAME…] [--into FOLDER]` checks the scripts' prerequisites and runs each script in a sandbox. The
+ * exit code is 0 if all were recorded, 1 if any failed, and 2 for bad usage or a missing prerequisite.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -15,8 +15,8 @@ const USAGE = "Usage: npm run record -- NAME… [--into FOLDER]";
 const TOOLS = ["iproute2", "nftables", "tcpdump"];
 const NAMESPACES = ["--net", "--mount", "--pid", "--mount-proc", "--ipc", "--kill-child"];
 
-function refuse(sentence: string): never {
-  console.error(sentence);
+function badUsage(message: string): never {
+  console.error(message);
   process.exit(2);
 }
 
@@ -24,30 +24,32 @@ function readArguments() {
   try {
     return parseArgs({ allowPositionals: true, options: { into: { type: "string" } } });
   } catch {
-    return refuse(USAGE);
+    return badUsage(USAGE);
   }
 }
 
 function scriptNamed(name: string): Script {
   const names = SCRIPTS.map((script) => script.name);
-  return SCRIPTS[names.indexOf(name)] ?? refuse(unknownWord("script", name, names));
+  return SCRIPTS[names.indexOf(name)] ?? badUsage(unknownWord("script", name, names));
 }
 
 function checkMachine(scripts: readonly Script[]): void {
   if (process.platform !== "linux" || spawnSync("dpkg-query", ["--version"]).error)
-    refuse("Recording needs Linux with Debian's packages, such as Debian 12 in a virtual machine.");
+    badUsage(
+      "Recording needs Linux with Debian's packages, such as Debian 12 in a virtual machine.",
+    );
   const missing = [...new Set([...TOOLS, ...scripts.flatMap(({ packages }) => packages)])].filter(
     (name) => !spawnSync("dpkg-query", ["--status", name]).stdout.includes("ok installed"),
   );
   if (missing.length > 0)
-    refuse(`Install what is missing first: apt-get install ${missing.join(" ")}`);
+    badUsage(`Install the missing packages first: apt-get install ${missing.join(" ")}`);
   if (process.getuid?.() !== 0 || spawnSync("unshare", [...NAMESPACES, "true"]).status !== 0)
-    refuse(
-      "Recording makes network namespaces: run it as root, outside an unprivileged container.",
+    badUsage(
+      "Recording creates network namespaces. Run it as root, outside an unprivileged container.",
     );
 }
 
-/** Makes the folder for a script's file, so that no run is wasted on one that cannot be written. */
+/** Creates a script's output folder in advance, so that a run isn't wasted on a file that can't be written. */
 function folderFor({ lesson }: Script, into: string | undefined): string {
   const folder =
     into === undefined
@@ -57,19 +59,19 @@ function folderFor({ lesson }: Script, into: string | undefined): string {
     mkdirSync(folder, { recursive: true });
     accessSync(folder, constants.W_OK);
   } catch {
-    refuse(`${folder} is no folder that can be written to; name another with --into.`);
+    badUsage(`${folder} isn't a writable folder. Choose another one with --into.`);
   }
   return folder;
 }
 
-/** True if the file was written. */
+/** Runs a script in a sandbox and returns whether its recording was written. */
 async function record({ name }: Script, folder: string): Promise<boolean> {
   const sandbox = [process.execPath, join(import.meta.dirname, "sandbox.js")];
-  // If this process dies, by Ctrl-C or otherwise, `unshare` is killed, and with it the sandbox.
+  // If this process dies for any reason, including Ctrl-C, `unshare` is killed and takes the sandbox with it.
   const child = spawn(
     "setpriv",
     ["--pdeathsig=KILL", "unshare", ...NAMESPACES, ...sandbox, name, join(folder, `${name}.jsonl`)],
-    // No proxy or other setting of the user's reaches the servers.
+    // Use a minimal environment, so that the user's proxy and other settings don't reach the servers.
     {
       stdio: ["ignore", "inherit", "inherit"],
       env: { PATH: process.env["PATH"], LANG: "C.UTF-8" },
@@ -81,7 +83,7 @@ async function record({ name }: Script, folder: string): Promise<boolean> {
 
 const { positionals, values } = readArguments();
 if (positionals.length === 0) {
-  console.log(`${USAGE}\nSeveral scripts run side by side. These are there:\n`);
+  console.log(`${USAGE}\nMultiple scripts run in parallel. Available scripts:\n`);
   for (const { name, header } of SCRIPTS)
     console.log(`  ${name.padEnd(32)}${header.product}: ${header.title}`);
 } else {

@@ -1,4 +1,4 @@
-/** When a message counts as sent and as arrived, on packets that a cut has met. */
+/** Tests when a message counts as sent and as delivered if a cut drops some of its packets. */
 import { expect, test } from "vitest";
 import type { Packet } from "./capture.ts";
 import { messagesIn } from "./messages.ts";
@@ -9,10 +9,10 @@ const HOSTS = [
   { name: "n1", address: "10.77.0.1" },
   { name: "n2", address: "10.77.0.2" },
 ];
-/** n1's first sequence number: its stream wraps around. */
+/** n1's initial sequence number, chosen so that its stream wraps around. */
 const FIRST = 2 ** 32 - 3;
 
-/** A segment that enters the switch, and leaves it 10 µs later. */
+/** Returns the two captures of a segment that enters the switch and leaves it 10 µs later. */
 function through(time: number, from: string, tcp: Packet["tcp"], text = ""): Packet[] {
   const packet = { from, to: from === N1 ? N2 : N1, tcp, payload: Buffer.from(text) };
   return [
@@ -27,7 +27,7 @@ const ack = (time: number, offset: number) =>
   through(time, N2, { seq: 1, ack: seq(offset), syn: false });
 const dropped = (packets: Packet[]) => packets.filter(({ arriving }) => !arriving);
 
-function fates(...packets: Packet[][]) {
+function deliveries(...packets: Packet[][]) {
   const handshake = [
     ...through(0, N1, { seq: FIRST, ack: null, syn: true }),
     ...through(20, N2, { seq: 0, ack: seq(0), syn: true }),
@@ -36,9 +36,9 @@ function fates(...packets: Packet[][]) {
   return messages.map(({ time, type, took }) => [time, type, took]);
 }
 
-test("a message that is retransmitted is one message, and a later one waits for it", () => {
+test("a retransmitted message counts once, and a later message waits for it", () => {
   expect(
-    fates(
+    deliveries(
       dropped(data(100, 0, "PING\r\n")),
       data(200, 6, "PONG\r\n"),
       data(5_000, 0, "PING\r\n"),
@@ -50,9 +50,9 @@ test("a message that is retransmitted is one message, and a later one waits for 
   ]);
 });
 
-test("a retransmission that meets a closed socket has not arrived", () => {
+test("a retransmission that reaches a closed socket doesn't count as delivered", () => {
   const reset = through(5_020, N2, { seq: 1, ack: null, syn: false });
-  expect(fates(dropped(data(100, 0, "PING\r\n")), data(5_000, 0, "PING\r\n"), reset)).toEqual([
+  expect(deliveries(dropped(data(100, 0, "PING\r\n")), data(5_000, 0, "PING\r\n"), reset)).toEqual([
     [100, "PING", null],
   ]);
 });

@@ -1,4 +1,4 @@
-/** From packets to messages: who sent what to whom, when, and how long it took. */
+/** Turns captured packets into messages: who sent what to whom, when, and how long it took. */
 import type { Packet } from "./capture.ts";
 import { SECOND } from "./clock.ts";
 import type { Message } from "./events.ts";
@@ -11,16 +11,16 @@ export interface Label {
   readonly term?: number;
 }
 
-/** A message in a stream. `end` is the offset behind its last byte. */
+/** A message in a stream. `end` is the offset just past its last byte. */
 export interface Frame extends Label {
   readonly end: number;
 }
 
-/** How to read a system's traffic. Where a reader is missing, messages are told as “N bytes”. */
+/** Describes how to parse a system's traffic. Without a parser, messages are labeled “N bytes”. */
 export interface Protocol {
-  /** The ports on which its hosts listen to each other. */
+  /** The ports that the servers use to talk to each other. */
   readonly ports: readonly number[];
-  /** The messages of both directions of a connection to `port`. A stream may end within a message. */
+  /** Parses the messages in both directions of a connection to `port`. A stream can end in the middle of a message. */
   readonly connection?: (
     out: Buffer,
     back: Buffer,
@@ -31,7 +31,7 @@ export interface Protocol {
 
 const sized = (length: number): Label => ({ type: `${length} bytes` });
 
-/** All messages between hosts, in the order of sending. Times are wall µs. */
+/** Returns all messages between hosts, sorted by send time. Times are in wall µs. */
 export function messagesIn(
   packets: readonly Packet[],
   queues: readonly SendQueue[],
@@ -41,14 +41,14 @@ export function messagesIn(
   const nameOf = (endpoint: string) =>
     hosts.find(({ address }) => endpoint.startsWith(`${address}:`))!.name;
   const message = (
-    way: { from: string; to: string },
+    link: { from: string; to: string },
     { type, term }: Label,
     time: number,
     arrived: number | null,
   ): Message => ({
     time,
-    from: nameOf(way.from),
-    to: nameOf(way.to),
+    from: nameOf(link.from),
+    to: nameOf(link.to),
     took: arrived === null ? null : arrived - time,
     type,
     term: term ?? null,
@@ -59,7 +59,7 @@ export function messagesIn(
     const read = protocol.connection?.(out.bytes(), back.bytes(), Number(out.to.split(":")[1]));
     return (["out", "back"] as const).flatMap((direction) => {
       const stream = connection[direction];
-      // What never reached the wire cannot be read.
+      // Bytes that never reached the wire can't be parsed, so they're labeled by size.
       const unread = piecesOf(stream, read ? stream.bytes().length : 0);
       return [...(read?.[direction] ?? []), ...unread].map((frame) =>
         message(stream, frame, stream.sentAt(frame.end), stream.arrivedAt(frame.end)),
@@ -86,28 +86,35 @@ export function messagesIn(
   return [...streamed, ...single].sort((a, b) => a.time - b.time);
 }
 
-/** The stream from the offset `start` on, as pieces of so many bytes. */
+/** Splits the stream from offset `start` into the sender's writes, each labeled “N bytes”. */
 function piecesOf(stream: Stream, start: number): Frame[] {
   const ends = stream.pieces().filter((end) => end > start);
   return ends.map((end, i) => ({ ...sized(end - (ends[i - 1] ?? start)), end }));
 }
 
-/** Which messages are routine, and how few of them are kept so that a file stays small. */
+/** Says which messages are routine and how many of them to keep, so that the file stays small. */
 export interface Thinning {
   readonly types: RegExp;
-  /** What they are, for the header: “heartbeats and their answers”. */
+  /** A description of those messages for the header, such as “heartbeats and their replies”. */
   readonly called: string;
-  /** One of each type is kept for each direction of a link in each period of so many µs. */
+  /** One message of each type is kept per link direction in each period of this many µs. */
   readonly period: number;
 }
 
-/** Leaves routine messages out. One that fared otherwise than the one kept before it stays. */
+/** Drops most routine messages. A message is kept if its term or outcome (lost, late, or on time) is new in its period. */
 export function thin(messages: readonly Message[], { types, period }: Thinning): Message[] {
   const kept = new Set<string>();
   return messages.filter(({ time, from, to, took, type, term }) => {
     if (!types.test(type)) return true;
-    const fate = took === null ? "lost" : took > SECOND / 5 ? "late" : "prompt";
-    const key = [Math.floor(time / period), from, to, type.replace(/\d+/g, ""), term, fate].join();
+    const outcome = took === null ? "lost" : took > SECOND / 5 ? "late" : "prompt";
+    const key = [
+      Math.floor(time / period),
+      from,
+      to,
+      type.replace(/\d+/g, ""),
+      term,
+      outcome,
+    ].join();
     return !kept.has(key) && kept.add(key);
   });
 }

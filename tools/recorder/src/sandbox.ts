@@ -1,20 +1,20 @@
 /**
- * Records one script: `sandbox.js NAME FILE`. It runs as the first process of new process, mount and network
- * namespaces. When it ends, in whatever way, the kernel ends all that it started and frees all that it made.
+ * Records one script: `sandbox.js NAME FILE`. It runs as the first process in new PID, mount, and network namespaces,
+ * so however it exits, the kernel kills every process that it started and frees everything that it created.
  */
 import { writeFileSync } from "node:fs";
 import { run, type Host } from "./host.ts";
 import { Lab } from "./lab.ts";
 import { SCRIPTS } from "./scripts.ts";
 import { buildNetwork } from "./switch.ts";
-import { textOf } from "./write.ts";
+import { formatRecording } from "./write.ts";
 
 const MAX_MINUTES = 6;
 
 const [name, file] = process.argv.slice(2);
-const script = SCRIPTS.find((candidate) => candidate.name === name);
+const script = SCRIPTS.find((entry) => entry.name === name);
 if (process.pid !== 1 || !script || !file) {
-  console.error("This is a part of “npm run record”, and does not run by itself.");
+  console.error("This script can't run by itself. Use “npm run record” instead.");
   process.exit(2);
 }
 
@@ -27,20 +27,20 @@ function fail(error: Error): never {
 }
 process.on("uncaughtException", fail);
 setTimeout(
-  () => fail(new Error(`It took more than ${MAX_MINUTES} minutes.`)),
+  () => fail(new Error(`The script took more than ${MAX_MINUTES} minutes.`)),
   MAX_MINUTES * 60_000,
 );
 
-// The names of the hosts' namespaces and the servers' data stand here, unseen by the rest of the machine.
+// A private /run hides the hosts' namespace names and the servers' data from the rest of the machine.
 run("mount", "-t", "tmpfs", "-o", "size=2g,mode=755", "recorder", "/run");
-// Shared memory would else outlive a server that is killed.
+// Without a private /dev/shm, a killed server's shared memory would outlive it.
 run("mount", "-t", "tmpfs", "recorder", "/dev/shm");
 hosts = buildNetwork(script.header.nodes);
 const lab = await Lab.open(hosts, script.protocol);
 await script.run(lab);
 const timeline = await lab.finish();
-const { seen, figures } = script.tell(timeline);
-const text = textOf(script, timeline, seen);
+const { seen, figures } = script.summarize(timeline);
+const text = formatRecording(script, timeline, seen);
 writeFileSync(file, text);
 console.log(
   [

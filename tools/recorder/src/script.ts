@@ -4,18 +4,18 @@ import type { Protocol, Thinning } from "./messages.ts";
 
 /** One experiment on one real system. */
 export interface Script {
-  /** Its file is `src/lessons/<lesson>/recordings/<name>.jsonl`. */
+  /** The recording is saved as `src/lessons/<lesson>/recordings/<name>.jsonl`. */
   readonly name: string;
   readonly lesson: string;
-  /** Debian's packages. The version of the first is the product's release. */
+  /** The required Debian packages. The first one's version is recorded as the product's release. */
   readonly packages: readonly [string, ...string[]];
-  /** The fields of `docs/recordings.md` that are known before the run. */
+  /** The header fields that are known before the run. See `docs/recordings.md`. */
   readonly header: {
     readonly title: string;
     readonly product: string;
     readonly settings: Readonly<Record<string, string | number | boolean>>;
     readonly what: string;
-    /** Written before the script first ran, and not changed after. */
+    /** The predicted outcome. It's written before the script's first run and never changed. */
     readonly guess: string;
     readonly nodes: readonly string[];
     readonly clients?: Readonly<Record<string, string>>;
@@ -23,12 +23,12 @@ export interface Script {
     readonly model?: string;
     readonly initial?: number;
   };
-  /** Where its roles come from and how its clients ask, for the header's `capture`. */
+  /** How roles are observed and how the clients behave, for the header's `capture` field. */
   readonly observed: string;
   readonly protocol: Protocol;
   readonly thinning?: Thinning;
-  /** Starts the cluster, calls `lab.begin()`, and does the faults. The recording ends when it returns. */
+  /** Starts the cluster, calls `lab.begin()`, and injects the faults. The recording ends when this returns. */
   run(lab: Lab): Promise<void>;
-  /** What happened in this run: in sentences for the header, and as figures to compare runs by. */
-  tell(run: Timeline): { seen: string; figures: Record<string, string | number> };
+  /** Summarizes a run, both as text for the header and as numbers for comparing runs. */
+  summarize(run: Timeline): { seen: string; figures: Record<string, string | number> };
 }

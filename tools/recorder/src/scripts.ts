@@ -8,7 +8,7 @@ import { redis } from "./systems/redis.ts";
 import { serf } from "./systems/serf.ts";
 import { zookeeper } from "./systems/zookeeper.ts";
 
-/** Every experiment that the recorder knows. */
+/** All of the recorder's experiments. */
 export const SCRIPTS: readonly Script[] = [
   ...etcd,
   redis,

@@ -1,12 +1,13 @@
 /**
- * What programs have handed to TCP and TCP still holds. Behind a cut TCP soon stops sending, so a capture
- * alone would see a message for the first time after the heal, and take that for the time of sending.
+ * Samples TCP send queues, which hold bytes that a program wrote but that aren't acknowledged yet. TCP soon stops
+ * transmitting across a cut, so a packet capture alone would first see a message after the heal and get its send time
+ * wrong.
  */
 import { readFileSync } from "node:fs";
 import { now } from "./clock.ts";
 import type { Host } from "./host.ts";
 
-/** One look at a connection that had unacknowledged bytes. Times are wall µs. */
+/** One sample of a connection that had unacknowledged bytes. `time` is in wall µs. */
 export interface SendQueue {
   readonly time: number;
   /** Address and port, as in a `Packet`. */
@@ -17,9 +18,9 @@ export interface SendQueue {
 
 const ESTABLISHED = "01";
 
-/** Gives a function that looks at the send queues of a host's connections. */
-export function sendQueuesOf(host: Host): () => SendQueue[] {
-  // The tables of a namespace can be read through any process in it.
+/** Returns a function that samples the send queues of a host's connections. */
+export function sendQueueSampler(host: Host): () => SendQueue[] {
+  // A namespace's TCP tables can be read through any process in it, so start one that does nothing.
   const pid = host.start(["sleep", "infinity"]);
   return () =>
     ["tcp", "tcp6"].flatMap((table) => {
@@ -33,7 +34,10 @@ export function sendQueuesOf(host: Host): () => SendQueue[] {
     });
 }
 
-/** A crashed host has no tables, and a kernel without IPv6 only one. */
+/**
+ * Reads a TCP table, or returns "" if it's missing. A crashed host has no tables, and a kernel without IPv6 has no
+ * `tcp6`.
+ */
 function read(path: string): string {
   try {
     return readFileSync(path, "latin1");
@@ -42,7 +46,7 @@ function read(path: string): string {
   }
 }
 
-/** `01004D0A:094C`, also at the end of an IPv6 address, is `10.77.0.1:2380`. */
+/** Converts an endpoint such as `01004D0A:094C` to `10.77.0.1:2380`. For an IPv6 address, it uses the last four bytes. */
 function endpoint(hex: string): string {
   const [address, port] = hex.split(":");
   return `${Buffer.from(address!.slice(-8), "hex").reverse().join(".")}:${parseInt(port!, 16)}`;

@@ -1,18 +1,21 @@
 /**
- * The switch: a bridge in the sandbox's own network namespace, with a cable to each host. Links are cut
- * here and not in the hosts, so a sender is told nothing and its packets can still be captured.
+ * The switch is a bridge in the sandbox's network namespace, with a link to each host. Cuts happen here instead of on
+ * the hosts, so the sender isn't notified and its packets can still be captured.
  */
 import { writeFileSync } from "node:fs";
 import type { Intervention } from "../../../src/sim/intervention.ts";
 import { Host, run } from "./host.ts";
 
-/** Where clients and observers ask from. Their packets are not forwarded, so no cut touches them. */
+/**
+ * The address that clients and observers connect from. Their packets aren't forwarded by the bridge, so cuts don't
+ * affect them.
+ */
 export const RECORDER_ADDRESS = "10.77.0.254";
 
-/** Builds the switch and a host for each name. Nothing here has a route to anywhere else. */
+/** Creates the switch and a host for each name. The network has no route to the outside. */
 export function buildNetwork(names: readonly string[]): Host[] {
   const ip = (words: string) => run("ip", ...words.split(" "));
-  // Small tables of connections are quick to list, which `send-queues.ts` does many times a second.
+  // Small connection tables are fast to list, which `send-queues.ts` does many times per second.
   writeFileSync("/proc/sys/net/ipv4/tcp_child_ehash_entries", "128");
   ip("link set lo up");
   ip("link add switch type bridge");
@@ -27,10 +30,13 @@ export function buildNetwork(names: readonly string[]): Host[] {
     ip(`-n ${name} link set eth0 up`);
     ip(`-n ${name} link set lo up`);
   }
-  const known = ["127.0.0.1 localhost", ...hosts.map(({ name, address }) => `${address} ${name}`)];
-  writeFileSync("/run/hosts/names", `${known.join("\n")}\n`);
+  const hostsFile = [
+    "127.0.0.1 localhost",
+    ...hosts.map(({ name, address }) => `${address} ${name}`),
+  ];
+  writeFileSync("/run/hosts/names", `${hostsFile.join("\n")}\n`);
   run("mount", "--bind", "/run/hosts/names", "/etc/hosts");
-  // ARP still passes: without it a host would soon report “no route to host”, and the cut would not be silent.
+  // Let ARP through. Otherwise, a host would soon report “no route to host,” and the cut wouldn't be silent.
   run(
     "nft",
     `table bridge switch {
@@ -41,28 +47,28 @@ export function buildNetwork(names: readonly string[]): Host[] {
   return hosts;
 }
 
-/** Does to the network or to a host what a line of script says. @throws for what a switch cannot do */
+/** Applies an intervention to the network or a host. @throws unless it's a partition, cut, full heal, or crash. */
 export function apply(what: Intervention, hosts: readonly Host[]): void {
   const addresses = (names: readonly string[]) =>
     hosts.filter(({ name }) => names.includes(name)).map(({ address }) => address);
-  const ways = (from: readonly string[], to: readonly string[]) =>
+  const addressPairs = (from: readonly string[], to: readonly string[]) =>
     addresses(from).flatMap((a) => addresses(to).map((b) => `${a} . ${b}`));
   const cut = (pairs: string[]) => run("nft", `add element bridge switch cut { ${pairs.join()} }`);
 
   if (what.type === "partition") {
     const { groups } = what;
-    cut(groups.flatMap((a) => groups.flatMap((b) => (a === b ? [] : ways(a, b)))));
+    cut(groups.flatMap((a) => groups.flatMap((b) => (a === b ? [] : addressPairs(a, b)))));
   } else if (what.type === "cut") {
     const { from, to, both } = what.link;
-    cut([...ways([from], [to]), ...(both ? ways([to], [from]) : [])]);
+    cut([...addressPairs([from], [to]), ...(both ? addressPairs([to], [from]) : [])]);
   } else if (what.type === "heal" && !what.link) {
     run("nft", "flush set bridge switch cut");
   } else if (what.type === "crash") {
-    // Its cable first: the kernel would else say goodbye on each connection, and go on resending.
+    // Disconnect the host first. Otherwise, the kernel would close each connection cleanly and keep retransmitting.
     run("ip", "link", "set", `to-${what.node}`, "nomaster");
     for (const pid of run("ip", "netns", "pids", what.node).match(/\d+/g) ?? [])
       process.kill(Number(pid), "SIGKILL");
   } else {
-    throw new Error(`The recorder cannot do this “${what.type}”.`);
+    throw new Error(`The recorder doesn't support this “${what.type}” intervention.`);
   }
 }

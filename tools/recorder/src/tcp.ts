@@ -1,15 +1,15 @@
-/** Puts TCP's byte streams together again, and knows when each byte was sent and when it arrived. */
+/** Reassembles TCP byte streams and tracks when each byte was sent and when it arrived. */
 import type { Packet } from "./capture.ts";
 import { MS } from "./clock.ts";
 import type { SendQueue } from "./send-queues.ts";
 
-/** How far a stream had come, in bytes, at a time in wall µs. */
+/** The byte offset that a stream had reached at a given time, in wall µs. */
 interface Mark {
   readonly time: number;
   readonly end: number;
 }
 
-/** Notes that the stream has come so far, if that is news. */
+/** Adds a mark if the stream has advanced past the last one. */
 function advance(marks: Mark[], time: number, end: number): void {
   if (end > (marks.at(-1)?.end ?? 0)) marks.push({ time, end });
 }
@@ -19,19 +19,19 @@ const reached = (marks: readonly Mark[], end: number) => marks.find((mark) => ma
 /** One direction of a connection. */
 export class Stream {
   private readonly segments: { start: number; payload: Buffer }[] = [];
-  /** Ends of segments that have arrived before an earlier one, by their starts. */
+  /** Segments that arrived out of order, as a map from start offset to end offset. */
   private readonly early = new Map<number, number>();
   private readonly queued: Mark[] = [];
   private readonly transmitted: Mark[] = [];
   private readonly arrived: Mark[] = [];
-  /** Acknowledged by the receiver, and acknowledged as far as the sender knows. */
+  /** `accepted` tracks acknowledgments as the receiver sends them, and `confirmed` as they reach the sender. */
   private readonly accepted: Mark[] = [];
   private readonly confirmed: Mark[] = [];
 
   constructor(
     readonly from: string,
     readonly to: string,
-    /** The sequence number of its SYN. */
+    /** The sequence number of the stream's SYN. */
     readonly initial: number,
     readonly opened: number,
   ) {}
@@ -61,20 +61,20 @@ export class Stream {
   }
 
   queue({ time, bytes }: SendQueue): void {
-    // The queue begins after the last acknowledgement. A recent one may not have been taken in yet,
-    // so only older ones count: that may date a message too late, but never too early.
+    // The queue starts after the last acknowledged byte. The sender might not have processed a recent acknowledgment
+    // yet, so only older ones count. This can make a send time too late, but never too early.
     const confirmed = this.confirmed.findLast((mark) => mark.time < time - 50 * MS)?.end ?? 0;
     advance(this.queued, time, confirmed + bytes);
   }
 
-  /** All bytes that were ever on the wire. */
+  /** Returns all of the bytes that were transmitted, whether or not they arrived. */
   bytes(): Buffer {
     const all = Buffer.alloc(this.transmitted.at(-1)?.end ?? 0);
     for (const { start, payload } of this.segments) payload.copy(all, start);
     return all;
   }
 
-  /** Where the pieces end in which the program wrote, as far as they can be told apart. */
+  /** Returns the end offsets of the program's writes, as far as they can be distinguished. */
   pieces(): number[] {
     const ends = [...this.transmitted, ...this.queued].sort((a, b) => a.time - b.time);
     const pieces: Mark[] = [];
@@ -82,7 +82,7 @@ export class Stream {
     return pieces.map(({ end }) => end);
   }
 
-  /** When the program had handed over the first `end` bytes. */
+  /** Returns when the program finished writing the first `end` bytes to the socket. */
   sentAt(end: number): number {
     return Math.min(
       reached(this.transmitted, end)?.time ?? Infinity,
@@ -90,19 +90,22 @@ export class Stream {
     );
   }
 
-  /** When the receiver had them, all and in order; null if never. A closed socket acknowledges nothing. */
+  /**
+   * Returns when the receiver had the first `end` bytes in order, or null if it never acknowledged them (for example,
+   * because its socket was closed).
+   */
   arrivedAt(end: number): number | null {
     return (reached(this.accepted, end) && reached(this.arrived, end)?.time) ?? null;
   }
 }
 
-/** `out` goes from the side that connected. */
+/** Both directions of a TCP connection. `out` is sent by the side that opened it. */
 export interface Connection {
   readonly out: Stream;
   readonly back: Stream;
 }
 
-/** The connections whose handshake is among the packets. Both lists are in the order of time. */
+/** Reassembles the connections whose handshake was captured. Both arguments must be sorted by time. */
 export function connectionsIn(
   packets: readonly Packet[],
   queues: readonly SendQueue[],

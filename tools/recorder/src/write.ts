@@ -1,4 +1,4 @@
-/** From a run to the text of its file. */
+/** Serializes a run as a recording file. */
 import { readRecording } from "../../../src/recordings/read.ts";
 import { MS, SECOND } from "./clock.ts";
 import type { Event, Message, Timeline } from "./events.ts";
@@ -7,8 +7,8 @@ import { POLLING } from "./lab.ts";
 import { thin } from "./messages.ts";
 import type { Script } from "./script.ts";
 
-/** In bytes. */
-const LARGEST = 100_000;
+/** The size limit for a recording, in bytes. */
+const MAX_BYTES = 100_000;
 
 const CAPTURE =
   "Each server has a network namespace of its own on one Linux machine, with its data in memory. " +
@@ -16,10 +16,10 @@ const CAPTURE =
   `Where TCP held one back, its time is from the sender's queue, looked at every ${POLLING / MS} ms. ` +
   "A message for which no connection stood never became a packet, and is missing.";
 
-/** @throws if the laboratory would refuse the text, or if it is too large for a lesson */
-export function textOf(script: Script, run: Timeline, seen: string): string {
+/** Returns the text of the recording file. @throws if the lab would reject it, or if it's too large for a lesson. */
+export function formatRecording(script: Script, run: Timeline, seen: string): string {
   const { thinning } = script;
-  const { title, product, settings, what, guess, ...cast } = script.header;
+  const { title, product, settings, what, guess, ...participants } = script.header;
   const messages = thinning ? thin(run.messages, thinning) : run.messages;
   const header = {
     netsplit: "recording",
@@ -38,19 +38,19 @@ export function textOf(script: Script, run: Timeline, seen: string): string {
         `Of ${thinning.called}, each direction of a link shows about one in ${thinning.period / SECOND} s. ` +
         `That leaves ${messages.length} of ${run.messages.length} messages.`,
     }),
-    ...cast,
+    ...participants,
     duration: run.duration,
   };
-  const lines = [...run.events, ...messages].sort((a, b) => a.time - b.time).map(lineOf);
+  const lines = [...run.events, ...messages].sort((a, b) => a.time - b.time).map(toLine);
   const text = [header, ...lines].map((line) => `${JSON.stringify(line)}\n`).join("");
   readRecording(text);
   const size = Buffer.byteLength(text);
-  if (size >= LARGEST)
-    throw new Error(`The recording has ${size} bytes; it must have less than ${LARGEST}.`);
+  if (size >= MAX_BYTES)
+    throw new Error(`The recording is ${size} bytes, but it must be smaller than ${MAX_BYTES}.`);
   return text;
 }
 
-function lineOf(entry: Event | Message): unknown {
+function toLine(entry: Event | Message): unknown {
   if ("kind" in entry) return entry;
   const { time, from, to, took, type, term } = entry;
   const size = /^(\d+) bytes$/.exec(type)?.[1];

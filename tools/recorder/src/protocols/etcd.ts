@@ -1,4 +1,4 @@
-/** etcd's transport between members (`rafthttp`): Raft's messages as protocol buffers in HTTP bodies. */
+/** Parses etcd's peer transport (`rafthttp`), which sends Raft messages as protocol buffers in HTTP bodies. */
 import type { Frame, Label, Protocol } from "../messages.ts";
 
 /** `MessageType` of raft.proto, without the prefix “Msg”. */
@@ -6,12 +6,12 @@ const TYPES = `Hup Beat Prop App AppResp Vote VoteResp Snap Heartbeat HeartbeatR
   SnapStatus CheckQuorum TransferLeader TimeoutNow ReadIndex ReadIndexResp PreVote
   PreVoteResp`.split(/\s+/);
 
-/** Field numbers of its `Message`. */
+/** Field numbers of `Message` in raft.proto. */
 const [TYPE, TO, TERM, ENTRIES, REJECT] = [1, 2, 4, 7, 10];
 
 export const PEER_PORT = 2380;
 
-/** A member asks a peer for two streams that never end; while it has none, the peer posts each message. */
+/** Each member requests two long-lived streams from a peer. Until they're open, the peer sends each message as a POST. */
 export const rafthttp: Protocol = {
   ports: [PEER_PORT],
   connection: (out, back) => ({ out: posted(out), back: streamed(out, back) }),
@@ -33,7 +33,7 @@ function* streamed(requests: Buffer, response: Buffer): Generator<Frame> {
   if (!kind || !head) return;
   const { body, offsets } = unchunked(response, head.index + head[0].length);
   let at = 0;
-  /** The next n bytes. @throws RangeError where the capture ends within them */
+  /** Consumes the next n bytes. @throws RangeError if the capture ends first. */
   const take = (n: number) => {
     if (at + n > body.length) throw new RangeError();
     return body.subarray(at, (at += n));
@@ -42,7 +42,7 @@ function* streamed(requests: Buffer, response: Buffer): Generator<Frame> {
   let last: Label | null = null;
   try {
     while (at < body.length) {
-      // In the stream of appends 0 keeps the link alive, 1 continues the last message, 2 is a whole one.
+      // In the append stream, 0 is a keepalive, 1 continues the previous message, and 2 is a complete message.
       const form = kind === "message" ? 2 : take(1)[0];
       if (form === 0) continue;
       if (form === 1) {
@@ -58,7 +58,7 @@ function* streamed(requests: Buffer, response: Buffer): Generator<Frame> {
   }
 }
 
-/** A chunked body, and where each of its bytes stands in the response. */
+/** Decodes a chunked HTTP body and returns it with each byte's offset in the response. */
 function unchunked(response: Buffer, start: number): { body: Buffer; offsets: number[] } {
   const offsets: number[] = [];
   for (let at = start, eol; (eol = response.indexOf("\r\n", at)) > 0;) {
@@ -70,7 +70,7 @@ function unchunked(response: Buffer, start: number): { body: Buffer; offsets: nu
   return { body: Buffer.from(offsets.map((at) => response[at]!)), offsets };
 }
 
-/** Null for a message to nobody, which only keeps the stream alive. */
+/** Decodes a Raft message's type and term. Returns null for a keepalive, which has no recipient. */
 function labelOf(message: Buffer): Label | null {
   let at = 0;
   const varint = () => {

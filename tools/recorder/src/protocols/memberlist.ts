@@ -1,4 +1,4 @@
-/** The protocol of HashiCorp's memberlist, without compression: a byte for the type, then MessagePack. */
+/** Parses HashiCorp's memberlist protocol without compression: a type byte followed by MessagePack. */
 import { decodeMulti } from "@msgpack/msgpack";
 import type { Label, Protocol } from "../messages.ts";
 
@@ -13,7 +13,7 @@ const TYPES =
 export const memberlist: Protocol = {
   ports: [GOSSIP_PORT],
   datagram: labelOf,
-  // A connection carries one request and its answer.
+  // Each connection carries one request and its response.
   connection: (out, back) => ({ out: whole(out), back: whole(back) }),
 };
 
@@ -21,7 +21,10 @@ function whole(bytes: Buffer) {
   return bytes.length > 0 ? [{ type: `${TYPES[bytes[0]!]} (TCP)`, end: bytes.length }] : [];
 }
 
-/** A datagram is named by its parts, `ping + suspect n5`; its term is the incarnation number of a single rumour. */
+/**
+ * Labels a datagram by its parts, such as `ping + suspect n5`. If exactly one part has an incarnation number, that's
+ * the term.
+ */
 function labelOf(datagram: Buffer): Label {
   const parts = partsOf(datagram);
   const names = [...new Set(parts.map(({ type }) => type))];

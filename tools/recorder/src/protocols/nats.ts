@@ -1,4 +1,4 @@
-/** What NATS servers say on a route: lines of text, some with a payload behind them. */
+/** Parses the route protocol between NATS servers: lines of text, some followed by a payload. */
 import type { Frame, Protocol } from "../messages.ts";
 
 export const ROUTE_PORT = 6222;
@@ -18,7 +18,7 @@ function* frames(bytes: Buffer): Generator<Frame> {
     }
     const payload = bytes.toString("latin1", at, at + Number(rest.at(-1)));
     at += Number(rest.at(-1)) + 2;
-    // `$G` is the account of clients that name none; the servers' own statistics go by another.
+    // `$G` is the default client account. The servers send their own statistics under a different one.
     const type = account === "$G" ? `${verb} ${payload}` : `${verb} (system)`;
     if (at <= bytes.length) yield { type, end: at };
   }

@@ -1,9 +1,9 @@
-/** PostgreSQL's streaming replication, without encryption. */
+/** Parses PostgreSQL's unencrypted streaming replication protocol. */
 import type { Frame, Protocol } from "../messages.ts";
 
 export const PORT = 5432;
 
-/** By the first byte of a `CopyData`. */
+/** Message labels, keyed by the first byte of a `CopyData` message. */
 const STREAMED: Readonly<Record<string, string>> = {
   w: "WAL data",
   k: "keepalive",
@@ -14,14 +14,14 @@ const STREAMED: Readonly<Record<string, string>> = {
 export const replication: Protocol = {
   ports: [PORT],
   connection(out, back) {
-    // The first message has a length and no type.
+    // The startup message has a length but no type byte.
     const end = out.length < 4 ? 0 : out.readUInt32BE(0);
     const startup = end > 0 && end <= out.length ? [{ type: "startup", end }] : [];
     return { out: [...startup, ...frames(out, end)], back: frames(back, 0) };
   },
 };
 
-/** Of the many messages that answer a query, only the last is told. */
+/** Parses the messages from offset `start`. A query's response has many messages, and only the last one is reported. */
 function* frames(bytes: Buffer, start: number): Generator<Frame> {
   for (let at = start, end; at + 5 <= bytes.length; at = end) {
     end = at + 1 + bytes.readUInt32BE(at + 1);

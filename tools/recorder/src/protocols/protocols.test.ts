@@ -1,4 +1,4 @@
-/** Each reader on a short conversation, written out byte by byte as its system's protocol has it. */
+/** Tests each parser on a short conversation, written out byte by byte in its system's wire format. */
 import { encode } from "@msgpack/msgpack";
 import { describe, expect, test } from "vitest";
 import type { Frame, Protocol } from "../messages.ts";
@@ -11,10 +11,13 @@ import { ELECTION_PORT, zab } from "./zookeeper.ts";
 
 type Part = string | readonly number[] | Uint8Array;
 const bytes = (...parts: Part[]) => Buffer.concat(parts.map((part) => Buffer.from(part)));
-/** Big-endian numbers of 32 bits; one of 64 bits is two of them. */
+/** Encodes 32-bit big-endian integers. Pass two of them for a 64-bit integer. */
 const ints = (...numbers: number[]) => bytes(...numbers.map((n) => [n >> 24, n >> 16, n >> 8, n]));
 
-/** Raft's messages to member 2 in term 300: fields 1 (type), 2 (to), 4 (term), 7 (entries) and 10 (reject). */
+/**
+ * Encodes a Raft message to member 2 in term 300. The fields are 1 (type), 2 (to), 4 (term), 7 (entries), and 10
+ * (reject).
+ */
 const raft = (type: number, ...more: number[]) => bytes([8, type, 16, 2, 32, 0xac, 2, ...more]);
 const sized = (message: Buffer) => bytes(ints(0, message.length), message);
 const chunked = (...chunks: Buffer[]) =>
@@ -31,7 +34,7 @@ interface Conversation {
   readonly name: string;
   readonly protocol: Protocol;
   readonly port?: number;
-  /** Each direction's bytes, and the messages in them. */
+  /** Each direction's bytes, followed by the messages that they should parse to. */
   readonly out: readonly [Buffer, ...string[]];
   readonly back: readonly [Buffer, ...string[]];
 }
@@ -51,7 +54,7 @@ const CONVERSATIONS: readonly Conversation[] = [
     ],
   },
   {
-    name: "etcd: appends that continue a whole one",
+    name: "etcd: appends that continue a complete message",
     protocol: rafthttp,
     out: [bytes("GET /raft/stream/msgapp/1 HTTP/1.1\r\n\r\n")],
     back: [
@@ -111,7 +114,7 @@ const CONVERSATIONS: readonly Conversation[] = [
     ],
   },
   {
-    name: "Redis: a Sentinel asks for an opinion, then for a vote",
+    name: "Redis: a Sentinel asks whether the master is down, then for a vote",
     protocol: resp,
     out: [
       bytes(
@@ -128,7 +131,7 @@ const CONVERSATIONS: readonly Conversation[] = [
     ],
   },
   {
-    name: "ZooKeeper: a snapshot, a proposal and its acknowledgement",
+    name: "ZooKeeper: a snapshot, a proposal, and its acknowledgment",
     protocol: zab,
     out: [ints(3, 2, 1, -1, -1), "ACK, term 2"],
     back: [
@@ -146,7 +149,8 @@ const CONVERSATIONS: readonly Conversation[] = [
   },
 ];
 
-const told = ({ type, term }: Frame) => (term === undefined ? type : `${type}, term ${term}`);
+const formatFrame = ({ type, term }: Frame) =>
+  term === undefined ? type : `${type}, term ${term}`;
 
 describe.each(CONVERSATIONS)("$name", ({ protocol, port = protocol.ports[0]!, out, back }) => {
   const whole = { out: out[0], back: back[0] };
@@ -155,13 +159,13 @@ describe.each(CONVERSATIONS)("$name", ({ protocol, port = protocol.ports[0]!, ou
     return [...protocol.connection!(streams.out, streams.back, port)[direction]];
   }
 
-  test("is read", () => {
-    expect(read("out").map(told)).toEqual(out.slice(1));
-    expect(read("back").map(told)).toEqual(back.slice(1));
+  test("parses both directions", () => {
+    expect(read("out").map(formatFrame)).toEqual(out.slice(1));
+    expect(read("back").map(formatFrame)).toEqual(back.slice(1));
   });
 
-  // A cut ends a stream anywhere, and `end` decides when a message is said to have arrived.
-  test("cut off after any byte, has just the messages that are whole", () => {
+  // A cut can end a stream at any byte, and `end` determines when a message counts as delivered.
+  test("returns only the complete messages when truncated at any byte", () => {
     for (const direction of ["out", "back"] as const)
       for (let length = 0; length < whole[direction].length; length++)
         expect(read(direction, length), `${direction}, ${length} bytes`).toEqual(
@@ -170,7 +174,7 @@ describe.each(CONVERSATIONS)("$name", ({ protocol, port = protocol.ports[0]!, ou
   });
 });
 
-test("memberlist: a datagram is named by its parts, behind its checksum", () => {
+test("memberlist: labels a datagram by its parts, skipping the checksum", () => {
   const ping = bytes([0], encode({ SeqNo: 1 }));
   const suspect = bytes([3], encode({ Node: "n5", Incarnation: 4 }));
   const compound = bytes([7, 2, 0, ping.length, 0, suspect.length], ping, suspect);

@@ -1,4 +1,4 @@
-/** Redis' protocol RESP, as replicas and Sentinels speak it. */
+/** Parses RESP, the Redis protocol, as used by replicas and Sentinels. */
 import type { Frame, Label, Protocol } from "../messages.ts";
 
 export const [REDIS_PORT, SENTINEL_PORT] = [6379, 26379];
@@ -11,13 +11,13 @@ export const resp: Protocol = {
   },
 };
 
-/** Commands are answered in order, until one turns the connection into a stream. */
+/** Parses the replies. They match the commands in order, until a command turns the connection into a stream. */
 function* answers(back: Buffer, commands: readonly Label[]): Generator<Frame> {
   let answered = 0;
   let replicating = false;
   for (const { words, end, snapshot } of valuesIn(back)) {
     const command = replicating ? undefined : commands[answered++]?.type;
-    // A subscriber only gets copies of the hellos that are told where they are published.
+    // Skip subscriptions. They carry only copies of hello messages, which are already recorded when they're published.
     if (command === "SUBSCRIBE") return;
     if (command === "PSYNC") {
       replicating = true;
@@ -33,7 +33,7 @@ function* answers(back: Buffer, commands: readonly Label[]): Generator<Frame> {
 
 function commandOf([first = "", ...rest]: readonly string[]): Label {
   const name = first.toUpperCase();
-  // A hello ends with the epoch of the configuration that its Sentinel believes in.
+  // A hello message ends with its Sentinel's current configuration epoch.
   if (name === "PUBLISH") return { type: "hello", term: Number(rest[1]!.split(",").at(-1)) };
   if (name === "SENTINEL") return { type: "is-master-down", term: Number(rest[3]) };
   if (name === "SADD") return { type: `SADD ${rest[1]}` };
@@ -42,14 +42,14 @@ function commandOf([first = "", ...rest]: readonly string[]): Label {
   return { type: name };
 }
 
-/** The whole values of a stream, each flattened to its words. */
+/** Parses the complete RESP values in a stream, flattening each one to a list of strings. */
 function* valuesIn(bytes: Buffer): Generator<{ words: string[]; end: number; snapshot: boolean }> {
   const text = bytes.toString("latin1");
   let at = 0;
   let snapshot = false;
-  /** Null where the stream ends within the value. */
+  /** Parses the next value, or returns null if the stream ends in the middle of it. */
   const value = (): string[] | null => {
-    // Bare line feeds keep a replica waiting for its snapshot.
+    // The master sends bare line feeds as keepalives while a replica waits for its snapshot.
     while (text[at] === "\n") at++;
     const eol = text.indexOf("\r\n", at);
     if (eol < 0) return null;

@@ -1,14 +1,14 @@
-/** What ZooKeeper's servers say to each other: Zab between leader and follower, and votes on a port of their own. */
+/** Parses traffic between ZooKeeper servers: Zab between the leader and its followers, and votes on a separate port. */
 import type { Frame, Protocol } from "../messages.ts";
 
 export const [QUORUM_PORT, ELECTION_PORT] = [2888, 3888];
 
-/** The constants of `Leader.java`, from 1. */
+/** The packet types in `Leader.java`, numbered from 1. */
 const TYPES = `REQUEST PROPOSAL ACK COMMIT PING REVALIDATE SYNC INFORM COMMITANDACTIVATE NEWLEADER
   FOLLOWERINFO UPTODATE DIFF TRUNC SNAP OBSERVERINFO LEADERINFO ACKEPOCH`.split(/\s+/);
 const STATES = ["looking", "following", "leading", "observing"];
 
-/** What ends a snapshot, which has no length before it. */
+/** The marker that ends a snapshot, which has no length prefix. */
 const SIGNATURE = "BenWasHere";
 
 export const zab: Protocol = {
@@ -16,11 +16,11 @@ export const zab: Protocol = {
   connection: (out, back, port) =>
     port === QUORUM_PORT
       ? { out: packets(out), back: packets(back) }
-      : // Who connects first says its version, its id and its address.
+      : // The side that connects starts by sending its version, ID, and address.
         { out: out.length < 20 ? [] : votes(out, 20 + out.readInt32BE(16)), back: votes(back, 0) },
 };
 
-/** A `QuorumPacket`: type, zxid (whose upper half is the epoch), data, and a list of credentials. */
+/** Parses `QuorumPacket`s. Each has a type, a zxid (whose upper half is the epoch), data, and a list of credentials. */
 function* packets(bytes: Buffer): Generator<Frame> {
   let at = 0;
   const int = () => ((at += 4) <= bytes.length ? bytes.readInt32BE(at - 4) : 0);
@@ -41,7 +41,7 @@ function* packets(bytes: Buffer): Generator<Frame> {
   }
 }
 
-/** A notification: its length, the sender's state, and its vote. */
+/** Parses election notifications. Each has a length, the sender's state, and its vote. */
 function* votes(bytes: Buffer, start: number): Generator<Frame> {
   for (let at = start; at + 8 <= bytes.length;) {
     const state = STATES[bytes.readInt32BE(at + 4)];

@@ -1,4 +1,4 @@
-/** Three members of etcd, of which n1 leads. Two clients write and read one key. */
+/** Experiments on a three-member etcd cluster led by n1. Two clients write and read one key. */
 import { plural } from "../../../../src/sim/text/plural.ts";
 import { MS, NoAnswer, now, SECOND, seconds, until } from "../clock.ts";
 import { endOf, expected, overlap, type Timeline } from "../events.ts";
@@ -12,15 +12,15 @@ const CLIENT_PORT = 2379;
 const TIMEOUT = 2 * SECOND;
 const base64 = (text: string) => Buffer.from(text).toString("base64");
 
-interface Answer {
+interface GatewayResponse {
   readonly error?: string;
   readonly header: { readonly member_id: string };
   readonly leader?: string;
   readonly kvs?: readonly { readonly value: string }[];
 }
 
-/** A request to a member's JSON gateway. A client that gives up closes its connection. */
-async function call(host: Host, path: string, body: object = {}): Promise<Answer> {
+/** Sends a request to a member's JSON gateway. On a timeout, it closes the connection and throws `NoAnswer`. */
+async function call(host: Host, path: string, body: object = {}): Promise<GatewayResponse> {
   const signal = AbortSignal.timeout(TIMEOUT / MS);
   const url = `http://${host.address}:${CLIENT_PORT}/v3/${path}`;
   const response = await fetch(url, { method: "POST", body: JSON.stringify(body), signal }).catch(
@@ -28,7 +28,7 @@ async function call(host: Host, path: string, body: object = {}): Promise<Answer
       throw signal.aborted ? new NoAnswer(TIMEOUT) : error;
     },
   );
-  const answer = (await response.json()) as Answer;
+  const answer = (await response.json()) as GatewayResponse;
   if (answer.error) throw new Error(answer.error);
   return answer;
 }
@@ -53,13 +53,14 @@ async function start(lab: Lab, preVote: boolean): Promise<void> {
       "advertise-client-urls": client,
       "listen-peer-urls": peer(host),
       "initial-advertise-peer-urls": peer(host),
-      "initial-cluster": lab.hosts.map((other) => `${other.name}=${peer(other)}`).join(),
+      "initial-cluster": lab.hosts.map((member) => `${member.name}=${peer(member)}`).join(),
     };
     host.start(["etcd", ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)], {
       onLine(line) {
         const role = /"ts":"([^"]+)".* became (\S+) at term (\d+)/.exec(line);
         if (!role) return;
-        // The log cuts its times down to whole ms; a role must not come before the message that caused it.
+        // The log truncates times to whole ms. Round up, so that a role change never precedes the message that caused
+        // it.
         const time = Math.min(now(), (Date.parse(role[1]!) + 1) * MS);
         lab.mode(host.name, { mode: role[2]!, term: Number(role[3]) }, time);
       },
@@ -73,17 +74,17 @@ async function start(lab: Lab, preVote: boolean): Promise<void> {
     await call(leader, "maintenance/transfer-leadership", { targetID: header.member_id });
     return false;
   });
-  for (const host of lab.hosts) await until(`${host.name} takes writes`, () => put(host, 0));
+  for (const host of lab.hosts) await until(`${host.name} accepts writes`, () => put(host, 0));
 }
 
-/** The fault begins after 2 s and lasts 10 s. */
+/** Creates a script whose fault starts at 2 s and lasts 10 s. */
 function experiment(
   {
     name,
     preVote,
     fault,
-    tell,
-  }: Pick<Script, "name" | "tell"> & { preVote: boolean; fault: string[] },
+    summarize,
+  }: Pick<Script, "name" | "summarize"> & { preVote: boolean; fault: string[] },
   texts: Pick<Script["header"], "title" | "what" | "guess">,
 ): Script {
   const clients = { c1: "n1", c2: "n2" };
@@ -120,11 +121,11 @@ function experiment(
       await lab.at(12, "heal");
       await lab.at(22);
     },
-    tell,
+    summarize,
   };
 }
 
-/** How the others replaced n1 after the fault at `cut`. */
+/** Summarizes how the other members replaced n1 after the fault at time `cut`. */
 function failover(run: Timeline, cut: number) {
   const next = expected(
     "a new leader",
@@ -132,7 +133,7 @@ function failover(run: Timeline, cut: number) {
   );
   const old = run.spans("n1", "leader").slice(0, 1);
   const both = overlap(old, run.spans(next.node, "leader"));
-  // Each election has a term of its own.
+  // Each election uses a new term, so skipped terms count the elections that had no winner.
   const failed = next.term! - run.modes("n1")[0]!.term! - 1;
   const rounds =
     failed > 0
@@ -155,7 +156,7 @@ function failover(run: Timeline, cut: number) {
   };
 }
 
-/** What the return of `node` did to the leader of the others. */
+/** Summarizes how the majority's leader was affected when `node` rejoined. */
 function aftermath(run: Timeline, node: string) {
   const heal = run.when("heal");
   const all = run.modes("n1", "n2", "n3");
@@ -176,7 +177,7 @@ function aftermath(run: Timeline, node: string) {
   };
 }
 
-/** What TCP kept during the cut. */
+/** Summarizes the messages that TCP buffered during the cut and delivered after the heal. */
 function late(run: Timeline) {
   const kept = run.kept();
   const oldest = seconds(Math.max(0, ...kept.map(({ took }) => took!)));
@@ -188,7 +189,7 @@ function late(run: Timeline) {
   };
 }
 
-/** For how long n1 was still heard after it stopped hearing. */
+/** Summarizes how long n1's heartbeats kept arriving after it stopped receiving packets. */
 function stillHeard(run: Timeline) {
   const [cut, heal] = [run.when("cut"), run.when("heal")];
   const last = run.messages.findLast(
@@ -201,14 +202,19 @@ function stillHeard(run: Timeline) {
   };
 }
 
-const together = (...parts: ReturnType<Script["tell"]>[]) => ({
+const combine = (...parts: ReturnType<Script["summarize"]>[]) => ({
   seen: parts.map(({ seen }) => seen).join(" "),
   figures: Object.fromEntries(parts.flatMap(({ figures }) => Object.entries(figures))),
 });
 
 const followerReturns = (name: string, preVote: boolean, guess: string) =>
   experiment(
-    { name, preVote, fault: ["partition n3 | n1 n2 c1 c2"], tell: (run) => aftermath(run, "n3") },
+    {
+      name,
+      preVote,
+      fault: ["partition n3 | n1 n2 c1 c2"],
+      summarize: (run) => aftermath(run, "n3"),
+    },
     {
       title: `A follower returns, pre-vote ${preVote ? "on" : "off"}`,
       what: "The follower n3 is cut off for 10 s. The leader n1 keeps its majority.",
@@ -222,8 +228,8 @@ export const etcd: readonly Script[] = [
       name: "etcd-leader-cut",
       preVote: false,
       fault: ["partition n1 c1 | n2 n3 c2"],
-      tell: (run) =>
-        together(failover(run, run.when("partition")), aftermath(run, "n1"), late(run)),
+      summarize: (run) =>
+        combine(failover(run, run.when("partition")), aftermath(run, "n1"), late(run)),
     },
     {
       title: "The leader is cut off",
@@ -237,8 +243,8 @@ export const etcd: readonly Script[] = [
       name: "etcd-leader-deaf",
       preVote: false,
       fault: ["cut n2>n1", "cut n3>n1"],
-      tell: (run) =>
-        together(stillHeard(run), failover(run, run.when("cut")), aftermath(run, "n1")),
+      summarize: (run) =>
+        combine(stillHeard(run), failover(run, run.when("cut")), aftermath(run, "n1")),
     },
     {
       title: "The leader hears nothing",

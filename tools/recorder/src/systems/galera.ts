@@ -1,4 +1,4 @@
-/** Three MariaDB servers in a Galera cluster. Each takes writes. */
+/** An experiment on three MariaDB servers in a Galera cluster, all of which accept writes. */
 import { createConnection, type Connection, type RowDataPacket } from "mysql2/promise";
 import { SECOND, seconds, until } from "../clock.ts";
 import { endOf, expected } from "../events.ts";
@@ -10,8 +10,8 @@ import type { Script } from "../script.ts";
 const GROUP_PORT = 4567;
 
 const connect = ({ address }: Host) =>
-  until("MariaDB takes connections", async () =>
-    // A connection that breaks fails its queries, which is where it is told.
+  until("MariaDB accepts connections", async () =>
+    // Ignore connection errors here. A broken connection fails its queries, and those failures are recorded.
     (await createConnection({ host: address, user: "root" })).on("error", () => {}),
   );
 
@@ -38,7 +38,7 @@ async function startServer(lab: Lab, host: Host): Promise<void> {
   ]);
   const defaults = `--defaults-file=${configuration}`;
   const first = host.name === "n1";
-  // The others get their data from the first when they join.
+  // Only the first server needs a new database. The others copy its data when they join.
   if (first) run("mariadb-install-db", defaults, "--wsrep-on=OFF");
   else run("install", "--directory", "--owner=mysql", `${host.folder}/data`);
   const setUp = host.write("set-up.sql", [
@@ -70,7 +70,7 @@ async function registerAt(host: Host): Promise<Register> {
   return {
     write: (value) => connection.query(`UPDATE test.register SET x = ${value}`),
     read: async () => Number((await rows(connection, "SELECT x FROM test.register"))[0]!["x"]),
-    refusal: /not yet prepared node/,
+    rejection: /not yet prepared node/,
   };
 }
 
@@ -103,7 +103,7 @@ export const galera: Script = {
     ).query("CREATE TABLE test.register (id INT PRIMARY KEY, x INT) SELECT 1 AS id, 0 AS x");
     const [c1, c2, c3] = [await registerAt(n1), await registerAt(n2), await registerAt(n1)];
     await until(
-      "all are in step",
+      "all servers are in sync",
       async () =>
         (await c2.read()) === 0 &&
         lab.hosts.every(
@@ -117,12 +117,12 @@ export const galera: Script = {
     await lab.at(0.25);
     writeAndRead(lab, "c2", c2);
     await lab.at(0.4);
-    lab.every(SECOND / 2, () => lab.ask("c3", { f: "read", key: "x" }, () => c3.read()));
+    lab.every(SECOND / 2, () => lab.perform("c3", { f: "read", key: "x" }, () => c3.read()));
     await lab.at(3, "partition n1 c1 c3 | n2 n3 c2");
     await lab.at(18, "heal");
     await lab.at(33);
   },
-  tell(timeline) {
+  summarize(timeline) {
     const [cut, heal] = [timeline.when("partition"), timeline.when("heal")];
     const stalled = seconds(Math.max(...timeline.succeeded("c2").map(({ took }) => took!)));
     const failed = expected(
@@ -131,7 +131,7 @@ export const galera: Script = {
         .operations("c1")
         .find((operation) => endOf(operation) > cut && operation.f === "write"),
     );
-    const told = seconds(endOf(failed) - cut);
+    const failedAfter = seconds(endOf(failed) - cut);
     const lastRead = timeline.succeeded("c3").findLast(({ time }) => time < heal);
     const reads = seconds(endOf(expected("a read at n1", lastRead)) - cut);
     const back = seconds(
@@ -144,11 +144,11 @@ export const galera: Script = {
     );
     return {
       seen:
-        `The majority stopped too: c2 waited ${stalled} for one answer. c1's write ended ${told} after the cut, with “${failed.error ?? "OK"}”. ` +
+        `The majority stopped too: c2 waited ${stalled} for one answer. c1's write ended ${failedAfter} after the cut, with “${failed.error ?? "OK"}”. ` +
         `n1 answered reads until ${reads} after the cut, and again from ${back} after the heal.`,
       figures: {
         "majority stalls for": stalled,
-        "c1's write ends after": told,
+        "c1's write ends after": failedAfter,
         "n1 answers reads for": reads,
         "n1 is back after the heal": back,
       },

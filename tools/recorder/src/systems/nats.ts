@@ -1,4 +1,7 @@
-/** Two NATS servers with a route between them, without JetStream. `shop` publishes at n1, `screen` subscribes at n2. */
+/**
+ * An experiment on two NATS servers joined by a route, without JetStream. `shop` publishes at n1, and `screen`
+ * subscribes at n2.
+ */
 import { connect } from "nats";
 import { SECOND, seconds, until } from "../clock.ts";
 import { endOf } from "../events.ts";
@@ -46,7 +49,7 @@ export const nats: Script = {
         return { mode: num_routes > 0 ? "route up" : "no route" };
       });
     }
-    await until("the route stands", () =>
+    await until("the route is up", () =>
       lab.hosts.every(({ name }) => lab.roleOf(name)?.mode === "route up"),
     );
     const [shop, screen] = [await connect({ servers: "n1" }), await connect({ servers: "n2" })];
@@ -54,7 +57,7 @@ export const nats: Script = {
     await screen.flush();
     lab.begin();
     lab.every(0, () =>
-      lab.ask("screen", { f: "dequeue" }, async () =>
+      lab.perform("screen", { f: "dequeue" }, async () =>
         Number((await messages.next()).value.string()),
       ),
     );
@@ -64,7 +67,7 @@ export const nats: Script = {
       SECOND / 4,
       (value) =>
         publishing &&
-        lab.ask("shop", { f: "enqueue", value }, () => {
+        lab.perform("shop", { f: "enqueue", value }, () => {
           shop.publish(SUBJECT, String(value));
           return shop.flush();
         }),
@@ -75,25 +78,27 @@ export const nats: Script = {
     publishing = false;
     await lab.at(22);
   },
-  tell(run) {
+  summarize(run) {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const received = run.succeeded("screen");
     const during = run.succeeded("shop").filter(({ time }) => time > cut && time < heal);
     const late = during.flatMap(({ time, value }) =>
       received
         .filter((operation) => operation.value === value)
-        .map((operation) => ({ time, came: endOf(operation) })),
+        .map((operation) => ({ time, arrived: endOf(operation) })),
     );
     const inOrder = received.every(
       ({ value }, i) => i === 0 || Number(value) > Number(received[i - 1]!.value),
     );
-    const first = seconds(Math.min(...late.map(({ came }) => came)) - heal);
-    const oldest = seconds(Math.max(...late.map(({ time, came }) => came - time)));
+    const first = seconds(Math.min(...late.map(({ arrived }) => arrived)) - heal);
+    const oldest = seconds(Math.max(...late.map(({ time, arrived }) => arrived - time)));
     const noticed = run.modes("n1", "n2").some(({ mode }) => mode === "no route");
     return {
       seen:
         `${late.length} of the ${during.length} messages published during the cut arrived, ${inOrder ? "in" : "out of"} order. ` +
-        (late.length > 0 ? `The first came ${first} after the heal, and was ${oldest} old. ` : "") +
+        (late.length > 0
+          ? `The first arrived ${first} after the heal, and was ${oldest} old. `
+          : "") +
         (noticed
           ? "A server gave the route up."
           : "Both servers reported the route as up all the time."),

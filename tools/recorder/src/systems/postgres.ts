@@ -1,4 +1,7 @@
-/** A primary and a synchronous standby. c1 writes one value; c2 reads it at the primary, c3 at the standby. */
+/**
+ * Experiments on a primary and a synchronous standby. c1 writes one value, c2 reads it from the primary, and c3 from
+ * the standby.
+ */
 import pg from "pg";
 import { SECOND, seconds, until } from "../clock.ts";
 import { endOf, expected, type Timeline } from "../events.ts";
@@ -12,19 +15,19 @@ const AS_POSTGRES = ["--reuid=postgres", "--regid=postgres", "--init-groups"];
 const program = (name: string) => `/usr/lib/postgresql/${parseInt(releaseOf(PACKAGE))}/bin/${name}`;
 
 function connect({ address }: Host, options: pg.ClientConfig = {}): Promise<pg.Client> {
-  return until("PostgreSQL takes connections", async () => {
+  return until("PostgreSQL accepts connections", async () => {
     const client = new pg.Client({ host: address, port: PORT, user: "postgres", ...options });
-    // A connection that breaks fails its queries, which is where it is told.
+    // Ignore connection errors here. A broken connection fails its queries, and those failures are recorded.
     await client.on("error", () => {}).connect();
     return client;
   });
 }
 
-async function one<T>(client: pg.Client, query: string): Promise<T> {
+async function queryValue<T>(client: pg.Client, query: string): Promise<T> {
   return (await client.query<[T]>({ text: query, rowMode: "array" })).rows[0]![0];
 }
 
-/** Starts servers and readers, begins the recording, and lets c1 write 1. */
+/** Starts the servers and clients, begins the recording, and has c1 write 1. */
 async function start(lab: Lab) {
   const [n1, n2] = [lab.host("n1"), lab.host("n2")];
   const data = ({ folder }: Host) => `${folder}/data`;
@@ -62,20 +65,22 @@ async function start(lab: Lab) {
   await until("n2 has the table", () => standby.query("SELECT x FROM register"));
   const observers = [await connect(n1), await connect(n2)] as const;
   lab.poll("n1", async () => {
-    const waits = await one<boolean>(
+    const waits = await queryValue<boolean>(
       observers[0],
       "SELECT count(*) > 0 FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
     );
     return { mode: "primary", ...(waits && { detail: "waits for n2" }) };
   });
   lab.poll("n2", async () => ({
-    mode: (await one<boolean>(observers[1], "SELECT pg_is_in_recovery()")) ? "standby" : "primary",
+    mode: (await queryValue<boolean>(observers[1], "SELECT pg_is_in_recovery()"))
+      ? "standby"
+      : "primary",
   }));
   writer.on("notice", ({ message, detail }) => lab.note("c1", `WARNING: ${message}. ${detail}`));
-  const pid = await one<number>(writer, "SELECT pg_backend_pid()");
+  const pid = await queryValue<number>(writer, "SELECT pg_backend_pid()");
   const readers = { c2: await connect(n1), c3: await connect(n2) };
   const write = (value: number) =>
-    lab.ask("c1", { f: "write", key: "x", value }, () =>
+    lab.perform("c1", { f: "write", key: "x", value }, () =>
       writer.query(`UPDATE register SET x = ${value}`),
     );
 
@@ -85,9 +90,14 @@ async function start(lab: Lab) {
   await write(1);
   await lab.at(0.8);
   const read = (name: keyof typeof readers) =>
-    lab.ask(name, { f: "read", key: "x" }, () => one(readers[name], "SELECT x FROM register"), {
-      timeout: 2 * SECOND,
-    });
+    lab.perform(
+      name,
+      { f: "read", key: "x" },
+      () => queryValue(readers[name], "SELECT x FROM register"),
+      {
+        timeout: 2 * SECOND,
+      },
+    );
   return {
     write,
     read,
@@ -134,7 +144,7 @@ const commitWaits: Script = {
     await lab.at(12, "heal");
     await lab.at(22);
   },
-  tell(timeline) {
+  summarize(timeline) {
     const write = secondWrite(timeline);
     const [waited, late] = [seconds(write.took!), seconds(endOf(write) - timeline.when("heal"))];
     const old = timeline
@@ -181,7 +191,7 @@ const commitCanceled: Script = {
     lab.every(2 * SECOND, () => read("c3"));
     await lab.at(20);
   },
-  tell(timeline) {
+  summarize(timeline) {
     const waited = seconds(secondWrite(timeline).took!);
     const [before, after] = ["c2", "c3"].map((name) =>
       Number(expected("a read", timeline.succeeded(name).at(-1)).value),

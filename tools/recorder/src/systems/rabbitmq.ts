@@ -1,4 +1,4 @@
-/** Three brokers with one quorum queue, whose leader is on n1. Each publisher waits for its confirm. */
+/** An experiment on three brokers with one quorum queue, led by n1. Each publisher waits for its publisher confirm. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect, type ConfirmChannel } from "amqplib";
 import { SECOND, seconds, until } from "../clock.ts";
@@ -11,7 +11,9 @@ const QUEUE = "jobs";
 const DISTRIBUTION_PORT = 25672;
 
 async function channelTo({ address }: Host): Promise<ConfirmChannel> {
-  const connection = await until("RabbitMQ takes connections", () => connect(`amqp://${address}`));
+  const connection = await until("RabbitMQ accepts connections", () =>
+    connect(`amqp://${address}`),
+  );
   return connection.createConfirmChannel();
 }
 
@@ -33,7 +35,7 @@ function startBroker(lab: Lab, host: Host): void {
       RABBITMQ_MNESIA_BASE: `${host.folder}/data`,
       RABBITMQ_LOG_BASE: host.folder,
       RABBITMQ_ENABLED_PLUGINS_FILE: host.write("plugins", ["[]."]),
-      // Erlang's schedulers would else spin while they wait, on processors that all hosts share.
+      // Turn off busy waiting in Erlang's schedulers, because all hosts share the same CPUs.
       RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS:
         "-setcookie recorder +sbwt none +sbwtdcpu none +sbwtdio none",
     },
@@ -82,7 +84,7 @@ export const rabbitmq: Script = {
   thinning: { types: /bytes$/, called: "the brokers' traffic", period: SECOND / 2 },
   async run(lab) {
     const channels: ConfirmChannel[] = [];
-    // One after another, so that each finds a cluster to join.
+    // Start the brokers one at a time, so that each finds a cluster to join.
     for (const host of lab.hosts) {
       startBroker(lab, host);
       channels.push(await channelTo(host));
@@ -94,7 +96,7 @@ export const rabbitmq: Script = {
         ({ name }) => lab.roleOf(name)?.mode === (name === "n1" ? "leader" : "follower"),
       ),
     );
-    // The failure detector judges by the heartbeats that it has seen; a cluster that has just formed has few.
+    // The failure detector relies on its history of heartbeats, so give the new cluster time to build one up.
     await sleep(15_000);
     lab.begin();
     let publishing = true;
@@ -103,7 +105,8 @@ export const rabbitmq: Script = {
       lab.every(SECOND, (count) => {
         const value = 1000 * (i + 1) + count;
         return (
-          publishing && lab.ask(name, { f: "enqueue", value }, () => publish(channels[i]!, value))
+          publishing &&
+          lab.perform(name, { f: "enqueue", value }, () => publish(channels[i]!, value))
         );
       });
     }
@@ -112,10 +115,10 @@ export const rabbitmq: Script = {
     await lab.at(88);
     publishing = false;
     await lab.at(89);
-    await lab.ask("w1", { f: "drain" }, () => drain(worker));
+    await lab.perform("w1", { f: "drain" }, () => drain(worker));
     await lab.at(90);
   },
-  tell(run) {
+  summarize(run) {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const next = expected(
       "a new leader",

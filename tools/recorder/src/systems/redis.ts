@@ -1,4 +1,4 @@
-/** A master, two replicas, and a Sentinel beside each. Two clients add numbers to one set. */
+/** An experiment on a master and two replicas, each with a Sentinel on its host. Two clients add numbers to one set. */
 import { Redis } from "ioredis";
 import { SECOND, seconds, until } from "../clock.ts";
 import { endOf, expected, overlap } from "../events.ts";
@@ -10,7 +10,10 @@ import type { Script } from "../script.ts";
 const CLIENTS = { c1: "n1", c2: "n2" };
 const DOWN_AFTER_MS = 5000;
 
-/** Sentinel closes the connections of a server whose role it changes. A client then connects again. */
+/**
+ * Opens a client that reconnects automatically, because Sentinel closes a server's connections when it changes its
+ * role.
+ */
 const connect = ({ address }: Host, port = REDIS_PORT, repeats = false) =>
   new Redis(port, address, { autoResendUnfulfilledCommands: repeats, retryStrategy: () => 50 }).on(
     "error",
@@ -45,10 +48,9 @@ async function start(lab: Lab): Promise<void> {
     ]);
     host.start(["redis-sentinel", configuration], {
       onLine(line) {
-        const told = /\+(sdown master|odown|elected-leader|switch-master|convert-to-slave) .*/.exec(
-          line,
-        );
-        if (told) lab.note(host.name, `Sentinel: ${lab.named(told[0])}`);
+        const match =
+          /\+(sdown master|odown|elected-leader|switch-master|convert-to-slave) .*/.exec(line);
+        if (match) lab.note(host.name, `Sentinel: ${lab.named(match[0])}`);
       },
     });
   }
@@ -101,9 +103,9 @@ export const redis: Script = {
       await lab.at(0.1 + i / 4);
       lab.every(SECOND / 2, (count) => {
         const value = 100 * (i + 1) + count;
-        const options = { timeout: 2 * SECOND, refusal: /^READONLY/ };
+        const options = { timeout: 2 * SECOND, rejection: /^READONLY/ };
         return (
-          adding && lab.ask(name, { f: "add", value }, () => redis.sadd("set", value), options)
+          adding && lab.perform(name, { f: "add", value }, () => redis.sadd("set", value), options)
         );
       });
     }
@@ -113,10 +115,10 @@ export const redis: Script = {
     adding = false;
     await lab.at(43);
     for (const { name, redis } of clients)
-      await lab.ask(name, { f: "read" }, async () => (await redis.smembers("set")).map(Number));
+      await lab.perform(name, { f: "read" }, async () => (await redis.smembers("set")).map(Number));
     await lab.at(44);
   },
-  tell(run) {
+  summarize(run) {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const [old, next] = [run.spans("n1", "master"), run.spans("n2", "master")];
     const promoted = seconds(expected("a failover", next[0]).from - cut);

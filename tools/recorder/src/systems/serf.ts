@@ -1,4 +1,4 @@
-/** Five Serf agents with the timing for a LAN. A node's mode says how many members it takes for alive. */
+/** An experiment on five Serf agents with LAN timing. A node's mode is the number of members that it considers alive. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { seconds, until } from "../clock.ts";
 import { expected } from "../events.ts";
@@ -57,17 +57,17 @@ export const serf: Script = {
       startAgent(lab, host);
       await until(`${host.name} runs`, () => lab.roleOf(host.name));
     }
-    await until("all know each other", () =>
+    await until("all members know each other", () =>
       NODES.every((name) => lab.roleOf(name)?.mode === sees(5)),
     );
-    // The rumours of joining die down.
+    // Wait for the gossip about the joins to die down.
     await sleep(3000);
     lab.begin();
     await lab.at(3, `partition n5 | ${OTHERS.join(" ")}`);
     await lab.at(73, "heal");
     await lab.at(110);
   },
-  tell(run) {
+  summarize(run) {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const noticed = OTHERS.map(
       (name) => expected("a verdict on n5", run.spans(name, sees(4))[0]).from,
@@ -83,7 +83,9 @@ export const serf: Script = {
         ).from,
     );
     const [all, again] = [seconds(Math.max(...noticed) - cut), seconds(Math.max(...whole) - heal)];
-    const accused = run.modes(...OTHERS).filter(({ detail }) => /n[1-4]/.test(detail ?? "")).length;
+    const falsePositives = run
+      .modes(...OTHERS)
+      .filter(({ detail }) => /n[1-4]/.test(detail ?? "")).length;
     return {
       seen:
         `All four others had declared n5 failed ${all} after the cut. Nobody confirms the suspicions of n5, so it needed ${first} for its first verdict. ` +
@@ -96,7 +98,7 @@ export const serf: Script = {
         "n5's first verdict after": first,
         "n5 knows it is alone after": alone ? seconds(alone.time - cut) : "not by the heal",
         "whole again after the heal": again,
-        "verdicts among the four": accused,
+        "verdicts among the four": falsePositives,
       },
     };
   },

@@ -1,4 +1,7 @@
-/** Three servers, of which n1 leads. The lock is an ephemeral node; who finds it taken watches it. */
+/**
+ * An experiment on three ZooKeeper servers led by n1. The lock is an ephemeral node, and a client that finds it taken
+ * watches it.
+ */
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import client, { type Client } from "node-zookeeper-client";
@@ -13,12 +16,12 @@ const CLIENT_PORT = 2181;
 const SESSION = 4 * SECOND;
 const HOLDS = "holds the lock";
 const EXPIRED = "session expired";
-/** As in the configuration that ZooKeeper ships. */
+/** The values from ZooKeeper's sample configuration. */
 const TIMING = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
 function startServer(lab: Lab, host: Host): void {
-  // The highest id wins the first election.
-  const idOf = (each: Host) => lab.hosts.length - lab.hosts.indexOf(each);
+  // Give n1 the highest ID, so that it wins the first election.
+  const idOf = (server: Host) => lab.hosts.length - lab.hosts.indexOf(server);
   host.write("myid", [String(idOf(host))]);
   const configuration = host.write("zoo.cfg", [
     ...Object.entries(TIMING).map(([name, value]) => `${name}=${value}`),
@@ -26,7 +29,7 @@ function startServer(lab: Lab, host: Host): void {
     `clientPort=${CLIENT_PORT}`,
     "admin.enableServer=false",
     ...lab.hosts.map(
-      (other) => `server.${idOf(other)}=${other.address}:${QUORUM_PORT}:${ELECTION_PORT}`,
+      (peer) => `server.${idOf(peer)}=${peer.address}:${QUORUM_PORT}:${ELECTION_PORT}`,
     ),
   ]);
   const java =
@@ -51,7 +54,7 @@ async function open(lab: Lab, name: string, node: string): Promise<Client> {
   const session = client.createClient(`${node}:${CLIENT_PORT}`, { sessionTimeout: SESSION / MS });
   session.on("connected", () => lab.mode(name, { mode: "connected" }));
   session.on("disconnected", () => {
-    // The library says so once more after “expired”.
+    // The client library emits “disconnected” once more after “expired.”
     if (lab.roleOf(name)?.mode !== EXPIRED) lab.mode(name, { mode: "disconnected" });
   });
   session.on("expired", () => lab.mode(name, { mode: EXPIRED }));
@@ -69,7 +72,7 @@ async function acquire(lab: Lab, name: string, session: Client): Promise<void> {
       const again = () => attempt(done, failed);
       session.exists("/lock", again, (_, stat) => stat || again());
     });
-  const { outcome } = await lab.ask(name, { f: "acquire" }, () => new Promise<void>(attempt));
+  const { outcome } = await lab.perform(name, { f: "acquire" }, () => new Promise<void>(attempt));
   if (outcome === "ok") lab.mode(name, { mode: HOLDS });
 }
 
@@ -116,11 +119,11 @@ export const zookeeper: Script = {
     await lab.at(17, "heal");
     await lab.at(35);
   },
-  tell(run) {
+  summarize(run) {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const [alice, bob] = [run.spans("alice", HOLDS), run.spans("bob", HOLDS)];
-    const taken = seconds(expected("bob's turn", bob[0]).from - cut);
-    const warned = seconds(expected("alice's turn", alice[0]).to - cut);
+    const taken = seconds(expected("bob holding the lock", bob[0]).from - cut);
+    const warned = seconds(expected("alice holding the lock", alice[0]).to - cut);
     const both = seconds(overlap(alice, bob));
     const expired = seconds(
       expected("an end of alice's session", run.spans("alice", EXPIRED)[0]).from - heal,
