@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# A client follows an Agent2Agent task on a stream, and cancels it just as the agent publishes its artifact and "completed".
-# In which state does the task end?
+# A client streams an Agent2Agent task and cancels it just as the agent publishes its artifact and "completed". What
+# state does the task end in?
 #
-# The bet:  either side may win, but the stream, the answer to CancelTask and the store agree.
-# Observed: with @a2a-js/sdk 1.3.0 and a task store that takes 10 ms for each access, the stream ends with "completed", while
-#           CancelTask and GetTask say "canceled". The cancellation is stored while "completed" still waits behind the artifact.
-#           The SDK then refuses to store "completed" and logs a warning, but passes the event on to the stream. With the store
-#           in memory, all three agree.
-# After a cancellation, ask GetTask for the state. And "canceled" does not mean that the work was not done.
+# Expected: Either side can win, but the stream, the response to CancelTask, and the store agree.
+# Observed: With @a2a-js/sdk 1.3.0 and a task store that takes 10 ms per access, the stream ends with "completed",
+#           while CancelTask and GetTask say "canceled". The cancellation is stored while "completed" is still queued
+#           behind the artifact. The SDK then refuses to store "completed" and logs a warning, but still forwards the
+#           event to the stream. With the in-memory store, all three agree.
+# After a cancellation, get the state from GetTask, and don't assume that "canceled" means the work wasn't done.
 #
-# Installs the package in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the package in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -28,7 +29,7 @@ const nameOf = ({ status }) => TaskState[status.state].replace("TASK_STATE_", ""
 const statusOf = (name) => ({ state: TaskState[`TASK_STATE_${name}`] });
 const message = Message.fromJSON({ messageId: "m1", role: "ROLE_USER", parts: [{ text: "Translate this." }] });
 
-/** The SDK's own store, with a database's round trip of so many ms before each access. */
+/** Returns the SDK's in-memory store, with a simulated database round trip of `delay` ms before each access. */
 function storeWith(delay) {
   const store = new InMemoryTaskStore();
   if (delay === 0) return store;
@@ -61,7 +62,7 @@ async function race(delay) {
     if (payload.$case !== "task") continue;
     id = last.id;
     finish();
-    // In a later turn of the event loop, like a request from the network.
+    // Cancel in a later turn of the event loop, as a request from the network would.
     answer = setImmediate().then(() => server.cancelTask({ id }, call)).then(nameOf, (error) => error.name);
   }
   const told = await answer;
@@ -78,4 +79,4 @@ store with 10 ms: stream completed, CancelTask canceled, GetTask canceled
 TEXT
 
 node race.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

@@ -1,14 +1,17 @@
 #!/usr/bin/env bash
-# One process, one thread, one clock. A span is started, then a child; the child is ended, then the parent. Does the child lie inside
-# its parent?
+# In one thread with one clock, a program starts a span and then a child span. It ends the child and then the parent.
+# Is the child contained in its parent?
 #
-# The bet:  always. Times are written in ns, and there is no second clock that could be wrong.
-# Observed: in @opentelemetry/sdk-trace-base 2.12.2 about a third of the children end after their parent (178 of 500 with spans of
-#           0.3 and 0.6 ms), by less than a millisecond. Every span starts on a whole millisecond, and only its length is measured
-#           finely, so each span is moved back by another fraction of a millisecond.
-# So an order of spans that are less than a millisecond apart means nothing, even within one service. Parents and links tell the order.
+# Expected: Always. Timestamps are in ns, and there's no second clock that could be wrong.
+# Observed: In @opentelemetry/sdk-trace-base 2.12.2, about a third of the children end after their parent (178 of 500,
+#           with spans of 0.3 and 0.6 ms), by less than a millisecond. Every span starts on a whole millisecond, and
+#           only its duration is measured precisely, so each span is shifted earlier by a different fraction of a
+#           millisecond.
+# Timestamps can't order spans that are less than a millisecond apart, even within one service. Use parents and links
+# instead.
 #
-# Installs the packages in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the packages in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -52,4 +55,4 @@ all start on a whole millisecond:         true
 TEXT
 
 timeout 60 node spans.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

@@ -1,14 +1,16 @@
 #!/usr/bin/env bash
-# Two people edit the same key of a shared map while they are offline: one writes it once, then the other writes it ten times.
-# Which value stands after they have synchronized?
+# Two people edit the same key of a shared map while offline. One writes it once, and then the other writes it ten
+# times. Which value wins after they sync?
 #
-# The bet:  the tenth edit, in every library. It is the latest by the clock and by any count of edits.
-# Observed: yjs 13.6.33 keeps the single, older write whenever its writer's client ID is the higher one. Client IDs are random
-#           numbers, so the winner is decided by chance, not by time. @automerge/automerge 3.5.0 keeps the tenth edit, whichever
-#           IDs the writers have: it compares operation counters first.
-# So the same history ends in opposite values. Where the last edit must win, write a timestamp into the value, or let people choose.
+# Expected: The tenth edit, in every library. It's the latest by the clock and by any count of edits.
+# Observed: yjs 13.6.33 keeps the single, older write whenever its writer has the higher client ID. Client IDs are
+#           random, so the winner is random too. @automerge/automerge 3.5.0 keeps the tenth edit regardless of IDs,
+#           because it compares operation counters first.
+# The same history can end with different values. If the last edit must win, put a timestamp in the value or let users
+# choose.
 #
-# Installs both packages in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs both packages in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -59,4 +61,4 @@ automerge, the ten edits have the higher ID:   edit 10 | edit 10
 TEXT
 
 node offline.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

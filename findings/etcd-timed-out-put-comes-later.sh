@@ -1,13 +1,17 @@
 #!/usr/bin/env bash
-# A client writes "first" through an etcd follower that has just been cut off, and gives up after a second. It turns to the leader, reads
-# that its write is not there, and writes "second", which is acknowledged. Then the network heals. What does the key hold?
+# A client writes "first" through an etcd follower that was just cut off, and times out after a second. It switches to
+# the leader, sees that its write isn't there, and writes "second", which is acknowledged. Then the network heals.
+# What's the key's value?
 #
-# The bet:  "second". The first request was cancelled, a linearizable read did not find it, and a later write was acknowledged.
-# Observed: with etcd 3.4.23 it holds "first". The follower had passed the proposal to TCP, which kept it and delivered it after the heal.
-# That is linearizable, since a write without an answer may take effect at any later time. But looking does not settle a timeout:
-# only a write with a condition on the key's revision does.
+# Expected: "second". The first request was canceled, a linearizable read didn't see it, and a later write was
+#           acknowledged.
+# Observed: With etcd 3.4.23, it's "first". The follower had passed the proposal to TCP, which delivered it after the
+#           heal.
+# This is linearizable, because an unacknowledged write can take effect at any later time. A read can't resolve a
+# timeout. Only a write that's conditional on the key's revision can.
 #
-# Unpacks Debian 12's packages in a temporary folder; needs iproute2 and nftables. Exit code 0: still so. 1: the behaviour has changed.
+# Unpacks Debian 12's packages in a temporary folder; needs iproute2 and nftables.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -17,7 +21,7 @@ apt-get download -qq 'etcd-server=3.4.23-*' 'etcd-client=3.4.23-*' 2>/dev/null
 for package in *.deb; do dpkg-deb --extract "$package" .; done
 
 cat >experiment.sh <<'SH'
-# Two sides joined by one cable: this namespace and "far". A cut drops what arrives, so no sender is told.
+# One link joins this namespace to "far". A cut drops incoming packets, so the sender gets no error.
 mount -t tmpfs none /run
 ip netns add far
 ip link add cable type veth peer name cable netns far
@@ -63,6 +67,6 @@ get: second
 get after the heal: first
 TEXT
 
-# New namespaces: no route leads out of them, and all that runs in them ends with the experiment.
+# Run in new namespaces, which have no route to the outside. Every process in them ends with the experiment.
 timeout -s KILL 90 unshare --map-root-user --net --mount --pid --mount-proc --kill-child bash -eu experiment.sh | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

@@ -1,12 +1,15 @@
 #!/usr/bin/env bash
-# A server goes down. A circuit breaker opens after three failures and is half-open 100 ms later, waiting for a trial call. Just
-# then a slow call comes back with success: it began before the server went down. What does the breaker do?
+# A server goes down. A circuit breaker opens after three failures, and 100 ms later it's half-open and waiting for a
+# trial call. Then a slow call that started before the outage succeeds. What does the breaker do?
 #
-# The bet:  it stays half-open. Only a trial that began after the failures says anything about the server now.
-# Observed: opossum 10.0.0 closes. Any success counts while it is half-open, whenever its call began. So a slow service, which
-#           is what breakers are for, can close its own breaker without one trial, and the next calls go to a dead server.
+# Expected: It stays half-open. Only a call that started after the failures says anything about the server's current
+#           health.
+# Observed: opossum 10.0.0 closes. While it's half-open, any success counts, no matter when the call started. Breakers
+#           exist for slow services, yet a slow service can close its breaker without a trial, and the next calls go to
+#           a dead server.
 #
-# Installs the package in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the package in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -52,4 +55,4 @@ trial calls since:           0
 TEXT
 
 node breaker.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

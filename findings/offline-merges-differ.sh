@@ -1,20 +1,22 @@
 #!/usr/bin/env bash
-# Two people edit a shared document offline, and then exchange everything. Three CRDT libraries all promise that both end with the
-# same document. Is it the same one in each library?
+# Two people edit a shared document offline and then sync. Three CRDT libraries all guarantee that both people end up
+# with the same document. Is it the same document in every library?
 #
-# The bet:  yes, for edits as plain as these: an add wins over a concurrent remove, and nobody's text is torn apart.
-# Observed: yjs 13.6.33, @automerge/automerge 3.5.0 and loro-crdt 1.17.1 each converge, but to different documents.
-#           - Setting a key again to the value that it has is no edit in Automerge (for `true` and numbers) and in Loro: a concurrent
-#             delete takes it.
-#           - In Yjs a key that one person sets and deletes can take the other's value along, depending on their random IDs.
-#             In Loro it always does, and a delete beats a concurrent new value if its ID is higher.
-#           - Automerge interleaves entries that two people put on top of a list; the others keep each one's together.
-#           - Yjs applies an update to one key before the earlier update of somebody else that its author had seen.
-#           - Undoing one's own write after somebody has overwritten it removes their value in Loro, but not in Yjs.
-# Each row is played with both orders of IDs: “a / b” where they differ. The lesson on CRDTs shows the table.
-# (How often a key was written matters, too: concurrent-map-writes.sh. Its row is here for Loro.)
+# Expected: Yes, for edits this simple. An add wins over a concurrent remove, and nobody's text is interleaved.
+# Observed: yjs 13.6.33, @automerge/automerge 3.5.0, and loro-crdt 1.17.1 all converge, but to different documents.
+#           - Setting a key to its current value isn't an edit in Automerge (for `true` and numbers) or in Loro, so a
+#             concurrent delete wins.
+#           - In Yjs, setting and then deleting a key can also delete the other person's value, depending on their
+#             random IDs. In Loro it always does, and a delete beats a concurrent new value if its ID is higher.
+#           - Automerge interleaves entries that two people prepend to a list. The others keep each person's entries
+#             together.
+#           - Yjs applies an update to one key before someone else's earlier update that its author had seen.
+#           - Undoing your own write after someone overwrote it removes their value in Loro, but not in Yjs.
+# Each row runs with both orders of IDs and shows “a / b” if the results differ. The CRDT lesson shows the table. The
+# number of writes to a key also matters (see concurrent-map-writes.sh); that row is repeated here to cover Loro.
 #
-# Installs the packages in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the packages in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -28,7 +30,7 @@ import * as Automerge from "@automerge/automerge";
 import { LoroDoc, LoroMap, UndoManager } from "loro-crdt";
 import * as Y from "yjs";
 
-// One face for the three libraries. Each edit returns the update that it made.
+// These adapters give the three libraries a common interface. Each edit returns the update that it made.
 function yjs(id) {
   const doc = new Y.Doc();
   doc.clientID = id;
@@ -104,7 +106,7 @@ function exchange(a, b) {
   b.take(ofA);
 }
 
-/** Both begin with what `before` has made, work apart, and exchange everything. */
+/** Both replicas start from the state that `before` creates, make their edits offline, and then sync. */
 const apart = (before, one, other, look) => (a, b) => {
   before(a);
   exchange(a, b);
@@ -179,4 +181,4 @@ A undoes its title after B's            B                 no undo           old
 TEXT
 
 node offline.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

@@ -1,13 +1,17 @@
 #!/usr/bin/env bash
-# PostgreSQL is told to acknowledge a commit only when a synchronous standby has it, and that standby is away. A client with a
-# statement_timeout of 1 s inserts a row. After 4 s somebody cancels the statement. What is the client told?
+# PostgreSQL is configured to acknowledge a commit only once a synchronous standby has it, and that standby is down. A
+# client with a statement_timeout of 1 s inserts a row. After 4 s, someone cancels the statement. What does the client
+# see?
 #
-# The bet:  an error after 1 s. Failing that, an error when it is cancelled: the row is not on two servers, so it cannot be a success.
-# Observed: in PostgreSQL 15 the timeout does not end the wait. The cancel does, and the INSERT succeeds with a warning. Everybody sees the row.
-# So a client that cancels slow statements turns synchronous replication into asynchronous, unless it takes that warning for an unknown outcome.
+# Expected: An error after 1 s, or at least when it's canceled. The row isn't on two servers, so the commit can't
+#           succeed.
+# Observed: In PostgreSQL 15, the timeout doesn't end the wait. The cancel does, and the INSERT succeeds with a
+#           warning. The row is visible to everyone.
+# A client that cancels slow statements makes synchronous replication asynchronous, unless it treats that warning as an
+# unknown outcome.
 #
 # Unpacks Debian 12's packages in a temporary folder; the libraries that they depend on must be installed.
-# Exit code 0: still so. 1: the behaviour has changed.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -44,6 +48,7 @@ exit code 0
 rows that others see: 1
 TEXT
 
-# PostgreSQL does not run as root, so it is another user in there. All that runs in these namespaces ends with the experiment.
+# PostgreSQL refuses to run as root, so map to another user. Every process in these namespaces ends with the
+# experiment.
 timeout -s KILL 90 unshare --map-user=nobody --net --ipc --pid --kill-child bash -eu experiment.sh | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

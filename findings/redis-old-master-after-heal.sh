@@ -1,12 +1,16 @@
 #!/usr/bin/env bash
-# A Redis master and its Sentinel are cut off. The two other Sentinels promote the replica. Then the network heals, and the old master's own
-# Sentinel learns of the new master. Only after that a client writes to the old master. Is the write safe, or at least refused?
+# A Redis master and its Sentinel are cut off, and the other two Sentinels promote the replica. Then the network heals,
+# and the old master's own Sentinel learns about the new master. Only then does a client write to the old master. Is
+# the write safe, or at least rejected?
 #
-# The bet:  refused. The network is whole and every Sentinel knows the new master, so the old one is a replica within a moment.
-# Observed: Redis 7.0.15 acknowledges writes for more than 5 s longer, and then throws all of them away.
-# So a split brain does not end with the heal. A client should ask a Sentinel for the master again, or min-replicas-to-write be set.
+# Expected: Rejected. The network has healed and every Sentinel knows the new master, so the old one is demoted right
+#           away.
+# Observed: Redis 7.0.15 keeps acknowledging writes for more than 5 s, and then discards all of them.
+# Split brain doesn't end when the network heals. Clients should ask a Sentinel for the master again, or
+# min-replicas-to-write should be set.
 #
-# Unpacks Debian 12's packages in a temporary folder; needs iproute2 and nftables. Exit code 0: still so. 1: the behaviour has changed.
+# Unpacks Debian 12's packages in a temporary folder; needs iproute2 and nftables.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -16,7 +20,7 @@ apt-get download -qq 'redis-tools=5:7.0.15-*' libjemalloc2 liblzf1 libatomic1 2>
 for package in *.deb; do dpkg-deb --extract "$package" .; done
 
 cat >experiment.sh <<'SH'
-# Two sides joined by one cable: this namespace and "far". A cut drops what arrives, so no sender is told.
+# One link joins this namespace to "far". A cut drops incoming packets, so the sender gets no error.
 mount -t tmpfs none /run
 ip netns add far
 ip link add cable type veth peer name cable netns far
@@ -29,7 +33,7 @@ heal() { for side in "" far; do $side nft delete table ip cut; done; }
 
 PATH=$PWD/usr/bin:$PATH
 export LD_LIBRARY_PATH=$(echo "$PWD"/usr/lib/*-linux-gnu)
-# Debian ships one program, which looks at the name that it is called by.
+# Debian ships a single binary, which behaves according to the name that it's run under.
 ln -s redis-check-rdb usr/bin/redis-server
 old() { far redis-cli -h 10.0.0.2 "$@" 2>/dev/null; }
 new() { redis-cli -h 10.0.0.1 "$@" 2>/dev/null; }
@@ -70,6 +74,6 @@ the old master acknowledges writes for more than 5 s
 of these the new master has 0, the old one 0
 TEXT
 
-# New namespaces: no route leads out of them, and all that runs in them ends with the experiment.
+# Run in new namespaces, which have no route to the outside. Every process in them ends with the experiment.
 timeout -s KILL 150 unshare --map-root-user --net --mount --pid --mount-proc --kill-child bash -eu experiment.sh | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

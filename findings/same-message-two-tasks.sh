@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# A client of an Agent2Agent server misses the answer and sends the same message again, with the same messageId.
-# How often does the agent work?
+# A client of an Agent2Agent server misses the response and resends its message with the same messageId. How many times
+# does the agent run?
 #
-# The bet:  once. The server insists on a messageId, and has stored it with the first task.
-# Observed: @a2a-js/sdk 1.3.0 creates a second task and runs the agent again. The specification allows this: SendMessage
-#           "MAY be idempotent" (version 1.0, section 3.3.1).
-# Before clients may retry, the agent needs a table of its own from messageId to task.
+# Expected: Once. The server requires a messageId and stored it with the first task.
+# Observed: @a2a-js/sdk 1.3.0 creates a second task and runs the agent again. The specification allows this:
+#           SendMessage "MAY be idempotent" (version 1.0, section 3.3.1).
+# Before clients can retry safely, the agent needs its own table that maps messageIds to tasks.
 #
-# Installs the package in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the package in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -42,4 +43,4 @@ tasks: 2, executions: 2
 TEXT
 
 node twice.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# A service takes 300 ms an answer. A client library lets at most two calls run at once and gives each 50 ms. Twelve calls are made.
-# How many does the service work on at the same time?
+# A service takes 300 ms per request. A client library allows two concurrent calls, each with a 50 ms timeout. If the
+# client makes twelve calls, how many does the service work on at the same time?
 #
-# The bet:  two. That is what the limit is for, and a slow service needs it most.
-# Observed: twelve, in p-queue 9.3.5, bottleneck 2.19.5, and cockatiel 3.2.1 with the timeout inside the bulkhead. A call that
-#           has timed out gives its place to the next one, but nobody tells the service: its work goes on.
-#           With cockatiel's timeout outside the bulkhead it is two.
-# So the limit ends exactly when the service is overloaded, and the load that nobody waits for any more keeps it so. Let the limit
-# count what is being worked on: put the timeout outside, or cancel the work.
+# Expected: Two. That's the purpose of the limit, and a slow service needs it most.
+# Observed: Twelve, in p-queue 9.3.5, bottleneck 2.19.5, and cockatiel 3.2.1 with the timeout inside the bulkhead. A
+#           call that times out frees its slot for the next one, but the service isn't notified and keeps working on
+#           it. With cockatiel's timeout outside the bulkhead, it's two.
+# The limit stops working exactly when the service is overloaded, and the abandoned requests keep it overloaded. Make
+# the limit count the work in progress: put the timeout outside, or cancel the work.
 #
-# Installs the packages in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the packages in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -63,4 +64,4 @@ cockatiel, timeout outside bulkhead:  2
 TEXT
 
 timeout 60 node limits.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

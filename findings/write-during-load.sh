@@ -1,13 +1,16 @@
 #!/usr/bin/env bash
-# A reader misses in the cache and begins to load the value from the database, which takes a moment. Meanwhile somebody changes the
-# value in the database and writes the new one into the cache, as write-through caching asks for. What do reader and cache have then?
+# After a cache miss, a reader starts loading the value from the database. Meanwhile, someone updates the database and
+# writes the new value to the cache, as write-through caching requires. What do the reader and the cache end up with?
 #
-# The bet:  the cache keeps the new value, for its write came last. The reader gets the old or the new one.
-# Observed: cache-manager 7.2.9 puts the older value over the newer one when the load ends. Without a time to live it stays for good.
-#           lru-cache 11.6.2 keeps the new value, but the reader gets an error, "replaced", although a good value is there.
-# So with the first a write needs a lease or a version to win (as the leases of Nishtala 2013), and with the second a read needs another try.
+# Expected: The cache keeps the new value, because that write came last. The reader gets either value.
+# Observed: cache-manager 7.2.9 overwrites the new value with the old one when the load finishes. Without a TTL, it
+#           stays forever. lru-cache 11.6.2 keeps the new value, but the reader gets a "replaced" error even though a
+#           valid value is cached.
+# With cache-manager, a write needs a version or a lease (as in Nishtala 2013) to win. With lru-cache, a read needs a
+# retry.
 #
-# Installs both packages in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs both packages in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -70,4 +73,4 @@ lru-cache:     reader gets an error: replaced; the cache has new
 TEXT
 
 node caches.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

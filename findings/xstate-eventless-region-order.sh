@@ -1,14 +1,16 @@
 #!/usr/bin/env bash
-# A statechart has two parallel regions, "first" and "second". Each has an eventless transition, and one event enables both. Whose
-# actions run first?
+# A statechart has two parallel regions, "first" and "second". Each has an eventless transition, and one event enables
+# both. Which region's actions run first?
 #
-# The bet:  those of "first", always. SCXML selects eventless transitions in document order (W3C Recommendation, appendix D), and
-#           XState does so for transitions on an event.
-# Observed: xstate 5.33.3 takes eventless transitions in the order in which the regions' states were entered. After "first" has
-#           made a detour, "second" comes first. So two snapshots with the same state and context answer one event differently, and
-#           a snapshot that is persisted and restored answers differently from the one that it was made from.
+# Expected: Always those of "first". SCXML selects eventless transitions in document order (W3C Recommendation,
+#           appendix D), and XState does the same for transitions on an event.
+# Observed: xstate 5.33.3 takes eventless transitions in the order in which the regions' states were entered. After
+#           "first" leaves its state and returns, "second" goes first. As a result, two snapshots with the same state
+#           and context can handle an event differently, and a restored snapshot can behave differently from the
+#           original.
 #
-# Installs the package in a temporary folder. Exit code 0: still so. 1: the behaviour has changed.
+# Installs the package in a temporary folder.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -61,4 +63,4 @@ the same, restored in between: first, second
 TEXT
 
 node regions.mjs | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."

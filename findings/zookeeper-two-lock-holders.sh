@@ -1,13 +1,17 @@
 #!/usr/bin/env bash
-# Alice holds a ZooKeeper lock, an ephemeral node, with a session of 4 s. She is connected to a follower, and both are cut off from the rest.
-# Her session expires, and Bob takes the lock. Nobody is paused and no clock is wrong. What does Alice know at that moment?
+# Alice holds a ZooKeeper lock (an ephemeral node) with a 4 s session. She and the follower that she's connected to are
+# cut off from the rest of the cluster. Her session expires, and Bob takes the lock. No process is paused, and no clock
+# is wrong. What does Alice know at that point?
 #
-# The bet:  she has been told "Disconnected". A client gives up after two thirds of its session timeout, so that it is warned in time.
-# Observed: with ZooKeeper 3.8.0, its own Java client and the timing of its sample configuration, she is still connected, and reads that the
-#           lock is hers. The follower answers her until it misses the leader, after syncLimit x tickTime = 10 s.
-# So the warning comes in time only if sessions are longer than that. A fencing token is safe either way.
+# Expected: She has received "Disconnected". A client gives up after two thirds of its session timeout, so it's warned
+#           in time.
+# Observed: With ZooKeeper 3.8.0, its own Java client, and the timing from its sample configuration, she's still
+#           connected and reads that the lock is hers. The follower keeps serving her until it gives up on the leader,
+#           after syncLimit x tickTime = 10 s.
+# The warning arrives in time only if sessions are longer than that. A fencing token is safe either way.
 #
-# Unpacks Debian 12's packages in a temporary folder; needs iproute2, nftables and a JDK. Exit code 0: still so. 1: the behaviour has changed.
+# Unpacks Debian 12's packages in a temporary folder; needs iproute2, nftables and a JDK.
+# Exits with 0 if the finding still reproduces, or 1 if the behavior has changed.
 set -euo pipefail
 
 folder=$(mktemp -d)
@@ -47,7 +51,7 @@ public class Contender {
 JAVA
 
 cat >experiment.sh <<'SH'
-# Two sides joined by one cable: this namespace and "far". A cut drops what arrives, so no sender is told.
+# One link joins this namespace to "far". A cut drops incoming packets, so the sender gets no error.
 mount -t tmpfs none /run
 ip netns add far
 ip link add cable type veth peer name cable netns far
@@ -94,6 +98,6 @@ bob is SyncConnected and reads that the holder is bob
 alice is SyncConnected and reads that the holder is alice
 TEXT
 
-# New namespaces: no route leads out of them, and all that runs in them ends with the experiment.
+# Run in new namespaces, which have no route to the outside. Every process in them ends with the experiment.
 timeout -s KILL 150 unshare --map-root-user --net --mount --pid --mount-proc --kill-child bash -eu experiment.sh | tee seen.txt
-diff expected.txt seen.txt && echo "Still so."
+diff expected.txt seen.txt && echo "The finding still reproduces."
