@@ -2,9 +2,7 @@ import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations, OVERLAY, PANELS } from "./pages/scan.ts";
 
-test("the laboratory has nothing that the scan objects to, in any of its panels", async ({
-  page,
-}) => {
+test("the lab has no accessibility violations in any panel", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(6);
@@ -64,7 +62,7 @@ test("the laboratory has nothing that the scan objects to, in any of its panels"
   await scan("palette", OVERLAY);
 });
 
-test("an alarm has nothing that the scan objects to @fast", async ({ page }) => {
+test("a guarantee violation alert has no accessibility violations @fast", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(10);
@@ -89,7 +87,7 @@ test("nothing is drawn when nothing changes", async ({ page }) => {
   expect(await draws()).toBe(before);
 });
 
-test("no third-party address is asked for anything @fast", async ({ page, baseURL }) => {
+test("the page makes no third-party requests @fast", async ({ page, baseURL }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   const lab = new Lab(page);
@@ -105,7 +103,7 @@ test("no third-party address is asked for anything @fast", async ({ page, baseUR
   ).toEqual([]);
 });
 
-test("by keyboard: stage and log are one stop each, dialogs give the focus back, the palette leads to panels", async ({
+test("with a keyboard, the canvas and log are one tab stop each, dialogs restore focus, and the palette opens panels", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -137,7 +135,7 @@ test("by keyboard: stage and log are one stop each, dialogs give the focus back,
   await expect(lab.tab("Checks")).toBeFocused();
 });
 
-test("in forced colours the stage has the reader's ground, and something on it", async ({
+test("in forced colors mode, the canvas uses the system background and stays visible", async ({
   page,
 }) => {
   const lab = new Lab(page);

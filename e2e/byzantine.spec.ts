@@ -1,11 +1,11 @@
-/** Lies given by hand: in a turn by keyboard and on a touch screen, in the laboratory by mouse. */
+/** Tests forging messages: in an exercise with a keyboard and a touch screen, and in the lab with a mouse. */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { Reader } from "./pages/reader.ts";
 
 test.use({ hasTouch: true });
 
-test("two traitors are given their lies in a turn, and the laboratory shows what stands", async ({
+test("the learner forges two traitors' messages in an exercise, and the lab shows which messages are forged", async ({
   page,
 }) => {
   const lab = new Lab(page);

@@ -25,7 +25,7 @@ test.describe("the CAP lesson", () => {
       "c2",
     ]);
     await lab.pause();
-    // Between two operations nothing may be on its way; a few events on something is.
+    // There might be no message in flight between two operations, so step forward until there is one.
     const message = page.getByRole("button", { name: /^Message m\d+/ }).first();
     await expect(async () => {
       await page.keyboard.press(".");
@@ -33,7 +33,7 @@ test.describe("the CAP lesson", () => {
     }).toPass();
   });
 
-  test("a partition drawn with the mouse: under CP the small side refuses and says so @fast", async ({
+  test("in CP mode, the minority side of a mouse-drawn partition rejects requests and says so @fast", async ({
     page,
   }) => {
     await lab.open("cap");
@@ -60,7 +60,7 @@ test.describe("the CAP lesson", () => {
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/cut/);
   });
 
-  test("switched to AP both sides answer, stale answers are marked, and after the heal the copies agree @fast", async ({
+  test("in AP mode, both sides respond, stale reads are marked, and the replicas converge after the heal @fast", async ({
     page,
   }) => {
     await lab.open("cap");
@@ -92,13 +92,15 @@ test.describe("the CAP lesson", () => {
     ).toBe("holds");
   });
 
-  test("by keyboard alone: partition, crash, restart, mode, heal", async ({ page }) => {
+  test("the keyboard alone can partition, crash, restart, switch the mode, and heal", async ({
+    page,
+  }) => {
     await lab.open("cap");
     await lab.goTo(2);
     await page.keyboard.press("p");
     const dialog = page.getByRole("dialog");
     await expect(dialog).toBeVisible();
-    // Every node has taken a side by where it stands; n3 goes over to the left and back, by arrow keys.
+    // Each node starts in the group that matches its position. Move n3 to the left group and back with the arrow keys.
     await dialog
       .getByRole("group", { name: "Group for n3" })
       .getByRole("radio", { name: "Group B" })
@@ -126,7 +128,7 @@ test.describe("the CAP lesson", () => {
     await expect(page.getByRole("radio", { name: "AP" })).toBeChecked();
   });
 
-  test("the latency price of CP against AP shows in the metrics with nothing broken", async ({
+  test("the metrics show CP's latency cost compared to AP, even without faults", async ({
     page,
   }) => {
     await lab.open("cap");
@@ -150,7 +152,7 @@ test.describe("the CAP lesson", () => {
     expect(value("CP")).toBeGreaterThan(4 * value("AP"));
   });
 
-  test("reads and writes by hand, from the inspector", async ({ page }) => {
+  test("the user can send reads and writes from the inspector", async ({ page }) => {
     await lab.open("cap");
     await page.evaluate(() => window.netsplit.do("set workload off"));
     await lab.goTo(1);
@@ -170,7 +172,7 @@ test.describe("the CAP lesson", () => {
     ).toBe(true);
   });
 
-  test("a link's latency and loss, one direction of it, and a node's pause, from the inspector", async ({
+  test("the inspector sets a link's latency and loss, controls one direction, and pauses a node", async ({
     page,
   }) => {
     await lab.open("cap");

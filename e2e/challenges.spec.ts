@@ -1,10 +1,10 @@
-/** The laboratory's challenges: its rules are there to be broken. */
+/** Tests the lab's challenges, in which the learner turns off a rule and violates a guarantee. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
-/** What the search's hands did with this rule off. */
+/** Returns the interventions in the saved counterexample for a rule. */
 function recordOf(rule: string): readonly string[] {
   const found = JSON.parse(
     readFileSync("src/lessons/raft-election/counterexamples.json", "utf8"),
@@ -12,7 +12,7 @@ function recordOf(rule: string): readonly string[] {
   return found.find(({ off }) => off === rule)!.script.filter((line) => line.startsWith("at "));
 }
 
-test("break it: the search’s run is the record, seen on demand, and met by hand", async ({
+test("a challenge uses the search's run as the best score, shows it on request, and lets the learner match it", async ({
   page,
 }) => {
   const lab = new Lab(page);

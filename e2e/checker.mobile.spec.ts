@@ -2,7 +2,9 @@ import { expect, test } from "@playwright/test";
 import { CheckPage } from "./pages/check.ts";
 import { Lab } from "./pages/lab.ts";
 
-test("on a phone: a history of one's own, from an example to its proof @fast", async ({ page }) => {
+test("on a phone, the checker goes from an example history to its evidence @fast", async ({
+  page,
+}) => {
   const check = new CheckPage(page);
   await check.open();
   await page.getByRole("button", { name: "A stale read" }).tap();
@@ -16,7 +18,7 @@ test("on a phone: a history of one's own, from an example to its proof @fast", a
   await expect(bar).toHaveAttribute("aria-current", "true");
 });
 
-test("on a phone: a run's operations as bars, in the Panels sheet", async ({ page }) => {
+test("on a phone, the Panels sheet shows a run's operations as bars", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.goTo(6);

@@ -1,4 +1,4 @@
-/** Verdicts on what clients saw: of a run as it goes on, and of histories from elsewhere. */
+/** Tests consistency checking, both of live runs and of imported histories. */
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test, type Page } from "@playwright/test";
@@ -6,8 +6,8 @@ import { CheckPage } from "./pages/check.ts";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations } from "./pages/scan.ts";
 
-/** The lesson under a partition, long enough for a read to go stale where it may. */
-async function parted(page: Page, mode: "CP" | "AP"): Promise<Lab> {
+/** Opens the CAP lesson and partitions it for long enough to cause a stale read, if the mode allows one. */
+async function openPartitioned(page: Page, mode: "CP" | "AP"): Promise<Lab> {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.goTo(3);
@@ -23,15 +23,15 @@ async function parted(page: Page, mode: "CP" | "AP"): Promise<Lab> {
 const model = (page: Page, name: string) =>
   page.getByRole("button", { name: new RegExp(`^${name}: `) });
 
-test("available during a partition: linearizable goes out, and the page points at the stale read", async ({
+test("in AP mode, a partition violates linearizability, and the page highlights the stale read", async ({
   page,
 }) => {
-  const lab = await parted(page, "AP");
+  const lab = await openPartitioned(page, "AP");
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
   await expect(model(page, "PRAM")).toHaveAccessibleName("PRAM: yes");
   await lab.button("Show client history").click();
   const history = page.getByRole("region", { name: "Client history", exact: true });
-  // What the page accuses really happened: a read that came back with a value that was no longer the newest.
+  // Verify that the highlighted read really happened and returned a stale value.
   const operations = await page.evaluate(() => window.netsplit.history());
   const accused = history.locator("button[data-culprit=true]");
   const last = accused.and(history.getByRole("button", { name: /\bread\b/ })).last();
@@ -55,15 +55,15 @@ test("available during a partition: linearizable goes out, and the page points a
   );
   expect(newer).toBeDefined();
   await expect(history).toContainText(`${client} read ${value}`);
-  // The bar leads to its moment.
+  // Clicking the bar seeks to the time when the read returned.
   await last.click();
   await expect.poll(async () => (await lab.state()).time).toBe(read.returned);
 });
 
-test("consistent during a partition: linearizable stays; switching over puts it out before one’s eyes", async ({
+test("in CP mode, linearizability holds during a partition until the user switches to AP", async ({
   page,
 }) => {
-  const lab = await parted(page, "CP");
+  const lab = await openPartitioned(page, "CP");
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: yes");
   await expect(page.getByRole("region", { name: "Consistency of this run" })).toContainText(
     /after \d+ operations/,
@@ -73,7 +73,7 @@ test("consistent during a partition: linearizable stays; switching over puts it 
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
 });
 
-/** Without write-back c2 reads the new value from one side and the old one from the other. */
+/** Without write-back, c2 reads the new value from one side and then the old value from the other. */
 const NEW_THEN_OLD = `scenario cap
 seed 1
 rule write-back off
@@ -91,7 +91,7 @@ at 4s partition n3 n4 n5 c2 | n1 n2 c1
 at 4.1s client c2 read x
 `;
 
-test("an alarm leads to its proof: the very operations that it is about", async ({ page }) => {
+test("a violation alert links to the exact operations in its evidence", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await page.evaluate((script) => window.netsplit.open(script), NEW_THEN_OLD);
@@ -119,7 +119,7 @@ const STALE = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 1, :type :ok, :f :read, :value 1}
 `;
 
-test("an own history that is broken: no, with the operations and their lines @fast", async ({
+test("a pasted history with a violation is reported with its operations and line numbers @fast", async ({
   page,
 }) => {
   const check = new CheckPage(page);
@@ -133,7 +133,7 @@ test("an own history that is broken: no, with the operations and their lines @fa
   await expect(check.evidence).toContainText("read → 1");
   await expect(check.evidence).toContainText("line 6");
   await expect(check.model("Sequential")).toHaveAccessibleName("Sequential: yes");
-  // Pointing at it selects its line.
+  // Clicking an operation in the evidence selects its source line.
   await check.evidence.getByRole("button", { name: /line 6/ }).click();
   expect(
     await check.field.evaluate((field: HTMLTextAreaElement) =>
@@ -142,7 +142,7 @@ test("an own history that is broken: no, with the operations and their lines @fa
   ).toBe(STALE.split("\n")[5]);
 });
 
-test("a file that is dropped is read; one that is too large leaves what was there", async ({
+test("a dropped file is loaded, and an oversized one leaves the current history in place", async ({
   page,
 }) => {
   const check = new CheckPage(page);
@@ -156,7 +156,7 @@ test("a file that is dropped is read; one that is too large leaves what was ther
   await expect(check.field).toHaveValue(STALE);
 });
 
-test("the same history is asked another question, and the examples are one press away", async ({
+test("a history can be checked against another model, and the examples are one click away", async ({
   page,
 }) => {
   const check = new CheckPage(page);
@@ -178,7 +178,9 @@ test("the same history is asked another question, and the examples are one press
   await expect(check.model("Read committed")).toHaveAccessibleName("Read committed: yes");
 });
 
-test("what a file leaves open is asked or offered, then taken", async ({ page }) => {
+test("the page asks for or suggests options that the file doesn't specify, then applies them", async ({
+  page,
+}) => {
   const check = new CheckPage(page);
   await check.open();
   await check.paste("0 :ok :read 0\n0 :fail :cas [0 1]");
@@ -193,7 +195,9 @@ test("what a file leaves open is asked or offered, then taken", async ({ page })
   await expect(answer).toContainText("not linearizable");
 });
 
-test("from a gzipped history with a partition to a proof in one file", async ({ page }) => {
+test("a gzipped history with a partition produces a single-file report with evidence", async ({
+  page,
+}) => {
   const check = new CheckPage(page);
   await check.open();
   const writes = `${STALE.split("\n", 4).join("\n")}\n`.repeat(30);
@@ -221,7 +225,9 @@ test("from a gzipped history with a partition to a proof in one file", async ({ 
   await expect(file.getByText("partition")).toBeVisible();
 });
 
-test("what is no history is refused in a sentence with its line, and stays", async ({ page }) => {
+test("invalid input is rejected with a message and line number, and the text is kept", async ({
+  page,
+}) => {
   const check = new CheckPage(page);
   await check.open();
   const broken = STALE.replace(":type :invoke, :f :read", ":type :ok, :f :read");
@@ -233,10 +239,10 @@ test("what is no history is refused in a sentence with its line, and stays", asy
   await expect(page.getByRole("alert")).toContainText("understood are");
 });
 
-test("a judging that takes long is stopped, and another one begins", async ({ page }) => {
+test("a slow check can be stopped and another one started", async ({ page }) => {
   const check = new CheckPage(page);
   await check.open();
-  // No choice of these even amounts adds up to an odd number, and there are far too many choices to try.
+  // No subset of these even amounts has an odd sum, and there are far too many subsets to try.
   const adds = Array.from({ length: 60 }, (_, i) => `${i + 1} :invoke :add ${2 * i + 2}`);
   await check.paste([...adds, "0 :invoke :read nil", "0 :ok :read 1801"].join("\n"));
   await check.check();
@@ -248,8 +254,8 @@ test("a judging that takes long is stopped, and another one begins", async ({ pa
   await expect(check.evidence).toBeVisible();
 });
 
-test("the scan objects to nothing", async ({ page }) => {
-  const lab = await parted(page, "AP");
+test("the checker page has no accessibility violations", async ({ page }) => {
+  const lab = await openPartitioned(page, "AP");
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
   expect(await axeViolations(page)).toEqual([]);
   await lab.button("Show client history").click();
@@ -263,7 +269,9 @@ test("the scan objects to nothing", async ({ page }) => {
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test("by keyboard alone: from the palette to a verdict, along its bars", async ({ page }) => {
+test("the keyboard alone can go from the palette to a result and through its bars", async ({
+  page,
+}) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.goTo(4);
@@ -289,7 +297,7 @@ test("by keyboard alone: from the palette to a verdict, along its bars", async (
   await expect(check.verdict.locator("button[data-operation='0']")).toBeFocused();
   await page.keyboard.press("ArrowRight");
   await expect(check.verdict.locator("button[data-operation='1']")).toBeFocused();
-  // The run waited meanwhile.
+  // The lab's run was kept while the checker was open.
   await page.getByRole("link", { name: "Netsplit home" }).press("Enter");
   await lab.ready("cap");
   await expect(lab.stage).toBeVisible();

@@ -1,12 +1,14 @@
-/** Futures left behind, and two runs side by side. */
+/** Tests branches and side-by-side comparison of two runs. */
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
 const act = (page: Page, script: string) =>
   page.evaluate((line) => window.netsplit.do(line), script);
 
-test.describe("futures", () => {
-  test("are named, returned to and deleted, and each keeps its own end", async ({ page }) => {
+test.describe("branches", () => {
+  test("can be named, switched to, and deleted, and each keeps its own end time", async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await lab.goTo(8);
@@ -39,7 +41,7 @@ test.describe("futures", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("stand side by side under one clock", async ({ page }) => {
+  test("can be compared side by side on one clock", async ({ page }) => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await lab.goTo(8);
@@ -53,7 +55,7 @@ test.describe("futures", () => {
     const right = page.getByRole("region", { name: "before you crash n1" });
     await expect(left.getByRole("button", { name: "Node n1, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n1, (leader|follower)/ })).toBeAttached();
-    // What one does now is done in the present future alone.
+    // A new intervention applies only to the current branch.
     await act(page, "crash n2");
     await expect(left.getByRole("button", { name: "Node n2, down" })).toBeAttached();
     await expect(right.getByRole("button", { name: /^Node n2, (leader|follower)/ })).toBeAttached();
@@ -64,7 +66,7 @@ test.describe("futures", () => {
 });
 
 test.describe("two runs of the same script", () => {
-  test("CP beside AP: whatever a hand does happens in both, and the numbers tell them apart @fast", async ({
+  test("comparing CP with AP applies every intervention to both, and the metrics differ @fast", async ({
     page,
   }) => {
     const lab = new Lab(page);
@@ -88,7 +90,7 @@ test.describe("two runs of the same script", () => {
         .getByRole("row", { name: new RegExp(`^${run} `) })
         .getByRole("cell")
         .allInnerTexts();
-    // Messages, bytes, lost, answered, mean latency, refused, unanswered, promises.
+    // The columns are messages, bytes, lost, answered, mean latency, rejected, unanswered, and guarantees.
     await expect
       .poll(async () => Number((await cells("AP"))[3]))
       .toBeGreaterThan(Number((await cells("CP"))[3]));
@@ -96,7 +98,7 @@ test.describe("two runs of the same script", () => {
     expect(Number((await cells("CP"))[5])).toBeGreaterThan(0);
     expect((await cells("CP"))[7]).toContain("none violated");
 
-    // Undone on the left, it is undone on the right; the two clocks stay one.
+    // Undo applies to both runs, and their clocks stay in sync.
     await page.keyboard.press("Control+z");
     for (const side of [left, right])
       await expect(side.getByRole("button", { name: "Link n1 to n3", exact: true })).toBeAttached();
@@ -105,7 +107,9 @@ test.describe("two runs of the same script", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("Raft with and without pre-vote, chosen and left by keyboard alone", async ({ page }) => {
+  test("the keyboard alone can start and stop comparing Raft with and without pre-vote", async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await lab.goTo(5);
@@ -118,7 +122,7 @@ test.describe("two runs of the same script", () => {
     await page.keyboard.press("Enter");
     const right = page.getByRole("region", { name: "without pre-vote" });
     await expect(right.getByRole("button", { name: /^Node n1, / })).toBeAttached();
-    // The stage beside is for looking: nothing happens there but what happens here.
+    // The comparison canvas is read-only. It only mirrors interventions from the main run.
     await right.getByRole("button", { name: /^Node n3, / }).focus();
     await page.keyboard.press("Enter");
     await lab.run("Go to Inspector");
@@ -147,7 +151,9 @@ test.describe("two runs of the same script", () => {
     expect(table.y).toBeLessThan((await lab.placeOf(lab.rightNow)).y);
   });
 
-  test("a lesson of another shape is refused in a sentence", async ({ page }) => {
+  test("comparing with a lesson that has different nodes is rejected with a message", async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     await lab.open("cap");
     await lab.goTo(2);

@@ -1,4 +1,4 @@
-/** A lesson's figures in its laboratory, and a knob that holds the learner's answer. */
+/** Tests a lab's dashboard, and a parameter that holds the learner's answer. */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations } from "./pages/scan.ts";

@@ -4,16 +4,16 @@ import { axeViolations } from "./pages/scan.ts";
 
 const RUN = "scenario raft-election\nseed 7\nat 3s crash n2\nuntil 4s\n";
 
-/** The laboratory in the example page's frame. */
-async function frameOf(page: Page): Promise<Frame> {
+/** Returns the example page's iframe, which contains the lab. */
+async function labFrame(page: Page): Promise<Frame> {
   const frame = await (await page.locator("iframe").elementHandle())!.contentFrame();
   await frame!.waitForFunction(() => window.netsplit);
   await frame!.evaluate(() => window.netsplit.ready);
   return frame!;
 }
 
-/** Sends the frame a message from its page and waits for the answer with the same id. */
-async function ask(page: Page, message: object): Promise<unknown> {
+/** Posts a message from the host page to the iframe, and waits for the response with the same ID. */
+async function sendToFrame(page: Page, message: object): Promise<unknown> {
   return await page.evaluate(
     async (sent) =>
       await new Promise((resolve) => {
@@ -32,15 +32,17 @@ async function ask(page: Page, message: object): Promise<unknown> {
   );
 }
 
-test.describe("a page with the laboratory in a frame", () => {
-  test("crashes the leader, heals, and shows what the frame tells @fast", async ({ page }) => {
+test.describe("a page that embeds the lab", () => {
+  test("crashes the leader, heals the network, and shows the iframe's events @fast", async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     await page.goto("./embed/");
-    const frame = await frameOf(page);
+    const frame = await labFrame(page);
     const state = async () => await frame.evaluate(() => window.netsplit.state());
     await expect(lab.button("Crash the leader")).toBeEnabled();
     await frame.evaluate(() => window.netsplit.pause());
-    await ask(page, { call: "seek", args: [6_000_000] });
+    await sendToFrame(page, { call: "seek", args: [6_000_000] });
     await expect(page.locator("#time")).toHaveText("6.000 s");
     const leader = (await state()).nodes.find(({ role }) => role === "leader")!.id;
     await lab.button("Crash the leader").click();
@@ -59,23 +61,30 @@ test.describe("a page with the laboratory in a frame", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("gets an answer to every call, and a sentence to what is none", async ({ page }) => {
+  test("gets a response to every call, and an error message for an invalid one", async ({
+    page,
+  }) => {
     await page.goto("./embed/");
-    const frame = await frameOf(page);
+    const frame = await labFrame(page);
     await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     const state = async () => await frame.evaluate(() => window.netsplit.state());
-    expect(await ask(page, { call: "pause" })).toMatchObject({ ok: true, value: null });
-    expect(await ask(page, { call: "open", args: [RUN] })).toMatchObject({ ok: true });
+    expect(await sendToFrame(page, { call: "pause" })).toMatchObject({ ok: true, value: null });
+    expect(await sendToFrame(page, { call: "open", args: [RUN] })).toMatchObject({ ok: true });
     expect(await state()).toMatchObject({ seed: 7, time: 4_000_000, playing: false });
-    expect(await ask(page, { call: "state" })).toMatchObject({ ok: true, value: await state() });
+    expect(await sendToFrame(page, { call: "state" })).toMatchObject({
+      ok: true,
+      value: await state(),
+    });
     const { event } = await state();
-    expect(await ask(page, { call: "step", args: [-1] })).toMatchObject({ ok: true });
+    expect(await sendToFrame(page, { call: "step", args: [-1] })).toMatchObject({ ok: true });
     expect((await state()).event).toBeLessThan(event);
-    expect(await ask(page, { call: "do", args: ["restart n2"] })).toMatchObject({ ok: true });
-    expect(await ask(page, { call: "history" })).toMatchObject({ ok: true });
+    expect(await sendToFrame(page, { call: "do", args: ["restart n2"] })).toMatchObject({
+      ok: true,
+    });
+    expect(await sendToFrame(page, { call: "history" })).toMatchObject({ ok: true });
     const { hash } = await state();
     const refused = async (message: object): Promise<string> => {
-      const answer = (await ask(page, message)) as { ok: boolean; error: string };
+      const answer = (await sendToFrame(page, message)) as { ok: boolean; error: string };
       expect(answer.ok).toBe(false);
       return answer.error;
     };
@@ -89,13 +98,11 @@ test.describe("a page with the laboratory in a frame", () => {
     expect((await state()).scenario).toBe("raft-election");
   });
 
-  test("hears of frames at a pace that a page can follow, and of the last one", async ({
-    page,
-  }) => {
+  test("receives frame events at a limited rate, including the last one", async ({ page }) => {
     await page.goto("./embed/");
-    const frame = await frameOf(page);
+    const frame = await labFrame(page);
     await expect(page.getByRole("status")).toHaveText("The lab is ready.");
-    await ask(page, { call: "pause" });
+    await sendToFrame(page, { call: "pause" });
     const told = await page.evaluate(async () => {
       let events = 0;
       const began = performance.now();
@@ -118,11 +125,11 @@ test.describe("a page with the laboratory in a frame", () => {
     await expect(page.locator("#time")).toHaveText(`${(time / 1_000_000).toFixed(3)} s`);
   });
 
-  test("keys belong to the window that has the focus", async ({ page }) => {
+  test("sends key presses only to the focused window", async ({ page }) => {
     await page.goto("./embed/");
-    const frame = await frameOf(page);
+    const frame = await labFrame(page);
     await expect(page.getByRole("status")).toHaveText("The lab is ready.");
-    await ask(page, { call: "pause" });
+    await sendToFrame(page, { call: "pause" });
     const { hash } = await frame.evaluate(() => window.netsplit.state());
     await page.keyboard.press("Space");
     await page.keyboard.press("h");
@@ -136,16 +143,16 @@ test.describe("a page with the laboratory in a frame", () => {
     await expect.poll(async () => (await state()).playing).toBe(true);
   });
 
-  test("has nothing that the scan objects to", async ({ page }) => {
+  test("has no accessibility violations", async ({ page }) => {
     test.slow();
     await page.goto("./embed/");
-    await frameOf(page);
+    await labFrame(page);
     await expect(page.getByRole("status")).toHaveText("The lab is ready.");
     expect(await axeViolations(page, { frames: true })).toEqual([]);
   });
 });
 
-test("messages from elsewhere than the embedding page are passed over", async ({ page }) => {
+test("messages that don't come from the embedding page are ignored", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   const { hash } = await lab.state();
@@ -154,13 +161,13 @@ test("messages from elsewhere than the embedding page are passed over", async ({
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test.describe("in a frame", () => {
+test.describe("in an iframe", () => {
   for (const [width, height] of [
     [320, 240],
     [480, 360],
     [960, 540],
   ] as const) {
-    test(`of ${width} × ${height} stage, caption and transport have their place`, async ({
+    test(`at ${width} × ${height}, the canvas, caption, and playback bar all fit`, async ({
       page,
     }) => {
       const lab = new Lab(page);
@@ -194,7 +201,9 @@ test.describe("in a frame", () => {
     });
   }
 
-  test("colours are those that its page asks for, else the reader's", async ({ page }) => {
+  test("the theme follows the embedding page's request, or else the user's preference", async ({
+    page,
+  }) => {
     await page.emulateMedia({ colorScheme: "light" });
     const paper = async () =>
       await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
@@ -207,7 +216,7 @@ test.describe("in a frame", () => {
     await expect.poll(paper).toBe("rgb(247, 245, 240)");
   });
 
-  test("the link leads to the whole page with the same run", async ({ page }) => {
+  test("the link opens the full page with the same run", async ({ page }) => {
     const lab = new Lab(page);
     await page.goto("./#/raft-election?embed=1&play=0");
     await lab.ready("raft-election");
@@ -225,7 +234,9 @@ test.describe("in a frame", () => {
     await expect(whole.page.getByRole("banner")).toBeVisible();
   });
 
-  test("a shared run plays from its beginning when its page says so", async ({ page }) => {
+  test("a shared run plays from the start if the embedding page asks for that", async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await page.evaluate((run) => window.netsplit.open(run), RUN);

@@ -1,6 +1,7 @@
 /**
- * What holds of every lesson, in a browser: nothing here names one, so a new folder is tested by being there. What the page does for
- * any lesson alike is in `scenes.spec.ts`; claims, solutions and rules are tested without a browser.
+ * Runs the same browser checks on every lesson. Lessons are discovered from their folders, so a new one is tested
+ * automatically. `scenes.spec.ts` covers the player behavior that all lessons share, and claims, solutions, and rules
+ * are tested without a browser.
  */
 import { expect, test } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
@@ -10,7 +11,7 @@ import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
-/** Reads a lesson from its first beat to its end by the one key that leads on; every question is first answered wrongly. */
+/** Steps through a lesson from its first beat to its end with the Next key, answering each question incorrectly first. */
 async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
   const { keyboard } = reader.page;
   for (const { parts, stage } of lesson.scenes) {
@@ -33,7 +34,7 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
         const wrongly = await reply.innerText();
         await keyboard.press(String(right + 1));
         await expect(reply).not.toHaveText(wrongly);
-        // Nothing moves while one thinks.
+        // The run stays paused while the learner considers the question.
         expect((await reader.rests(caption)).time).toBe(before);
       }
       await keyboard.press("Space");
@@ -53,7 +54,7 @@ for (const lesson of LESSONS) {
     await page.goto(`./#/${lesson}`);
     await reader.rests(first!.type === "beat" ? first!.caption : "");
 
-    await test.step("opens calm", async () => {
+    await test.step("opens with only the basic controls and no accessibility violations", async () => {
       await expect(page.getByRole("tab")).toHaveCount(0);
       await expect(page.getByRole("region", { name: "Playback controls" })).toHaveCount(0);
       await expect(
@@ -62,10 +63,10 @@ for (const lesson of LESSONS) {
       expect(await axeViolations(page)).toEqual([]);
     });
 
-    await test.step("is read to its end by one key, with its questions", () =>
+    await test.step("can be read to the end with one key, including its questions", () =>
       read(reader, scenes));
 
-    await test.step("its laboratory looks as it did when somebody looked at it", async () => {
+    await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);
       await lab.goTo(6);
       await expect(lab.stage).toHaveScreenshot(`${lesson}.png`);

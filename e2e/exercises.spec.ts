@@ -1,10 +1,10 @@
-/** One's own turn in a lesson's scene. */
+/** Tests the “Your turn” exercises in lessons. */
 import { expect, test } from "@playwright/test";
 import { placeText } from "../src/ui/store/scene-positions.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
-test("too late: one goes back in time and does it a moment earlier @fast", async ({ page }) => {
+test("a learner who acts too late can rewind and try again earlier @fast", async ({ page }) => {
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -27,7 +27,7 @@ test("too late: one goes back in time and does it a moment earlier @fast", async
   expect(lab.complaints).toEqual([]);
 });
 
-test("what takes an amount: a press chooses the thing, and its amount is set beside the stage", async ({
+test("for a tool that takes an amount, a click selects the target and the amount is set next to the canvas", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -50,7 +50,9 @@ test("what takes an amount: a press chooses the thing, and its amount is set bes
   expect(lab.complaints).toEqual([]);
 });
 
-test("where a turn asks for a partition, a line on the stage makes one", async ({ page }) => {
+test("in a partition exercise, drawing a line on the canvas creates a partition", async ({
+  page,
+}) => {
   const lab = new Lab(page);
   const lesson = scenesOf("cap");
   const scene = lesson.scenes.findIndex(({ turn }) => turn?.tools.includes("partition"));
@@ -67,7 +69,7 @@ test("where a turn asks for a partition, a line on the stage makes one", async (
   await expect(lab.node("n1")).toHaveAccessibleName(/of the partition/);
 });
 
-test("by keyboard: T opens the turn at its tools, and Space plays it", async ({ page }) => {
+test("T opens the exercise and focuses its tools, and Space plays it", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum?scene=2.3");
   await reader.rests("n1 and n2 confirmed Oslo. n3 and n2 answered the read.");

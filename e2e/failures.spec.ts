@@ -1,9 +1,9 @@
-/** What the page does when its network, its worker or its patience gives out. */
+/** Tests how the page handles network failures, worker crashes, and very long runs. */
 import { expect, test } from "@playwright/test";
 import { pack } from "../src/ui/store/link.ts";
 import { Lab } from "./pages/lab.ts";
 
-test("a part that cannot be fetched says so in its place, and comes with the same run when the host answers", async ({
+test("a panel that fails to load shows an error in its place, and loads with the same run once the server is back", async ({
   page,
   context,
 }) => {
@@ -43,7 +43,7 @@ for (const file of ["SceneLayout", "lesson", "scenario"])
     await expect(lab.node("c2")).toBeAttached();
   });
 
-test("a run of a day shows its progress, stops, and gives way to another lesson", async ({
+test("a day-long run shows its progress, can be stopped, and doesn't block opening another lesson", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -56,7 +56,7 @@ test("a run of a day shows its progress, stops, and gives way to another lesson"
   expect(lab.complaints).toEqual([]);
 });
 
-test("a worker that dies is replaced, and the run stands where it stood", async ({ page }) => {
+test("a crashed worker is replaced, and the run keeps its position", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await page.evaluate(() => window.netsplit.do("at 2s crash n1"));
@@ -69,7 +69,10 @@ test("a worker that dies is replaced, and the run stands where it stood", async 
   await lab.goTo(6);
 });
 
-test("a frame with too strict a sandbox says what it needs", async ({ page, baseURL }) => {
+test("an iframe whose sandbox is too strict says which permissions it needs", async ({
+  page,
+  baseURL,
+}) => {
   await page.goto("./licenses.txt");
   await expect(page.locator("body")).toContainText(/tinyqueue[^]*workbox-core[^]*xstate/);
   await page.setContent(`<iframe sandbox="allow-scripts" src="${baseURL}#/cap?embed=1"></iframe>`);

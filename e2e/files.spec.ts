@@ -5,7 +5,7 @@ import { Lab } from "./pages/lab.ts";
 const SCRIPT = "# a remark\nscenario raft-election\nseed 7\nat 2s crash n1\n";
 const RECORDING = "scenario raft-election\nversion 1\nseed 7\nat 2s crash n1\nuntil 4s\n";
 
-test("a script that is dropped opens, and the address leads to it @fast", async ({ page }) => {
+test("a dropped script opens, and the URL links to it @fast", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("lecture.netsplit", SCRIPT);
@@ -26,7 +26,9 @@ test("a script that is dropped opens, and the address leads to it @fast", async 
   expect(lab.complaints).toEqual([]);
 });
 
-test("a recording opens where it was made; one that ends otherwise says so", async ({ page }) => {
+test("a saved run opens at its end time, with a warning if it replays differently", async ({
+  page,
+}) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("run.netsplit", RECORDING);
@@ -39,7 +41,7 @@ test("a recording opens where it was made; one that ends otherwise says so", asy
   expect((await lab.state()).time).toBe(4_000_000);
 });
 
-test("a trace opens by its first line, however long it is", async ({ page }) => {
+test("a trace of any length opens from its first line", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   const header = { netsplit: "trace", version: 1, scenario: "raft-election", script: RECORDING };
@@ -48,7 +50,7 @@ test("a trace opens by its first line, however long it is", async ({ page }) => 
   expect((await lab.state()).time).toBe(4_000_000);
 });
 
-test("a trace that was exported here opens here again", async ({ page }) => {
+test("an exported trace can be opened again", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5.5);
@@ -67,7 +69,7 @@ test("a trace that was exported here opens here again", async ({ page }) => {
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test("a mail with a link in it opens the link's run", async ({ page }) => {
+test("an email that contains a link opens the linked run", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5.25);
@@ -82,7 +84,7 @@ test("a mail with a link in it opens the link's run", async ({ page }) => {
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test("an unsupported file is refused, and what was open stays", async ({ page }) => {
+test("an unsupported file is rejected, and the current run stays open", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);
@@ -104,7 +106,7 @@ test("an unsupported file is refused, and what was open stays", async ({ page })
   expect(lab.complaints).toEqual([]);
 });
 
-test("a run that plays goes on playing when a file is refused", async ({ page }) => {
+test("a run keeps playing when a file is rejected", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.play();
@@ -117,10 +119,10 @@ test("a run that plays goes on playing when a file is refused", async ({ page })
 test("a file of 50 MB does not freeze the page", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
-  // The longest that the page stood still while the file was dropped and refused, in display frames that were missed.
-  const stood = await page.evaluate(async () => {
-    const carried = new DataTransfer();
-    carried.items.add(new File([new Uint8Array(50 * 1024 * 1024).fill(120)], "huge.txt"));
+  // Measure the longest gap between display frames while the file is dropped and rejected.
+  const longestPause = await page.evaluate(async () => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([new Uint8Array(50 * 1024 * 1024).fill(120)], "huge.txt"));
     let longest = 0;
     let before = performance.now();
     let watching = true;
@@ -138,17 +140,19 @@ test("a file of 50 MB does not freeze the page", async ({ page }) => {
       });
       observer.observe(document.body, { subtree: true, childList: true, characterData: true });
     });
-    window.dispatchEvent(new DragEvent("drop", { dataTransfer: carried, cancelable: true }));
+    window.dispatchEvent(new DragEvent("drop", { dataTransfer: transfer, cancelable: true }));
     await told;
     watching = false;
     return longest;
   });
-  test.info().annotations.push({ type: "longest pause", description: `${stood.toFixed(0)} ms` });
+  test
+    .info()
+    .annotations.push({ type: "longest pause", description: `${longestPause.toFixed(0)} ms` });
   await expect(lab.toast).toContainText("is 50 MB, which is over the 5 MB limit");
   expect((await lab.state()).scenario).toBe("raft-election");
 });
 
-test("a file can be chosen from the share dialog, and the script saved there", async ({ page }) => {
+test("the share dialog can open a file and save the script", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(4);
@@ -176,7 +180,7 @@ test("a file can be chosen from the share dialog, and the script saved there", a
 test("a file can be chosen from the palette", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
-  // Asked for before anything else: the browser has to be told that choosers go to this test.
+  // Start listening first, so that the browser hands the file chooser to this test.
   const choosing = page.waitForEvent("filechooser");
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill("open a script");
@@ -190,15 +194,15 @@ test("a file can be chosen from the palette", async ({ page }) => {
   await expect.poll(async () => (await lab.state()).scenario).toBe("raft-election");
 });
 
-test("while a file is over the page, it says what it takes", async ({ page }) => {
+test("dragging a file over the page shows which files are supported", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   const over = page.getByText("Drop a script or trace to open it");
   const drag = async (kind: string) =>
     await page.evaluate((type) => {
-      const carried = new DataTransfer();
-      carried.items.add(new File(["x"], "x.txt"));
-      window.dispatchEvent(new DragEvent(type, { dataTransfer: carried, cancelable: true }));
+      const transfer = new DataTransfer();
+      transfer.items.add(new File(["x"], "x.txt"));
+      window.dispatchEvent(new DragEvent(type, { dataTransfer: transfer, cancelable: true }));
     }, kind);
   await drag("dragenter");
   await expect(over).toBeVisible();

@@ -1,4 +1,4 @@
-/** Glossary terms in lesson text open in place, at the reader's level. */
+/** Glossary terms in lesson text open in place, at the learner's explanation level. */
 import { expect, test, type Page } from "@playwright/test";
 import { terms } from "../src/lessons/glossary/terms.ts";
 

@@ -2,8 +2,8 @@ import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations, OVERLAY, PANELS } from "./pages/scan.ts";
 
-test.describe("hold: nothing happens but by hand", () => {
-  // Many steps, each of them a run of its own.
+test.describe("manual delivery", () => {
+  // These tests have many steps, and each one reruns the simulation.
   test.slow();
   let lab: Lab;
   test.beforeEach(async ({ page }) => {
@@ -14,7 +14,7 @@ test.describe("hold: nothing happens but by hand", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("a whole election, by keyboard alone", async ({ page }) => {
+  test("the keyboard alone can drive a whole election", async ({ page }) => {
     await page.keyboard.press("g");
     const list = page.getByRole("list", { name: "Pending messages" });
     await expect(list).toBeVisible();
@@ -28,7 +28,7 @@ test.describe("hold: nothing happens but by hand", () => {
     for (let i = 0; i < 80 && !(await inList()); i++) await page.keyboard.press("Tab");
     expect(await inList()).toBe(true);
 
-    /** Walks to a row with the arrows and delivers or rings it. */
+    /** Moves to a row with the arrow keys, then delivers its message or fires its timer. */
     const take = async (wanted: (name: string) => boolean) => {
       const all = await names();
       const at = all.findIndex(wanted);
@@ -53,7 +53,7 @@ test.describe("hold: nothing happens but by hand", () => {
     expect(script).toMatch(/hold all[^]*hold timers[^]*fire n2 electionTimeout[^]*deliver m\d+/);
   });
 
-  test("while playing, messages go to the end of their way and wait; a drop and a twin from the list", async ({
+  test("during playback, messages wait at the end of their link, and the list can drop or duplicate them", async ({
     page,
   }) => {
     await lab.goTo(9.3);
@@ -85,7 +85,7 @@ test.describe("hold: nothing happens but by hand", () => {
     expect((await lab.state()).nodes.some((node) => node.role === "leader")).toBe(true);
   });
 
-  test("what waits at one receiver does not lie over each other", async ({ page }) => {
+  test("messages waiting at the same receiver don't overlap", async ({ page }) => {
     await lab.goTo(9);
     await page.evaluate(() => window.netsplit.do("hold all"));
     await lab.goTo(14);
@@ -101,7 +101,7 @@ test.describe("hold: nothing happens but by hand", () => {
         expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(20);
   });
 
-  test("one direction of one link is held from its inspector", async ({ page }) => {
+  test("the inspector can hold messages in one direction of a link", async ({ page }) => {
     await lab.goTo(9.3);
     await lab.inspect(lab.link("n1", "n3"));
     const pane = page.getByRole("region", { name: "Inspector" });
@@ -114,7 +114,7 @@ test.describe("hold: nothing happens but by hand", () => {
     await expect(list).toBeHidden();
   });
 
-  test("nothing that the scan objects to while all is held", async ({ page }) => {
+  test("there are no accessibility violations while all messages are held", async ({ page }) => {
     await lab.goTo(9.3);
     await page.evaluate(() => window.netsplit.do("latency n1>n3 500ms; slow n4 50ms"));
     await page.keyboard.press("g");

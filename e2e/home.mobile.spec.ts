@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test";
 import { Home } from "./pages/home.ts";
 import { Lab } from "./pages/lab.ts";
 
-test("on a phone lessons are listed, the map is there too, and words are explained by a tap", async ({
+test("on a phone, the lesson list and map are available, and a tap shows a term's definition", async ({
   page,
 }) => {
   const lab = new Lab(page);

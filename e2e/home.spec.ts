@@ -5,7 +5,7 @@ import { Lab } from "./pages/lab.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { axeViolations, OVERLAY } from "./pages/scan.ts";
 
-test.describe("the beginning", () => {
+test.describe("the home page", () => {
   let lab: Lab;
   let home: Home;
   test.beforeEach(({ page }) => {
@@ -27,14 +27,14 @@ test.describe("the beginning", () => {
     await page.goBack();
     await expect(home.lesson("cap")).toBeVisible();
     expect((await lab.state()).playing).toBe(false);
-    // It was opened: the map says so, and offers to go on with it.
+    // The map now marks the lesson as opened, and the page offers to continue it.
     await expect(home.lesson("raft-election")).toHaveAccessibleName(
       /Prerequisites: The CAP theorem.*opened\.$/,
     );
     await expect(page.getByRole("link", { name: /^Continue:/ })).toContainText("leader election");
   });
 
-  test("the map is walked by arrow keys, with one stop for Tab", async ({ page }) => {
+  test("the map is one tab stop and can be navigated with the arrow keys", async ({ page }) => {
     await home.open();
     await home.lesson("raft-election").focus();
     await page.keyboard.press("ArrowRight");
@@ -54,7 +54,7 @@ test.describe("the beginning", () => {
     await lab.ready(at!);
   });
 
-  test("a lesson is found by a term of its texts, and nothing is said of what is not there", async ({
+  test("search finds a lesson by a term in its text, and handles a query with no matches", async ({
     page,
   }) => {
     await home.open();
@@ -68,7 +68,7 @@ test.describe("the beginning", () => {
     await expect(page.getByRole("radio", { name: "List" })).toBeChecked();
   });
 
-  test("learning paths hold built lessons only", async ({ page }) => {
+  test("learning paths contain only lessons that exist", async ({ page }) => {
     await home.open();
     await home.show("Learning paths");
     for (const path of ["A twelve-week course", "One lecture", "The night before a job interview"])
@@ -79,7 +79,7 @@ test.describe("the beginning", () => {
     }
   });
 
-  test("progress survives a reload, an export, a reset and an import, and a stranger's file is refused", async ({
+  test("progress survives a reload, an export, a reset, and an import, and an unrelated file is rejected", async ({
     page,
   }) => {
     await home.open();
@@ -120,7 +120,7 @@ test.describe("the beginning", () => {
     await expect(home.progress).toContainText("So far: 1 lesson.");
   });
 
-  test("no dead end: from the end of a text, a sheet, a word and a wrong address something leads on", async ({
+  test("the end of a text, the teaching notes, a glossary entry, and an invalid URL all link somewhere else", async ({
     page,
   }) => {
     await lab.open("raft-election");
@@ -145,8 +145,8 @@ test.describe("the beginning", () => {
   });
 });
 
-test.describe("words", () => {
-  test("are explained where they stand: by pointing and by keyboard; Escape closes", async ({
+test.describe("glossary terms", () => {
+  test("are defined in place with the mouse or keyboard, and Escape closes the definition", async ({
     page,
   }) => {
     const lab = new Lab(page);
@@ -175,9 +175,7 @@ test.describe("words", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("every word that a text marks is in the glossary, and the glossary leads back", async ({
-    page,
-  }) => {
+  test("all have a glossary entry that links back to the lesson", async ({ page }) => {
     const lab = new Lab(page);
     for (const lesson of ["cap", "raft-election", "raft-replication"] as const) {
       await lab.open(lesson);
@@ -206,7 +204,7 @@ test.describe("words", () => {
     expect(lab.complaints).toEqual([]);
   });
 
-  test("can be searched, at both levels", async ({ page }) => {
+  test("can be searched at both explanation levels", async ({ page }) => {
     await page.goto("./#/glossary");
     await page.getByLabel("Search the glossary").fill("quorum");
     await expect(page.getByRole("article").first()).toHaveAccessibleName(/majority|CheckQuorum/);
@@ -217,7 +215,7 @@ test.describe("words", () => {
   });
 });
 
-test("a sheet's links open the lesson at each beat, and it prints without the page around it", async ({
+test("the teaching notes link to each beat and print without the surrounding page", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -235,7 +233,7 @@ test("a sheet's links open the lesson at each beat, and it prints without the pa
     return { whole: main.scrollHeight, shown: main.clientHeight };
   });
   expect(shown).toBe(whole);
-  // Paper is light, whatever the screen.
+  // Printing uses the light theme, even if the screen is dark.
   await page.emulateMedia({ media: "print", colorScheme: "dark" });
   const text = page.locator("main h3").first();
   expect(await text.evaluate((one) => getComputedStyle(one).color)).toBe("rgb(0, 0, 0)");
@@ -252,7 +250,7 @@ const scanning = (page: Page) => async (what: string, within?: string) => {
   expect(await axeViolations(page, within === undefined ? {} : { within }), what).toEqual([]);
 };
 
-test("the first page has nothing that the scan objects to", async ({ page }) => {
+test("the home page has no accessibility violations", async ({ page }) => {
   const home = new Home(page);
   const scan = scanning(page);
   await home.open();
@@ -276,7 +274,9 @@ test("the first page has nothing that the scan objects to", async ({ page }) => 
   await scan("reset", OVERLAY);
 });
 
-test("nor have the glossary, the sheet and a word's explanation", async ({ page }) => {
+test("the glossary, teaching notes, and term definitions have no accessibility violations", async ({
+  page,
+}) => {
   const scan = scanning(page);
   await page.goto("./#/glossary/lease");
   await expect(page.getByRole("article", { name: "lease", exact: true })).toBeVisible();

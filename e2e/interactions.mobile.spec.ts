@@ -1,7 +1,7 @@
 import { expect, test, type CDPSession } from "@playwright/test";
 import { Lab, type Place } from "./pages/lab.ts";
 
-test.describe("hands by touch", () => {
+test.describe("touch interactions", () => {
   test.slow();
   let lab: Lab;
   let session: CDPSession;
@@ -17,11 +17,11 @@ test.describe("hands by touch", () => {
 
   const touch = async (type: "touchStart" | "touchMove" | "touchEnd", place?: Place) =>
     session.send("Input.dispatchTouchEvent", { type, touchPoints: place ? [place] : [] });
-  /** Puts a finger down, drags it along the places and lifts it. */
-  const draw = async (...places: readonly Place[]) => {
-    await touch("touchStart", places[0]!);
-    for (const [i, to] of places.slice(1).entries()) {
-      const from = places[i]!;
+  /** Touches the first point, drags through the others, and lifts the finger. */
+  const draw = async (...points: readonly Place[]) => {
+    await touch("touchStart", points[0]!);
+    for (const [i, to] of points.slice(1).entries()) {
+      const from = points[i]!;
       for (let part = 0.2; part < 1.01; part += 0.2)
         await touch("touchMove", {
           x: from.x + (to.x - from.x) * part,
@@ -38,7 +38,7 @@ test.describe("hands by touch", () => {
     return lab.page.getByRole("dialog");
   };
 
-  test("a message dragged on, and one taken away", async () => {
+  test("a message can be dragged forward or dropped", async () => {
     const [one, two] = (await lab.messages()) as [number, number];
     const from = await lab.placeOf(lab.message(one));
     expect(await draw(from, await lab.beside(one, 22, 0))).toMatch(`move m${one} `);
@@ -49,7 +49,7 @@ test.describe("hands by touch", () => {
     await expect.poll(async () => lab.script()).toContain(`drop m${two}`);
   });
 
-  test("a finger that rests opens a menu", async ({ page }) => {
+  test("a long press opens a menu", async ({ page }) => {
     await touch("touchStart", await lab.placeOf(lab.node("n4")));
     const menu = page.getByRole("menu", { name: "n4" });
     await expect(menu).toBeVisible();
@@ -60,14 +60,14 @@ test.describe("hands by touch", () => {
     await expect(menu).toBeHidden();
   });
 
-  test("a link stalled by the knife over TCP", async () => {
+  test("the cut tool stalls a link in TCP mode", async () => {
     await (await faults()).getByRole("button", { name: "Cut several links" }).tap();
     await lab.page.getByRole("switch", { name: "TCP mode (delay instead of drop)" }).tap();
     await draw(await lab.placeOf(lab.link("n2", "n5")));
     await expect(lab.link("n2", "n5")).toHaveAccessibleName(/, stalled$/);
   });
 
-  test("a link cut one way near its end, and both in its middle", async () => {
+  test("a link is cut in one direction near its end, and in both at its middle", async () => {
     await (await faults()).getByRole("button", { name: "Cut several links" }).tap();
     const [a, b] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n5"))];
     const at = (share: number) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
@@ -78,7 +78,7 @@ test.describe("hands by touch", () => {
     await expect(lab.link("n2", "n5")).not.toHaveAccessibleName(/cut/);
   });
 
-  test("lines divide further with a switch under Faults", async ({ page }) => {
+  test("a switch under Faults makes each line add another partition", async ({ page }) => {
     await page.evaluate(() => window.netsplit.do("partition n1 n2 c1 | n3 n4 n5"));
     const sheet = await faults();
     await sheet.getByRole("switch", { name: "Each line adds another partition" }).tap();

@@ -1,8 +1,8 @@
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
-test.describe("hands", () => {
-  // Many steps, each of them a run of its own.
+test.describe("canvas interactions", () => {
+  // These tests have many steps, and each one reruns the simulation.
   test.slow();
   let lab: Lab;
   test.beforeEach(async ({ page }) => {
@@ -19,7 +19,7 @@ test.describe("hands", () => {
     (await lab.state()).nodes.find((node) => node.id === id)?.status;
   const first = async () => (await lab.messages())[0]!;
 
-  test("a message dragged on along its way arrives earlier than its twin, and later when dragged back", async () => {
+  test("a message arrives before its duplicate when dragged forward, and after it when dragged back", async () => {
     const id = await first();
     const usual = await lab.arrivalOf(id);
     expect(await lab.drag(id, await lab.beside(id, 50, 0))).toMatch(`move m${id} `);
@@ -38,7 +38,7 @@ test.describe("hands", () => {
     await expect.poll(async () => lab.arrivalOf(id)).toBeGreaterThan(usual);
   });
 
-  test("dragged to its receiver it is delivered, off its way it is lost, with Alt or on ×2 there are two of it", async ({
+  test("dragging a message to its receiver delivers it, off its link drops it, and with Alt or onto ×2 duplicates it", async ({
     page,
   }) => {
     const [one, two, three] = (await lab.messages()) as [number, number, number];
@@ -55,7 +55,7 @@ test.describe("hands", () => {
     const before = await lab.messages();
     expect(await lab.drag(three, await lab.beside(three, 8, 0), "Alt")).toBe(`duplicate m${three}`);
     await expect.poll(async () => (await lab.messages()).length).toBe(before.length + 1);
-    // The place that doubles lies on the side of the link that has more room.
+    // The ×2 drop target is on whichever side of the link has more room.
     const sides = [await lab.beside(three, 0, 69), await lab.beside(three, 0, -69)];
     const told = [];
     for (const side of sides) {
@@ -69,14 +69,14 @@ test.describe("hands", () => {
       expect(script).toContain(line);
   });
 
-  test("one message overtakes another by hand and by its button", async ({ page }) => {
+  test("a message can overtake another by dragging or with its button", async ({ page }) => {
     const id = await first();
     await page.evaluate((line) => window.netsplit.do(line), `duplicate m${id}; move m${id} 10%`);
-    const twin = (await lab.messages()).at(-1)!;
-    const at = async () => [await lab.arrivalOf(id), await lab.arrivalOf(twin)] as const;
-    // Whichever is behind.
+    const duplicate = (await lab.messages()).at(-1)!;
+    const at = async () => [await lab.arrivalOf(id), await lab.arrivalOf(duplicate)] as const;
+    // Find out which of the two messages is behind.
     const [mine, other] = await at();
-    const [behind, ahead] = mine > other ? [id, twin] : [twin, id];
+    const [behind, ahead] = mine > other ? [id, duplicate] : [duplicate, id];
     await lab.arrivalOf(behind);
     await page.getByRole("button", { name: "Reorder" }).click();
     await expect
@@ -93,7 +93,7 @@ test.describe("hands", () => {
       .toBe(true);
   });
 
-  test("Escape lets a message go where it was; a click cuts its link", async ({ page }) => {
+  test("Escape cancels a message drag, and a click cuts the message's link", async ({ page }) => {
     const id = await first();
     const before = await hash();
     const from = await lab.placeOf(lab.message(id));
@@ -108,7 +108,7 @@ test.describe("hands", () => {
     expect(await lab.script()).not.toContain(`m${id}`);
   });
 
-  test("a press on a message of a running run opens a hand: the run waits", async ({ page }) => {
+  test("pressing a message during playback starts a drag and pauses the run", async ({ page }) => {
     await page.evaluate(() => window.netsplit.do("hold all"));
     await lab.goTo(9.6);
     const id = await first();
@@ -123,7 +123,9 @@ test.describe("hands", () => {
     await page.mouse.up();
   });
 
-  test("a message by keyboard: on, back, doubled, lost, delivered", async ({ page }) => {
+  test("the keyboard can advance, rewind, duplicate, drop, and deliver a message", async ({
+    page,
+  }) => {
     const [one, two] = (await lab.messages()) as [number, number];
     const usual = await lab.arrivalOf(one);
     await lab.message(one).focus();
@@ -148,7 +150,9 @@ test.describe("hands", () => {
     expect(script.match(/ move m/g)).toHaveLength(3);
   });
 
-  test("with the knife: near an end one way, in the middle both", async ({ page }) => {
+  test("the cut tool cuts one direction near a link's end, and both at its middle", async ({
+    page,
+  }) => {
     const [a, b] = [await lab.placeOf(lab.node("n2")), await lab.placeOf(lab.node("n5"))];
     const cutAt = async (share: number) =>
       page.mouse.click(a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share);
@@ -166,7 +170,9 @@ test.describe("hands", () => {
       expect(script).toContain(line);
   });
 
-  test("a link's five conditions by hand, and back to the lesson's own", async ({ page }) => {
+  test("a link's five conditions can be changed and reset to the lesson's defaults", async ({
+    page,
+  }) => {
     const before = await hash();
     await lab.inspect(lab.link("n1", "n3"));
     const pane = page.getByRole("region", { name: "Inspector" });
@@ -203,7 +209,7 @@ test.describe("hands", () => {
     expect(await hash()).toBe(before);
   });
 
-  test("a slider sets what it is dragged to, once", async ({ page }) => {
+  test("dragging a slider sets its final value once", async ({ page }) => {
     await lab.inspect(lab.link("n1", "n3"));
     const slider = page.getByRole("slider", { name: "Loss rate, slider" }).first();
     await slider.focus();
@@ -212,7 +218,7 @@ test.describe("hands", () => {
     expect((await lab.script()).match(/loss n1>n3/g)).toHaveLength(1);
   });
 
-  test("a menu on what one points at, by mouse and by key", async ({ page }) => {
+  test("the context menu opens with the mouse or the keyboard", async ({ page }) => {
     await lab.node("n5").click({ button: "right" });
     const menu = page.getByRole("menu", { name: "n5" });
     await expect(menu.getByRole("menuitem").first()).toBeFocused();
@@ -239,7 +245,7 @@ test.describe("hands", () => {
     expect(await lab.script()).toContain("restart n5 wiped");
   });
 
-  test("a slow node, a wrong clock and a fast one", async ({ page }) => {
+  test("the user can slow a node down, offset a clock, and speed one up", async ({ page }) => {
     await lab.inspect(lab.node("n4"));
     const pane = page.getByRole("region", { name: "Inspector" });
     const set = async (label: string, text: string) => {
@@ -260,7 +266,7 @@ test.describe("hands", () => {
     await expect(pane).toContainText("0 µs");
   });
 
-  test("ready-made splits of any network", async ({ page }) => {
+  test("partition presets work on any network", async ({ page }) => {
     await lab.openPanel("Faults");
     const presets = page.getByRole("region", { name: "Partition presets" });
     const split = (name: string) => presets.getByRole("button", { name, exact: true }).click();
@@ -286,7 +292,7 @@ test.describe("hands", () => {
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/cut/);
     await split(`Bridged by ${leader}`);
     await expect.poll(async () => (await cut()).some((name) => name.includes(leader!))).toBe(false);
-    // Any pair, from the list.
+    // The node list can separate any pair.
     await split("Pick nodes…");
     const dialog = page.getByRole("dialog");
     await dialog.getByRole("combobox", { name: /^Nodes/ }).selectOption("n4");
@@ -296,7 +302,7 @@ test.describe("hands", () => {
     expect(await lab.script()).toContain("partition");
   });
 
-  test("lines divide groups further", async ({ page }) => {
+  test("additional lines split the groups further", async ({ page }) => {
     await lab.drawPartition(["n1", "n2"], ["n3", "n4"]);
     await lab.openPanel("Faults");
     await page.getByRole("switch", { name: "Each line adds another partition" }).click();
@@ -313,7 +319,7 @@ test.describe("hands", () => {
     expect((await lab.script()).match(/partition .*\|.*\|.*\|/)).not.toBeNull();
   });
 
-  test("random trouble leaves what it does in the script, and all can be made well again", async ({
+  test("chaos mode records its faults in the script, and all of them can be cleared", async ({
     page,
   }) => {
     await lab.openPanel("Faults");
@@ -340,7 +346,7 @@ test.describe("hands", () => {
     await expect(chaos.getByRole("radio", { name: "Off" })).toBeChecked();
   });
 
-  test("undo and redo give back the very same runs", async ({ page }) => {
+  test("undo and redo restore exactly the same runs", async ({ page }) => {
     const whole = await hash();
     await page.evaluate(() => window.netsplit.do("crash n3"));
     const crashed = await hash();

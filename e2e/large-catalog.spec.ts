@@ -1,4 +1,7 @@
-/** The real page with a made-up catalogue as large as the curriculum: is the map still readable and walkable? */
+/**
+ * Builds the real page with a fake catalog as large as the full curriculum, to check that the map stays readable and
+ * navigable.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,7 +11,7 @@ import { axeViolations } from "./pages/scan.ts";
 
 const COUNT = 70;
 
-/** Puts the made-up cards in the place of those that stand. */
+/** A Vite plugin that replaces the real lesson metadata with the fake catalog. */
 function seventyLessons(): Plugin {
   return {
     name: "seventy-lessons",
@@ -27,7 +30,7 @@ function seventyLessons(): Plugin {
 const test = base.extend<object, { site: string }>({
   site: [
     // oxlint-disable-next-line no-empty-pattern
-    async ({}, give) => {
+    async ({}, provide) => {
       const outDir = mkdtempSync(join(tmpdir(), "netsplit-seventy-"));
       const configFile = "vite.config.ts";
       await build({
@@ -42,7 +45,7 @@ const test = base.extend<object, { site: string }>({
         build: { outDir },
         preview: { port: 0, host: "127.0.0.1" },
       });
-      await give(server.resolvedUrls!.local[0]!);
+      await provide(server.resolvedUrls!.local[0]!);
       await server.close();
       rmSync(outDir, { recursive: true });
     },
@@ -50,7 +53,7 @@ const test = base.extend<object, { site: string }>({
   ],
 });
 
-test("seventy lessons: nothing overlaps, every title is whole, every lesson is reached by arrow keys", async ({
+test("with 70 lessons, nothing overlaps, no title is cut off, and the arrow keys reach every lesson", async ({
   page,
   site,
 }) => {
@@ -74,7 +77,7 @@ test("seventy lessons: nothing overlaps, every title is whole, every lesson is r
       );
   }
 
-  // A walk by keyboard alone: breadth first, as far as the four keys lead.
+  // Do a breadth-first search of the map with the four arrow keys.
   const reached = await page.evaluate(() => {
     const at = () => (document.activeElement as HTMLElement).dataset["lesson"]!;
     const go = (id: string) =>
@@ -90,7 +93,7 @@ test("seventy lessons: nothing overlaps, every title is whole, every lesson is r
     return found.size;
   });
   expect(reached).toBe(COUNT);
-  // What is walked to is seen.
+  // The focused lesson is scrolled into view.
   await expect(page.locator("[data-lesson]:focus")).toBeInViewport();
 
   expect(await axeViolations(page)).toEqual([]);

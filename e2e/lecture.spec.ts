@@ -1,4 +1,4 @@
-/** A lecture that is prepared as a link and led by a clicker's keys alone. */
+/** Tests lectures that are prepared as a link and presented with only a clicker's keys. */
 import { expect, test } from "@playwright/test";
 import { pack } from "../src/ui/store/link.ts";
 import { Lab } from "./pages/lab.ts";
@@ -8,25 +8,25 @@ test.use({ viewport: { width: 1920, height: 1080 }, contextOptions: { reducedMot
 
 const timeOf = async (lab: Lab): Promise<number> => (await lab.state()).time;
 
-async function present(lab: Lab, lesson: string, lines = "", words = ""): Promise<void> {
+async function present(lab: Lab, lesson: string, lines = "", query = ""): Promise<void> {
   const run = await pack(`scenario ${lesson}\n${lines}\n`);
-  await lab.page.goto(`./#/${lesson}?run=${run}&present=1&level=expert${words}`);
+  await lab.page.goto(`./#/${lesson}?run=${run}&present=1&level=expert${query}`);
   await expect(lab.page.locator("[data-node]").first()).toBeAttached();
 }
 
-/** Clicks on, stop by stop, until the caption says so. */
-async function clickUntil(lab: Lab, told: RegExp): Promise<void> {
+/** Advances one stop at a time until the caption matches. */
+async function clickUntil(lab: Lab, expected: RegExp): Promise<void> {
   for (let clicks = 0; clicks < 20; clicks++) {
     const before = await timeOf(lab);
     await lab.page.keyboard.press("PageDown");
     await expect.poll(() => timeOf(lab)).toBeGreaterThan(before);
     await expect(lab.page.getByRole("main")).toHaveAttribute("aria-busy", "false");
-    if (told.test(await lab.caption.locator("p").first().innerText())) return;
+    if (expected.test(await lab.caption.locator("p").first().innerText())) return;
   }
-  throw new Error(`no stop says ${told}`);
+  throw new Error(`no stop says ${expected}`);
 }
 
-test("an election under a partition; a reload keeps the stop, one's caption and what is to come", async ({
+test("in an election under a partition, a reload keeps the current stop, the custom caption, and the upcoming stops", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -47,7 +47,7 @@ test("an election under a partition; a reload keeps the stop, one's caption and 
   expect(lab.complaints).toEqual([]);
 });
 
-test("Figure 8 is led up to the broken promise", async ({ page }) => {
+test("Figure 8 can be presented up to the violated guarantee", async ({ page }) => {
   const lab = new Lab(page);
   await present(lab, "raft-replication");
   await page.keyboard.press("8");
@@ -56,7 +56,7 @@ test("Figure 8 is led up to the broken promise", async ({ page }) => {
   await expect(page.getByRole("alert")).toContainText("Leader Completeness");
 });
 
-test("a click plays to the next stop, and a double spend holds a run that plays freely", async ({
+test("a click plays to the next stop, and a double spend pauses a run that's playing freely", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -69,7 +69,7 @@ test("a click plays to the next stop, and a double spend holds a run that plays 
   expect((await lab.state()).playing).toBe(false);
 });
 
-test("CP beside AP stops at AP's stale read, survives a reload, and goes to the class", async ({
+test("a CP and AP comparison stops at AP's stale read, survives a reload, and can be shared with the class", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -94,7 +94,7 @@ test("CP beside AP stops at AP's stale read, survives a reload, and goes to the 
   expect(lab.complaints).toEqual([]);
 });
 
-test("the sheet's moments play in a row, to the lesson's end", async ({ page }) => {
+test("the steps in the teaching notes play in order to the end of the lesson", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum/sheet");
   await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(7);
@@ -113,7 +113,7 @@ test("the sheet's moments play in a row, to the lesson's end", async ({ page }) 
   await expect(page.getByRole("banner")).toHaveCount(0);
 });
 
-test("a preset waits for the click, and neither a field nor a black screen loses the next stop", async ({
+test("a preset waits for a click, and neither a text field nor a blank screen loses the next stop", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -130,7 +130,7 @@ test("a preset waits for the click, and neither a field nor a black screen loses
   await expect.poll(() => lab.state()).toMatchObject({ time: 2_450_000, playing: false });
 });
 
-test("clicks that still wait when the presentation is left do not move the next page", async ({
+test("clicks that are still queued when the presentation ends don't affect the next page", async ({
   page,
 }) => {
   const reader = new Reader(page);

@@ -16,7 +16,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 const DIST = process.env["E2E_DIST"] ?? "dist";
 
-/** A static host of the built page, under a sub-path, that can release another version. */
+/** A static server that hosts the build under a subpath and can simulate releasing a new version. */
 class Host {
   released = "";
   private server: Server | null = null;
@@ -32,7 +32,7 @@ class Host {
         return;
       }
       response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "text/plain" });
-      // A service worker with other bytes is another version to the browser.
+      // The browser treats any change to the service worker's bytes as a new version.
       if (under === "/sw.js") response.end(readFileSync(file, "utf8") + this.released);
       else createReadStream(file).pipe(response);
     });
@@ -49,22 +49,22 @@ class Host {
 
 const test = base.extend<{ host: Host; site: string }>({
   // oxlint-disable-next-line no-empty-pattern
-  host: async ({}, give) => {
+  host: async ({}, provide) => {
     const host = new Host();
-    await give(host);
+    await provide(host);
     host.close();
   },
-  site: async ({ host }, give) => {
-    await give(await host.open());
+  site: async ({ host }, provide) => {
+    await provide(await host.open());
   },
 });
 
-/** Waits until everything is kept and the page is served by the keeper. */
-async function kept(page: Page): Promise<void> {
+/** Waits until the service worker has cached everything and controls the page. */
+async function waitUntilCached(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
 }
 
-test("after one visit the page opens without its network, and runs as it did", async ({
+test("after one visit, the page opens offline and produces the same run", async ({
   page,
   host,
   site,
@@ -78,7 +78,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   await lab.goTo(9);
   const { hash } = await lab.state();
   const link = await page.evaluate(() => location.href);
-  await kept(page);
+  await waitUntilCached(page);
 
   host.close();
   await page.context().setOffline(true);
@@ -93,7 +93,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   await page.getByRole("radio", { name: "Expert" }).check();
   await expect(page.getByRole("heading", { name: "The guarantee" })).toBeVisible();
 
-  // Neither diagram was ever drawn with a network.
+  // Neither diagram was drawn while the page was online.
   await lab.inspect(lab.node("n1"));
   await lab.openView("State machine");
   await expect(page.locator("svg .statediagram-state").first()).toBeVisible();
@@ -104,7 +104,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   await page.goto(`${site}#/quorum?embed=1`);
   await expect(lab.node("n1")).toBeAttached();
 
-  // The other lesson and its text were never opened with a network.
+  // This lesson and its text weren't opened while the page was online.
   await page.goto(`${site}#/cap/lab`);
   await lab.ready("cap");
   await lab.pause();
@@ -119,7 +119,7 @@ test("after one visit the page opens without its network, and runs as it did", a
   }
 });
 
-test("a new version is offered, never forced; the run survives it", async ({
+test("an update is offered but never forced, and the run survives it", async ({
   page,
   host,
   site,
@@ -128,7 +128,7 @@ test("a new version is offered, never forced; the run survives it", async ({
   await page.goto(`${site}#/raft-election/lab`);
   await lab.ready("raft-election");
   await lab.pause();
-  await kept(page);
+  await waitUntilCached(page);
   const offer = page.getByText("A new version is available");
   await expect(offer).toHaveCount(0);
 
@@ -138,7 +138,7 @@ test("a new version is offered, never forced; the run survives it", async ({
   await lab.goTo(7.5);
   const { hash } = await lab.state();
   await page.evaluate(() => {
-    // The page looks for a new version when it is looked at again.
+    // The page checks for updates when it becomes visible again.
     document.dispatchEvent(new Event("visibilitychange"));
   });
   await expect(offer).toBeVisible();
@@ -160,7 +160,7 @@ test("a new version is offered, never forced; the run survives it", async ({
   await lab.ready("raft-election");
   await expect.poll(async () => (await lab.state()).time).toBe(7_500_000);
   expect((await lab.state()).hash).toBe(hash);
-  await kept(page);
+  await waitUntilCached(page);
   await expect(offer).toHaveCount(0);
   const waiting = await page.evaluate(
     async () => (await navigator.serviceWorker.getRegistration())?.waiting ?? null,
@@ -168,7 +168,7 @@ test("a new version is offered, never forced; the run survives it", async ({
   expect(waiting).toBeNull();
 });
 
-test("a version that is taken in one window leaves the run in another alone", async ({
+test("accepting an update in one window doesn't disturb the run in another", async ({
   page,
   host,
   site,
@@ -176,7 +176,7 @@ test("a version that is taken in one window leaves the run in another alone", as
   const lab = new Lab(page, { offline: true });
   await page.goto(`${site}#/raft-election/lab`);
   await lab.ready("raft-election");
-  await kept(page);
+  await waitUntilCached(page);
   await lab.pause();
   await lab.goTo(5);
   await page.evaluate(() => window.netsplit.do("crash n3"));
@@ -192,7 +192,10 @@ test("a version that is taken in one window leaves the run in another alone", as
   expect(await lab.state()).toEqual(before);
 });
 
-test("installing is offered where the browser can, and only there", async ({ page, site }) => {
+test("the install button appears only if the browser supports installing", async ({
+  page,
+  site,
+}) => {
   const lab = new Lab(page, { offline: true });
   await page.goto(`${site}#/cap/lab`);
   await lab.ready("cap");

@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
-test("on a phone: the stage on top, the transport under the thumb, instruments as sheets", async ({
+test("on a phone, the canvas is on top, the playback bar is at the bottom, and panels open as sheets", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -26,7 +26,7 @@ test("on a phone: the stage on top, the transport under the thumb, instruments a
   expect(lab.complaints).toEqual([]);
 });
 
-test("by touch: a tap crashes a node, and its inspector restarts it", async ({ page }) => {
+test("a tap crashes a node, and its inspector restarts it", async ({ page }) => {
   const lab = new Lab(page);
   await page.goto("./#/cap/lab");
   await lab.ready("cap");
@@ -40,7 +40,7 @@ test("by touch: a tap crashes a node, and its inspector restarts it", async ({ p
   await expect.poll(status).toBe("up");
 });
 
-test("a partition drawn with a finger @fast", async ({ page }) => {
+test("a partition can be drawn with a finger @fast", async ({ page }) => {
   const lab = new Lab(page);
   await page.goto("./#/cap/lab");
   await lab.ready("cap");
@@ -66,7 +66,7 @@ test("a partition drawn with a finger @fast", async ({ page }) => {
   await expect(lab.link("n1", "n2")).not.toHaveAccessibleName(/cut/);
 });
 
-test("a comparison shows both stages above the time line", async ({ page }) => {
+test("a comparison shows both canvases above the timeline", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto("./#/cap/lab?beside=set:mode:AP&left=CP&right=AP&play=0");
   const second = page.getByRole("region", { name: "AP", exact: true });
@@ -77,7 +77,9 @@ test("a comparison shows both stages above the time line", async ({ page }) => {
   expect(stage.y + stage.height).toBeLessThanOrEqual(playback.y + 1);
 });
 
-test("a touched node is still lit when the finger lifts, and then it crashes", async ({ page }) => {
+test("a touched node stays highlighted until the finger lifts, and then it crashes", async ({
+  page,
+}) => {
   await page.goto("./#/cap/lab");
   const node = page.locator('[data-node="n2"]');
   const first = await node.evaluateHandle((button) => {

@@ -1,17 +1,17 @@
 /**
- * End-to-end tests run against the built page, mounted under a sub-path as GitHub Pages does it:
- * a link that forgets it is relative breaks here.
+ * End-to-end tests run against the built page. It's served under a subpath, as on GitHub Pages, so any link that isn't
+ * relative fails here.
  */
 import { defineConfig, devices } from "@playwright/test";
 import { installedBrowser } from "../tools/scripts/browser.mjs";
 
 const executablePath = installedBrowser();
 
-// A port of this run's own, so that two runs on one machine never test each other's build. Workers
-// read this file too and inherit the choice. Chromium opens no page on some ports (5060, 6000, 6667,
-// 10080 and more); from 20000 on it refuses none, and ports that systems hand out begin at 32768.
+// Each run uses its own port, so that concurrent runs never test each other's build. Workers also load this file and
+// inherit the port. Chromium blocks some ports (such as 5060, 6000, 6667, and 10080) but none from 20000 up, and
+// ephemeral ports start at 32768.
 const port = (process.env["E2E_PORT"] ??= String(20_000 + (process.pid % 10_000)));
-// Another build than `dist`, so that two people at work on one machine do not overwrite each other's.
+// E2E_DIST selects a build other than `dist`, so that two people on one machine don't overwrite each other's.
 const dist = process.env["E2E_DIST"] ?? "dist";
 const baseURL = `http://127.0.0.1:${port}/some/sub/path/`;
 
@@ -21,7 +21,7 @@ export default defineConfig({
   forbidOnly: !!process.env["CI"],
   retries: 0,
   workers: 2,
-  // Nothing here is timed: these only end what hangs, also on a machine that has other work.
+  // No test depends on wall time. These timeouts only stop tests that hang, and they allow for a busy machine.
   timeout: 120_000,
   reporter: [["list"], ["./no-skips.ts"]],
   snapshotPathTemplate: "{testDir}/screenshots/diagrams/{arg}{ext}",
@@ -31,8 +31,8 @@ export default defineConfig({
   },
   use: {
     baseURL,
-    // A trace of every test costs a tenth of the time; a failure's page is told without one.
-    // The screencast of a trace costs 1.5–3 times on 2 cores without a GPU; DOM snapshots do not.
+    // Tracing every test adds 10% to the run time, and failures include a page snapshot anyway. Trace screenshots make
+    // tests 1.5–3 times slower on two cores without a GPU, but DOM snapshots don't.
     trace: process.env["E2E_TRACE"]
       ? { mode: "retain-on-failure", screenshots: false, snapshots: true, sources: true }
       : "off",
@@ -40,9 +40,9 @@ export default defineConfig({
       ...(executablePath ? { executablePath } : {}),
       args: [
         "--no-sandbox",
-        // As a desktop draws its letters: the shell without windows has a taste of its own.
+        // Use desktop font hinting, because the headless shell has a different default.
         "--font-render-hinting=slight",
-        // Without a GPU, software GL is 6–8 times slower than the plain rasteriser.
+        // Without a GPU, software GL is 6–8 times slower than the plain rasterizer.
         "--disable-gpu",
         "--disable-quic",
         "--no-first-run",

@@ -8,7 +8,7 @@ async function present(page: Page): Promise<void> {
   await expect(page.getByRole("button", { name: "Show the tools" })).toBeVisible();
 }
 
-test("B blacks the screen and stops the run; any key brings both back and does nothing else", async ({
+test("B blanks the screen and pauses the run, and any key restores both without doing anything else", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -34,7 +34,7 @@ test("B blacks the screen and stops the run; any key brings both back and does n
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test("tools come at the edge or with Shift T, work, and go away by themselves", async ({
+test("the tools appear at the screen edge or with Shift T, work, and hide automatically", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -98,7 +98,7 @@ test("the spotlight follows the pointer, or the node that has keyboard focus", a
   await expect(light).toHaveCount(0);
 });
 
-test("Shift R shows the explanation, Escape closes one thing after the other", async ({ page }) => {
+test("Shift R shows the explanation, and Escape closes one layer at a time", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await present(page);
@@ -123,7 +123,7 @@ for (const [width, height] of [
   [1024, 768],
   [3840, 2160],
 ] as const) {
-  test(`on ${width} × ${height} everything is on the screen, in type that grows with it`, async ({
+  test(`at ${width} × ${height}, everything fits on the screen and the text scales with it`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -153,7 +153,7 @@ for (const [width, height] of [
   });
 }
 
-test("nothing in the presentation that the scan objects to", async ({ page }) => {
+test("the presentation has no accessibility violations", async ({ page }) => {
   test.slow();
   const lab = new Lab(page);
   await lab.open("raft-election");
@@ -165,7 +165,7 @@ test("nothing in the presentation that the scan objects to", async ({ page }) =>
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test("at 200 % zoom no control is lost or covered", async ({ page }) => {
+test("at 200% zoom, no control is hidden or covered", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   const lab = new Lab(page);
   await lab.open("raft-election");
@@ -193,7 +193,7 @@ test("at 200 % zoom no control is lost or covered", async ({ page }) => {
   await expect.poll(async () => (await lab.state()).playing).toBe(true);
 });
 
-test("scenes before a class: a clicker leads through, questions stand large, the screen goes black and comes back", async ({
+test("when presenting a lesson, a clicker advances it, questions are large, and the screen can be blanked and restored", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -210,7 +210,7 @@ test("scenes before a class: a clicker leads through, questions stand large, the
   await expect(reader.text.getByRole("button")).toHaveCount(3);
   expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press("PageDown");
-  // The answer alone is left, and why.
+  // Only the correct answer and its explanation remain.
   await expect(reader.text.getByRole("button")).toHaveCount(1);
   await page.keyboard.press(".");
   const black = page.getByText("The screen is blank.");

@@ -1,4 +1,7 @@
-/** Runs that begin anew: another number of servers, other logs on their disks, the figures of the paper. */
+/**
+ * Tests settings and scenarios that restart the run: the number of servers, their initial logs, and the Raft paper's
+ * figures.
+ */
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test, type Page } from "@playwright/test";
@@ -8,7 +11,7 @@ import { axeViolations, PANELS } from "./pages/scan.ts";
 const act = (page: Page, script: string) =>
   page.evaluate((line) => window.netsplit.do(line), script);
 
-test.describe("what a run consists of", () => {
+test.describe("start-time settings", () => {
   let lab: Lab;
   test.beforeEach(async ({ page }) => {
     lab = new Lab(page);
@@ -20,7 +23,7 @@ test.describe("what a run consists of", () => {
 
   const ids = async () => (await lab.state()).nodes.map(({ id }) => id).join(" ");
 
-  test("another number of servers starts the run anew, and the way back leads to the one before", async ({
+  test("changing the number of servers restarts the run, and going back restores the previous one", async ({
     page,
   }) => {
     await lab.goTo(4);
@@ -55,7 +58,7 @@ test.describe("what a run consists of", () => {
     expect(await ids()).toBe("n1 n2 n3 c1 c2");
   });
 
-  test("Figure 7 is opened from among the set-ups; its link opens it elsewhere, and in the terminal", async ({
+  test("Figure 7 opens from the scenario list, and its link works in another page and in the CLI", async ({
     page,
     browser,
   }) => {
@@ -86,7 +89,7 @@ test.describe("what a run consists of", () => {
     expect(JSON.parse(replayed)).toMatchObject({ hash, hashMatches: true });
   });
 
-  test("one key, or a word in the text, opens a figure", async ({ page }) => {
+  test("a single key or a link in the text opens a figure", async ({ page }) => {
     await page.keyboard.press("7");
     await expect.poll(ids).toContain("n7");
     await lab.pause();
@@ -98,7 +101,9 @@ test.describe("what a run consists of", () => {
     expect(await lab.script()).toContain("set start figure-8");
   });
 
-  test("a line does it too; at a time of the run it is refused in a sentence", async ({ page }) => {
+  test("a script line can change one too, but is rejected with a message if it's timed mid-run", async ({
+    page,
+  }) => {
     await lab.run("set servers 3");
     await expect.poll(ids).toBe("n1 n2 n3 c1 c2");
     await expect(act(page, "at 5s set servers 5")).rejects.toThrow(
@@ -109,7 +114,7 @@ test.describe("what a run consists of", () => {
     expect(await ids()).toBe("n1 n2 n3 c1 c2");
   });
 
-  test("three servers stand beside five", async ({ page }) => {
+  test("three servers can be compared with five", async ({ page }) => {
     await lab.moreTools();
     await lab.button("Compare two runs").click();
     await page.getByRole("dialog").getByRole("button", { name: "Servers: 3" }).click();

@@ -14,7 +14,7 @@ test.describe("the Raft election lesson", () => {
   const leaders = async () =>
     (await lab.state()).nodes.filter((node) => node.role === "leader").map((node) => node.id);
 
-  test("a leader is elected; when it crashes another one follows @fast", async () => {
+  test("a leader is elected, and another one takes over when it crashes @fast", async () => {
     await lab.goTo(10);
     const [first] = await leaders();
     expect(first).toBeDefined();
@@ -46,7 +46,7 @@ test.describe("the Raft election lesson", () => {
     expect(await leaders()).toHaveLength(1);
   });
 
-  test("a rule switched off breaks its promise: the run stops, names the two leaders, and goes back before it @fast", async ({
+  test("turning off a rule violates its guarantee: the run stops, names both leaders, and can be rewound @fast", async ({
     page,
   }) => {
     await lab.goTo(10);
@@ -74,7 +74,7 @@ test.describe("the Raft election lesson", () => {
       .toBe("holds");
   });
 
-  test("scrub back, act, and the old future is still there @fast", async ({ page }) => {
+  test("intervening after scrubbing back keeps the old branch @fast", async ({ page }) => {
     await lab.goTo(16);
     const hash = (await lab.state()).hash;
     await lab.moreTools();
@@ -93,7 +93,7 @@ test.describe("the Raft election lesson", () => {
     expect((await lab.state()).hash).toBe(hash);
   });
 
-  test("one event on and back again", async ({ page }) => {
+  test("the user can step forward and back by one event", async ({ page }) => {
     await lab.goTo(6);
     const { event, hash } = await lab.state();
     await page.keyboard.press(".");
@@ -105,7 +105,7 @@ test.describe("the Raft election lesson", () => {
     expect(on).not.toBe(hash);
   });
 
-  test("every line of the log answers why, back to its cause @fast", async ({ page }) => {
+  test("“why?” traces a log entry back to its cause @fast", async ({ page }) => {
     await lab.goTo(10);
     await lab.openView("Event log");
     const row = page
@@ -117,7 +117,9 @@ test.describe("the Raft election lesson", () => {
     await expect(row).toContainText(/because .*vote[^]*election timeout/i);
   });
 
-  test("a statechart from the machine itself, with its live state", async ({ page }) => {
+  test("the state diagram is generated from the machine and shows its live state", async ({
+    page,
+  }) => {
     await lab.goTo(10);
     const [leader] = await leaders();
     await lab.inspect(lab.node(leader!));
@@ -128,7 +130,9 @@ test.describe("the Raft election lesson", () => {
     await expect(chart).toContainText("AppendEntries");
   });
 
-  test("the inspector tells disk from memory, timers and the clock", async ({ page }) => {
+  test("the inspector shows disk and memory separately, along with timers and the clock", async ({
+    page,
+  }) => {
     await lab.goTo(10);
     const [leader] = await leaders();
     await lab.inspect(lab.node(leader!));
@@ -139,7 +143,7 @@ test.describe("the Raft election lesson", () => {
     await expect(pane).toContainText(/in memory/i);
   });
 
-  test("the reference for experts stands beside it, and the way back leads to the scenes", async ({
+  test("the deep dive opens next to the lab, and the back link returns to the lesson", async ({
     page,
   }) => {
     await lab.goTo(8);

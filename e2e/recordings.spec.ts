@@ -4,7 +4,7 @@ import { recordingText, SMALL } from "../src/recordings/testing/small.ts";
 import { Lab } from "./pages/lab.ts";
 import { axeViolations } from "./pages/scan.ts";
 
-test("my own recording plays, cannot be changed, and comes back by its link", async ({ page }) => {
+test("a user's recording plays, is read-only, and reopens from its link", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("mine.jsonl", recordingText(SMALL).slice(0, -9));
@@ -32,16 +32,14 @@ test("my own recording plays, cannot be changed, and comes back by its link", as
   expect(lab.complaints).toEqual([]);
 });
 
-test("OpenTelemetry's spans open in the space–time diagram, and play to their end", async ({
-  page,
-}) => {
+test("OpenTelemetry spans open in the space-time diagram and play to the end", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("cap");
   await lab.drop("spans.json", readFileSync("src/recordings/testing/otlp-spans.jsonl", "utf8"));
   await lab.ready("recording");
   expect((await lab.state()).nodes.map(({ id }) => id)).toEqual(["frontend", "cart", "payment"]);
   await expect(page.getByRole("tab", { name: "Space-time diagram", selected: true })).toBeVisible();
-  // It stands at its end, plays again from its start, and stops by itself.
+  // The recording opens at its end. Play restarts it, and it stops at the end automatically.
   const { time: end } = await lab.state();
   await lab.play();
   await expect.poll(async () => (await lab.state()).time).toBeLessThan(end);
@@ -49,7 +47,7 @@ test("OpenTelemetry's spans open in the space–time diagram, and play to their 
   expect(lab.complaints).toEqual([]);
 });
 
-test("from a lesson's end to the real system, beside its simulation, and on into that", async ({
+test("the end of a lesson links to a real recording, which can be compared with its simulation and opened in the lab", async ({
   page,
 }) => {
   const lab = new Lab(page);

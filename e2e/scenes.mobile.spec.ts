@@ -1,4 +1,4 @@
-/** A lesson in scenes on a phone: stage, caption and what leads on stay in sight, and a turn is taken with a finger. */
+/** Tests lessons on a phone. The canvas, caption, and Next button stay visible, and exercises work by touch. */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { Reader } from "./pages/reader.ts";
@@ -8,7 +8,9 @@ for (const size of [
   { width: 390, height: 844 },
   { width: 360, height: 640 },
 ])
-  test(`a turn is taken by touch, at ${size.width} × ${size.height}`, async ({ page }) => {
+  test(`an exercise can be completed by touch at ${size.width} × ${size.height}`, async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     const reader = new Reader(page);
     await page.setViewportSize(size);
@@ -36,13 +38,13 @@ for (const size of [
     expect(lab.complaints).toEqual([]);
   });
 
-test("on its side, the answers stand beside the stage", async ({ page }) => {
+test("in landscape, the answers appear next to the canvas", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto("./#/quorum?scene=3.1q");
   await expect(new Reader(page).button("2 in 3.")).toBeInViewport();
 });
 
-test("a tap on “Next” does not follow the reader to another page", async ({ page }) => {
+test("a tap on “Next” doesn't carry over to another page", async ({ page }) => {
   await page.goto("./#/cap");
   const reader = new Reader(page);
   await expect(page.locator("[data-node]").first()).toBeAttached();

@@ -1,4 +1,7 @@
-/** Reading in scenes, where the page treats all lessons alike: a usual one, one that a figure tells, and one with a crowd. */
+/**
+ * Tests the player behavior that all lessons share, on a typical lesson, one driven by a figure, and one with a large
+ * cluster.
+ */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
@@ -9,7 +12,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     parts.flatMap((part) => (part.type === "beat" ? [part.caption] : [])),
   );
 
-  test(`${lesson}: a beat is played at any pace to the same moment`, async ({ page }) => {
+  test(`${lesson}: a beat ends at the same point at any playback speed`, async ({ page }) => {
     const reader = new Reader(page);
     const opening = beats[0]![0]!;
     await page.emulateMedia({ reducedMotion: "reduce" });
@@ -21,7 +24,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     expect(await reader.rests(opening)).toEqual(stands);
   });
 
-  test(`${lesson}: one’s own turn knows when it is done, and leads back to its beat`, async ({
+  test(`${lesson}: an exercise detects when it's solved and returns to its beat`, async ({
     page,
   }) => {
     const lab = new Lab(page);
@@ -32,7 +35,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${lesson}?scene=${at + 1}.${beats[at]!.length}`);
 
-    await test.step("it is done", async () => {
+    await test.step("the exercise is solved", async () => {
       await reader.rests(caption);
       if (parts.at(-1)!.type === "question") await page.keyboard.press("Space");
       await reader.button("Try it").click();
@@ -46,7 +49,7 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
       await reader.rests(caption);
     });
 
-    await test.step("the beat is there after a reload, and after the laboratory", async () => {
+    await test.step("the beat is restored after a reload and after visiting the lab", async () => {
       const address = page.url();
       await page.reload();
       const beat = await reader.rests(caption);

@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { BadRuns } from "./pages/search.ts";
 
-test("on a phone: a rule is taken away by touch, and the bad run is seen", async ({ page }) => {
+test("on a phone, the user can turn off a rule and watch the counterexample", async ({ page }) => {
   const lab = new Lab(page);
   const bad = new BadRuns(lab);
   await lab.open("raft-election");
@@ -16,12 +16,12 @@ test("on a phone: a rule is taken away by touch, and the bad run is seen", async
   const last = bad.found.getByRole("listitem").last().getByRole("button");
   expect((await last.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   await last.tap();
-  // The sheet makes way for the stage.
+  // The sheet closes to reveal the canvas.
   await expect(page.getByRole("dialog")).toBeHidden();
   await expect(page.getByRole("region", { name: "What happens" })).toContainText(
     "Guarantee violated",
   );
-  // And the story is one tap away.
+  // One tap reopens the counterexample's steps.
   await lab.button("Counterexamples").tap();
   await expect(last).toHaveAttribute("aria-current", "step");
 });

@@ -1,10 +1,13 @@
-/** The page is asked for a run that breaks a promise: what it finds plays, what it does not find it does not claim. */
+/**
+ * Tests the counterexample search. Anything that it finds can be replayed, and finding nothing is never presented as
+ * proof.
+ */
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { BadRuns } from "./pages/search.ts";
 import { axeViolations, PANELS } from "./pages/scan.ts";
 
-/** A search runs on all cores but one; beside another test it takes its time. */
+/** A search uses all but one core, so it can be slow while another test is running. */
 const LONG_TIMEOUT = { timeout: 90_000 };
 
 async function opened(page: Page): Promise<{ lab: Lab; bad: BadRuns }> {
@@ -13,7 +16,9 @@ async function opened(page: Page): Promise<{ lab: Lab; bad: BadRuns }> {
   return { lab, bad: new BadRuns(lab) };
 }
 
-test("a rule is taken away, and the page finds out why it was there @fast", async ({ page }) => {
+test("with a rule turned off, the search finds a counterexample that shows why the rule is needed @fast", async ({
+  page,
+}) => {
   const { lab, bad } = await opened(page);
   await lab.goTo(3);
   const own = await lab.state();
@@ -34,7 +39,7 @@ test("a rule is taken away, and the page finds out why it was there @fast", asyn
   const steps = bad.found.getByRole("listitem");
   await expect(steps.last()).toContainText("Guarantee violated");
 
-  // It plays, and stops where it breaks; what is told is what happens.
+  // The replay stops at the violation, and its description matches what happens.
   await bad.found.getByRole("button", { name: "Replay", exact: true }).click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("2");
   const breakReason = page.getByRole("alert").filter({ hasText: "Election Safety" });
@@ -44,23 +49,23 @@ test("a rule is taken away, and the page finds out why it was there @fast", asyn
   expect(state.verdicts.find(({ name }) => name === "election-safety")?.verdict).toBe("violated");
   await expect(steps.last().getByRole("button")).toHaveAttribute("aria-current", "step");
 
-  // A step leads to its moment.
+  // Clicking a step seeks to its time.
   const first = steps.first();
   const at = Number.parseFloat((await first.locator("time").textContent()) ?? "");
   await first.getByRole("button").click();
   await expect.poll(async () => Math.abs((await lab.state()).time / 1e6 - at)).toBeLessThan(0.01);
 
-  // One's own run waits.
+  // The user's own run is still there.
   await bad.found.getByRole("button", { name: "Back to my run" }).click();
   await expect.poll(async () => (await lab.state()).time).toBe(own.time);
   expect((await lab.state()).seed).toBe(own.seed);
   expect(lab.complaints).toEqual([]);
 });
 
-test("taken away as a link or a script, what was found breaks the promise again", async ({
+test("a counterexample that's exported as a link or script violates the guarantee again", async ({
   page,
 }) => {
-  // What is copied is looked at here: browsers of other tests share the clipboard.
+  // Intercept clipboard writes, because parallel tests share the real clipboard.
   await page.addInitScript(() => {
     const write = async ([item]: ClipboardItem[]): Promise<void> => {
       document.documentElement.dataset["copied"] = await (await item!.getType("text/plain")).text();
@@ -91,7 +96,7 @@ test("taken away as a link or a script, what was found breaks the promise again"
   await expect.poll(broken).toBe("violated");
 });
 
-test("stopped half-way it keeps what was explored, and claims nothing", async ({ page }) => {
+test("a search that's stopped early keeps its statistics and makes no claims", async ({ page }) => {
   const { bad } = await opened(page);
   await bad.open();
   await bad.go.click();
@@ -104,7 +109,7 @@ test("stopped half-way it keeps what was explored, and claims nothing", async ({
   await expect(bad.panel).not.toContainText(/correct|safe\b|proved/i);
 });
 
-test("with all rules on a small search finds nothing, and says what it has looked at", async ({
+test("with all rules on, a small search finds nothing and reports what it explored", async ({
   page,
 }) => {
   const { bad } = await opened(page);
@@ -120,7 +125,9 @@ test("with all rules on a small search finds nothing, and says what it has looke
   await expect(bad.explored).toContainText("This isn’t a proof");
 });
 
-test("impossible numbers are refused in a sentence, and nothing is lost", async ({ page }) => {
+test("invalid numbers are rejected with a message, and the form keeps its values", async ({
+  page,
+}) => {
   const { bad } = await opened(page);
   await bad.open();
   await bad.set("Allowed faults", "Crashes", "many");
@@ -139,7 +146,9 @@ test("impossible numbers are refused in a sentence, and nothing is lost", async 
   await expect(bad.panel.getByRole("alert")).toHaveCount(0);
 });
 
-test("from this moment on: what was done before stays in what is found", async ({ page }) => {
+test("a search from the current time keeps the earlier interventions in its counterexample", async ({
+  page,
+}) => {
   const { lab, bad } = await opened(page);
   await lab.run("rule one-vote-per-term off");
   await lab.goTo(4);
@@ -153,7 +162,7 @@ test("from this moment on: what was done before stays in what is found", async (
   expect(Number.parseFloat(times.at(-1)!)).toBeGreaterThan(4);
 });
 
-test("several workers share the work; one that dies costs a sentence, and the others go on", async ({
+test("workers share the search, and if one crashes, the page shows a message and the others continue", async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -179,7 +188,7 @@ test("several workers share the work; one that dies costs a sentence, and the ot
   expect(await bad.runsLookedAt()).toBeGreaterThan(seen);
 });
 
-test("a script in the page asks the same, and is answered in plain data", async ({ page }) => {
+test("window.netsplit runs the same search and returns plain data", async ({ page }) => {
   const { lab } = await opened(page);
   await lab.run("rule one-vote-per-term off");
   const bad = await page.evaluate(() => window.netsplit.search({ seconds: 60, seed: 2 }));
@@ -197,7 +206,9 @@ test("a script in the page asks the same, and is answered in plain data", async 
   expect(why).toContain("“-1” is no number of faults");
 });
 
-test("by keyboard alone: from the palette to the last step of the story", async ({ page }) => {
+test("the keyboard alone can go from the palette to the counterexample's last step", async ({
+  page,
+}) => {
   const { lab, bad } = await opened(page);
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill("see what breaks: one vote");
@@ -218,7 +229,7 @@ test("by keyboard alone: from the palette to the last step of the story", async 
     .toMatchObject({ verdict: "violated" });
 });
 
-test("the scan objects to nothing", async ({ page }) => {
+test("the search panel has no accessibility violations", async ({ page }) => {
   const { lab, bad } = await opened(page);
   const scan = async (within?: string): Promise<void> => {
     expect(await axeViolations(page, within === undefined ? {} : { within })).toEqual([]);

@@ -14,12 +14,12 @@ function netsplit(...words: string[]): { hash: string; hashMatches?: boolean } {
       }),
     ) as { hash: string };
   } catch (error) {
-    // Exit code 1 tells of a broken promise; the document is there all the same.
+    // Exit code 1 means that a guarantee was violated. The CLI still prints its JSON.
     return JSON.parse((error as { stdout: string }).stdout) as { hash: string };
   }
 }
 
-test("a copied link replays exactly this run in a fresh page, and in the terminal @fast", async ({
+test("a copied link replays exactly the same run in a new page and in the CLI @fast", async ({
   page,
   browser,
   baseURL,
@@ -64,7 +64,7 @@ test("a link with a hash in the earlier format plays without a warning, also as 
   expect(netsplit("replay", baseURL! + link)).toMatchObject({ hash, hashMatches: null });
 });
 
-test("page and terminal agree on the hash of the same script", async ({ page }) => {
+test("the page and the CLI compute the same hash for a script", async ({ page }) => {
   const lab = new Lab(page);
   for (const [lesson, line] of [
     ["cap", "at 5s partition n1 n2 | n3 n4 n5"],
@@ -88,7 +88,7 @@ test("page and terminal agree on the hash of the same script", async ({ page }) 
   }
 });
 
-test.describe("a damaged link says what is wrong and offers the lesson from its start", () => {
+test.describe("a corrupted link shows an error and offers to restart the lesson", () => {
   for (const [name, run] of [
     ["cut short", "S07NzC9KVShJTM5WKC"],
     ["of letters that no link has", "%%%%"],
@@ -109,7 +109,7 @@ test.describe("a damaged link says what is wrong and offers the lesson from its 
     });
   }
 
-  test("of a lesson that does not exist", async ({ page }) => {
+  test("for a lesson that doesn't exist", async ({ page }) => {
     const lab = new Lab(page);
     await page.goto("./#/raft-electoin");
     await expect
@@ -123,7 +123,7 @@ test.describe("a damaged link says what is wrong and offers the lesson from its 
   });
 });
 
-test("what cannot be done is said in a sentence and nothing is lost", async ({ page }) => {
+test("an invalid action shows an error message, and nothing is lost", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(5);
@@ -146,7 +146,7 @@ test("what cannot be done is said in a sentence and nothing is lost", async ({ p
   expect((await lab.state()).hash).toBe(hash);
 });
 
-test("the page object tells of frames, alarms and openings", async ({ page }) => {
+test("window.netsplit emits events for frames, alarms, and opened runs", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(10);

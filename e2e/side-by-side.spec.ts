@@ -1,8 +1,10 @@
-/** A lesson's text leads to two runs side by side. */
+/** Tests links in lesson text that open two runs side by side. */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
-test("one press shows two phases beside three under one partition", async ({ page }) => {
+test("one click compares two-phase and three-phase commit under the same partition", async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/three-phase-commit?scene=6.3");
   await page.getByRole("link", { name: "Watch both side by side" }).click();
@@ -15,7 +17,7 @@ test("one press shows two phases beside three under one partition", async ({ pag
   );
 });
 
-test("both play at the laboratory's speed, not at the pace of the beat", async ({ page }) => {
+test("both runs play at the lab's speed, not the beat's", async ({ page }) => {
   await page.goto("./#/three-phase-commit?scene=6.3");
   await page.waitForFunction(() => "netsplit" in window && window.netsplit.state().playing);
   await page.getByRole("link", { name: "Watch both side by side" }).click();

@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { SpacetimeView } from "./pages/spacetime.ts";
 
-test("on a phone the diagram is panned, pinched and tapped", async ({ page }) => {
+test("on a phone, the diagram can be panned, pinched, and tapped", async ({ page }) => {
   const lab = new Lab(page);
   const view = new SpacetimeView(lab);
   await page.goto("./#/raft-election/lab");

@@ -4,7 +4,7 @@ import { Lab } from "./pages/lab.ts";
 import { SpacetimeView } from "./pages/spacetime.ts";
 import { axeViolations } from "./pages/scan.ts";
 
-/** A crash, a partition and its end: the same for every test, since the seed is. */
+/** Injects a crash, a partition, and a heal. The seed is fixed, so every test gets the same run. */
 async function faults(lab: Lab): Promise<void> {
   await lab.goTo(4);
   await lab.page.evaluate(() => window.netsplit.do("crash n1"));
@@ -17,7 +17,7 @@ async function faults(lab: Lab): Promise<void> {
   await lab.goTo(9);
 }
 
-test.describe("the space–time diagram", () => {
+test.describe("the space-time diagram", () => {
   let lab: Lab;
   let view: SpacetimeView;
   test.beforeEach(async ({ page }) => {
@@ -47,13 +47,15 @@ test.describe("the space–time diagram", () => {
     await page.evaluate(() => window.netsplit.do("hold all"));
     await lab.goTo(10);
     await expect.poll(async () => (await view.sight()).held).toBeGreaterThan(0);
-    // A fork leaves the future behind, and its lines.
+    // Branching the run removes the old branch's lines from the diagram.
     await lab.goTo(3);
     await page.evaluate(() => window.netsplit.do("crash n2"));
     await expect.poll(async () => (await view.sight()).held).toBe(0);
   });
 
-  test("its playhead is the page's: dragged in one, it moves in both", async ({ page }) => {
+  test("shares its playhead with the playback bar, so dragging either one moves both", async ({
+    page,
+  }) => {
     await lab.goTo(6);
     await view.open();
     const from = await view.gripOf(6);
@@ -75,7 +77,7 @@ test.describe("the space–time diagram", () => {
     await expect.poll(async () => (await lab.state()).time).toBe(0);
   });
 
-  test("a drag pans, wheel and buttons zoom, and nothing of it touches the run", async ({
+  test("pans by dragging and zooms with the wheel or buttons, without affecting the run", async ({
     page,
   }) => {
     await lab.goTo(12);
@@ -110,7 +112,7 @@ test.describe("the space–time diagram", () => {
     expect((await lab.state()).time).toBe(12_000_000);
   });
 
-  test("keeps the playhead in sight, wherever it goes", async () => {
+  test("keeps the playhead in view", async () => {
     await lab.goTo(1);
     await view.open();
     const { from } = await view.sight();
@@ -124,7 +126,7 @@ test.describe("the space–time diagram", () => {
     await expect.poll(async () => (await view.sight()).from).toBeLessThanOrEqual(2_000_000);
   });
 
-  test("an event's cone is lit and told: what led to it, what follows, what is concurrent", async ({
+  test("highlights and describes an event's causal cone: what happened before, after, and concurrently", async ({
     page,
   }) => {
     await faults(lab);
@@ -138,12 +140,12 @@ test.describe("the space–time diagram", () => {
     await expect(view.sentence).toHaveText(
       /: \d+ events? happened before, .+ happened after, .+ concurrent\.$/,
     );
-    // The log has the same choice when one looks there.
+    // The event log shows the same selection.
     await lab.tab("Event log").click();
     await expect(page.locator('[data-selected="true"]')).toBeVisible();
     await lab.tab("Space").click();
     await expect(view.sentence).toContainText("happened before");
-    // Pressing the picture where the event stands chooses the same.
+    // Clicking the event's position in the diagram selects the same event.
     await page.keyboard.press("Escape");
     await expect(view.sentence).toContainText("Select an event");
     await view.enter();
@@ -157,7 +159,7 @@ test.describe("the space–time diagram", () => {
     await expect(view.sentence).toContainText(node);
   });
 
-  test("by keyboard: along a line, to the next line, to the cause, to its moment", async ({
+  test("supports keyboard navigation along a timeline, between timelines, to a cause, and to an event's time", async ({
     page,
   }) => {
     await faults(lab);
@@ -189,7 +191,7 @@ test.describe("the space–time diagram", () => {
     await expect(page.getByText("this is where the chain starts")).toBeVisible();
   });
 
-  test("what is pointed at in one view is lit in the others", async ({ page }) => {
+  test("hovering over an item in one view highlights it in the others", async ({ page }) => {
     await faults(lab);
     await view.open();
     const stage = lab.stage.locator("canvas");
@@ -206,7 +208,7 @@ test.describe("the space–time diagram", () => {
     await expect(page.locator('[data-pointed="true"]').filter({ hasText: /^n3/ })).toHaveCount(0);
   });
 
-  test("is saved as a picture that stands alone", async ({ page }) => {
+  test("can be saved as a standalone image", async ({ page }) => {
     await faults(lab);
     await view.open();
     const download = page.waitForEvent("download");
@@ -232,7 +234,7 @@ test.describe("the space–time diagram", () => {
 });
 
 for (const lesson of ["cap", "raft-election"]) {
-  test(`${lesson}: the picture of a known run is the known picture`, async ({ page }) => {
+  test(`${lesson}: a fixed run matches the approved screenshot`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
     const lab = new Lab(page);
     const view = new SpacetimeView(lab);
@@ -244,7 +246,7 @@ for (const lesson of ["cap", "raft-election"]) {
   });
 }
 
-test("a lit cone has nothing that the scan objects to", async ({ page }) => {
+test("a highlighted causal cone has no accessibility violations", async ({ page }) => {
   const lab = new Lab(page);
   const view = new SpacetimeView(lab);
   await lab.open("raft-election");

@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
-test("links are stalled by knife, menu and list, and their messages arrive after the heal", async ({
+test("links can be stalled with the cut tool, the menu, or the list, and their messages arrive after the heal", async ({
   page,
 }) => {
   test.slow();

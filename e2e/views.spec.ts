@@ -1,4 +1,4 @@
-/** One run seen from several sides: its state, its machine, and what can be taken away of it. */
+/** Tests the views of a run (node state, state machine, event log, and charts) and its exports. */
 import { readFile } from "node:fs/promises";
 import { expect, test, type Download, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
@@ -6,7 +6,7 @@ import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
 test.describe("state tables", () => {
-  test("show logs side by side and mark what the last step changed, with what it was", async ({
+  test("show logs side by side and mark what the last step changed, along with the old value", async ({
     page,
   }) => {
     const lab = new Lab(page);
@@ -21,14 +21,14 @@ test.describe("state tables", () => {
     await page.evaluate(() => window.netsplit.do("crash n1"));
     await expect(row).toContainText("down");
     await expect(row.getByText(/just changed, was: (leader|follower)/)).toBeAttached();
-    // What it wrote down survives; what it had in mind is gone.
+    // State on disk survives the crash, but state in memory is lost.
     await expect(row.getByText(/entry 1, term \d+/).first()).toBeAttached();
     await lab.button("Step back").click();
     await expect(row.getByText(/just changed, was: (leader|follower)/)).toBeHidden();
     expect(lab.complaints).toEqual([]);
   });
 
-  test("point at a node on the stage, and are pointed at from there", async ({ page }) => {
+  test("highlight a node on the canvas, and vice versa", async ({ page }) => {
     const lab = new Lab(page);
     await lab.open("cap");
     await lab.goTo(3);
@@ -47,7 +47,7 @@ test.describe("state tables", () => {
   });
 });
 
-test("the statechart tells the state, the last change and the timers that run", async ({
+test("the state diagram shows the current state, the last transition, and the active timers", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -60,7 +60,9 @@ test("the statechart tells the state, the last change and the timers that run", 
   await expect(timers.getByText(/election timeout|heartbeat/i).first()).toBeVisible();
 });
 
-test("a machine can be tried alone, by giving it timers and messages", async ({ page }) => {
+test("a state machine can be tested in isolation by firing timers and delivering messages", async ({
+  page,
+}) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.openView("State machine");
@@ -77,7 +79,7 @@ test("a machine can be tried alone, by giving it timers and messages", async ({ 
   expect(lab.complaints).toEqual([]);
 });
 
-test("a lesson’s reference is a page of its own, whose links lead to prepared moments", async ({
+test("a lesson's deep dive has its own page, with deep links into prepared runs", async ({
   page,
 }) => {
   await page.goto("#/two-phase-commit/reference/where-it-blocks");
@@ -88,7 +90,7 @@ test("a lesson’s reference is a page of its own, whose links lead to prepared 
   await expect(page).toHaveURL(/two-phase-commit\?scene=4\.1$/);
 });
 
-test.describe("taken elsewhere", () => {
+test.describe("export", () => {
   const taken = async (page: Page, name: RegExp): Promise<Download> => {
     await page.getByRole("button", { name: "Export", exact: true }).click();
     const download = page.waitForEvent("download");
@@ -97,7 +99,9 @@ test.describe("taken elsewhere", () => {
   };
   const textOf = async (download: Download) => await readFile(await download.path(), "utf8");
 
-  test("the stage as PNG and as SVG, the trace as JSON lines and for ShiViz", async ({ page }) => {
+  test("saves the canvas as PNG or SVG, and the trace as JSON lines or for ShiViz", async ({
+    page,
+  }) => {
     const lab = new Lab(page);
     await lab.open("raft-election");
     await lab.goTo(4);
@@ -144,7 +148,7 @@ test.describe("taken elsewhere", () => {
     ["WebM", "webm"],
     ["MP4", "ftyp"],
   ] as const)
-    test(`a clip of the stage as ${format}`, async ({ page }) => {
+    test(`records a clip of the canvas as ${format}`, async ({ page }) => {
       const lab = new Lab(page);
       await lab.open("cap");
       await lab.moreTools();
@@ -159,7 +163,7 @@ test.describe("taken elsewhere", () => {
       expect(clip.length).toBeGreaterThan(5_000);
     });
 
-  test("where the browser cannot record, there is no button for it", async ({ page }) => {
+  test("hides the record button if the browser can't record", async ({ page }) => {
     await page.addInitScript(() => {
       Reflect.deleteProperty(window, "MediaRecorder");
     });
@@ -171,7 +175,7 @@ test.describe("taken elsewhere", () => {
   });
 });
 
-test("the event log is narrowed to words, to a node and to a sort of event", async ({ page }) => {
+test("the event log can be filtered by text, node, and event type", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("raft-election");
   await lab.goTo(4);
@@ -188,13 +192,13 @@ test("the event log is narrowed to words, to a node and to a sort of event", asy
   for (const text of await rows.allInnerTexts()) expect(text).toContain("n2");
   await page.getByRole("searchbox", { name: "Search the event log" }).fill("no such word");
   await expect(page.getByText("No events match.")).toBeVisible();
-  // A question asked elsewhere is answered, whatever one was looking for.
+  // Clicking “why?” outside the log clears the filter, so that the answer is visible.
   await lab.caption.getByRole("button", { name: "why?" }).click();
   await expect(page.getByRole("searchbox", { name: "Search the event log" })).toHaveValue("");
   await expect(page.getByRole("button", { name: /^Why\?/, expanded: true })).toBeVisible();
 });
 
-test("curves show what a run has measured beside what was published, where a lesson measures any", async ({
+test("charts compare a run's measurements with published values, if the lesson has any", async ({
   page,
 }) => {
   const lab = new Lab(page);
@@ -208,7 +212,7 @@ test("curves show what a run has measured beside what was published, where a les
   await expect(seen.getByRole("row").nth(1)).toContainText(/\d/);
   await seen.getByRole("img").hover();
   await expect(seen.getByRole("list")).toContainText(/\d %/);
-  // What was drawn is of this moment: a run at its beginning has measured nothing.
+  // The chart reflects the current time, so there are no measurements at the start of the run.
   const before = await seen.getByRole("row").allInnerTexts();
   await lab.goTo(0.1);
   await expect.poll(() => seen.getByRole("row").allInnerTexts()).not.toEqual(before);
@@ -221,9 +225,7 @@ test("curves show what a run has measured beside what was published, where a les
   expect(lab.complaints).toEqual([]);
 });
 
-test("a setting that cannot work is refused with the reason, and stays as it was", async ({
-  page,
-}) => {
+test("an invalid setting is rejected with a reason and keeps its old value", async ({ page }) => {
   const lab = new Lab(page);
   await lab.open("quorum");
   const { hash } = await lab.state();
@@ -235,7 +237,7 @@ test("a setting that cannot work is refused with the reason, and stays as it was
   await expect(lab.toast).toContainText("N = 3");
   await expect(answers).toHaveValue("2");
   expect((await lab.state()).hash).toBe(hash);
-  // A link with such settings opens nothing, and says why.
+  // Opening a script with those settings also fails, with an explanation.
   const why = await page.evaluate(() =>
     window.netsplit.open("scenario quorum\nset r 5\n").then(
       () => null,
@@ -245,7 +247,7 @@ test("a setting that cannot work is refused with the reason, and stays as it was
   expect(why).toContain("Line 2: ");
 });
 
-test("a verdict answers “Why?” with the rule, also when no alarm is shown", async ({ page }) => {
+test("“Why?” on a check names the rule, even when no alert is showing", async ({ page }) => {
   const lab = new Lab(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/paxos?scene=1.3");

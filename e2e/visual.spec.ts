@@ -1,6 +1,7 @@
 /**
- * Both lessons in both themes on a laptop, a projector and a phone. The pictures go to `test-results/looks/` for people to
- * look at; what a machine can see is checked: nothing overflows, and the stage, its controls and the words are there.
+ * Takes screenshots of two lessons in both themes on a laptop, a projector, and a phone, and saves them in
+ * `test-results/looks/` for manual review. It also checks that nothing overflows and that the canvas, its controls, and
+ * the text are visible.
  */
 import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";

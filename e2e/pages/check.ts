@@ -1,4 +1,4 @@
-/** The page on which people's own histories are judged, in a person's verbs. */
+/** Page object for the consistency checker. */
 import { expect, type Locator, type Page } from "@playwright/test";
 
 export class CheckPage {
@@ -17,7 +17,7 @@ export class CheckPage {
     await this.field.fill(text);
   }
 
-  /** Presses “Check”, once the text is understood. */
+  /** Clicks “Check” once the history has been parsed. */
   async check(): Promise<void> {
     await this.page.getByRole("button", { name: "Check", exact: true }).click();
   }
@@ -26,12 +26,12 @@ export class CheckPage {
     return this.page.getByRole("region", { name: "Result", exact: true });
   }
 
-  /** The operations that prove a no, as they are listed. */
+  /** The list of operations that prove a violation. */
   get evidence(): Locator {
     return this.verdict.getByRole("list", { name: "Evidence" }).first();
   }
 
-  /** One consistency in the picture of all. */
+  /** A consistency model's button in the diagram of all models. */
   model(name: string): Locator {
     return this.page.getByRole("button", { name: new RegExp(`^${name}: `) });
   }

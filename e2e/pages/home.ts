@@ -1,4 +1,4 @@
-/** The beginning in a person's verbs. */
+/** Page object for the home page. */
 import { expect, type Locator, type Page } from "@playwright/test";
 
 export class Home {

@@ -1,20 +1,20 @@
-/** The laboratory in a person's verbs: what hands and eyes do on the page. */
+/** Page object for the lab. */
 import { expect, type Locator, type Page } from "@playwright/test";
 import type { PageState } from "../../src/ui/app/page-object.ts";
 
 const SECOND = 1_000_000;
 
-/** In client coordinates. */
+/** A point in client coordinates. */
 export interface Place {
   readonly x: number;
   readonly y: number;
 }
 
 export class Lab {
-  /** Everything that the browser complained of. */
+  /** The console errors, console warnings, and uncaught exceptions that the page has produced. */
   readonly complaints: string[] = [];
 
-  /** @param offline whether it keeps itself for use without a network: two megabytes that most tests are not about. */
+  /** @param offline Whether to allow the service worker. It caches two megabytes, which most tests don't need. */
   constructor(
     readonly page: Page,
     { offline = false }: { readonly offline?: boolean } = {},
@@ -31,7 +31,7 @@ export class Lab {
     page.on("pageerror", (error) => this.complaints.push(error.message));
   }
 
-  /** Opens a lesson's laboratory and stops it at its start, so that what follows does not depend on how fast the machine is. */
+  /** Opens a lesson's lab and pauses it at time 0, so that the test doesn't depend on the machine's speed. */
   async open(lesson: string): Promise<void> {
     await this.page.goto(`./#/${lesson}/lab`);
     await this.ready(lesson);
@@ -44,7 +44,7 @@ export class Lab {
     await this.page.evaluate(() => window.netsplit.ready);
   }
 
-  /** The page's state as plain data; null before there is a page object. */
+  /** Returns `window.netsplit.state()`, or undefined if `window.netsplit` doesn't exist yet. */
   async state(): Promise<PageState> {
     return await this.page.evaluate(() => window.netsplit?.state());
   }
@@ -61,7 +61,7 @@ export class Lab {
     return this.page.locator(`[data-message="${id}"]`);
   }
 
-  /** The messages on their way that a hand can take, by number. */
+  /** Returns the sorted IDs of the in-flight messages that the user can drag. */
   async messages(): Promise<number[]> {
     const ids = await this.page
       .locator("[data-message]")
@@ -82,7 +82,10 @@ export class Lab {
       .click();
   }
 
-  /** Stops the run. One that is still being opened would begin to play later, so that is waited for. */
+  /**
+   * Pauses the run. It first waits for loading to finish, because a run that's still loading would start playing
+   * afterward.
+   */
   async pause(): Promise<void> {
     await expect(this.page.locator("#stage")).toHaveAttribute("aria-busy", "false");
     if ((await this.state()).playing)
@@ -93,7 +96,7 @@ export class Lab {
     await expect.poll(async () => (await this.state()).playing).toBe(false);
   }
 
-  /** Goes to a time in seconds, as the time line does. */
+  /** Seeks to a time in simulated seconds, as the timeline does. */
   async goTo(seconds: number): Promise<void> {
     await this.page.evaluate(
       (micros) => window.netsplit.seek(micros),
@@ -102,17 +105,17 @@ export class Lab {
     await expect.poll(async () => (await this.state()).time).toBe(Math.round(seconds * SECOND));
   }
 
-  /** Drags the playhead along the time line to a share of its width. */
-  async scrubTo(share: number): Promise<void> {
+  /** Drags the playhead to a fraction of the timeline's width. */
+  async scrubTo(fraction: number): Promise<void> {
     const box = await boxOf(this.page.getByRole("slider", { name: "Time" }));
     await this.page.mouse.move(box.x + box.width * 0.9, box.y + box.height / 2);
     await this.page.mouse.down();
     await this.page.mouse.move(box.x + box.width * 0.6, box.y + box.height / 2, { steps: 4 });
-    await this.page.mouse.move(box.x + box.width * share, box.y + box.height / 2, { steps: 4 });
+    await this.page.mouse.move(box.x + box.width * fraction, box.y + box.height / 2, { steps: 4 });
     await this.page.mouse.up();
   }
 
-  // ── Hands on the stage ────────────────────────────────────────────────────────────────────────────────────
+  // ── Canvas interactions ───────────────────────────────────────────────────────────────────────────────────
 
   /** Draws a line from the top of the canvas to its bottom, between two groups of nodes. */
   async drawPartition(left: readonly string[], right: readonly string[]): Promise<void> {
@@ -129,38 +132,38 @@ export class Lab {
     await this.page.mouse.up();
   }
 
-  /** The middle of something on the stage, in client coordinates. */
+  /** Returns the center of an element on the canvas, in client coordinates. */
   async placeOf(locator: Locator): Promise<Place> {
     const box = await boxOf(locator);
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   }
 
   /**
-   * A place beside a message's way, as seen from where the message is: so many pixels on (or back) along its link, and
-   * so many to its right.
+   * Returns a point relative to a message: `forward` pixels along its link (negative for backward) and `right` pixels
+   * to its right.
    */
-  async beside(id: number, on: number, right: number): Promise<Place> {
+  async beside(id: number, forward: number, right: number): Promise<Place> {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
     const [, from = "", to = ""] = / from (\S+) to (\w+)/.exec(name) ?? [];
     const [a, b] = [await this.placeOf(this.node(from)), await this.placeOf(this.node(to))];
     const here = await this.placeOf(this.message(id));
     const length = Math.hypot(b.x - a.x, b.y - a.y);
     const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-    return { x: here.x + dx * on - dy * right, y: here.y + dy * on + dx * right };
+    return { x: here.x + dx * forward - dy * right, y: here.y + dy * forward + dx * right };
   }
 
-  /** A place on a message's way, so many pixels before its receiver. */
+  /** Returns the point on a message's link that is `pixels` short of its receiver. */
   async before(id: number, pixels: number): Promise<Place> {
     const name = (await this.message(id).getAttribute("aria-label")) ?? "";
     const [, to = ""] = / to (\w+)/.exec(name) ?? [];
     const here = await this.placeOf(this.message(id));
     const { x, y, width } = await boxOf(this.node(to));
     const middle = { x: x + width / 2, y: y + width / 2 };
-    const way = Math.hypot(middle.x - here.x, middle.y - here.y) - width / 2;
-    return await this.beside(id, way - pixels, 0);
+    const distance = Math.hypot(middle.x - here.x, middle.y - here.y) - width / 2;
+    return await this.beside(id, distance - pixels, 0);
   }
 
-  /** Takes a message with the mouse, drags it and lets go; answers what the hand was about to do. */
+  /** Drags a message to a point and releases it. Returns the action that the canvas previewed just before the release. */
   async drag(id: number, to: Place, key?: "Alt" | "Control"): Promise<string> {
     const { mouse, keyboard } = this.page;
     const from = await this.placeOf(this.message(id));
@@ -179,7 +182,7 @@ export class Lab {
     return this.page.getByRole("group", { name: "Canvas", exact: true });
   }
 
-  /** When a message arrives, in seconds, as its inspector says. */
+  /** Returns a message's arrival time in simulated seconds, as shown in the inspector. */
   async arrivalOf(id: number): Promise<number> {
     await this.message(id).focus();
     await this.page.keyboard.press("Enter");
@@ -189,7 +192,7 @@ export class Lab {
     return Number.parseFloat(told ?? "");
   }
 
-  /** The script of the run up to here, as the share dialog shows it. */
+  /** Returns the run's script up to the current time, as shown in the share dialog. */
   async script(): Promise<string> {
     await this.button("Share").click();
     const dialog = this.page.getByRole("dialog");
@@ -265,17 +268,17 @@ export class Lab {
     return this.page.getByRole("region", { name: "What happens" });
   }
 
-  // ── Taking it elsewhere ───────────────────────────────────────────────────────────────────────────────────
+  // ── Files and sharing ─────────────────────────────────────────────────────────────────────────────────────
 
-  /** Lets go of a file over the page. */
+  /** Drops a file on the page. */
   async drop(name: string, content: string): Promise<void> {
     await this.page.evaluate(
       ([as, text]) => {
-        const carried = new DataTransfer();
-        carried.items.add(new File([text], as));
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([text], as));
         for (const kind of ["dragenter", "dragover", "drop"]) {
           const event = new DragEvent(kind, {
-            dataTransfer: carried,
+            dataTransfer: transfer,
             bubbles: true,
             cancelable: true,
           });
@@ -286,15 +289,12 @@ export class Lab {
     );
   }
 
-  /** The sentence that comes and goes over the stage. */
+  /** The toast message shown over the canvas. */
   get toast(): Locator {
     return this.page.locator("#stage").getByRole("status").last();
   }
 
-  /**
-   * Clicks “Share” and reads the address where it stands to be read. Not from the clipboard: browsers of other tests
-   * share it.
-   */
+  /** Clicks “Share” and returns the link from the dialog. It doesn't read the clipboard, which parallel tests share. */
   async copyLink(): Promise<string> {
     await this.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await this.button("Share").click();

@@ -1,4 +1,4 @@
-/** Every lesson that stands: the folders of `src/lessons` with a card. */
+/** The IDs of all lessons: the folders in `src/lessons` that have a `meta.ts`. */
 import { existsSync, readdirSync } from "node:fs";
 
 export const LESSONS: readonly string[] = readdirSync("src/lessons")

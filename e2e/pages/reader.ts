@@ -1,11 +1,11 @@
-/** A lesson in scenes, in a reader's verbs. */
+/** Page object for the lesson player. */
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { readLesson, runsBeside } from "../../tools/vite/lessons.ts";
 import type { PageState } from "../../src/ui/app/page-object.ts";
 import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 
-/** What a lesson's scenes say, as their author wrote it. */
+/** Parses a lesson's `lesson.md` and returns its scenes. */
 export function scenesOf(lesson: string): SceneLesson {
   const file = `src/lessons/${lesson}/lesson.md`;
   return readLesson(readFileSync(file, "utf8"), runsBeside(file));
@@ -26,7 +26,7 @@ export class Reader {
     return this.page.getByRole("button", { name });
   }
 
-  /** Waits until a beat has come to its end, and says where the run then stands. */
+  /** Waits for the beat with this caption to finish playing, and returns the run's time and hash. */
   async rests(caption: string): Promise<Pick<PageState, "time" | "hash">> {
     await expect(this.caption).toHaveText(caption);
     await expect(this.caption).toHaveAttribute("aria-busy", "false");
@@ -35,7 +35,7 @@ export class Reader {
     return { time, hash };
   }
 
-  /** The nodes on the stage. */
+  /** Returns the sorted IDs of the nodes on the canvas. */
   async cast(): Promise<string[]> {
     const ids = await this.page
       .locator("[data-node]")

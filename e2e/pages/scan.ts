@@ -1,25 +1,31 @@
-/** The accessibility scan of what the page shows. */
+/** Runs axe accessibility scans on the page. */
 import AxeBuilder from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 
-/** What opens over the page: a dialog, a menu, a flyout. */
+/** A selector for open dialogs, menus, and flyouts. */
 export const OVERLAY = 'dialog[open], [role="dialog"], [role="menu"], [popover]:popover-open';
-/** The panels beside and below the stage that are open. */
+/** A selector for the open panels next to and below the canvas. */
 export const PANELS = '[role="tabpanel"]';
 
 interface Scope {
-  /** Only what lies in there, as a selector. The whole page costs seconds: once a test is enough for what stays as it is. */
+  /**
+   * A selector that limits the scan. Scanning the whole page takes seconds, so scan its unchanging parts only once per
+   * test.
+   */
   readonly within?: string;
-  /** Look into frames too. */
+  /** Whether to scan iframes too. */
   readonly frames?: boolean;
 }
 
-/** What the scan objects to, in both themes; the second one can differ in its colours only. */
+/**
+ * Returns the accessibility violations in both themes. The light theme differs only in color, so it's checked only for
+ * contrast.
+ */
 export async function axeViolations(page: Page, { within, frames }: Scope = {}): Promise<string[]> {
   const found: string[] = [];
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    // Without frames the scan needs no page of its own to put its findings together in.
+    // Legacy mode avoids opening an extra page to merge the results, which is needed only for iframes.
     const scan = new AxeBuilder({ page }).setLegacyMode(frames !== true);
     if (within !== undefined) scan.include(within);
     if (colorScheme === "light") scan.withRules(["color-contrast"]);

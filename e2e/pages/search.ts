@@ -1,4 +1,4 @@
-/** The search for a bad run, in a person's verbs. */
+/** Page object for the counterexample search panel. */
 import { expect, type Locator } from "@playwright/test";
 import type { Lab } from "./lab.ts";
 
@@ -35,14 +35,14 @@ export class BadRuns {
     await expect(this.go).toBeVisible();
   }
 
-  /** A number, in the part of the form that it stands in. */
+  /** Fills in a numeric field, expanding its section of the form if needed. */
   async set(part: "Allowed faults" | "Strategy", name: string, value: string): Promise<void> {
     const field = this.panel.getByRole("textbox", { name, exact: true });
     if (!(await field.isVisible())) await this.panel.locator("summary", { hasText: part }).click();
     await field.fill(value);
   }
 
-  /** A count as the progress shows it. */
+  /** Returns the value of a counter in the progress display. */
   async count(name: string): Promise<number> {
     const shown = await this.progress
       .locator("dl > div", { hasText: new RegExp(`^${name}`) })
@@ -51,7 +51,7 @@ export class BadRuns {
     return Number((shown ?? "").replaceAll(",", ""));
   }
 
-  /** How many runs the panel says were looked at, in the end. */
+  /** Returns the number of runs that the finished search explored. */
   async runsLookedAt(): Promise<number> {
     const text = (await this.explored.textContent()) ?? "";
     return Number((/Explored ([\d,]+) runs?/.exec(text)?.[1] ?? "0").replaceAll(",", ""));

@@ -1,12 +1,12 @@
-/** The space–time diagram in a person's verbs. */
+/** Page object for the space-time diagram. */
 import { expect, type Locator, type Page } from "@playwright/test";
 import type { Lab } from "./lab.ts";
 
 const SECOND = 1_000_000;
 
-/** What the diagram says of itself: the stretch in sight, and how much is drawn in it. */
+/** The diagram's visible time range and the number of items drawn in it, from its data attributes. */
 export interface Sight {
-  /** Simulated µs. */
+  /** The start of the visible range, in simulated µs. */
   readonly from: number;
   readonly span: number;
   readonly bands: number;
@@ -30,7 +30,7 @@ export class SpacetimeView {
     return this.page.locator("canvas[data-spacetime]");
   }
 
-  /** What the diagram says of the chosen event. */
+  /** The diagram's description of the selected event. */
   get sentence(): Locator {
     return this.page.getByRole("status").filter({ hasText: /happened before|Select an event/ });
   }
@@ -39,7 +39,7 @@ export class SpacetimeView {
     return this.page.getByRole("slider", { name: "Playhead" });
   }
 
-  /** The event that the keyboard stands on. */
+  /** The event that has keyboard focus. */
   get event(): Locator {
     return this.diagram.locator("button[data-event]");
   }
@@ -65,7 +65,7 @@ export class SpacetimeView {
     return Object.fromEntries(names.map((name) => [name, Number(data[name])])) as unknown as Sight;
   }
 
-  /** Where a moment stands on a node's line, on the page. */
+  /** Returns the page coordinates of a simulated time on a node's timeline. */
   async placeOf(seconds: number, node: string): Promise<{ x: number; y: number }> {
     const x = await this.canvas.evaluate((canvas: HTMLElement, time) => {
       const [from, span, left, right] = ["from", "span", "left", "right"].map((name) =>
@@ -77,14 +77,14 @@ export class SpacetimeView {
     return { x, y: line.y + line.height / 2 };
   }
 
-  /** Where the playhead stands at the axis, on the page. */
+  /** Returns the page coordinates of the playhead's handle on the time axis, when the playhead is at `seconds`. */
   async gripOf(seconds: number): Promise<{ x: number; y: number }> {
     const box = (await this.canvas.boundingBox())!;
     const { x } = await this.placeOf(seconds, "n1");
     return { x, y: box.y + box.height - 14 };
   }
 
-  /** Goes to the events by keyboard: to the chosen one, or else to the one before the playhead. */
+  /** Moves keyboard focus to the selected event, or else to the last event before the playhead. */
   async enter(): Promise<void> {
     await this.diagram.locator("[data-walk]:visible").focus();
     await expect(this.event).toBeFocused();
